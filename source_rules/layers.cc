@@ -151,11 +151,12 @@ struct Door {
   bool in_tests;
 };
 
-constexpr std::array<Door, 18> doors{{
+constexpr std::array<Door, 19> doors{{
     {"boost/context/", "sim/schedule/stack_jump.h", false},
     {"boost/container/", "scenarios/kafka/checkers/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},
     {"fmt/", "sim/base/format.h", false},
+    {"isa-l/", "sim/base/hash.cc", false},
     {"xxhash.h", "sim/base/hash.cc", false},
     {"nlohmann/",
      "reports/json_report.cc reports/field_values.cc reports/page_data.cc "

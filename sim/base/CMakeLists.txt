@@ -17,7 +17,7 @@ add_library(logquake_base
 add_library(logquake::base ALIAS logquake_base)
 set_target_properties(logquake_base PROPERTIES EXPORT_NAME base)
 logquake_public_headers(logquake_base)
-target_link_libraries(logquake_base PUBLIC fmt::fmt PRIVATE logquake::warnings)
+target_link_libraries(logquake_base PUBLIC fmt::fmt PRIVATE isal logquake::warnings)
 
 logquake_test(base
   SOURCES
