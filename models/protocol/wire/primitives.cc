@@ -74,11 +74,8 @@ void Reader::fail(std::string reason) {
   failure_ = std::move(reason);
 }
 
-bool Reader::need(std::size_t size, std::string_view what) {
-  if (failed_) return false;
-  if (size <= left()) return true;
+void Reader::fail_to_find(std::size_t size, std::string_view what) {
   fail(format("byte {}: {} needs {} bytes, {} are left", position_, what, size, left()));
-  return false;
 }
 
 std::uint64_t Reader::groups_of_seven(int most_bytes, std::string_view what) {

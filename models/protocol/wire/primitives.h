@@ -41,9 +41,7 @@ class Writer {
  private:
   template <class Unsigned>
   void big_endian(Unsigned value) {
-    for (auto shift = static_cast<int>(sizeof(Unsigned)) * 8 - 8; shift >= 0; shift -= 8) {
-      bytes_.push_back(static_cast<std::byte>((value >> shift) & 0xff));
-    }
+    append_big_endian(bytes_, value, sizeof value);
   }
   Bytes bytes_;
 };
@@ -84,11 +82,16 @@ class Reader {
     if (!need(sizeof(Unsigned), what)) return 0;
     std::uint64_t value = 0;
     for (std::size_t i = 0; i < sizeof(Unsigned); ++i) {
-      value = (value << 8) | std::to_integer<std::uint64_t>(bytes_[position_++]);
+      value = (value << 8) | std::to_integer<std::uint64_t>(bytes_[position_ + i]);
     }
+    position_ += sizeof(Unsigned);
     return static_cast<Unsigned>(value);
   }
-  bool need(std::size_t size, std::string_view what);
+  bool need(std::size_t size, std::string_view what) {
+    if (!failed_ && size > left()) fail_to_find(size, what);
+    return !failed_;
+  }
+  void fail_to_find(std::size_t size, std::string_view what);
   std::uint64_t groups_of_seven(int most_bytes, std::string_view what);
 
   ByteView bytes_;

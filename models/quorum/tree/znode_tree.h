@@ -95,7 +95,9 @@ class ZnodeTree {
   /// The sessions and the zxid of `tree`, and no node at all: the beginning of a copy.
   static ZnodeTree without_nodes(const ZnodeTree& tree);
   /// Takes a node over as it is. index() follows when all are there.
-  void take(const std::string& path, const Znode& node) { nodes_[path] = node; }
+  void take(const std::string& path, const Znode& node) {
+    nodes_.insert_or_assign(nodes_.end(), path, node);  // copies come nearly in order
+  }
 
   /// It stands for everything up to `zxid`, which is not below its last one: an epoch's marker.
   void stand_at(Zxid zxid) { last_zxid_ = zxid; }

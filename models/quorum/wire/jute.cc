@@ -3,8 +3,7 @@
 namespace logquake::zookeeper {
 
 void JuteWriter::put_integer(std::uint64_t value, std::size_t width) {
-  for (auto left = width; left > 0; --left)
-    bytes_.push_back(static_cast<std::byte>(value >> (8 * (left - 1))));
+  append_big_endian(bytes_, value, width);
 }
 
 std::uint64_t JuteReader::get_integer(std::size_t width) {
