@@ -90,5 +90,6 @@ logquake_test(sim
     schedule/spare_stacks_test.cc
     schedule/strategy_test.cc
     schedule/timing_wheel_test.cc
+    trace/shared_view_test.cc
     trace/trace_test.cc
   LIBRARIES logquake::sim_testing rapidcheck)

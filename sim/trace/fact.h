@@ -132,6 +132,8 @@ inline constexpr FactType fact_type{
     },
 };
 
+class Trace;
+
 /// One fact on its way past the listeners. It is borrowed: copy out what must last.
 class TraceEvent {
  public:
@@ -143,6 +145,7 @@ class TraceEvent {
   std::uint64_t node_hash;  // of its name: what the fingerprint takes
   const FactType* type;
   const void* fact;
+  Trace* trace = nullptr;  // that passes it on; for SharedView
 
   /// The fact as its own type, or null where it is another.
   template <FactLike Fact>

@@ -31,6 +31,7 @@ void Trace::log_event(Instant at, std::uint64_t subject_hash, std::uint64_t even
 
 EventId Trace::state(TraceEvent& event) {
   event.id = EventId(++last_);
+  event.trace = this;
   ++facts_;
   digest_.fold(event.type->kind_hash);
   digest_.fold(static_cast<std::uint64_t>(event.at.time_since_epoch().count()));

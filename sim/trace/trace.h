@@ -1,6 +1,7 @@
 // The trace: the run's only witness. It numbers, digests and passes on; it retains nothing.
 #pragma once
 
+#include <any>
 #include <functional>
 #include <string>
 #include <vector>
@@ -60,12 +61,16 @@ class Trace {
   std::int64_t facts() const { return facts_; }
 
  private:
+  template <class View>
+  friend class SharedView;
+
   void log_event(Instant at, std::uint64_t subject_hash, std::uint64_t event_kind);
   EventLog* event_log_ = nullptr;
   Fingerprint digest_;
   std::int64_t last_ = 0;
   std::int64_t facts_ = 0;
   std::vector<Listener> listeners_;
+  std::vector<std::any> views_;  // that its listeners share
 };
 
 }  // namespace logquake::sim

@@ -88,11 +88,11 @@ class Committed : public Checker {
 
   // Before the logs learn of it: what was there, and will not be.
   void judge_loss(const sim::TraceEvent& event, Findings& findings) const {
-    const auto& log = logs_.of(event.node_name);
+    const auto log = [&]() -> const MemberLog& { return logs_.of(event.node_name); };
     if (const auto* truncated = event.as<zookeeper::HistoryTruncated>()) {
-      judge_loss_above(truncated->to, "cuts its history", log, event, findings);
-    } else if (event.as<zookeeper::SnapshotTaken>() != nullptr && log.replacing()) {
-      judge_loss_above(*log.replacing(), "replaces its history by one up to there", log, event,
+      judge_loss_above(truncated->to, "cuts its history", log(), event, findings);
+    } else if (event.as<zookeeper::SnapshotTaken>() != nullptr && log().replacing()) {
+      judge_loss_above(*log().replacing(), "replaces its history by one up to there", log(), event,
                        findings);
     } else if (const auto* recovered = event.as<zookeeper::ServerRecovered>()) {
       // Nobody else has what a standalone server has told its clients.
@@ -107,7 +107,7 @@ class Committed : public Checker {
                {lost->fact}, findings);
         return;
       }
-      judge_loss_above(recovered->zxid, "recovers", log, event, findings);
+      judge_loss_above(recovered->zxid, "recovers", log(), event, findings);
     }
   }
   void judge_loss_above(Zxid end, std::string_view deed, const MemberLog& log,
@@ -170,7 +170,7 @@ class Committed : public Checker {
     }
     last = counter_of(zxid);
     judge_older_epoch(zxid, event, findings);
-    committed_.try_emplace(zxid, event.id);
+    committed_.try_emplace(committed_.end(), zxid, event.id);
   }
 
   // Nobody applies, and so nobody answers, what no leader has counted a quorum for.

@@ -5,8 +5,10 @@
 #include "models/quorum/ensemble_facts.h"
 #include "models/quorum/facts.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/by_zxid.h"
 #include "scenarios/zookeeper/checkers/member_logs.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -68,7 +70,7 @@ class Delivery : public Checker {
 
   // All that the history of a server holds is delivered the moment it serves.
   void inherit(Zxid zxid, const sim::TraceEvent& event, Findings& findings) {
-    const auto& log = logs_.of(event.node_name);
+    const auto& log = logs_->of(event.node_name);
     auto before = log.base();
     for (const auto entry : log.entries()) {
       if (entry > zxid) break;
@@ -123,7 +125,7 @@ class Delivery : public Checker {
 
   // Each delivered transaction has one successor, the same at all servers.
   void follow(Zxid before, Zxid zxid, const sim::TraceEvent& event, Findings& findings) {
-    delivered_.try_emplace(zxid, event.id);
+    delivered_.try_emplace(delivered_.end(), zxid, event.id);
     // What a marker stands for depends on who tells it, and an empty server's first one may be any.
     if (counter_of(before) == 0) return;
     const auto [at, is_new] =
@@ -153,10 +155,10 @@ class Delivery : public Checker {
                        {later->second.fact});
   }
 
-  MemberLogs logs_;
-  std::map<Zxid, Proposal> proposals_;
+  sim::SharedView<MemberLogs> logs_;
+  ByZxid<Proposal> proposals_;
   std::map<Zxid, sim::EventId> delivered_;     // by anybody
-  std::map<Zxid, Successor> next_;             // in the order of delivery
+  ByZxid<Successor> next_;                     // in the order of delivery
   std::map<std::string, Zxid> last_;           // delivered by each node
   std::map<std::int64_t, Successor> leaders_;  // by epoch: the end of the initial history
   std::int64_t deliveries_ = 0;

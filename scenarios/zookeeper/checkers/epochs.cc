@@ -12,6 +12,7 @@
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -22,6 +23,7 @@ class Epochs : public Checker {
       : force_sync_(force_sync), ensemble_(std::move(ensemble)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    logs_.on_fact(event);
     if (const auto* promised = event.as<zookeeper::EpochPromised>()) {
       auto& member = members_[std::string(event.node_name)];
       if (promised->epoch < member.accepted) {
@@ -43,7 +45,7 @@ class Epochs : public Checker {
       judge_mandate(established->epoch, event, findings);
     } else if (const auto* ack = event.as<zookeeper::ProposalAcked>()) {
       ++acks_;
-      if (!logs_.of(event.node_name).holds_durably(ack->zxid) && is_early(findings))
+      if (!logs_->of(event.node_name).holds_durably(ack->zxid) && is_early(findings))
         broken(format("acknowledges zxid {} before it is durable", hex_of(ack->zxid)), {}, event,
                findings);
     } else if (event.as<zookeeper::ElectionStarted>() != nullptr) {
@@ -51,7 +53,6 @@ class Epochs : public Checker {
     } else if (const auto* lost = event.as<sim::NodeLostDisk>()) {
       members_.erase(lost->node);
     }
-    logs_.on_fact(event);
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("Z-INV-10",
@@ -148,7 +149,7 @@ class Epochs : public Checker {
              member.adoption, event, findings);
     // A second time after UPTODATE, when proposals may be under way (Z-SY-8): nobody counts that.
     if (std::exchange(member.has_acked, true)) return;
-    const auto& log = logs_.of(event.node_name);
+    const auto& log = logs_->of(event.node_name);
     if ((log.replacing() || !log.holds_durably(log.last())) && is_early(findings))
       broken(format("acknowledges epoch {} before its history is durable", epoch), {}, event,
              findings);
@@ -157,7 +158,7 @@ class Epochs : public Checker {
   bool force_sync_;
   Ensemble ensemble_;
   std::map<std::int64_t, std::set<std::string>> followers_;  // by epoch: who acked NEWLEADER
-  MemberLogs logs_;
+  sim::SharedView<MemberLogs> logs_;
   std::map<std::string, Member> members_;
   std::int64_t adoptions_ = 0;
   std::int64_t acks_ = 0;

@@ -5,6 +5,7 @@
 #include "models/quorum/ensemble_facts.h"
 #include "models/quorum/facts.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/by_zxid.h"
 #include "scenarios/zookeeper/checkers/member_logs.h"
 #include "sim/base/format.h"
 
@@ -66,7 +67,7 @@ class Holes : public Checker {
   }
 
   MemberLogs logs_;
-  std::map<Zxid, Proposal> proposals_;
+  ByZxid<Proposal> proposals_;
   std::map<std::int64_t, Zxid> last_of_;  // by epoch
   std::int64_t appends_ = 0;
 };

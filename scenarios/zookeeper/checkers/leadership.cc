@@ -7,6 +7,7 @@
 #include "models/quorum/ensemble_facts.h"
 #include "models/quorum/facts.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/by_zxid.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -34,8 +35,7 @@ class Leadership : public Checker {
       take_content(delivered->zxid, delivered->content, "delivered", event, findings);
     } else if (const auto* started = event.as<zookeeper::ServerStarted>()) {
       // A standalone server gives the numbers again that a crash took from it.
-      if (started->mode == "standalone")
-        contents_.erase(contents_.upper_bound(started->zxid), contents_.end());
+      if (started->mode == "standalone") erase_above(started->zxid, contents_);
     }
   }
   void at_end(const Ending&, Findings& findings) override {
@@ -88,7 +88,7 @@ class Leadership : public Checker {
   std::map<std::int64_t, Told> leaders_;  // by epoch
   std::map<std::string, std::int64_t> promised_;
   std::int64_t forgotten_ = 0;  // the highest promise that went with a disk
-  std::map<Zxid, Content> contents_;
+  ByZxid<Content> contents_;
   std::int64_t elections_ = 0;
 };
 

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <string>
 
@@ -7,6 +6,7 @@
 #include "models/quorum/facts.h"
 #include "models/quorum/tree/request_preparer.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/by_zxid.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -33,8 +33,8 @@ class RefusedWork : public Checker {
       take_reply(*reply, event, findings);
     } else if (const auto* started = event.as<zookeeper::ServerStarted>()) {
       if (started->mode != "standalone") return;  // it gives the numbers again that it has lost
-      refused_.erase(refused_.upper_bound(started->zxid), refused_.end());
-      changed_.erase(changed_.upper_bound(started->zxid), changed_.end());
+      erase_above(started->zxid, refused_);
+      erase_above(started->zxid, changed_);
     }
   }
   void at_end(const Ending&, Findings& findings) override {
@@ -83,8 +83,8 @@ class RefusedWork : public Checker {
         {other});
   }
 
-  std::map<Zxid, Refused> refused_;
-  std::map<Zxid, Changed> changed_;
+  ByZxid<Refused> refused_;
+  ByZxid<Changed> changed_;
 };
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "models/quorum/facts.h"
 #include "models/quorum/history_facts.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/by_zxid.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -29,8 +30,7 @@ class StateEquality : public Checker {
       judge_replay(*replayed, findings);
     } else if (const auto* started = event.as<zookeeper::ServerStarted>()) {
       // A standalone server gives the numbers again that a crash took from it.
-      if (started->mode == "standalone")
-        states_.erase(states_.upper_bound(started->zxid), states_.end());
+      if (started->mode == "standalone") erase_above(started->zxid, states_);
     }
   }
   void at_end(const Ending&, Findings& findings) override {
@@ -73,7 +73,7 @@ class StateEquality : public Checker {
                        {found->second.fact});
   }
 
-  std::map<Zxid, State> states_;  // the first that anybody told
+  ByZxid<State> states_;  // the first that anybody told
   std::int64_t compared_ = 0;
 };
 

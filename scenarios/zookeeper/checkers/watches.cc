@@ -9,6 +9,7 @@
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/client_view.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -24,7 +25,7 @@ class WatchEvents : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     view_.on_fact(event);
     if (const auto* reply = event.as<zookeeper::ReplyReceived>()) {
-      if (!view_.answered() || reply->error == ErrorCode::unimplemented) return;
+      if (!view_->answered() || reply->error == ErrorCode::unimplemented) return;
       auto& client = clients_[reply->session];
       judge_order(*reply, client, findings);
       judge_lasting(*reply, client, findings);
@@ -73,14 +74,14 @@ class WatchEvents : public Checker {
   };
 
   bool is_in_doubt(const std::string& path, Zxid from, Zxid to) const {
-    for (const auto zxid : view_.history().changes(path, from, to)) {
-      if (!view_.history().at(path, zxid).is_certain) return true;
+    for (const auto zxid : view_->history().changes(path, from, to)) {
+      if (!view_->history().at(path, zxid).is_certain) return true;
     }
     return false;
   }
 
   void judge_order(const zookeeper::ReplyReceived& reply, Client& client, Findings& findings) {
-    const auto& history = view_.history();
+    const auto& history = view_->history();
     for (auto* watches : {&client.data, &client.child}) {
       const bool is_child = watches == &client.child;
       for (auto& [path, watch] : *watches) {
@@ -115,7 +116,7 @@ class WatchEvents : public Checker {
       const auto from = std::exchange(watch.quiet_to, reply.zxid);
       const auto told = std::exchange(watch.told, 0);
       if (!std::exchange(watch.is_armed, true)) continue;
-      const auto due = view_.history().changes(path, from, reply.zxid);
+      const auto due = view_->history().changes(path, from, reply.zxid);
       if (told >= due.size() || is_in_doubt(path, from, reply.zxid)) continue;
       findings.violation("Z-WT-6",
                          format("session {} watches {} for ever, which changed {} times up to zxid "
@@ -179,11 +180,11 @@ class WatchEvents : public Checker {
     const auto since = has_data && has_child ? std::min(data->second.since, child->second.since)
                        : has_data            ? data->second.since
                                              : child->second.since;
-    const auto to = view_.history().frontier();
+    const auto to = view_->history().frontier();
     const bool has_changed =
-        !view_.history().changes(event.path, since, to).empty() ||
-        (is_of_child && !view_.history().child_changes(event.path, since, to).empty()) ||
-        !view_.history().at(event.path, to).is_certain;
+        !view_->history().changes(event.path, since, to).empty() ||
+        (is_of_child && !view_->history().child_changes(event.path, since, to).empty()) ||
+        !view_->history().at(event.path, to).is_certain;
     if (!has_changed) {
       findings.violation(
           "Z-INV-19",
@@ -205,7 +206,7 @@ class WatchEvents : public Checker {
     return false;
   }
 
-  ClientView view_;
+  sim::SharedView<ClientView> view_;
   std::map<SessionId, Client> clients_;
   std::int64_t events_ = 0;
 };

@@ -8,8 +8,10 @@
 #include "models/quorum/tree/request_preparer.h"
 #include "models/quorum/wire/path.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/by_zxid.h"
 #include "scenarios/zookeeper/checkers/client_view.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -127,23 +129,23 @@ class LinearizableWrites : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     view_.on_fact(event);
-    if (view_.is_unasked()) {
+    if (view_->is_unasked()) {
       findings.violation("Z-INV-17", format("a write took effect that its client did not ask for, "
                                             "or a second time: {}",
                                             event.sentence()));
     }
-    if (view_.belated()) {
+    if (view_->belated()) {
       findings.violation("Z-SE-26",
                          format("a write took effect after its session had gone on at another "
                                 "server: {}",
                                 event.sentence()),
-                         {*view_.belated()});
+                         {*view_->belated()});
     }
     if (event.as<zookeeper::RequestLost>() != nullptr) ++lost_;
     const auto* reply = event.as<zookeeper::ReplyReceived>();
-    if (reply == nullptr || !view_.answered() || !zookeeper::is_write(reply->op)) return;
+    if (reply == nullptr || !view_->answered() || !zookeeper::is_write(reply->op)) return;
     ++writes_;
-    judge(*view_.answered(), *reply, event, findings);
+    judge(*view_->answered(), *reply, event, findings);
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("Z-INV-17",
@@ -156,7 +158,7 @@ class LinearizableWrites : public Checker {
     if (!is_of_the_tree(reply.error) || reply.op == OpCode::close_session) return;
     if (!judge_zxid(reply, findings)) return;
     zxids_[reply.zxid] = event.id;
-    SequentialTree tree(view_.history(), reply.zxid, reply.session);
+    SequentialTree tree(view_->history(), reply.zxid, reply.session);
     if (reply.op == OpCode::multi) {
       if (judge_members(request, reply, tree, findings))
         judge_state(request, reply, tree, "Z-INV-23", findings);
@@ -258,7 +260,7 @@ class LinearizableWrites : public Checker {
   void judge_state(const OpenRequest& request, const zookeeper::ReplyReceived& reply,
                    const SequentialTree& tree, std::string_view clause, Findings& findings) const {
     for (const auto& [path, expected] : tree.touched()) {
-      const auto found = view_.history().at(path, reply.zxid);
+      const auto found = view_->history().at(path, reply.zxid);
       if (!found.is_certain) continue;
       if (found.exists == expected.exists &&
           (!found.exists || (found.version == expected.version && found.data == expected.data)))
@@ -277,13 +279,13 @@ class LinearizableWrites : public Checker {
   std::vector<sim::EventId> facts_of(const OpenRequest& request, const std::string& path,
                                      Zxid zxid) const {
     std::vector<sim::EventId> facts{request.fact};
-    const auto before = view_.history().at(path, zxid - 1);
+    const auto before = view_->history().at(path, zxid - 1);
     if (before.fact != sim::EventId()) facts.push_back(before.fact);
     return facts;
   }
 
-  ClientView view_;
-  std::map<Zxid, sim::EventId> zxids_;  // of answered writes
+  sim::SharedView<ClientView> view_;
+  ByZxid<sim::EventId> zxids_;  // of answered writes
   std::int64_t writes_ = 0;
   std::int64_t lost_ = 0;
 };

@@ -1,0 +1,71 @@
+#include "sim/trace/shared_view.h"
+
+#include <gtest/gtest.h>
+
+#include "sim/simulation.h"
+
+namespace logquake::sim {
+namespace {
+
+struct Paid {
+  static constexpr std::string_view kind = "test.paid";
+  static constexpr Level level = Level::debug;
+  std::int64_t amount = 0;
+  LOGQUAKE_FIELDS(amount);
+};
+
+struct Balance {
+  std::int64_t sum = 0;
+  void on_fact(const TraceEvent& event) {
+    if (const auto* paid = event.as<Paid>()) sum += paid->amount;
+  }
+};
+
+void feed(Simulation& simulation, SharedView<Balance>& view) {
+  simulation.trace().subscribe([&view](const TraceEvent& event) { view.on_fact(event); });
+}
+
+TEST(SharedView, IsOneForAllListenersAndTakesEachFactOnce) {
+  SharedView<Balance> one;
+  SharedView<Balance> other;
+  Simulation simulation;
+  feed(simulation, one);
+  feed(simulation, other);
+  const auto third = SharedView<Balance>().fed_by(simulation.trace());
+
+  simulation.record(Paid{3});
+  simulation.record(Paid{4});
+
+  EXPECT_EQ(one->sum, 7);
+  EXPECT_EQ(&*other, &*one);
+  EXPECT_EQ(third.get(), &*one);
+}
+
+TEST(SharedView, IsAnotherUnderAnotherNameOrInAnotherRun) {
+  Simulation simulation;
+  Simulation beside;
+  const auto poor = SharedView<Balance>("poor", {0}).fed_by(simulation.trace());
+  const auto rich = SharedView<Balance>("rich", {100}).fed_by(simulation.trace());
+  const auto elsewhere = SharedView<Balance>("poor", {0}).fed_by(beside.trace());
+
+  simulation.record(Paid{3});
+
+  EXPECT_EQ(poor->sum, 3);
+  EXPECT_EQ(rich->sum, 103);
+  EXPECT_EQ(elsewhere->sum, 0);
+}
+
+TEST(SharedView, LeavesACopyBehind) {
+  SharedView<Balance> view;
+  Simulation simulation;
+  feed(simulation, view);
+  simulation.record(Paid{3});
+
+  const auto copy = view;
+  simulation.record(Paid{4});
+
+  EXPECT_EQ(copy->sum, 3);
+}
+
+}  // namespace
+}  // namespace logquake::sim
