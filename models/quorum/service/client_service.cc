@@ -181,10 +181,11 @@ void ClientService::open_session(ClientConnection& connection) {
 bool ClientService::resume_session(ClientConnection& connection, const ConnectRequest& request) {
   const auto session = request.session;
   const bool is_own = request.password == session_password(session);
-  if (is_own || mistakes_.drops_before_password) {  // Z-SE-13
+  const auto replace_owner = [&] {
     const auto owner = owners_.find(session);
     if (owner != owners_.end()) disconnect(owner->second, "replaced");
-  }
+  };
+  if (is_own || mistakes_.drops_before_password) replace_owner();  // Z-SE-13
   if (!is_own) {
     refuse(connection, "bad-password");
     return false;
@@ -196,6 +197,9 @@ bool ClientService::resume_session(ClientConnection& connection, const ConnectRe
     refuse(connection, "session-gone");
     return false;
   }
+  // Another attempt may have been answered meanwhile. Left open, its connection would outlive the
+  // session, and its client would never learn of the end.
+  replace_owner();
   connection.session = session;
   node_.record(SessionResumed{session, connection.host, connection.timeout});
   establish(connection);
