@@ -130,6 +130,9 @@ std::map<TopicPartition, Outcome<>> ZookeeperController::reassign(
   std::map<TopicPartition, Outcome<>> results;
   const bool was_done = in_turn([&] {
     for (const auto& [partition, target] : targets) {
+      // Whom it may drop depends on who is in sync, and leaders tell that late.
+      const bool is_moving = active_->rules.assignment(partition).is_moving();
+      if (is_moving && learn_states({partition}) == Step::failed) break;
       const auto next = active_->rules.reassigned(partition, target);
       if (!next) {
         results.insert_or_assign(partition, next.error());
@@ -182,12 +185,17 @@ ZookeeperController::Step ZookeeperController::advance_move(const TopicPartition
   if (next.is_moving() && !has_arrived(next, *known)) {
     std::set<TopicPartition> changed;
     std::set<TopicPartition> created;
-    const auto plan = [&] { return rules.plan_new_epoch(partition); };
+    const auto dropped = replicas_without(before.replicas, next.replicas);
+    const bool drops_leader = std::ranges::find(dropped, known->leader) != dropped.end();
+    const auto plan = [&] {
+      return drops_leader ? rules.plan_arrival(partition, next.replicas)
+                          : rules.plan_new_epoch(partition);
+    };
     if (carry_out(plan, changed, created) == Step::failed) return Step::failed;
     OrdersOf orders;
     rules.tell_newly_assigned(orders, partition);
     channels_.send(std::move(orders));
-    return remove_replicas(partition, replicas_without(before.replicas, next.replicas));
+    return remove_replicas(partition, dropped);
   }
   return finish_move(partition, next.target(), replicas_without(before.replicas, next.target()));
 }

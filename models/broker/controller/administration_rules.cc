@@ -112,9 +112,10 @@ Outcome<ReplicaAssignment> Controller::reassigned(const TopicPartition& partitio
   }
   if (current.replicas.empty() || deleting_.contains(partition.topic)) return no_such_partition();
   const auto next = current.moved_to(target ? *target : current.origin());
-  // Taken back where only the newcomers have all records, these would be gone with them.
+  // Taken back or sent elsewhere where only the newcomers have all records, these would be gone with them.
   const LeaderAndIsr* known = state(partition);
-  if (next.is_moving() || known == nullptr) return next;
+  const bool drops_nobody = replicas_without(current.replicas, next.replicas).empty();
+  if ((next.is_moving() && drops_nobody) || known == nullptr) return next;
   const bool keeps_leader = known->leader == no_broker ||
                             state_after_arrival(*known, next.replicas, staying()).has_value();
   if (!keeps_leader || replicas_without(known->isr, next.replicas).size() == known->isr.size())
