@@ -1,10 +1,13 @@
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <set>
 #include <string>
 #include <utility>
 
+#include "models/broker/controller/zookeeper_schema.h"
 #include "models/broker/facts.h"
+#include "models/quorum/facts.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/cluster_view.h"
 #include "sim/base/format.h"
@@ -17,9 +20,18 @@ class OrdersFitLives : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* started = event.as<sim::NodeStarted>()) {
-      if (const auto broker = broker_of_node(started->node)) lives_[*broker] = event.id;
+      const auto broker = broker_of_node(started->node);
+      if (!broker) return;
+      lives_[*broker] = event.id;
+      unregistered_.insert(*broker);
     } else if (const auto* registered = event.as<kafka::BrokerRegistered>()) {
-      found_alive_.erase(registered->broker);
+      note_registration(registered->broker);
+    } else if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
+      // A controller may see the registration before the broker has its answer.
+      const auto broker = std::find_if(unregistered_.begin(), unregistered_.end(), [&](auto id) {
+        return created->path == kafka::znode::broker(id);
+      });
+      if (broker != unregistered_.end()) note_registration(*broker);
     } else if (const auto* controller = event.as<kafka::ControllerElected>()) {
       takes_over_.insert(controller->broker);
     } else if (const auto* changed = event.as<kafka::LiveBrokersChanged>()) {
@@ -41,6 +53,10 @@ class OrdersFitLives : public Checker {
   }
 
  private:
+  void note_registration(kafka::BrokerId broker) {
+    if (unregistered_.erase(broker) > 0) found_alive_.erase(broker);
+  }
+
   void judge(const kafka::BecameLeader& fact, Findings& findings) const {
     const auto life = lives_.find(fact.leader);
     const auto partition = elections_.find(fact.partition);
@@ -59,8 +75,9 @@ class OrdersFitLives : public Checker {
   // When its process started last. Whoever only registers anew, after its session has expired, may
   // be at work on an order that it has admitted before.
   std::map<kafka::BrokerId, sim::EventId> lives_;
-  std::set<kafka::BrokerId> takes_over_;   // elected, and still reading
-  std::set<kafka::BrokerId> found_alive_;  // by a new controller, since their registration
+  std::set<kafka::BrokerId> unregistered_;  // in their present life
+  std::set<kafka::BrokerId> takes_over_;    // elected, and still reading
+  std::set<kafka::BrokerId> found_alive_;   // by a new controller, in their present life
   std::map<std::string, std::map<kafka::LeaderEpoch, sim::EventId>> elections_;
   std::int64_t orders_ = 0;
 };

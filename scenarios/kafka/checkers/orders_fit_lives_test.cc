@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "models/broker/facts.h"
+#include "models/quorum/facts.h"
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
@@ -79,6 +80,23 @@ TEST(OrdersFitLives, PassesWhereTheDecisionWasForThisLife) {
   Witness slow(orders_fit_lives());
   slow.state(started()).state(registered(1)).state(elected(1, 0)).state(registered(1));
   EXPECT_EQ(slow.state(became(1, 0)).broken(), Clauses{});
+}
+
+TEST(OrdersFitLives, PassesWhereItRegistersAnewWhileAtWorkOnARepeatedDecision) {
+  Witness witness(orders_fit_lives());
+  witness.state(started()).state(registered(1)).state(elected(1, 0)).state(controller(2));
+  witness.state(started()).state(registered(1)).state(alive(2, {BrokerId(1), BrokerId(2)}));
+
+  EXPECT_EQ(witness.state(registered(1)).state(became(1, 0)).broken(), Clauses{});
+}
+
+TEST(OrdersFitLives, PassesWhereTheControllerSeesTheRegistrationBeforeTheBroker) {
+  Witness witness(orders_fit_lives());
+  witness.state(started()).state(registered(1)).state(elected(1, 0)).state(started());
+  witness.state(zookeeper::ZnodeCreated{.path = "/brokers/ids/1"}).state(controller(2));
+  witness.state(alive(2, {BrokerId(1), BrokerId(2)})).state(registered(1));
+
+  EXPECT_EQ(witness.state(became(1, 0)).broken(), Clauses{});
 }
 
 }  // namespace
