@@ -299,5 +299,29 @@ TEST(RolesAndStarts, OnlyRise) {
       << "it parted from its leader's below its own start";
 }
 
+TEST(PromisesHoldWhenMade, CountsWhatAReplicaHadThatWasMovedAway) {
+  auto witness = one_record();
+  witness.state(kafka::ReplicaDeleted{.broker = BrokerId(2), .partition = "orders-0"});
+
+  EXPECT_EQ(witness.state(answers(1, 0)).broken(), Clauses{});
+  witness.state(appends(1, 1, true)).state(commits(1, 2, 2));
+  EXPECT_EQ(witness.state(answers(1, 1)).broken(), Clauses{"K-REP-26"});
+}
+
+TEST(PromisesHoldWhenMade, LetsALogThatWasEmptiedComeBackAtZero) {  // K-REP-35
+  const auto after_a_cut_to = [](int offset) {
+    auto witness = one_record();
+    witness.state(appends(1, 1, true)).state(appends(2, 1)).state(commits(1, 2, 2));
+    witness.state(kafka::LogStartMoved{
+        .partition = "orders-0", .broker = BrokerId(2), .log_start = Offset(1)});
+    witness.state(
+        kafka::LogTruncated{.partition = "orders-0", .broker = BrokerId(2), .to = Offset(offset)});
+    return witness.state(loads(2, 0)).broken();
+  };
+
+  EXPECT_EQ(after_a_cut_to(1), Clauses{});
+  EXPECT_EQ(after_a_cut_to(2), Clauses{"K-INV-20"});
+}
+
 }  // namespace
 }  // namespace logquake::scenario::testing

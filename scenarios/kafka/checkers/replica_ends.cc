@@ -20,6 +20,7 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto& replica = partition(appended->partition).replicas[appended->broker];
     replica.reach(appended->last_offset + 1);
+    replica.is_emptied = false;
   } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& told = partition(advanced->partition);
     if (told.counts(advanced->epoch)) {
@@ -31,13 +32,11 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
     auto& replica = partition(flushed->partition).replicas[flushed->broker];
     replica.flushed = std::max(replica.flushed, flushed->recovery_point);
   } else if (const auto* truncated = event.as<kafka::LogTruncated>()) {
-    auto& replica = partition(truncated->partition).replicas[truncated->broker];
-    replica.end = std::min(replica.end, truncated->to);
-    replica.uncut_end = std::min(replica.uncut_end, truncated->to);
-    replica.flushed = std::min(replica.flushed, truncated->to);
+    partition(truncated->partition).cut(truncated->broker, truncated->to);
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     // Who ended below where its leader's log begins, begins anew there.
     auto& replica = partition(moved->partition).replicas[moved->broker];
+    replica.start = moved->log_start;
     if (replica.end < moved->log_start) replica.reach(moved->log_start);
   } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
     partition(shrank->partition).replicas[shrank->leader].isr = shrank->isr;
@@ -49,7 +48,8 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
     known.is_void = true;
     known.valid_since = elected->epoch;
   } else if (const auto* gone = event.as<kafka::ReplicaDeleted>()) {
-    partition(gone->partition).replicas.erase(gone->broker);
+    auto& replica = partition(gone->partition).replicas[gone->broker];
+    replica = {.deleted_end = std::max({replica.end, replica.excused_end, replica.deleted_end})};
   } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
     forget_topic(deleted->topic);
   } else {
@@ -81,9 +81,10 @@ std::optional<ReplicaEnds::Loss> ReplicaEnds::load(const kafka::LogLoaded& fact)
   const auto expected = std::min(kept, known.highest_watermark);
   std::optional<Loss> loss;
   const bool is_damaged = replica.lost_disk || damage_.has_lied(broker_node(fact.broker));
-  if (fact.log_end < expected && !is_damaged) loss = {expected, lost_power};
+  if (fact.log_end < expected && !is_damaged && !replica.is_emptied) loss = {expected, lost_power};
   replica.lost_disk = false;
   if (fact.log_end < replica.end) replica.excused_end = std::max(replica.excused_end, replica.end);
+  replica.start = fact.log_start;
   replica.end = fact.log_end;
   replica.uncut_end = fact.log_end;
   replica.flushed = std::min(replica.flushed, fact.log_end);
@@ -116,6 +117,18 @@ void ReplicaEnds::Replica::reach(kafka::Offset offset) {
   end = offset;
   uncut_end = offset;
   if (end >= excused_end) excused_end = {};
+}
+
+void ReplicaEnds::Partition::cut(kafka::BrokerId broker, kafka::Offset to) {
+  auto& replica = replicas[broker];
+  replica.uncut_end = std::min(replica.uncut_end, to);
+  // What it keeps of an older history counts for nothing where another log begins behind it.
+  const bool is_retired = std::any_of(replicas.begin(), replicas.end(),
+                                      [to](const auto& each) { return to <= each.second.start; });
+  replica.end = is_retired ? replica.uncut_end : std::min(replica.end, to);
+  replica.flushed = std::min(replica.flushed, to);
+  replica.is_emptied = to <= replica.start;
+  replica.start = std::min(replica.start, to);
 }
 
 void ReplicaEnds::Partition::begin_anew(const kafka::BecameLeader& fact, bool cuts_others) {

@@ -18,6 +18,7 @@ namespace logquake::scenario {
 class ReplicaEnds {
  public:
   struct Replica {
+    kafka::Offset start{};
     kafka::Offset end{};
     /// Where its log really ends: beyond `end` where a leader began anew without the rest, until
     /// the replica hears of that leader and cuts it off.
@@ -26,13 +27,20 @@ class ReplicaEnds {
     /// It reached up to here before it lost unsynced data with its power, or its disk was damaged,
     /// and has not got there again (kafka.md 8.0, F3 and F4); zero: nothing is missing.
     kafka::Offset excused_end{};
+    /// It reached up to here when it was moved away, of which its leader may hear later than itself.
+    kafka::Offset deleted_end{};
+    /// A cut has left no record. Who dies between deleting its segments and making the next one comes
+    /// back at offset 0 (K-REP-35).
+    bool is_emptied = false;
     bool lost_disk = false;        // since the log was read last
     kafka::LeaderEpoch epoch{-1};  // of its latest role in this life
     // As leader in that epoch:
     kafka::Offset high_watermark{};
     std::vector<kafka::BrokerId> isr;
 
-    bool has(kafka::Offset offset) const { return offset < end || offset < excused_end; }
+    bool has(kafka::Offset offset) const {
+      return offset < end || offset < excused_end || offset < deleted_end;
+    }
     void reach(kafka::Offset offset);
   };
   struct Partition {
@@ -50,6 +58,7 @@ class ReplicaEnds {
     std::map<kafka::LeaderEpoch, kafka::Offset> losses;
 
     bool counts(kafka::LeaderEpoch epoch) const { return !is_void && epoch >= valid_since; }
+    void cut(kafka::BrokerId broker, kafka::Offset to);
     /// What earlier leaders promised is void; the others lose what the new one has not got, if they
     /// can tell.
     void begin_anew(const kafka::BecameLeader& fact, bool cuts_others);
