@@ -103,6 +103,8 @@ class SessionsEndRight : public Checker {
       // knew the password.
       const auto replaced = std::exchange(replaced_, std::nullopt);
       if (refused->why != "bad-password" || !replaced || replaced->at != event.at) return;
+      // After a freeze it serves several connections at one instant, each in an event of its own.
+      if (event.id != replaced->fact + 1) return;
       findings.violation("Z-SE-13",
                          format("{} came with a wrong password for session {}, and its owner was "
                                 "disconnected for that",
