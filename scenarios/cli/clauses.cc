@@ -103,6 +103,9 @@ constexpr std::array all_clauses{
     Clause{"K-REP-26",
            "acks=all is answered when all in-sync replicas have the batch, acks=1 when the leader "
            "has it, acks=0 never."},
+    Clause{"K-REP-37",
+           "A leader that comes back unnoticed without its last records leads on in its epoch, and "
+           "its followers may never agree with it again."},
     Clause{"K-REP-40",
            "The first living in-sync replica becomes leader; without one the partition waits."},
     Clause{"K-REP-41",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/broker/controller/zookeeper_schema.h"
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
@@ -36,10 +37,9 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];
     partition.high_watermark = std::max(partition.high_watermark, advanced->offset);
+    partition.has_had_records = true;
   } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
-    auto& partition = partitions_[appended->partition];
-    if (appended->as_leader) partition.log_end = appended->last_offset + 1;
-    partition.ends[appended->broker] = appended->last_offset + 1;
+    if (appended->as_leader) partitions_[appended->partition].log_end = appended->last_offset + 1;
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     auto& partition = partitions_[moved->partition];
     if (partition.leader == moved->broker)
@@ -55,14 +55,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
     partitions_[shrank->partition].isr = shrank->isr;
   } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
-    auto& partition = partitions_[expanded->partition];
-    partition.isr = expanded->isr;
-    for (const auto member : expanded->added) partition.parted.erase(member);
-    partition.has_lost_history = !partition.parted.empty();
-  } else if (const auto* truncated = event.as<kafka::LogTruncated>()) {
-    shorten(truncated->partition, truncated->broker, truncated->to);
-  } else if (const auto* loaded = event.as<kafka::LogLoaded>()) {
-    shorten(loaded->partition, loaded->broker, loaded->log_end);
+    partitions_[expanded->partition].isr = expanded->isr;
   } else if (const auto* created = event.as<kafka::TopicCreated>()) {
     replicas_[created->topic] = created->replicas;
   } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
@@ -111,10 +104,17 @@ bool ClusterView::on_administration(const sim::TraceEvent& event) {
     partitions_[assigned->partition].replicas = replicas_of(assigned->partition);
   } else if (const auto* changed = event.as<kafka::SettingsChanged>()) {
     settings_[changed->entity] = changed->settings;
+    unannounced_.insert(changed->entity);
     for (const auto broker : serving_) {
       if (!changed->entity.starts_with("brokers/") || changed->entity == "brokers/<default>" ||
           changed->entity == format("brokers/{}", broker))
         unheard_.emplace(broker, changed->entity);
+    }
+  } else if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
+    // Each server of an ensemble tells of it, some of them late.
+    if (created->path.starts_with(kafka::znode::config_changes) && created->zxid > announced_) {
+      announced_ = created->zxid;
+      unannounced_.erase(kafka::znode::read_config_change(created->data).value_or(""));
     }
   } else if (const auto* obeyed = event.as<kafka::SettingsObeyed>()) {
     if (settings_[obeyed->entity] == obeyed->settings)
@@ -128,7 +128,7 @@ bool ClusterView::on_administration(const sim::TraceEvent& event) {
 std::vector<std::string> ClusterView::unheard_settings() const {
   std::vector<std::string> lines;
   for (const auto& [broker, entity] : unheard_) {
-    if (serving_.contains(broker))
+    if (serving_.contains(broker) && !unannounced_.contains(entity))
       lines.push_back(format("broker-{} has not heard of the settings of {}", broker, entity));
   }
   return lines;
@@ -214,7 +214,8 @@ void ClusterView::take_over(const kafka::BecameLeader& fact) {
   partition.isr = fact.isr;
   partition.replicas = replicas_of(fact.partition);
   const bool leads_again = partition.led_in == fact.epoch;
-  note_parted(partition, fact);
+  partition.has_lost_history =
+      leads_again && (partition.has_lost_history || fact.epoch_start < partition.high_watermark);
   partition.led_in = fact.epoch;
   if (fact.epoch_start >= partition.high_watermark) return;
   // What it has not got nobody can be given any more: whether that is excused, checkers judge.
@@ -227,40 +228,6 @@ void ClusterView::take_over(const kafka::BecameLeader& fact) {
   }
   if (const auto put = put_.find(fact.partition); put != put_.end())
     put->second = std::min(put->second, fact.epoch_start);
-}
-
-void ClusterView::note_parted(Partition& partition, const kafka::BecameLeader& fact) {
-  const auto part = [&](kafka::Offset from) {
-    for (const auto& [broker, end] : partition.ends) {
-      if (end > from) partition.parted.insert(broker);
-    }
-    partition.parted_from = from;
-  };
-  // Where one of those leads whose logs have parted, it is the others' that have.
-  if (partition.parted.contains(fact.leader)) part(partition.parted_from);
-  if (partition.led_in == fact.epoch) part(fact.epoch_start);
-  partition.parted.erase(fact.leader);
-  partition.has_lost_history = !partition.parted.empty();
-}
-
-// A log that ends where the two parted, or before, is one with its leader's again.
-void ClusterView::shorten(const std::string& partition, kafka::BrokerId broker, kafka::Offset end) {
-  auto& known = partitions_[partition];
-  known.ends[broker] = end;
-  if (end > known.parted_from) return;
-  known.parted.erase(broker);
-  known.has_lost_history = !known.parted.empty();
-}
-
-bool ClusterView::has_parted(const std::string& partition,
-                             const std::set<kafka::BrokerId>& gone) const {
-  const auto found = partitions_.find(partition);
-  if (found == partitions_.end()) return false;
-  const auto& isr = found->second.isr;
-  return std::any_of(
-      found->second.parted.begin(), found->second.parted.end(), [&](kafka::BrokerId broker) {
-        return !gone.contains(broker) && std::find(isr.begin(), isr.end(), broker) == isr.end();
-      });
 }
 
 std::int32_t ClusterView::replicas_of(const std::string& partition) const {

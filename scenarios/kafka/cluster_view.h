@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "models/broker/facts.h"
+#include "models/quorum/wire/ids.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -27,12 +28,9 @@ class ClusterView {
     kafka::Offset log_end{};
     kafka::LeaderEpoch led_in{-1};  // the epoch that a leader has taken up last
     // Its leader took over once more in the same epoch, with less than it had given away: to the
-    // others nothing tells their records from those that it writes now. Whose log has parted from
-    // its own can follow nobody who has copied it since (K-REP-17).
+    // others nothing tells their records from those that it writes now (K-REP-37).
     bool has_lost_history = false;
-    std::set<kafka::BrokerId> parted{};
-    kafka::Offset parted_from{};
-    std::map<kafka::BrokerId, kafka::Offset> ends{};  // of each replica's log
+    bool has_had_records = false;  // committed ones, which may be lost by now
   };
 
   void on_fact(const sim::TraceEvent& event);
@@ -54,9 +52,6 @@ class ClusterView {
       const std::set<kafka::BrokerId>& gone = {}) const;
   /// K-OPS-41: brokers that serve and have not heard of settings that were changed meanwhile.
   std::vector<std::string> unheard_settings() const;
-  /// Whether one of the replicas that are missing there, and not `gone`, may never be in sync
-  /// again, for its log has parted from its leader's within one epoch.
-  bool has_parted(const std::string& partition, const std::set<kafka::BrokerId>& gone) const;
   /// Whether each partition could go on without the brokers of `gone`: one of the others is in
   /// sync and serves, and `min_insync` replicas are left (K-REP-40).
   bool can_spare(const std::set<kafka::BrokerId>& gone, int min_insync) const;
@@ -83,8 +78,6 @@ class ClusterView {
   bool on_administration(const sim::TraceEvent& event);
   bool is_under_way(const std::string& partition, const std::set<kafka::BrokerId>& gone) const;
   void take_over(const kafka::BecameLeader& fact);
-  static void note_parted(Partition& partition, const kafka::BecameLeader& fact);
-  void shorten(const std::string& partition, kafka::BrokerId broker, kafka::Offset end);
   std::int32_t replicas_of(const std::string& partition) const;
 
   std::map<std::string, Partition> partitions_;
@@ -97,6 +90,8 @@ class ClusterView {
   std::map<std::string, Assigned> assigned_;
   std::map<std::string, std::string> settings_;  // that were changed last, by whose they are
   std::set<std::pair<kafka::BrokerId, std::string>> unheard_;  // of which changes
+  std::set<std::string> unannounced_;  // stored, and no notification has followed (K-OPS-41)
+  zookeeper::Zxid announced_;          // of the last notification
   std::map<std::pair<std::string, std::string>, kafka::Offset> delivered_;
   std::map<std::pair<std::string, std::string>, std::string> readers_;  // by group and partition
   std::map<std::string, kafka::Offset> put_;                            // by sinks

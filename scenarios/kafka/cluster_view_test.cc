@@ -2,7 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "models/broker/controller/zookeeper_schema.h"
 #include "models/client/facts.h"
+#include "models/quorum/facts.h"
 #include "sim/base/format.h"
 #include "sim/simulation.h"
 
@@ -93,49 +95,6 @@ TEST(ClusterView, AwaitsNothingThatTheLeaderHasLost) {
   f.lead(2, {two});
 
   EXPECT_EQ(f.view.partitions().at("t-0").high_watermark, Offset{0});
-}
-
-// K-REP-17: broker 1 has lost what broker 3 has copied, and writes others at those offsets in the
-// same epoch: nothing tells them apart, whoever has the new ones and leads.
-TEST(ClusterView, RemembersWhoseLogHasPartedWithinAnEpoch) {
-  const auto tell = [](Fixture& f) {
-    const auto has = [&](BrokerId broker, std::int64_t end) {
-      f.simulation.record(kafka::BatchAppended{.partition = "t-0",
-                                               .broker = broker,
-                                               .epoch = LeaderEpoch{1},
-                                               .last_offset = Offset(end - 1)});
-    };
-    f.elect(1, {one, two, three});
-    f.lead(1, {one, two, three});
-    has(one, 4);
-    has(three, 4);
-    f.lead(1, {one, two, three});
-    has(one, 9);
-    has(two, 9);
-    f.elect(2, {two, one});
-    f.lead(2, {two, one});
-  };
-  Fixture f;
-  tell(f);
-  EXPECT_TRUE(f.view.has_parted("t-0", {}));
-  EXPECT_FALSE(f.view.has_parted("t-0", {three})) << "nobody else is missing";
-
-  f.elect(3, {three});
-  f.lead(3, {three});
-  EXPECT_TRUE(f.view.has_parted("t-0", {})) << "now it is the others that cannot follow";
-
-  Fixture cut;
-  tell(cut);
-  cut.simulation.record(
-      kafka::LogTruncated{.partition = "t-0", .broker = three, .to = Offset{0}, .why = ""});
-  EXPECT_FALSE(cut.view.has_parted("t-0", {}));
-
-  Fixture joined;
-  tell(joined);
-  joined.simulation.record(
-      kafka::IsrExpanded{.partition = "t-0", .isr = {two, one, three}, .added = {three}});
-  joined.simulation.record(kafka::IsrShrank{.partition = "t-0", .isr = {two, one}});
-  EXPECT_FALSE(joined.view.has_parted("t-0", {})) << "it is missing for another reason";
 }
 
 // K-INV-81: what a group has yet to read.
@@ -255,6 +214,11 @@ TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
   f.simulation.record(kafka::BrokerStarted{.broker = one});
   f.simulation.record(kafka::BrokerStarted{.broker = two});
   f.simulation.record(kafka::SettingsChanged{"topics/t", "retention.ms=1"});
+  EXPECT_TRUE(f.view.unheard_settings().empty()) << "nobody has been told to look";
+  f.simulation.record(
+      zookeeper::ZnodeCreated{.path = kafka::znode::new_config_change(),
+                              .zxid = zookeeper::Zxid(5),
+                              .data = kafka::znode::write_config_change("topics/t")});
   f.simulation.record(kafka::SettingsObeyed{one, "topics/t", "retention.ms=1"});
   f.simulation.record(kafka::SettingsObeyed{two, "topics/t", ""});
 

@@ -22,6 +22,7 @@ class IdleParts {
       const auto topic = partition.substr(0, partition.rfind('-'));
       if (state.high_watermark > kafka::Offset{} && !topic.starts_with("__"))
         written_.insert(topic);
+      if (state.has_had_records) once_written_.insert(topic);
     }
     for (const auto& sink : load.plan.sinks) {
       for (const auto& [topic, table] : sink.tables) read_.insert(topic);
@@ -146,6 +147,8 @@ class IdleParts {
     const auto is_written = [this](const auto& topic) { return written_.contains(topic); };
     if (std::any_of(topics.begin(), topics.end(), is_written)) return {};
     for (const auto& topic : topics) {
+      if (once_written_.contains(topic))
+        return format("Kafka has lost all that was written to the topic {}", topic);
       if (const auto obstacle = load_.obstacles.of_topic(topic)) return obstacle->why;
     }
     const auto source = load_.obstacles.of_sources();
@@ -155,13 +158,14 @@ class IdleParts {
 
   /// Of an empty topic: one with records whose name is nearly the same.
   std::optional<std::string> meant_by(const std::string& topic) const {
-    if (written_.contains(topic)) return std::nullopt;
+    if (once_written_.contains(topic)) return std::nullopt;
     return nearest(topic, {written_.begin(), written_.end()});
   }
 
   const LoadAtEnd& load_;
-  std::set<std::string> written_;  // topics that have had records
-  std::set<std::string> read_;     // those that somebody asks for
+  std::set<std::string> written_;       // topics that have had records
+  std::set<std::string> once_written_;  // also those whose leaders have lost them all
+  std::set<std::string> read_;          // those that somebody asks for
   std::vector<std::string> lines_;
 };
 

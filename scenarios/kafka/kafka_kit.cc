@@ -72,7 +72,9 @@ class KafkaKit : public Kit {
         {"imprecision",
          "a value arrives with less than it had: digits of a number, microseconds, a zone",
          {"C-JSO-62", "C-JSO-63", "C-JSO-64", "C-JSI-63"}},
-        {"divergence", "replicas that never agree again until somebody else leads", {"K-REP-17"}},
+        {"divergence",
+         "replicas that never agree again until somebody else leads",
+         {"K-REP-17", "K-REP-37"}},
         {"outage",
          "something stands still until somebody comes: a partition without its last replica in "
          "sync, a client that knows only brokers that are gone, a group that its settings "

@@ -13,6 +13,7 @@
 #include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -58,12 +59,13 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
     : simulation_(simulation),
       plan_(plan),
       view_(listening(simulation, std::make_shared<ClusterView>())),
-      obstacles_(listening(simulation, std::make_shared<Obstacles>())),
-      vanished_clients_(listening(simulation, std::make_shared<VanishedClients>())) {
+      obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())),
+      vanished_clients_(sim::SharedView<VanishedClients>().fed_by(simulation.trace())),
+      stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
   for (auto& type : workload_types()) loads_.push_back({std::move(type), {}});
   for (const auto& route : plan.routes)
-    rows_.push_back(listening(simulation, std::make_shared<RowTracker>(route)));
+    rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
   simulation.trace().subscribe([exit = broker_exit_](const sim::TraceEvent& event) {
     const auto* exited = event.as<sim::NodeExited>();
     if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
@@ -242,15 +244,16 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
   const auto hold = hold_on_followers(plan_.cluster);
   for (const auto& [partition, line] : view_->unsettled_partitions(gone_)) {
     if (hold) hopeless.push_back({line, hold->clause, hold->why});
-    if (orphaned.contains(partition) || !view_->has_parted(partition, gone_)) continue;
-    const std::string why =
-        "its leader came back without what it had given away, and what others still have at those "
-        "offsets parts from its log";
-    hopeless.push_back({line, "K-REP-17", why});
+    const auto excuse = stuck_followers_->excuse(partition, gone_);
+    if (orphaned.contains(partition) || !excuse) continue;
+    hopeless.push_back({line, excuse->clause, excuse->why});
+    // With enough others in sync everybody goes on.
+    if (std::ssize(view_->partitions().at(partition).isr) >= plan_.most_min_insync) continue;
     for (const auto& each : behind) {
-      if (each.partition == partition) hopeless.push_back({each.line, "K-REP-17", why});
+      if (each.partition == partition || view_->coordinates(partition, each.group))
+        hopeless.push_back({each.line, excuse->clause, excuse->why});
     }
-    refused_rows(partition, why, hopeless);
+    refused_rows(partition, *excuse, hopeless);
   }
   return hopeless;
 }
@@ -290,7 +293,7 @@ bool KafkaWorld::is_stranded(const Behind& behind) const {
   return true;
 }
 
-void KafkaWorld::refused_rows(const std::string& partition, const std::string& why,
+void KafkaWorld::refused_rows(const std::string& partition, const CleanHistory::Excuse& excuse,
                               std::vector<Hopeless>& hopeless) const {
   for (const auto& rows : rows_) {
     if (rows->topic() != topic_of(partition) || !obstacles_->of_topic(rows->topic())) continue;
@@ -300,8 +303,8 @@ void KafkaWorld::refused_rows(const std::string& partition, const std::string& w
         missing.begin(), missing.end(),
         [&](const std::string& key) { return rows->stage_of(key) < RowTracker::Stage::stored; });
     if (count == 0 || !none_is_stored) continue;
-    hopeless.push_back({line_of(*rows, missing.front(), count), "K-REP-17",
-                        format("{} takes no records: {}", partition, why)});
+    hopeless.push_back({line_of(*rows, missing.front(), count), excuse.clause,
+                        format("{} takes no records: {}", partition, excuse.why)});
   }
 }
 
@@ -346,7 +349,8 @@ void KafkaWorld::hopeless_rows(const Orphans& orphaned, std::vector<Hopeless>& h
 
 bool KafkaWorld::is_settled() const {
   const auto is_awaited = [](const auto& rows) { return rows->lacks_rows(); };
-  return std::none_of(rows_.begin(), rows_.end(), is_awaited) && pending().empty() && !is_copying();
+  return std::none_of(rows_.begin(), rows_.end(), is_awaited) && groups_behind(1).empty() &&
+         pending().empty() && !is_copying();
 }
 
 // None of this is demanded, but a run that ends before anything was copied shows nothing.
@@ -372,7 +376,7 @@ std::vector<Pending> KafkaWorld::pending() const {
     pending.push_back({"a producer waits for its last records to be acknowledged", "K-INV-81",
                        why_producers_wait()});
   for (auto& [partition, line] : view_->unsettled_partitions(gone_))
-    pending.push_back({std::move(line), "K-INV-80"});
+    pending.push_back({std::move(line), "K-INV-80", stuck_followers_->why(partition)});
   for (auto& line : view_->unheard_settings()) pending.push_back({std::move(line), "K-OPS-41"});
   auto serving = view_->serving();
   for (const auto broker : gone_) serving.erase(broker);
@@ -429,13 +433,13 @@ std::vector<std::string> KafkaWorld::idle() const {
                      .terminals = clients("commands")});
 }
 
-std::vector<KafkaWorld::Behind> KafkaWorld::groups_behind() const {
+std::vector<KafkaWorld::Behind> KafkaWorld::groups_behind(std::size_t most) const {
   std::vector<Behind> behind;
   for (const auto& group : plan_.consume) {
     if (!group.is_awaited) continue;
     const auto& name = group.workload.config.find("group.id")->second;
     for (const auto& [partition, state] : view_->partitions()) {
-      const auto topic = partition.substr(0, partition.rfind('-'));
+      const auto topic = std::string_view(partition).substr(0, partition.rfind('-'));
       const auto& topics = group.workload.topics;
       if (std::find(topics.begin(), topics.end(), topic) == topics.end()) continue;
       const auto next = view_->delivered(name, partition);
@@ -443,6 +447,7 @@ std::vector<KafkaWorld::Behind> KafkaWorld::groups_behind() const {
         behind.push_back({name, partition,
                           format("group {} has read {} up to {} of {}", name, partition, next,
                                  state.high_watermark)});
+        if (behind.size() == most) return behind;
       }
     }
   }

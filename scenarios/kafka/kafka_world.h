@@ -1,6 +1,7 @@
 // The platform of one run, with its operator and its workloads.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,6 +12,7 @@
 #include "scenarios/kafka/checkers/copy_work.h"
 #include "scenarios/kafka/checkers/obstacles.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
+#include "scenarios/kafka/checkers/stuck_followers.h"
 #include "scenarios/kafka/checkers/vanished_clients.h"
 #include "scenarios/kafka/cluster_view.h"
 #include "scenarios/kafka/kafka_plan.h"
@@ -60,8 +62,8 @@ class KafkaWorld : public World {
   std::string why_producers_wait() const;
   using Orphans = std::map<std::string, std::vector<kafka::BrokerId>>;
   void hopeless_rows(const Orphans& orphaned, std::vector<Hopeless>& hopeless) const;
-  /// Rows that wait for a partition whose followers have stopped for good, and `why`.
-  void refused_rows(const std::string& partition, const std::string& why,
+  /// Rows that wait for a partition whose followers have stopped for good.
+  void refused_rows(const std::string& partition, const CleanHistory::Excuse& excuse,
                     std::vector<Hopeless>& hopeless) const;
   // What a group has yet to read of a partition.
   struct Behind {
@@ -69,7 +71,7 @@ class KafkaWorld : public World {
     std::string partition;
     std::string line;
   };
-  std::vector<Behind> groups_behind() const;
+  std::vector<Behind> groups_behind(std::size_t most = SIZE_MAX) const;
   /// Whether whoever should read it knows only brokers that are gone (K-CON-13).
   bool is_stranded(const Behind& each) const;
   void hopeless_groups(const std::vector<Behind>& behind, std::vector<Hopeless>& hopeless) const;
@@ -77,9 +79,10 @@ class KafkaWorld : public World {
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
   std::shared_ptr<ClusterView> view_;
-  std::vector<std::shared_ptr<RowTracker>> rows_;
-  std::shared_ptr<Obstacles> obstacles_;
-  std::shared_ptr<VanishedClients> vanished_clients_;
+  std::vector<std::shared_ptr<const RowTracker>> rows_;
+  std::shared_ptr<const Obstacles> obstacles_;
+  std::shared_ptr<const VanishedClients> vanished_clients_;
+  std::shared_ptr<const StuckFollowers> stuck_followers_;
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::vector<Load> loads_;          // one for each type

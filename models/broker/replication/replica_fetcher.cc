@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "models/broker/follower_facts.h"
 #include "models/broker/replication_defects.h"
 #include "models/broker/replication_probes.h"
 #include "models/protocol/list_offsets.h"
@@ -211,6 +212,8 @@ void ReplicaFetcher::handle_data(Followed& followed, const FetchPosition& asked,
   // The call may have blocked: look the entry up again, it may be another one's by now.
   Followed* still = current(partition.id(), asked);
   if (still == nullptr) return;
+  if (done.error().code == ErrorCode::offset_out_of_range)
+    node_.record(PartitionFailed{partition.name(), settings_.self, settings_.leader, asked.offset});
   if (done.error().code == ErrorCode::corrupt_message) {
     back_off(*still);
   } else {

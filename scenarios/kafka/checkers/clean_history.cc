@@ -46,9 +46,15 @@ const CleanHistory::Excuse* CleanHistory::excuse(const std::string& partition, k
   if (found == partitions_.end()) return nullptr;
   const auto& losses = found->second.losses;
   const auto next = losses.upper_bound({epoch, offset});
-  if (next == losses.begin()) return nullptr;
-  const auto& [batch, loss] = *std::prev(next);
-  return batch.first == epoch && offset <= loss.last ? loss.excuse.get() : nullptr;
+  if (next != losses.begin()) {
+    const auto& [batch, loss] = *std::prev(next);
+    if (batch.first == epoch && offset <= loss.last) return loss.excuse.get();
+  }
+  for (const auto& gap : found->second.lost_gaps) {
+    if (epoch <= gap.last_epoch && gap.range.from <= offset && offset < gap.range.to)
+      return gap.excuse.get();
+  }
+  return nullptr;
 }
 
 const CleanHistory::Excuse* CleanHistory::excuse(const std::string& partition) const {
@@ -81,7 +87,8 @@ void CleanHistory::append(const kafka::BatchAppended& fact) {
   auto& replica = partition.replicas[fact.broker];
   // Either it is what was lost, or what all have agreed on since.
   replica.taken.erase(replica.taken.begin(), replica.taken.upper_bound(fact.last_offset));
-  if (fact.base_sequence >= 0) replica.producers.insert(fact.producer_id);
+  if (replica.taken.empty()) replica.gaps.clear();
+  was_producer_new_ = fact.base_sequence >= 0 && replica.producers.insert(fact.producer_id).second;
   if (fact.as_leader && partition.torn && fact.epoch == partition.led_in &&
       others_reach_beyond(fact)) {
     partition.losses.insert_or_assign({fact.epoch, fact.base_offset},
@@ -105,7 +112,10 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
   if (log != nullptr && fact.log_end < log->end) {
     replica.producers.clear();
     auto batch = log->batches.lower_bound(fact.log_end);
+    auto next = fact.log_end;
     for (; batch != log->batches.end(); ++batch) {
+      if (next < batch->first) replica.gaps.push_back({next, batch->first});
+      next = batch->second.last_offset + 1;
       const bool was_synced = batch->second.last_offset < replica.durable;
       if (is_damaged || (replica.lost_power && !was_synced)) replica.taken.insert(*batch);
     }
@@ -149,6 +159,11 @@ void CleanHistory::lead(const kafka::BecameLeader& fact) {
              fact.leader, std::prev(taken.end())->second.last_offset + 1),
       "K-INV-1 (precondition: clean history under F3)"});
   partition.lose(taken, why);
+  for (const auto& gap : std::exchange(partition.replicas[fact.leader].gaps, {})) {
+    partition.lost_gaps.push_back({{std::max(gap.from, fact.epoch_start), gap.to},
+                                   std::prev(taken.end())->second.epoch,
+                                   why});
+  }
   if (leads_again) partition.torn = why;
   taken.clear();
 }

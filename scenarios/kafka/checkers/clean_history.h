@@ -40,12 +40,19 @@ class CleanHistory {
   /// Whether the broker's log of the partition may hold a batch of the producer.
   bool may_know(const std::string& partition, kafka::BrokerId broker,
                 kafka::ProducerId producer) const;
+  /// Whether the batch that was appended last is the first of its producer in that log.
+  bool was_producer_new() const { return was_producer_new_; }
   /// What every replica holds.
   const ReplicaLogs& logs() const { return logs_; }
 
  private:
+  struct Range {
+    kafka::Offset from;
+    kafka::Offset to;
+  };
   struct Replica {
     LoggedBatches taken;      // by a power loss, and not replaced since
+    std::vector<Range> gaps;  // among them, where compaction or retention had left nothing
     kafka::Offset durable{};  // all below it was synced: no power loss takes it
     bool lost_power = false;  // since the log was loaded last
     bool lost_disk = false;   // likewise
@@ -60,15 +67,22 @@ class CleanHistory {
     kafka::Offset last;
     std::shared_ptr<const Excuse> excuse;
   };
+  /// Offsets that are given out anew, although whatever stood there had gone before the loss.
+  struct LostGap {
+    Range range;
+    kafka::LeaderEpoch last_epoch;  // of what may have stood there
+    std::shared_ptr<const Excuse> excuse;
+  };
   struct Partition {
     std::map<kafka::BrokerId, Replica> replicas;
     kafka::LeaderEpoch led_in{-1};           // the latest
     std::optional<kafka::BrokerId> unclean;  // elected although not in sync; has yet to take over
     std::map<std::pair<kafka::LeaderEpoch, kafka::Offset>, Loss> losses;
+    std::vector<LostGap> lost_gaps;
     std::shared_ptr<const Excuse> latest;
     // Its leader came back in its own epoch without what it had given away. The others cannot tell:
     // what it writes now where they have records already is counted as theirs and may never reach
-    // them (K-REP-17).
+    // them (K-REP-37).
     std::shared_ptr<const Excuse> torn;
 
     void lose(const LoggedBatches& batches, const std::shared_ptr<const Excuse>& why);
@@ -84,6 +98,7 @@ class CleanHistory {
   std::map<std::string, Partition> partitions_;
   DiskDamage damage_;
   ReplicaLogs logs_;
+  bool was_producer_new_ = false;
 };
 
 }  // namespace logquake::scenario

@@ -91,7 +91,7 @@ TEST(CleanHistory, ExcusesNothingWhereTheVictimHadItsRecordsAgain) {
   EXPECT_EQ(History().lose_power(2).load(2, 7).lead(3, 2).excused(), Offsets{});
 }
 
-// The others cannot tell what it writes now from what it gave them before (K-REP-17), but they copy
+// The others cannot tell what it writes now from what it gave them before (K-REP-37), but they copy
 // what comes after that: 10 and 11 are as safe as ever.
 TEST(CleanHistory, ExcusesWhatALeaderWritesThatCameBackInItsEpochWithoutItsRecords) {
   const auto excused_where_it_leads_again_in = [](std::int32_t epoch) {
@@ -168,6 +168,16 @@ TEST(CleanHistory, ExcusesWhatAnUncleanLeaderNeverHad) {
   EXPECT_EQ(history.excused(1), (Offsets{10, 11, 12, 13, 14}));
   EXPECT_EQ(history.excused(2), Offsets{});
   EXPECT_EQ(history.lead(1, 3).excused(2), Offsets{}) << "the next election was clean";
+}
+
+TEST(CleanHistory, ExcusesOffsetsThatWereCompactedAwayAmongWhatIsLost) {
+  History history;
+  history.append(2, 13, 15, 1);
+
+  history.lose_power(2).load(2, 9).lead(2, 2).append(2, 9, 15, 2);
+
+  EXPECT_EQ(history.excused(1), (Offsets{9, 10, 11, 12, 13, 14}));
+  EXPECT_EQ(history.excused(2), Offsets{});
 }
 
 }  // namespace

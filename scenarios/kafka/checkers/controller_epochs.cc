@@ -7,6 +7,7 @@
 #include "scenarios/kafka/checkers/controller_writes.h"
 #include "scenarios/kafka/cluster_view.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -17,7 +18,8 @@ class ControllerEpochs : public Checker {
     if (const auto* created = event.as<zookeeper::SessionCreated>()) {
       if (const auto broker = broker_of_node(created->client)) brokers_[created->session] = *broker;
     }
-    const auto heard = writes_.hear(event);
+    writes_.on_fact(event);
+    const auto& heard = writes_->heard();
     if (const auto* untold = std::get_if<Untold>(&heard)) {
       if (untold->is_loss) term_ = {};
       is_certain_ = false;
@@ -77,7 +79,7 @@ class ControllerEpochs : public Checker {
         {term_.fact});
   }
 
-  ControllerWrites writes_;
+  sim::SharedView<ControllerWrites> writes_;
   std::map<zookeeper::SessionId, kafka::BrokerId> brokers_;  // of every session so far
   Term term_;
   bool is_certain_ = true;  // whether the last election has been told

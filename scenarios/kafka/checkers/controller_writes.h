@@ -44,6 +44,9 @@ class ControllerWrites {
   /// What the fact says of controllers. Of the accounts that the members of an ensemble give of a
   /// transaction only the first counts.
   Heard hear(const sim::TraceEvent& event);
+  /// The same for several listeners.
+  void on_fact(const sim::TraceEvent& event) { heard_ = hear(event); }
+  const Heard& heard() const { return heard_; }
 
  private:
   Heard on_created(const zookeeper::ZnodeCreated& created);
@@ -67,6 +70,7 @@ class ControllerWrites {
     std::optional<kafka::BrokerId> broker;
   };
 
+  Heard heard_;
   FirstTold told_;
   std::map<std::string, Known> states_;
   Candidate candidate_;  // of the last /controller that was created

@@ -4,6 +4,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/controller_writes.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -11,7 +12,8 @@ namespace {
 class ControllersTakeTurns : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
-    const auto heard = writes_.hear(event);
+    writes_.on_fact(event);
+    const auto& heard = writes_->heard();
     if (const auto* untold = std::get_if<Untold>(&heard)) {
       if (untold->is_loss) term_ = {};
       is_certain_ = false;
@@ -52,7 +54,7 @@ class ControllersTakeTurns : public Checker {
                        {term_.fact});
   }
 
-  ControllerWrites writes_;
+  sim::SharedView<ControllerWrites> writes_;
   Term term_;
   bool is_certain_ = true;  // whether the last election has been told
   std::int64_t judged_ = 0;

@@ -17,6 +17,7 @@
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -120,7 +121,7 @@ class CommitsSurvive : public Checker {
       const auto count = static_cast<std::int32_t>(places_.size());
       stored.place =
           format("{}-{}", kafka::offsets_topic, kafka::partition_of_group(fact.group, count));
-      const auto* log = history_.logs().find(stored.place, fact.coordinator);
+      const auto* log = history_->logs().find(stored.place, fact.coordinator);
       if (log != nullptr && !log->batches.empty()) {
         const auto& [base, batch] = *std::prev(log->batches.end());
         stored.written_below = base;
@@ -146,7 +147,7 @@ class CommitsSurvive : public Checker {
                        1, {stored.fact, *stored.expired});
       return;
     }
-    const auto* excuse = history_.excuse(stored.place, stored.written_below, stored.epoch);
+    const auto* excuse = history_->excuse(stored.place, stored.written_below, stored.epoch);
     if (excuse != nullptr) {
       findings.anomaly(excuse->clause,
                        format("group {} begins {} below its stored position: {}: {}", set.group,
@@ -162,7 +163,7 @@ class CommitsSurvive : public Checker {
   }
 
   bool must_judge_;
-  CleanHistory history_;
+  sim::SharedView<CleanHistory> history_;
   std::set<std::string> places_;  // partitions of __consumer_offsets
   std::map<GroupPartition, Stored> stored_;
   std::map<std::pair<std::string, std::string>, Stored> awaited_;  // member, partition

@@ -124,12 +124,12 @@ void Obstacles::on_broker_fact(const sim::TraceEvent& event) {
   } else if (const auto* created = event.as<kafka::TopicCreated>()) {
     refused_topics_.erase(created->topic);
   } else if (const auto* refused = event.as<kafka::ProduceRefused>()) {
-    refused_[topic_of(refused->partition)] =
+    refused_[refused->partition] =
         Obstacle{format("broker {} refuses records of {}: {}", refused->broker, refused->partition,
                         refused->error),
                  {event.id}};
   } else if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
-    if (!refused_.empty()) refused_.erase(topic_of(acknowledged->partition));
+    refused_.erase(acknowledged->partition);
   }
 }
 
@@ -197,6 +197,7 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
     }
     case RowTracker::Stage::read: {
       if (auto known = of_connector("source", route.from)) return *known;
+      if (auto known = of_topic(rows.topic())) return *known;
       return {"the source connector has read it, and Kafka has not acknowledged it"};
     }
     case RowTracker::Stage::stored: {
@@ -236,11 +237,14 @@ std::string Obstacles::why_unput(const std::string& topic) const {
 }
 
 std::optional<Obstacle> Obstacles::of_topic(const std::string& topic) const {
-  for (const auto* known : {&refused_topics_, &refused_}) {
-    const auto found = known->find(topic);
-    if (found != known->end()) return found->second;
+  if (const auto found = refused_topics_.find(topic); found != refused_topics_.end())
+    return found->second;
+  std::optional<Obstacle> latest;
+  for (const auto& [partition, refusal] : refused_) {
+    if (topic_of(partition) == topic && (!latest || latest->facts < refusal.facts))
+      latest = refusal;
   }
-  return std::nullopt;
+  return latest;
 }
 
 std::optional<Obstacle> Obstacles::of_sink(const std::string& topic) const {

@@ -67,7 +67,7 @@ class Obstacles {
   std::set<std::string> databases_;                 // their machines
   std::optional<Obstacle> worker_;                  // it cannot start
   std::map<std::string, Obstacle> refused_topics_;  // that cannot be created
-  std::map<std::string, Obstacle> refused_;         // the last refusal of a produce, by topic
+  std::map<std::string, Obstacle> refused_;         // the last refusal of a produce, by partition
   std::map<std::string, Obstacle> exits_;           // why its program ended, by machine
   std::map<std::string, std::string> machines_;     // the last one known of a group
   std::map<std::string, Obstacle> states_;          // of groups that are not stable

@@ -30,10 +30,14 @@ const database::ColumnImage* find_column(const database::RowImage& row, std::str
 std::string text_of(const database::ColumnImage& column) { return column.value.value_or("NULL"); }
 
 RowTracker::Image image_of(const database::RowImage& row) {
-  std::map<std::string, std::string> columns;
-  for (const auto& column : row) columns[column.column] = text_of(column);
+  std::vector<const database::ColumnImage*> columns;
+  columns.reserve(row.size());
+  for (const auto& column : row) columns.push_back(&column);
+  std::sort(columns.begin(), columns.end(),
+            [](const auto* one, const auto* other) { return one->column < other->column; });
   std::string image;
-  for (const auto& [name, value] : columns) image += format("{}={};", name, value);
+  for (const auto* column : columns)
+    image.append(column->column).append("=").append(text_of(*column)).append(";");
   return image;
 }
 
@@ -50,6 +54,11 @@ std::optional<std::string> field_in(std::string_view value, const std::string& n
 }
 
 }  // namespace
+
+sim::SharedView<RowTracker> shared_rows(RowRoute route) {
+  auto name = format("{} to {} by {}", route.from, route.to, route.key);
+  return {std::move(name), RowTracker(std::move(route))};
+}
 
 void RowTracker::on_fact(const sim::TraceEvent& event) {
   history_.on_fact(event);
@@ -86,7 +95,7 @@ void RowTracker::note_query(const connect::QueryStarted& query) {
     seen_by_queries_ = std::max(seen_by_queries_, query.reached);
   seen_stamp_ = std::max(seen_stamp_, query.reached_timestamp);
   seen_commit_ = query.seen_commit;
-  if (query.seen_commit == 0) return;
+  if (query.seen_commit == 0 || highest_commit_.value() <= query.seen_commit) return;
   // Rows may have been committed after the answer's view was made, and told of before the answer.
   for (const auto& key : unread_) {
     auto& row = source_.at(key);
@@ -103,8 +112,8 @@ void RowTracker::note_read(const connect::RecordRead& read) {
   // {"table":"users"}, or {"protocol":"1","table":"mydb.users"}.
   const auto table = route_.from.substr(route_.from.find('.') + 1);
   const auto& partition = read.source_partition;
-  if (partition.find(format("\"{}\"", route_.from)) == std::string::npos &&
-      partition.find(format("\"{}\"", table)) == std::string::npos)
+  if (partition.find('"' + route_.from + '"') == std::string::npos &&
+      partition.find('"' + table + '"') == std::string::npos)
     return;
   topic_ = read.topic;
   const auto key = field_in(read.value, route_.key);
@@ -249,6 +258,7 @@ void RowTracker::commit_source(const database::RowImage& row, database::CommitNu
   known.rows.push_back(row);
   known.is_deleted = false;
   known.commit = commit;
+  highest_commit_ = std::max(highest_commit_, commit);
   known.fact = fact;
 }
 
@@ -457,13 +467,13 @@ std::optional<RowTracker::Excuse> RowTracker::excused(const SourceRow& row) cons
 }
 
 std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) const {
-  if (const auto* lost = history_.excuse(place.partition, place.offset, place.epoch)) return *lost;
+  if (const auto* lost = history_->excuse(place.partition, place.offset, place.epoch)) return *lost;
   const auto topic = deleted_topics_.find(topic_of(place.partition));
   if (topic != deleted_topics_.end() && place.fact < topic->second)
     return Excuse{format("topic {} was deleted before the sink had read them", topic->first),
                   "K-CTL-17"};
   if (was_put(place)) return std::nullopt;
-  const auto& partitions = history_.logs().partitions();
+  const auto& partitions = history_->logs().partitions();
   const auto logs = partitions.find(place.partition);
   if (logs == partitions.end()) return std::nullopt;
   const bool is_retired =

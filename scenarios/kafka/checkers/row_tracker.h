@@ -18,6 +18,7 @@
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/row_route.h"
 #include "sim/trace/fact.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 
@@ -99,7 +100,7 @@ class RowTracker {
 
   /// The commit of the transaction that brought the row.
   sim::EventId commit_of(const TargetRow& row) const;
-  const ReplicaLogs& logs() const { return history_.logs(); }
+  const ReplicaLogs& logs() const { return history_->logs(); }
 
   Origin origin_of(const TargetRow& row) const;
   /// Whether one version of a row became the other on its way.
@@ -165,14 +166,15 @@ class RowTracker {
   std::string latest_conflict_;    // whose row it is
   std::set<std::string> unsaved_;  // keys that the target's server had and lost by its settings
   std::int64_t seen_by_queries_ = -1;
-  std::string seen_stamp_;        // likewise, of the time stamps
-  std::int64_t seen_commit_ = 0;  // by the last query; 0 where the server does not say
+  std::string seen_stamp_;                   // likewise, of the time stamps
+  std::int64_t seen_commit_ = 0;             // by the last query; 0 where the server does not say
+  database::CommitNumber highest_commit_{};  // of any row of the source
   std::string mode_;
   std::string topic_;
   std::string source_server_;
   std::string target_server_;
   bool lacks_key_ = false;
-  CleanHistory history_;
+  sim::SharedView<CleanHistory> history_;
   /// What was read at one source partition and offset: one row or, where the mode has no offsets of
   /// its own, rows in the order of their reading.
   struct Reading {
@@ -188,5 +190,8 @@ class RowTracker {
   std::map<std::string, std::map<std::int64_t, std::int64_t>> puts_;  // partition: first, end
   std::map<std::string, sim::EventId> deleted_topics_;
 };
+
+/// One tracker for all who follow the same route in a run.
+sim::SharedView<RowTracker> shared_rows(RowRoute route);
 
 }  // namespace logquake::scenario

@@ -11,6 +11,7 @@
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "scenarios/kafka/checkers/vanished_clients.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -18,62 +19,62 @@ namespace {
 class RowsConverge : public Checker {
  public:
   RowsConverge(RowRoute route, bool is_asked_for)
-      : rows_(std::move(route)), is_asked_for_(is_asked_for) {}
+      : rows_(shared_rows(std::move(route))), is_asked_for_(is_asked_for) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     rows_.on_fact(event);
     obstacles_.on_fact(event);
     vanished_clients_.on_fact(event);
     if (const auto* inserted = event.as<database::RowInserted>()) {
-      if (inserted->table == rows_.route().to) check_invention(inserted->key, findings);
+      if (inserted->table == rows_->route().to) check_invention(inserted->key, findings);
     } else if (const auto* updated = event.as<database::RowUpdated>()) {
-      if (updated->table == rows_.route().to) check_invention(updated->key, findings);
+      if (updated->table == rows_->route().to) check_invention(updated->key, findings);
     }
   }
 
   void at_end(const Ending& ending, Findings& findings) override {
-    const auto& route = rows_.route();
-    if (rows_.source().empty()) {
+    const auto& route = rows_->route();
+    if (rows_->source().empty()) {
       if (!is_asked_for_) return;
       findings.unknown(format("no row was ever in {}: there is nothing to compare with {}",
                               route.from, route.to));
       return;
     }
-    if (!rows_.is_keyed()) {
+    if (!rows_->is_keyed()) {
       findings.unknown(format("{} and {} have no common column {}, by which rows are told apart",
                               route.from, route.to, route.key));
       return;
     }
     if (ending.healed) check_arrival(findings);
-    for (const auto& silence : obstacles_.ended_silences()) {
+    for (const auto& silence : obstacles_->ended_silences()) {
       findings.anomaly("C-DB-90", silence.why + "; somebody had to restart it", 1, silence.facts);
     }
-    for (const auto& client : vanished_clients_.ended())
+    for (const auto& client : vanished_clients_->ended())
       findings.anomaly("C-DB-91", client.why + "; somebody had to end its session", 1,
                        client.facts);
     check_losses(findings);
     check_copies(findings);
     check_versions(findings);
-    findings.promise(
-        "C-INV-63", format("{} rows of {} and {} of {} compared", rows_.source().size(), route.from,
-                           rows_.target().size(), route.to));
+    findings.promise("C-INV-63",
+                     format("{} rows of {} and {} of {} compared", rows_->source().size(),
+                            route.from, rows_->target().size(), route.to));
   }
 
  private:
   // C-INV-18: a row that arrives was committed at the source.
   void check_invention(const std::string& row_key, Findings& findings) {
-    const auto found = rows_.target().find(row_key);
-    if (found == rows_.target().end()) return;  // of the table's own initial SQL
+    const auto found = rows_->target().find(row_key);
+    if (found == rows_->target().end()) return;  // of the table's own initial SQL
     const auto& row = found->second;
-    const auto& route = rows_.route();
-    if (!rows_.is_keyed()) return;  // told at the end
-    const auto origin = rows_.origin_of(row);
+    const auto& route = rows_->route();
+    if (!rows_->is_keyed()) return;  // told at the end
+    const auto origin = rows_->origin_of(row);
     for (const auto& limit : origin.limits) {
       findings.anomaly(limit.clause, format("from {} to {} {}", route.from, route.to, limit.about),
                        1, {row.fact});
     }
     if (origin.is_known) return;
-    if (const auto* conflict = rows_.latest_conflict(); conflict && conflict->fact == row.fact) {
+    if (const auto* conflict = rows_->latest_conflict(); conflict && conflict->fact == row.fact) {
       findings.anomaly("C-JSI-21",
                        format("an upsert changed another row of {} than its own, for a unique key "
                               "there has the value of both",
@@ -87,20 +88,20 @@ class RowsConverge : public Checker {
 
   // What the row should have been, for people to compare.
   std::string versions_of(const std::string& key) const {
-    const auto source = rows_.source().find(key);
-    if (source == rows_.source().end() || source->second.versions.empty())
-      return format(" (it has no row {}={})", rows_.route().key, key);
+    const auto source = rows_->source().find(key);
+    if (source == rows_->source().end() || source->second.versions.empty())
+      return format(" (it has no row {}={})", rows_->route().key, key);
     return format(" (there it is {})", source->second.versions.back());
   }
 
   void check_arrival(Findings& findings) {
-    const auto& route = rows_.route();
+    const auto& route = rows_->route();
     std::int64_t count = 0;
-    const auto missing = rows_.missing(1, count);
+    const auto missing = rows_->missing(1, count);
     if (count == 0) return;
     const auto& first = missing.front();
-    auto obstacle = obstacles_.of_row(rows_, first);
-    obstacle.facts.insert(obstacle.facts.begin(), rows_.source().at(first).fact);
+    auto obstacle = obstacles_->of_row(*rows_, first);
+    obstacle.facts.insert(obstacle.facts.begin(), rows_->source().at(first).fact);
     findings.violation(
         "C-INV-12",
         format("{} row{} of {} never reached {}, the first of them {}={}: {}", count,
@@ -110,15 +111,15 @@ class RowsConverge : public Checker {
 
   // Rows that nobody can bring any more, and those that the connector may never have read.
   void check_losses(Findings& findings) const {
-    const auto& route = rows_.route();
-    for (const auto& [reason, rows] : rows_.lost_in_kafka()) {
+    const auto& route = rows_->route();
+    for (const auto& [reason, rows] : rows_->lost_in_kafka()) {
       findings.anomaly(reason.first,
                        format("rows of {} never reach {}: {}", route.from, route.to, reason.second),
                        rows);
     }
-    const bool has_stamps = rows_.mode().starts_with("timestamp");
-    for (const auto& [key, row] : rows_.source()) {
-      if (!row.is_missed() || row.is_deleted || rows_.copies().contains(key)) continue;
+    const bool has_stamps = rows_->mode().starts_with("timestamp");
+    for (const auto& [key, row] : rows_->source()) {
+      if (!row.is_missed() || row.is_deleted || rows_->copies().contains(key)) continue;
       findings.anomaly(has_stamps ? "C-JSO-73" : "C-JSO-72",
                        format("rows of {} were committed after a query had read past their {}: "
                               "they are never read",
@@ -138,22 +139,22 @@ class RowsConverge : public Checker {
   };
 
   void check_copies(Findings& findings) const {
-    RowCopies reasons(rows_);
+    RowCopies reasons(*rows_);
     Copies updated;
     Copies read_again;
     Copies stored_again;
     Copies inserted_again;
-    for (const auto& [key, copies] : rows_.copies()) {
+    for (const auto& [key, copies] : rows_->copies()) {
       if (copies < 2) continue;
-      const auto source = rows_.source().find(key);
-      const auto versions = source == rows_.source().end() || !rows_.reads_updates()
+      const auto source = rows_->source().find(key);
+      const auto versions = source == rows_->source().end() || !rows_->reads_updates()
                                 ? std::size_t{1}
                                 : std::max<std::size_t>(source->second.versions.size(), 1);
       const auto updates = std::min(copies, static_cast<std::int64_t>(versions)) - 1;
       updated.add(updates, reasons.commits(key));
       const auto extra = copies - 1 - updates;
       if (extra == 0) continue;
-      if (rows_.mode() == "bulk") {
+      if (rows_->mode() == "bulk") {
         read_again.add(extra, reasons.commits(key));
         continue;
       }
@@ -176,14 +177,14 @@ class RowsConverge : public Checker {
   void tell(std::string clause, std::string_view how, const Copies& copies,
             Findings& findings) const {
     if (copies.count == 0) return;
-    findings.anomaly(std::move(clause), format("rows stand in {} {}", rows_.route().to, how),
+    findings.anomaly(std::move(clause), format("rows stand in {} {}", rows_->route().to, how),
                      copies.count, copies.facts);
   }
 
   /// Why the target has another version of the row than the last, by clause and reason.
   std::pair<std::string, std::string> why_outdated(const RowTracker::SourceRow& row) const {
-    const auto& route = rows_.route();
-    if (!rows_.reads_updates()) {
+    const auto& route = rows_->route();
+    if (!rows_->reads_updates()) {
       return {"C-JSO-70", format("rows of {} were updated after they had been read: {} keeps the "
                                  "version read first",
                                  route.from, route.to)};
@@ -202,10 +203,10 @@ class RowsConverge : public Checker {
   }
 
   void check_versions(Findings& findings) const {
-    const auto& route = rows_.route();
+    const auto& route = rows_->route();
     std::map<std::string, std::vector<const database::RowImage*>> arrived;
-    for (const auto& [row_key, row] : rows_.target()) arrived[row.key].push_back(&row.row);
-    for (const auto& [key, row] : rows_.source()) {
+    for (const auto& [row_key, row] : rows_->target()) arrived[row.key].push_back(&row.row);
+    for (const auto& [key, row] : rows_->source()) {
       const auto copies = arrived.find(key);
       if (copies == arrived.end() || row.rows.empty()) continue;
       if (row.is_deleted) {
@@ -218,19 +219,19 @@ class RowsConverge : public Checker {
       const auto& latest = row.rows.back();
       const bool has_latest =
           std::any_of(copies->second.begin(), copies->second.end(),
-                      [&](const auto* copy) { return rows_.is_carried(latest, *copy); });
-      if (has_latest || rows_.is_overwritten(key)) continue;
-      const bool is_awaited = rows_.reads_updates() && !row.is_missed() && !row.is_overtaken();
+                      [&](const auto* copy) { return rows_->is_carried(latest, *copy); });
+      if (has_latest || rows_->is_overwritten(key)) continue;
+      const bool is_awaited = rows_->reads_updates() && !row.is_missed() && !row.is_overtaken();
       if (is_awaited) continue;  // told as missing where all has healed
       auto [clause, why] = why_outdated(row);
       findings.anomaly(std::move(clause), std::move(why), 1, {row.fact});
     }
   }
 
-  RowTracker rows_;
+  sim::SharedView<RowTracker> rows_;
   bool is_asked_for_;
-  Obstacles obstacles_;
-  VanishedClients vanished_clients_;
+  sim::SharedView<Obstacles> obstacles_;
+  sim::SharedView<VanishedClients> vanished_clients_;
 };
 
 CheckerFactory factory_of(RowRoute route, bool is_asked_for) {

@@ -14,6 +14,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -95,8 +96,8 @@ class TableIsFold : public Checker {
   /// Of the batch that has the record, in whatever log.
   kafka::LeaderEpoch epoch_of(const std::string& partition, kafka::Offset offset) const {
     kafka::LeaderEpoch epoch;
-    const auto logs = history_.logs().partitions().find(partition);
-    if (logs == history_.logs().partitions().end()) return epoch;
+    const auto logs = history_->logs().partitions().find(partition);
+    if (logs == history_->logs().partitions().end()) return epoch;
     for (const auto& [broker, log] : logs->second.replicas) {
       const auto next = log.batches.upper_bound(offset);
       if (next == log.batches.begin()) continue;
@@ -139,7 +140,7 @@ class TableIsFold : public Checker {
     std::int64_t lost = 0;
     const CleanHistory::Excuse* excuse = nullptr;
     for (const auto& [key, last] : fold_) {
-      const auto* own = history_.excuse(last.partition, last.offset, last.epoch);
+      const auto* own = history_->excuse(last.partition, last.offset, last.epoch);
       if (own == nullptr) continue;
       excuse = own;
       ++lost;
@@ -167,7 +168,7 @@ class TableIsFold : public Checker {
   std::map<std::pair<std::string, std::int32_t>, std::map<std::string, std::int64_t>> open_puts_;
   std::map<std::string, std::int64_t> newest_;  // offset that was put of a partition
   std::int64_t belated_ = 0;                    // records that may have been put after newer ones
-  CleanHistory history_;
+  sim::SharedView<CleanHistory> history_;
 };
 
 }  // namespace

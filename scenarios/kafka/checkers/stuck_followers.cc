@@ -1,0 +1,60 @@
+#include "scenarios/kafka/checkers/stuck_followers.h"
+
+#include <algorithm>
+
+#include "models/broker/facts.h"
+
+namespace logquake::scenario {
+
+void StuckFollowers::on_fact(const sim::TraceEvent& event) {
+  if (const auto* failed = event.as<kafka::PartitionFailed>()) {
+    give_up(*failed);
+  } else if (const auto* follows = event.as<kafka::BecameFollower>()) {
+    partitions_[follows->partition].stuck.erase(follows->broker);  // it tries again
+  } else if (const auto* leads = event.as<kafka::BecameLeader>()) {
+    auto& partition = partitions_[leads->partition];
+    partition.stuck.erase(leads->leader);
+    auto& from = partition.led_again_from;
+    if (leads->epoch == partition.led_in)
+      from = std::min(from.value_or(leads->epoch_start), leads->epoch_start);
+    partition.led_in = std::max(partition.led_in, leads->epoch);
+  } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
+    auto& start = partitions_[moved->partition].starts[moved->broker];
+    start = std::max(start, moved->log_start);
+  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
+    std::erase_if(partitions_,
+                  [&](const auto& entry) { return topic_of(entry.first) == deleted->topic; });
+  }
+}
+
+void StuckFollowers::give_up(const kafka::PartitionFailed& fact) {
+  auto& partition = partitions_[fact.partition];
+  auto& stuck = partition.stuck[fact.broker];
+  stuck = {fact.sentence(), std::nullopt};
+  if (partition.led_again_from && *partition.led_again_from < fact.log_end) {
+    stuck.excuse = {stuck.said + ": a leader came back in its own epoch and gave offsets out anew",
+                    "K-REP-37"};
+  } else if (fact.log_end < partition.starts[fact.leader]) {
+    stuck.excuse = {
+        stuck.said + ": a restart brought back records whose epochs the leader had dropped",
+        "K-REP-17"};
+  }
+}
+
+std::string StuckFollowers::why(const std::string& partition) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end() || found->second.stuck.empty()) return {};
+  return found->second.stuck.begin()->second.said;
+}
+
+std::optional<CleanHistory::Excuse> StuckFollowers::excuse(
+    const std::string& partition, const std::set<kafka::BrokerId>& gone) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end()) return std::nullopt;
+  for (const auto& [broker, stuck] : found->second.stuck) {
+    if (stuck.excuse && !gone.contains(broker)) return stuck.excuse;
+  }
+  return std::nullopt;
+}
+
+}  // namespace logquake::scenario

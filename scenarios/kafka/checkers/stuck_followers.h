@@ -1,0 +1,42 @@
+// Followers that have given up on a partition, and whether Kafka's own would have: only where
+// leader epochs could not tell them what to cut off. Source: K-REP-17, K-REP-37.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "models/broker/follower_facts.h"
+#include "scenarios/kafka/checkers/clean_history.h"
+#include "sim/trace/fact.h"
+
+namespace logquake::scenario {
+
+class StuckFollowers {
+ public:
+  void on_fact(const sim::TraceEvent& event);
+
+  /// What one of the partition's followers said when it gave up; empty where none has.
+  std::string why(const std::string& partition) const;
+  /// By which rule one that is not `gone` may never follow again; nothing where none says so.
+  std::optional<CleanHistory::Excuse> excuse(const std::string& partition,
+                                             const std::set<kafka::BrokerId>& gone) const;
+
+ private:
+  struct Stuck {
+    std::string said;
+    std::optional<CleanHistory::Excuse> excuse;
+  };
+  struct Partition {
+    std::map<kafka::BrokerId, Stuck> stuck;
+    kafka::LeaderEpoch led_in{-1};
+    std::optional<kafka::Offset> led_again_from;      // the lowest, by a leader in its own epoch
+    std::map<kafka::BrokerId, kafka::Offset> starts;  // the highest that each log has had
+  };
+  void give_up(const kafka::PartitionFailed& fact);
+
+  std::map<std::string, Partition> partitions_;
+};
+
+}  // namespace logquake::scenario
