@@ -112,6 +112,18 @@ TEST(Runner, BreaksAPromiseWhereTheScenarioForbidsWhatIsExcused) {
   }
 }
 
+TEST(Findings, FoldsEqualAnomaliesThatAreForbidden) {
+  Findings findings("records");
+  findings.forbid({"T-2"});
+
+  for (int batch = 0; batch < 20; ++batch) findings.anomaly("T-2", "lost", 2);
+  findings.anomaly("T-2", "late");
+
+  ASSERT_EQ(findings.violations().size(), 2U);
+  EXPECT_EQ(findings.violations()[0].message, "forbidden by this scenario: lost (40 times)");
+  EXPECT_EQ(findings.violations()[1].message, "forbidden by this scenario: late");
+}
+
 TEST(Runner, SaysWhatWasWaitedFor) {
   const auto report = report_of("settle = \"2s\"\n[trial]\ndeed = \"fail-to-converge\"");
 

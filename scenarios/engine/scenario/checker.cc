@@ -18,11 +18,8 @@ void Findings::violation(std::string clause, std::string message, std::vector<si
 void Findings::anomaly(std::string clause, std::string message, std::int64_t count,
                        std::vector<sim::EventId> facts) {
   // "K-INV-1 (precondition: ...)" is K-INV-1.
-  if (forbidden_.contains(clause.substr(0, clause.find(' ')))) {
-    auto told = count > 1 ? format("{} ({} times)", message, count) : std::move(message);
-    return violation(std::move(clause), format("forbidden by this scenario: {}", told),
-                     std::move(facts));
-  }
+  if (forbidden_.contains(clause.substr(0, clause.find(' '))))
+    return forbidden_anomaly(std::move(clause), message, count, std::move(facts));
   constexpr std::size_t most_examples = 3;
   const auto same =
       std::find_if(anomalies_.begin(), anomalies_.end(), [&](const report::Anomaly& known) {
@@ -38,6 +35,19 @@ void Findings::anomaly(std::string clause, std::string message, std::int64_t cou
   for (const auto fact : facts) {
     if (same->facts.size() < most_examples) same->facts.push_back(fact);
   }
+}
+
+void Findings::forbidden_anomaly(std::string clause, const std::string& message, std::int64_t count,
+                                 std::vector<sim::EventId> facts) {
+  auto same = folded_.find({clause, message});
+  if (same == folded_.end()) {
+    if (violations_.size() == most) return;
+    same = folded_.emplace(std::pair(clause, message), Folded{violations_.size()}).first;
+    violation(std::move(clause), {}, std::move(facts));
+  }
+  const auto all = same->second.count += count;
+  violations_[same->second.violation].message = format("forbidden by this scenario: {}{}", message,
+                                                       all > 1 ? format(" ({} times)", all) : "");
 }
 
 void Findings::promise(std::string clause, std::string summary) {

@@ -3,9 +3,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "reports/run_report.h"
@@ -51,6 +53,14 @@ class Findings {
   static constexpr std::size_t most = 16;  // chosen: one is the reason, some more show the pattern
 
  private:
+  /// Equal anomalies that are forbidden: one violation.
+  struct Folded {
+    std::size_t violation = 0;
+    std::int64_t count = 0;
+  };
+  void forbidden_anomaly(std::string clause, const std::string& message, std::int64_t count,
+                         std::vector<sim::EventId> facts);
+
   std::string checker_;
   std::set<std::string> forbidden_;
   Instant now_{};
@@ -59,6 +69,7 @@ class Findings {
   std::vector<report::Anomaly> anomalies_;
   std::vector<report::Promise> promises_;
   std::vector<std::string> unknowns_;
+  std::map<std::pair<std::string, std::string>, Folded> folded_;  // by clause and message
 };
 
 /// How the run came to its end.
