@@ -88,6 +88,8 @@ class GroupsGoForward : public Checker {
                                             to_string(fact.partition), event.node_name, fact.offset,
                                             reading.committed));
     }
+    // It has been there twice, and nothing tells of which time this is.
+    if (reading.begin < fact.offset && fact.offset == reading.under_way) return;
     if (fact.offset >= reading.begin) reading.under_way = {};  // they come in order
     reading.committed = fact.offset;
   }

@@ -92,6 +92,16 @@ TEST(GroupsGoForward, WhatWasGivenBeforeTheLogWasCutIsNotCommittedAnew) {
   EXPECT_EQ(anew.broken(), Clauses{"K-INV-65"});
 }
 
+TEST(GroupsGoForward, ACommitFromBeforeTheCutMayComeWhenItIsAsFarAgain) {
+  auto back = begins(0);
+  back.why = "earliest";
+  auto witness = reader();
+  witness.state(back).state(reads(4)).state(commits(4));
+
+  EXPECT_EQ(witness.state(commits(0)).broken(), Clauses{});
+  EXPECT_EQ(witness.state(commits(4)).state(commits(0)).broken(), Clauses{"K-INV-63"});
+}
+
 TEST(GroupsGoForward, ACommitIsNeverTakenBack) {
   EXPECT_EQ(reader().state(commits(4)).state(commits(3)).broken(), Clauses{"K-INV-63"});
   EXPECT_TRUE(reader().state(commits(4)).state(begins(2)).state(commits(2)).broken().empty());
