@@ -30,7 +30,9 @@ std::string RecordAcknowledged::sentence() const {
 }
 
 std::string RecordFailed::sentence() const {
-  return format("{}: record {} for {} failed with {}{}", client, send, partition, name_of(error),
+  // Without metadata no partition was chosen.
+  const auto place = partition.partition < 0 ? partition.topic : to_string(partition);
+  return format("{}: record {} for {} failed with {}{}", client, send, place, name_of(error),
                 is_indeterminate ? ", it may be in the log" : "");
 }
 

@@ -13,6 +13,7 @@
 #include "models/database/facts.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
+#include "scenarios/kafka/checkers/obstacles.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 
@@ -26,6 +27,7 @@ class TableIsFold : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     history_.on_fact(event);
+    obstacles_.on_fact(event);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
       if (acknowledged->partition.topic != topic_) return;
       auto& last = fold_[acknowledged->key_digest];
@@ -153,6 +155,8 @@ class TableIsFold : public Checker {
                            ": a task that was given up worked on beside its successor, "
                            "and may have put older records last",
                        1, {*overlap_});
+    } else if (const auto obstacle = obstacles_->of_sink(topic_)) {
+      findings.violation("C-INV-60", format("{}: {}", difference, obstacle->why), obstacle->facts);
     } else {
       findings.violation("C-INV-60", difference);
     }
@@ -169,6 +173,7 @@ class TableIsFold : public Checker {
   std::map<std::string, std::int64_t> newest_;  // offset that was put of a partition
   std::int64_t belated_ = 0;                    // records that may have been put after newer ones
   sim::SharedView<CleanHistory> history_;
+  sim::SharedView<Obstacles> obstacles_;
 };
 
 }  // namespace

@@ -106,5 +106,15 @@ TEST(TableIsFold, ExcusesRecordsThatAPowerLossTook) {  // K-INV-1
   EXPECT_EQ(fold_of_a_log_synced_up_to(1), Clauses{"C-INV-60"});
 }
 
+TEST(TableIsFold, SaysWhyTheSinkHasNotWritten) {
+  Witness witness(table_is_fold("users", "copy.users"));
+  witness.state(record(0, 1, 7)).state(connect::SinkPartitionsAssigned{"sink", 0, {"users-0"}});
+
+  witness.state(connect::TaskFailed{"sink", 0, "Cannot ALTER TABLE"}).end();
+
+  EXPECT_TRUE(witness.told().ends_with("task sink-0 is FAILED: Cannot ALTER TABLE\n"))
+      << witness.told();
+}
+
 }  // namespace
 }  // namespace logquake::scenario
