@@ -15,6 +15,7 @@ export function read_address(page: Page, address: string): void {
   if (theme === "dark" || theme === "light") document.documentElement.dataset.theme = theme;
   page.find.value = values.get("find") ?? page.find.value;
   page.tab.value = values.get("tab") ?? page.tab.value;
+  page.figure.value = values.get("figure") ?? page.figure.value;
   const ways = values
     .getAll("way")
     .map((name) => page.ways.named(name))
@@ -43,6 +44,7 @@ function written(page: Page): string {
     values.set("view", [from, to].map((place) => Math.round(page.scale.value.at(place)) / 1000).join("-"));
   if (page.find.value) values.set("find", page.find.value);
   if (page.tab.value !== (page.tabs[0] ?? "")) values.set("tab", page.tab.value);
+  if (page.figure.value) values.set("figure", page.figure.value);
   if (page.station.value >= 0) values.set("station", String(page.station.value + 1));
   if (page.language.value !== (page.run.header.language ?? "en")) values.set("lang", page.language.value);
   if (document.documentElement.dataset.theme) values.set("theme", document.documentElement.dataset.theme);

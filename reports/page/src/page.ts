@@ -1,7 +1,8 @@
 // What the reader looks at: everything on the page follows from these values, and the address keeps them.
 
 import { type Signal, computed, signal } from "@preact/signals";
-import { views_with_tabs } from "./data/fold";
+import type { View } from "./data/block";
+import { views_of } from "./data/fold";
 import { in_korean } from "./data/korean";
 import { phrase_in_korean } from "./data/phrases";
 import { type Event, type Run, count_until, is_message } from "./data/run";
@@ -17,7 +18,7 @@ export interface Lane {
 
 const most_subjects = 6;
 /** A tab of its own, beside those of the tools. */
-export const latency_tab = "latency";
+const figures_tab = "figures";
 
 export type Language = "en" | "ko";
 
@@ -32,6 +33,7 @@ function common_look() {
     /** Where one is on a lesson's tour; -1 before it begins. */
     station: signal(-1),
     tab: signal(""),
+    figure: signal(""),
     language: signal<Language>("en"),
     full: signal(false),
     /** Rises when the colours change: canvases have no style sheet. */
@@ -47,6 +49,7 @@ export class Page {
   readonly instant;
   readonly station;
   readonly tab;
+  readonly figure;
   readonly language;
   readonly full;
   readonly painted;
@@ -59,6 +62,9 @@ export class Page {
   readonly folded = signal<ReadonlySet<string>>(new Set());
   /** Names of the tabs that have something to show. */
   readonly tabs: string[];
+  /** What there are figures of. */
+  readonly has_answers: boolean;
+  readonly drawn_views: View[];
   /** The event that was selected before, whose tables tell what has changed. */
   before: number | null = null;
   /** The other of two runs that are compared, and when they part. */
@@ -79,13 +85,17 @@ export class Page {
       instant: this.instant,
       station: this.station,
       tab: this.tab,
+      figure: this.figure,
       language: this.language,
       full: this.full,
       painted: this.painted,
     } = look);
     this.order = signal(run.header.machines.map((_, index) => index));
-    this.tabs = views_with_tabs(run).map((view) => view.name);
-    if (run.messages.answers.some((answer) => answer > 0)) this.tabs.push(latency_tab);
+    const views = views_of(run);
+    this.tabs = views.filter((view) => view.tab).map((view) => view.name);
+    this.has_answers = run.messages.answers.some((answer) => answer > 0);
+    this.drawn_views = views.filter((view) => view.figure);
+    if (this.has_answers || this.drawn_views.length) this.tabs.push(figures_tab);
     this.tab.value ||= this.tabs[0] ?? "";
     this.instant.value ||= run.end;
     this.end = run.end;

@@ -233,13 +233,13 @@ class PageTest(unittest.TestCase):
         self.assertGreater(self.drawn()["arrows"], 0)
 
     def test_shows_how_long_answers_took(self):
-        self.open("#tab=latency&find=produce")
-        width, _ = self.size(".latency canvas")
-        self.assertEqual(self.browser.text(".latency .legend span:first-child"), "Produce")
+        self.open("#tab=figures&find=produce")
+        width, _ = self.size(".charts canvas")
+        self.assertEqual(self.browser.text(".charts .legend span:first-child"), "Produce")
 
         # Unanswered ones stand at the top, from 20.1 to 21 s.
         start = self.drawn()["start"]
-        self.browser.click(".latency canvas", round(start + (width - 10 - start) * 20.5 / 60), 10)
+        self.browser.click(".charts canvas", round(start + (width - 10 - start) * 20.5 / 60), 10)
 
         self.assertIn("connect-1 → broker-3", self.browser.text(".chosen"))
         self.assertIn("lost", self.browser.text(".chosen"))

@@ -70,6 +70,38 @@ class RealRunTest(unittest.TestCase):
             r"Configs: min.insync.replicas=2,cleanup.policy=compact$")
         self.assertRegex("\n".join(lines[1:]), r"^\tTopic: connect-offsets\tPartition: 1\tLeader: \d\tReplicas: [\d,]+\tIsr: [\d,]+$")
 
+    def legend(self, address):
+        self.open(address + "&tab=figures")
+        self.assertEqual(self.browser.messages(), [])
+        return dict(line.split(": ") for line in self.browser.text(".charts .legend span").splitlines() if ": " in line)
+
+    def test_draws_records_and_lag_as_the_trace_has_them(self):
+        facts = [json.loads(line) for line in (self.page.parent / "trace.jsonl").read_text().splitlines()]
+
+        def offset(kind, second):
+            return max((one["fields"]["offset"] for one in facts if one.get("kind") == kind and one["at_ns"] <= second * 10**9
+                        and one["fields"]["partition"] == "my_topic_users-0"), default=0)
+
+        def end(second):
+            return offset("broker.high-watermark-advanced", second)
+
+        # A run of three minutes has stretches of two seconds.
+        busiest = max(range(2, 180, 2), key=lambda second: end(second) - end(second - 2))
+        lag = end(busiest) - offset("broker.offset-committed", busiest)
+        self.assertGreater(lag, 0)
+
+        self.assertEqual(self.legend(f"#t={busiest}000&figure=groups"), {"connect-my-sink-connect": str(lag)})
+        drawn = self.legend(f"#t={busiest}000&figure=partitions")["my_topic_users"]
+        self.assertAlmostEqual(float(drawn), (end(busiest) - end(busiest - 2)) / 2, delta=0.5)
+
+    def test_draws_how_many_requests_there_were_and_how_long_they_took(self):
+        self.assertEqual(self.legend("#t=130000&figure=rate&find=sql-1+insert")["INSERT"], "5")  # every = "200ms"
+
+        # Most fetches find nothing, and wait for replica.fetch.wait.max.ms.
+        self.assertRegex(self.legend("#t=130000&figure=quantiles&find=fetch")["95 %"], r"^5\d\d ms$")
+        if browser.axe.exists():
+            self.assertEqual(self.browser.broken_rules(), [])
+
     def test_brings_the_run_back_from_the_page_alone(self):
         self.open()
         folder = pathlib.Path(self.folder.name) / "taken"

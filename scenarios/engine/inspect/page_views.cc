@@ -58,7 +58,8 @@ class ViewReader {
               {"before", before()},
               {"sort", numbers_of("sort")},
               {"print", print()},
-              {"open", open()}};
+              {"open", open()},
+              {"figure", figure()}};
     return view;
   }
 
@@ -269,6 +270,16 @@ class ViewReader {
     auto open = table_.table("open");
     if (!open) return nullptr;
     return {{"command", parts_of(open->text("command"))}, {"text", parts_of(open->text("text"))}};
+  }
+
+  Json figure() {
+    auto figure = table_.table("figure");
+    if (!figure) return nullptr;
+    return {{"name", figure->required_text("name")},
+            {"about", figure->required_text("about")},
+            {"sum", number_of(figure->required_text("sum"))},
+            {"by", number_of(figure->required_text("by"))},
+            {"per_second", figure->boolean("per_second", false)}};
   }
 
   TableReader& table_;

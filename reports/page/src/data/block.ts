@@ -58,6 +58,8 @@ export interface View {
   sort: number[];
   print: Print | null;
   open?: { command: Layout; text: Layout } | null;
+  /** A curve for each value of the column `by`: the sum of the column `sum`, or how fast that grows. */
+  figure?: { name: string; about: string; sum: number; by: number; per_second: boolean } | null;
 }
 
 export interface Finding {

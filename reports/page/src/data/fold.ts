@@ -51,10 +51,10 @@ function sorted(rows: TableRow[], columns: number[]): TableRow[] {
   return keyed.map(({ row }) => row);
 }
 
-/** Those that have a tab, and something to show at some instant of this run. */
-export function views_with_tabs(run: Run): View[] {
+/** Those that have something to show at some instant of this run. */
+export function views_of(run: Run): View[] {
   const kinds = new Set(run.header.kinds.map((kind) => kind.name));
-  return (run.header.views ?? []).filter((view) => view.tab && view.rules.some((rule) => kinds.has(rule.kind)));
+  return (run.header.views ?? []).filter((view) => view.rules.some((rule) => kinds.has(rule.kind)));
 }
 
 export class Views {
@@ -66,12 +66,18 @@ export class Views {
   }
 
   /** The rows as they stood when all facts before row `until` had happened, and which machine has them. */
-  at(view: View, until: number): TableRow[] {
+  values_at(view: View, until: number): TableRow[] {
     const rows = this.folded(view, until).rows();
     for (const computed of view.computed ?? []) {
       if ("cut" in computed) continue;
       for (const row of rows) row.cells[computed.column] = this.compute(computed, row, until);
     }
+    return rows;
+  }
+
+  /** The same in the tool's words and order. */
+  at(view: View, until: number): TableRow[] {
+    const rows = this.values_at(view, until);
     for (const [column, value, word] of view.words ?? []) {
       for (const row of rows) {
         const cell = row.cells[column];

@@ -25,6 +25,12 @@ export function count_until(values: ArrayLike<number>, limit: number, low = 0, h
   return low;
 }
 
+/** The least of 1, 2, 5, 10, 20 ... that is not below `rough`. */
+export function round_length(rough: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(rough, 1)));
+  return power * ([1, 2, 5].find((factor) => power * factor >= rough) ?? 10);
+}
+
 export function printed(value: unknown): string {
   if (value === null || value === undefined) return "-";
   if (Array.isArray(value)) return `[${value.map(printed).join(" ")}]`;

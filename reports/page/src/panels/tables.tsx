@@ -7,7 +7,7 @@ import { type Line, type Part, type Piece, Printer, text_of } from "../data/prin
 import type { Page } from "../page";
 import { has_word, words_of } from "../data/search";
 import { counted, words_in } from "../words";
-import { Latency } from "./latency";
+import { Figures } from "./figures";
 
 /** A longer part shows its ends and what has changed, until somebody asks for all of it; the less, the more parts. */
 const ends = (parts: number): number => (parts > 2 ? 2 : 6);
@@ -154,15 +154,15 @@ export function Tables({ page }: { page: Page }) {
             aria-selected={name === chosen}
             aria-controls="table"
             tabIndex={name === chosen ? 0 : -1}
-            title={`${views.named(name)?.command ?? words.latency_about}  (${index + 1})`}
+            title={`${views.named(name)?.command ?? words.figures_about}  (${index + 1})`}
             onClick={() => (page.tab.value = name)}
           >
-            {views.named(name)?.tab ?? words.latency}
+            {views.named(name)?.tab ?? words.figures}
           </button>
         ))}
       </div>
       <div class="table" id="table" role="tabpanel" aria-labelledby={`tab-${chosen}`}>
-        {view ? <Table page={page} views={views} view={view} key={chosen} /> : <Latency page={page} />}
+        {view ? <Table page={page} views={views} view={view} key={chosen} /> : <Figures page={page} />}
       </div>
     </section>
   );

@@ -3,13 +3,11 @@
 
 import type { Page } from "../page";
 import { type Event, count_until, went_astray } from "../data/run";
+import { Chart, axis_of_times, colour_of, hues } from "./chart";
 import type { Frame, Palette } from "./frame";
-import { font } from "./frame";
-import { duration } from "./scale";
 
 /** Of more points each picture shows every nth. */
 const most_points = 12_000;
-const hues = [215, 28, 145, 320, 55, 265, 0, 180];
 
 export interface Point {
   event: Event;
@@ -46,70 +44,26 @@ export function latencies(page: Page): Series {
   return { names: known.map(([text]) => text), points };
 }
 
-/** The colour of a name, and of all that have none of their own. */
-export const colour_of = (name: number, colours: Palette): string =>
-  name < 0 ? colours.soft : `hsl(${hues[name]} 62% ${colours.lightness})`;
-
-export class LatencyChart {
+export class LatencyChart extends Chart {
+  protected readonly axis;
   private readonly shown: Point[];
-  private readonly low: number;
-  private readonly high: number;
 
-  constructor(
-    private readonly page: Page,
-    private readonly frame: Frame,
-    series: Series,
-  ) {
+  constructor(page: Page, frame: Frame, series: Series) {
+    super(page, frame);
     const sent = series.points.map((point) => point.sent);
     const [from, to] = [frame.at(frame.start), frame.at(frame.start + frame.length)];
     const inside = series.points.slice(count_until(sent, from - 1), count_until(sent, to));
     const step = Math.ceil(inside.length / most_points);
     this.shown = inside.filter((_, index) => index % step === 0);
-    let [low, high] = [1e12, 1];
-    for (const { took } of this.shown) {
-      if (took === null) continue;
-      low = Math.min(low, Math.max(took, 1));
-      high = Math.max(high, took);
-    }
-    this.low = Math.floor(Math.log10(Math.min(low, high)));
-    this.high = Math.max(this.low + 1, Math.ceil(Math.log10(high)));
+    this.axis = axis_of_times(this.shown.flatMap(({ took }) => took ?? []));
   }
 
-  private up(took: number | null): number {
-    const { height } = this.frame;
-    if (took === null) return 10;
-    return height - 14 - ((Math.log10(Math.max(took, 1)) - this.low) / (this.high - this.low)) * (height - 36);
+  protected override up(took: number | null): number {
+    return took === null ? 10 : super.up(took);
   }
 
-  draw(context: CanvasRenderingContext2D, colours: Palette): void {
-    const { frame, page } = this;
-    context.fillStyle = colours.paper;
-    context.fillRect(0, 0, frame.width, frame.height);
-    context.font = `11px ${font}`;
-    context.textBaseline = "middle";
-    context.textAlign = "right";
-    for (let power = this.low; power <= this.high; power++) {
-      const y = Math.round(this.up(10 ** power)) + 0.5;
-      context.fillStyle = colours.soft;
-      context.fillText(duration(10 ** power), frame.start - 8, y);
-      context.fillStyle = colours.line;
-      context.fillRect(frame.start, y, frame.length, 1);
-    }
-    context.textAlign = "left";
-    context.save();
-    context.beginPath();
-    context.rect(frame.start - 2, 0, frame.length + 12, frame.height);
-    context.clip();
-    // Where any machine was down or frozen the ground is shaded.
-    for (const { spans } of page.run.header.machines) {
-      spans.forEach(([condition, since], index) => {
-        if (condition === "up" || (condition === "down" && since === 0)) return;
-        const until = spans[index + 1]?.[1] ?? page.end;
-        context.fillStyle = condition === "down" ? colours.bad : colours.warn;
-        context.globalAlpha = 0.1;
-        context.fillRect(frame.along(since), 0, frame.along(until) - frame.along(since), frame.height);
-      });
-    }
+  protected draw_values(context: CanvasRenderingContext2D, colours: Palette): void {
+    const { frame } = this;
     context.globalAlpha = 0.75;
     for (const point of this.shown) {
       const [x, y] = [frame.along(point.sent), this.up(point.took)];
@@ -121,13 +75,9 @@ export class LatencyChart {
         context.fillRect(x - 1.25, y - 1.25, 2.5, 2.5);
       }
     }
-    context.globalAlpha = 1;
-    context.fillStyle = colours.ink;
-    context.fillRect(frame.along(page.instant.value) - 0.75, 0, 1.5, frame.height);
-    context.restore();
   }
 
-  event_at(x: number, y: number): Event | null {
+  protected override event_at(x: number, y: number): Event | null {
     let [best, least]: [Event | null, number] = [null, 14];
     for (const point of this.shown) {
       const distance = Math.hypot(this.frame.along(point.sent) - x, this.up(point.took) - y);

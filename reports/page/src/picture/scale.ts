@@ -1,6 +1,6 @@
 // Where an instant stands on the time line, from 0 to 1, by the clock or by steps.
 
-import { count_until } from "../data/run";
+import { count_until, round_length } from "../data/run";
 
 export interface Scale {
   place(at: number): number;
@@ -49,9 +49,7 @@ export const instant = (us: number, digits = 3): string => `${(us / 1e6).toFixed
 
 /** Round distances between marks, and as many digits as tell them apart. */
 export function marks(from: number, to: number, most: number): { at: number; text: string }[] {
-  const rough = (to - from) / Math.max(1, most);
-  const power = 10 ** Math.floor(Math.log10(Math.max(rough, 1)));
-  const distance = power * ([1, 2, 5, 10].find((factor) => power * factor >= rough) ?? 10);
+  const distance = round_length((to - from) / Math.max(1, most));
   const digits = Math.max(0, Math.min(6, 6 - Math.floor(Math.log10(distance) + 1e-9)));
   const found = [];
   for (let at = Math.ceil(from / distance) * distance; at <= to; at += distance) {
