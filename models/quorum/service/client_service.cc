@@ -191,9 +191,12 @@ bool ClientService::resume_session(ClientConnection& connection, const ConnectRe
     return false;
   }
   const auto route = route_;  // it may be gone when the leader has answered
+  const auto is_known = [&] { return database_.tree().sessions().contains(session); };
+  const bool was_known = is_known();
   const bool is_alive = route->resume(session, connection.timeout);
   if (route != route_ || !connection.stream.is_open()) return false;
-  if (!is_alive) {
+  // Its end may have been applied since the answer, when there was no connection to close.
+  if (!is_alive || (was_known && !is_known())) {
     refuse(connection, "session-gone");
     return false;
   }
