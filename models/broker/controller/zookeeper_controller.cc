@@ -137,10 +137,9 @@ void ZookeeperController::process(Kind kind) {
   switch (kind) {
     case Kind::startup:
     case Kind::reelect:
-      if (check_controller() == Step::done) elect();
-      return;
+    // Its znode may be gone again before the watch is renewed, and then no deletion is told.
     case Kind::controller_changed:
-      (void)check_controller();
+      if (check_controller() == Step::done) elect();
       return;
     case Kind::asked:
       on_asked();
