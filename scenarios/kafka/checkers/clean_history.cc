@@ -91,8 +91,7 @@ void CleanHistory::append(const kafka::BatchAppended& fact) {
   was_producer_new_ = fact.base_sequence >= 0 && replica.producers.insert(fact.producer_id).second;
   if (fact.as_leader && partition.torn && fact.epoch == partition.led_in &&
       others_reach_beyond(fact)) {
-    partition.losses.insert_or_assign({fact.epoch, fact.base_offset},
-                                      Loss{fact.last_offset, partition.torn});
+    partition.lose(fact.epoch, fact.base_offset, {fact.last_offset, partition.torn});
   }
 }
 
@@ -195,9 +194,18 @@ void CleanHistory::lead_uncleanly(Partition& partition, const kafka::BecameLeade
 void CleanHistory::Partition::lose(const LoggedBatches& batches,
                                    const std::shared_ptr<const Excuse>& why) {
   for (const auto& [base, batch] : batches) {
-    losses.insert_or_assign({batch.epoch, base}, Loss{batch.last_offset, why});
+    lose(batch.epoch, base, {batch.last_offset, why});
     latest = why;
   }
+}
+
+// Batches of one epoch overlap where its leader gave their offsets out twice (K-REP-37).
+void CleanHistory::Partition::lose(kafka::LeaderEpoch epoch, kafka::Offset base, Loss loss) {
+  const auto next = losses.upper_bound({epoch, loss.last});
+  if (next != losses.begin() && std::prev(next)->first.first == epoch)
+    loss.last = std::max(loss.last, std::prev(next)->second.last);
+  losses.erase(losses.lower_bound({epoch, base}), next);
+  losses.emplace(std::pair(epoch, base), std::move(loss));
 }
 
 }  // namespace logquake::scenario

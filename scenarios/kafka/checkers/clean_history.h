@@ -86,6 +86,7 @@ class CleanHistory {
     std::shared_ptr<const Excuse> torn;
 
     void lose(const LoggedBatches& batches, const std::shared_ptr<const Excuse>& why);
+    void lose(kafka::LeaderEpoch epoch, kafka::Offset base, Loss loss);
   };
   void append(const kafka::BatchAppended& fact);
   /// Whether another replica has records already where the batch begins.

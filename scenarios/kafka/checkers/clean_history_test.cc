@@ -180,5 +180,20 @@ TEST(CleanHistory, ExcusesOffsetsThatWereCompactedAwayAmongWhatIsLost) {
   EXPECT_EQ(history.excused(2), Offsets{});
 }
 
+TEST(CleanHistory, ExcusesAWholeBatchInWhosePlaceAShorterOneHasCome) {
+  History history;
+  for (const int broker : {1, 2}) {
+    history.state(kafka::BatchAppended{.partition = "t-0",
+                                       .broker = BrokerId(broker),
+                                       .epoch = LeaderEpoch(1),
+                                       .base_offset = Offset(10),
+                                       .last_offset = Offset(13)});
+  }
+
+  history.lead(1, 1).lose_power(1).load(1, 10).lead(1, 1).append_as_leader(1, 10, 12, 1);
+
+  EXPECT_EQ(history.excused(), (Offsets{10, 11, 12, 13}));
+}
+
 }  // namespace
 }  // namespace logquake::scenario
