@@ -70,6 +70,9 @@ class CommitsSurvive : public Checker {
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
       // Who creates the topic may die before it says so.
       if (topic_of(elected->partition) == kafka::offsets_topic) places_.insert(elected->partition);
+    } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
+      if (advanced->partition.starts_with(kafka::offsets_topic))
+        watermarks_[{advanced->partition, advanced->leader}] = advanced->offset;
     } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
       const auto is_gone = [&](const auto& entry) {
         return topic_of(entry.first.second) == deleted->topic;  // the offsets too (K-OFS-9)
@@ -114,7 +117,7 @@ class CommitsSurvive : public Checker {
     return format("{}/{}", machine, group);
   }
 
-  // The record of the commit lies in the log of the group's partition, at the latest at its end.
+  // The record of the commit lies in the log of the group's partition, at the latest in its last committed batch: what follows may never have reached the others.
   void store(const kafka::OffsetCommitted& fact, sim::EventId id) {
     Stored stored{.offset = fact.offset, .fact = id};
     if (!places_.empty()) {
@@ -123,7 +126,9 @@ class CommitsSurvive : public Checker {
           format("{}-{}", kafka::offsets_topic, kafka::partition_of_group(fact.group, count));
       const auto* log = history_->logs().find(stored.place, fact.coordinator);
       if (log != nullptr && !log->batches.empty()) {
-        const auto& [base, batch] = *std::prev(log->batches.end());
+        const auto open = log->batches.lower_bound(watermarks_[{stored.place, fact.coordinator}]);
+        const auto& [base, batch] =
+            *std::prev(open == log->batches.begin() ? log->batches.end() : open);
         stored.written_below = base;
         stored.epoch = batch.epoch;
       }
@@ -165,6 +170,7 @@ class CommitsSurvive : public Checker {
   bool must_judge_;
   sim::SharedView<CleanHistory> history_;
   std::set<std::string> places_;  // partitions of __consumer_offsets
+  std::map<std::pair<std::string, kafka::BrokerId>, kafka::Offset> watermarks_;  // of those
   std::map<GroupPartition, Stored> stored_;
   std::map<std::pair<std::string, std::string>, Stored> awaited_;  // member, partition
   std::map<std::string, std::set<kafka::TopicPartition>> kept_;    // by member
