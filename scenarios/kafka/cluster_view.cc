@@ -50,6 +50,10 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     partition.epoch = elected->epoch;
     partition.isr = elected->isr;
     partition.replicas = replicas_of(elected->partition);
+    if (const auto move = assigned_.find(elected->partition); move != assigned_.end()) {
+      auto& [target, is_moving, has_arrived] = move->second;
+      has_arrived = elected->replicas == target && elected->isr.size() == target.size();
+    }
   } else if (const auto* became = event.as<kafka::BecameLeader>()) {
     take_over(*became);
   } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
@@ -67,6 +71,8 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     std::erase_if(assigned_, [&](const auto& entry) { return is_its(entry.first); });
   } else if (const auto* controller = event.as<kafka::ControllerElected>()) {
     controller_ = controller->broker;
+    // The one before may have died between the last write of a move and telling of it.
+    for (auto& [name, move] : assigned_) move.is_moving = move.is_moving && !move.has_arrived;
   } else if (const auto* resigned = event.as<kafka::ControllerResigned>()) {
     if (controller_ == resigned->broker) controller_.reset();
   } else if (const auto* started = event.as<kafka::BrokerStarted>()) {

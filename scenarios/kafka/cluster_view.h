@@ -86,6 +86,7 @@ class ClusterView {
   struct Assigned {
     std::vector<kafka::BrokerId> target;
     bool is_moving = false;
+    bool has_arrived = false;  // all but the last write is done
   };
   std::map<std::string, Assigned> assigned_;
   std::map<std::string, std::string> settings_;  // that were changed last, by whose they are

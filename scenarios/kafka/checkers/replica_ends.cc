@@ -20,7 +20,7 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto& replica = partition(appended->partition).replicas[appended->broker];
     replica.reach(appended->last_offset + 1);
-    replica.is_emptied = false;
+    replica.ends_in_nothing = false;
   } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& told = partition(advanced->partition);
     if (told.counts(advanced->epoch)) {
@@ -38,6 +38,9 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
     auto& replica = partition(moved->partition).replicas[moved->broker];
     replica.start = moved->log_start;
     if (replica.end < moved->log_start) replica.reach(moved->log_start);
+  } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
+    auto& compacted = partition(cleaned->partition).compacted;
+    compacted = std::max(compacted, cleaned->end);
   } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
     partition(shrank->partition).replicas[shrank->leader].isr = shrank->isr;
   } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
@@ -81,7 +84,8 @@ std::optional<ReplicaEnds::Loss> ReplicaEnds::load(const kafka::LogLoaded& fact)
   const auto expected = std::min(kept, known.highest_watermark);
   std::optional<Loss> loss;
   const bool is_damaged = replica.lost_disk || damage_.has_lied(broker_node(fact.broker));
-  if (fact.log_end < expected && !is_damaged && !replica.is_emptied) loss = {expected, lost_power};
+  if (fact.log_end < expected && !is_damaged && !replica.ends_in_nothing)
+    loss = {expected, lost_power};
   replica.lost_disk = false;
   if (fact.log_end < replica.end) replica.excused_end = std::max(replica.excused_end, replica.end);
   replica.start = fact.log_start;
@@ -127,7 +131,7 @@ void ReplicaEnds::Partition::cut(kafka::BrokerId broker, kafka::Offset to) {
                                       [to](const auto& each) { return to <= each.second.start; });
   replica.end = is_retired ? replica.uncut_end : std::min(replica.end, to);
   replica.flushed = std::min(replica.flushed, to);
-  replica.is_emptied = to <= replica.start;
+  replica.ends_in_nothing = to <= std::max(replica.start, compacted);
   replica.start = std::min(replica.start, to);
 }
 

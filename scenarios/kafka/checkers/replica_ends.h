@@ -29,9 +29,8 @@ class ReplicaEnds {
     kafka::Offset excused_end{};
     /// It reached up to here when it was moved away, of which its leader may hear later than itself.
     kafka::Offset deleted_end{};
-    /// A cut has left no record. Who dies between deleting its segments and making the next one comes
-    /// back at offset 0 (K-REP-35).
-    bool is_emptied = false;
+    /// A cut has left no record at its end, so a restart may find it shorter: compaction had left a gap there, or it dies between deleting all segments and making the next (K-REP-35).
+    bool ends_in_nothing = false;
     bool lost_disk = false;        // since the log was read last
     kafka::LeaderEpoch epoch{-1};  // of its latest role in this life
     // As leader in that epoch:
@@ -46,6 +45,7 @@ class ReplicaEnds {
   struct Partition {
     std::map<kafka::BrokerId, Replica> replicas;
     kafka::Offset highest_watermark{};  // ever exposed by a leader
+    kafka::Offset compacted{};          // below it logs may have gaps
     /// A leader that is not in sync is about to take over, or one leads again in its own epoch and
     /// has lost what it was given: until somebody leads in another epoch nothing can be judged.
     bool is_void = false;
