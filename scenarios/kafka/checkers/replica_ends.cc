@@ -1,6 +1,7 @@
 #include "scenarios/kafka/checkers/replica_ends.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "models/broker/storage_facts.h"
 #include "scenarios/kafka/cluster_view.h"
@@ -111,7 +112,8 @@ void ReplicaEnds::lead(const kafka::BecameLeader& fact) {
     known.is_void = is_void && leads_again;
     if (is_void) known.begin_anew(fact, !leads_again);
   }
-  if (fact.epoch_start > replica.end) known.restore_uncut(fact);
+  if (std::exchange(replica.has_yet_to_cut, false) || fact.epoch_start > replica.end)
+    known.restore_uncut(fact);
   replica.epoch = fact.epoch;
   replica.high_watermark = fact.high_watermark;
   replica.isr = fact.isr;
@@ -126,6 +128,7 @@ void ReplicaEnds::Replica::reach(kafka::Offset offset) {
 void ReplicaEnds::Partition::cut(kafka::BrokerId broker, kafka::Offset to) {
   auto& replica = replicas[broker];
   replica.uncut_end = std::min(replica.uncut_end, to);
+  replica.has_yet_to_cut = false;
   // What it keeps of an older history counts for nothing where another log begins behind it.
   const bool is_retired = std::any_of(replicas.begin(), replicas.end(),
                                       [to](const auto& each) { return to <= each.second.start; });
@@ -144,6 +147,7 @@ void ReplicaEnds::Partition::begin_anew(const kafka::BecameLeader& fact, bool cu
       continue;
     }
     if (!cuts_others) continue;
+    replica.has_yet_to_cut = replica.uncut_end > fact.epoch_start;
     replica.end = std::min(replica.end, fact.epoch_start);
     replica.flushed = std::min(replica.flushed, fact.epoch_start);
     replica.excused_end = std::min(replica.excused_end, fact.epoch_start);

@@ -23,7 +23,8 @@ class ReplicaEnds {
     /// Where its log really ends: beyond `end` where a leader began anew without the rest, until
     /// the replica hears of that leader and cuts it off.
     kafka::Offset uncut_end{};
-    kafka::Offset flushed{};  // below it all was synced
+    bool has_yet_to_cut = false;  // that, also after a restart
+    kafka::Offset flushed{};      // below it all was synced
     /// It reached up to here before it lost unsynced data with its power, or its disk was damaged,
     /// and has not got there again (kafka.md 8.0, F3 and F4); zero: nothing is missing.
     kafka::Offset excused_end{};
