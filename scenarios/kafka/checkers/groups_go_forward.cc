@@ -34,6 +34,8 @@ class GroupsGoForward : public Checker {
       reading = {set->offset, set->offset, under_way, {}};
     } else if (const auto* committed = event.as<client::OffsetCommitted>()) {
       commit(*committed, event, findings);
+    } else if (const auto* stored = event.as<kafka::OffsetCommitted>()) {
+      stored_[{stored->group, stored->partition}] = stored->offset;
     } else if (const auto* assigned = event.as<kafka::GroupAssigned>()) {
       assign(*assigned, findings);
     } else if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
@@ -84,6 +86,8 @@ class GroupsGoForward : public Checker {
                              "{}",
                              to_string(fact.partition), event.node_name, fact.offset, reading.end));
     } else if (fact.offset < reading.committed) {
+      // Stored in their order, the answers to two commits may reach the application in the other.
+      if (stored_[{fact.group, to_string(fact.partition)}] == reading.committed) return;
       findings.violation("K-INV-63", format("{}: {} commits offset {} after it had committed {}",
                                             to_string(fact.partition), event.node_name, fact.offset,
                                             reading.committed));
@@ -117,6 +121,7 @@ class GroupsGoForward : public Checker {
   std::map<std::tuple<sim::NodeId, kafka::TopicPartition, std::string>, Reading> reads_;
   std::map<std::string, kafka::Offset> committed_;  // the highest watermark that a leader had
   std::map<std::pair<kafka::BrokerId, std::string>, kafka::Generation> generations_;
+  std::map<std::pair<std::string, std::string>, kafka::Offset> stored_;  // by group and partition
   std::int64_t commits_ = 0;
 };
 
