@@ -35,6 +35,7 @@ add_library(logquake_kafka_scenarios
   checkers/rows_converge.cc
   checkers/sends_end.cc
   checkers/sinks_write_rows.cc
+  checkers/skipped_records.cc
   checkers/stuck_followers.cc
   checkers/table_is_fold.cc
   checkers/transactions_survive.cc
@@ -170,6 +171,7 @@ logquake_test(kafka_checkers
     checkers/row_versions_test.cc
     checkers/rows_converge_test.cc
     checkers/sends_end_test.cc
+    checkers/skipped_records_test.cc
     checkers/stuck_followers_test.cc
     checkers/table_is_fold_test.cc
     checkers/transactions_survive_test.cc

@@ -75,6 +75,8 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
     note_produced(*produced, event.id);
   } else if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
     epochs_[acknowledged->partition][acknowledged->base_offset] = acknowledged->epoch;
+  } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
+    if (delivered->partition.topic == topic_) skipped_.deliver(*delivered, *history_);
   } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
     note_put(*put);
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
@@ -472,7 +474,7 @@ std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) cons
   if (topic != deleted_topics_.end() && place.fact < topic->second)
     return Excuse{format("topic {} was deleted before the sink had read them", topic->first),
                   "K-CTL-17"};
-  if (was_put(place)) return std::nullopt;
+  if (was_put(place)) return skipped_.excuse(place.partition, place.offset);
   const auto& partitions = history_->logs().partitions();
   const auto logs = partitions.find(place.partition);
   if (logs == partitions.end()) return std::nullopt;

@@ -17,6 +17,7 @@
 #include "scenarios/kafka/checkers/carried_value.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/row_route.h"
+#include "scenarios/kafka/checkers/skipped_records.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/shared_view.h"
 
@@ -175,6 +176,7 @@ class RowTracker {
   std::string target_server_;
   bool lacks_key_ = false;
   sim::SharedView<CleanHistory> history_;
+  SkippedRecords skipped_;
   /// What was read at one source partition and offset: one row or, where the mode has no offsets of
   /// its own, rows in the order of their reading.
   struct Reading {

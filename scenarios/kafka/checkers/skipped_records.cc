@@ -1,0 +1,28 @@
+#include "scenarios/kafka/checkers/skipped_records.h"
+
+namespace logquake::scenario {
+
+void SkippedRecords::deliver(const kafka::client::RecordDelivered& fact,
+                             const CleanHistory& history) {
+  if (!fact.group.starts_with("connect-")) return;
+  const auto name = to_string(fact.partition);
+  if (const auto* lost = history.excuse(name, fact.offset, fact.leader_epoch)) {
+    partitions_[name].stale.insert_or_assign(fact.offset, *lost);
+  } else if (const auto partition = partitions_.find(name); partition != partitions_.end()) {
+    partition->second.stale.erase(fact.offset);
+    partition->second.fresh = fact.offset;
+  }
+}
+
+std::optional<CleanHistory::Excuse> SkippedRecords::excuse(const std::string& partition,
+                                                           kafka::Offset offset) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end() || found->second.fresh < offset) return std::nullopt;
+  const auto lost = found->second.stale.find(offset);
+  if (lost == found->second.stale.end()) return std::nullopt;
+  return CleanHistory::Excuse{
+      "the sink had fetched other records at their offsets before " + lost->second.why,
+      lost->second.clause};
+}
+
+}  // namespace logquake::scenario

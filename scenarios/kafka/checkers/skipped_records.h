@@ -1,0 +1,29 @@
+// Records that a sink never sees: it was handed what it had fetched of a log that was lost since,
+// after its position had been validated, and went on behind that in the new log. Source: K-CON-7.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "models/client/facts.h"
+#include "scenarios/kafka/checkers/clean_history.h"
+
+namespace logquake::scenario {
+
+class SkippedRecords {
+ public:
+  void deliver(const kafka::client::RecordDelivered& fact, const CleanHistory& history);
+  /// Why the record that stands at the offset now was passed over; nothing where it was not.
+  std::optional<CleanHistory::Excuse> excuse(const std::string& partition,
+                                             kafka::Offset offset) const;
+
+ private:
+  struct Partition {
+    std::map<kafka::Offset, CleanHistory::Excuse> stale;  // lost already when they were delivered
+    kafka::Offset fresh{};                                // the last delivered that was not
+  };
+  std::map<std::string, Partition> partitions_;
+};
+
+}  // namespace logquake::scenario
