@@ -19,13 +19,20 @@ class StateEquality : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* delivered = event.as<zookeeper::TransactionDelivered>()) {
-      take(delivered->zxid, delivered->digest, event, findings);
+      auto& server = servers_[event.node];
+      server.applied = delivered->zxid;
+      if (delivered->zxid >= server.in_snapshot)
+        take(delivered->zxid, delivered->digest, event, findings);
+    } else if (event.as<zookeeper::SnapshotTaken>() != nullptr) {
+      auto& server = servers_[event.node];
+      server.in_snapshot = server.applied;
     } else if (const auto* serving = event.as<zookeeper::ServingStarted>()) {
       take(serving->zxid, serving->digest, event, findings);
     } else if (const auto* replaced = event.as<zookeeper::HistoryReplaced>()) {
       take(replaced->zxid, replaced->digest, event, findings);
     } else if (const auto* recovered = event.as<zookeeper::ServerRecovered>()) {
-      take(recovered->zxid, recovered->digest, event, findings);
+      if (recovered->zxid >= servers_[event.node].in_snapshot)
+        take(recovered->zxid, recovered->digest, event, findings);
     } else if (const auto* replayed = event.as<zookeeper::HistoryReplayed>()) {
       judge_replay(*replayed, findings);
     } else if (const auto* started = event.as<zookeeper::ServerStarted>()) {
@@ -73,6 +80,12 @@ class StateEquality : public Checker {
                        {found->second.fact});
   }
 
+  /// A fuzzy snapshot may hold what others have committed and its own log has not got yet (Z-ST-3): after a restart the state is that of no zxid until the server is so far again.
+  struct Server {
+    Zxid applied;
+    Zxid in_snapshot;  // at most
+  };
+  std::map<sim::NodeId, Server> servers_;
   ByZxid<State> states_;  // the first that anybody told
   std::int64_t compared_ = 0;
 };
