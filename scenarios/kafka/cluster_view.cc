@@ -157,6 +157,11 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
     auto& next = delivered_[{reader(*delivered), to_string(delivered->partition)}];
     next = std::max(next, delivered->offset + 1);
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
+    // A sink that goes back passes through older states of its tables.
+    if (set->group.starts_with("connect-")) {
+      auto& put = put_[to_string(set->partition)];
+      put = std::min(put, set->offset);
+    }
     // What auto.offset.reset=latest or a seek leaves out nobody waits for.
     if (set->why != "latest" && set->why != "seek") return;
     auto& next = delivered_[{reader(*set), to_string(set->partition)}];
