@@ -33,6 +33,8 @@ constexpr std::array all_clauses{
            "has heard of it."},
     Clause{"K-GRP-5",
            "The first rebalance of an empty group waits for group.initial.rebalance.delay.ms."},
+    Clause{"K-GRP-15",
+           "A static member that comes back gets the share that it had, without a rebalance."},
     Clause{"K-INV-1",
            "An acknowledged record is in the log of every later leader, unless the settings allow "
            "its loss."},

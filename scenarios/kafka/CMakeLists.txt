@@ -158,6 +158,7 @@ logquake_test(kafka_checkers
     checkers/groups_go_forward_test.cc
     checkers/handovers_test.cc
     checkers/ids_are_new_test.cc
+    checkers/inherited_shares_test.cc
     checkers/leadership_test.cc
     checkers/log_bounds_test.cc
     checkers/obstacles_test.cc

@@ -61,7 +61,8 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
       view_(listening(simulation, std::make_shared<ClusterView>())),
       obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())),
       vanished_clients_(sim::SharedView<VanishedClients>().fed_by(simulation.trace())),
-      stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())) {
+      stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())),
+      inherited_shares_(listening(simulation, std::make_shared<InheritedShares>())) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
   for (auto& type : workload_types()) loads_.push_back({std::move(type), {}});
   for (const auto& route : plan.routes)
@@ -233,6 +234,10 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
           {each.line, "K-CON-13",
            "whoever should read it knows of no broker but those that are gone, and never asks the "
            "bootstrap servers again"});
+    } else if (inherited_shares_->are_empty(each.group)) {
+      hopeless.push_back({each.line, "K-GRP-15",
+                          "its static member came back to an assignment without partitions, and "
+                          "that causes no rebalance"});
     } else if (const auto refused = obstacles_->of_topic(std::string(kafka::offsets_topic));
                refused && !gone_.empty() && !view_->has_topic(kafka::offsets_topic)) {
       hopeless.push_back({each.line, "K-API-19",

@@ -10,6 +10,7 @@
 
 #include "scenarios/engine/scenario/kit.h"
 #include "scenarios/kafka/checkers/copy_work.h"
+#include "scenarios/kafka/checkers/inherited_shares.h"
 #include "scenarios/kafka/checkers/obstacles.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "scenarios/kafka/checkers/stuck_followers.h"
@@ -83,6 +84,7 @@ class KafkaWorld : public World {
   std::shared_ptr<const Obstacles> obstacles_;
   std::shared_ptr<const VanishedClients> vanished_clients_;
   std::shared_ptr<const StuckFollowers> stuck_followers_;
+  std::shared_ptr<const InheritedShares> inherited_shares_;
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::vector<Load> loads_;          // one for each type
