@@ -112,7 +112,8 @@ Outcome<ReplicaAssignment> Controller::reassigned(const TopicPartition& partitio
   }
   if (current.replicas.empty() || deleting_.contains(partition.topic)) return no_such_partition();
   const auto next = current.moved_to(target ? *target : current.origin());
-  // Taken back or sent elsewhere where only the newcomers have all records, these would be gone with them.
+  // Taken back or sent elsewhere where only the newcomers have all records, these would be gone
+  // with them.
   const LeaderAndIsr* known = state(partition);
   const bool drops_nobody = replicas_without(current.replicas, next.replicas).empty();
   if ((next.is_moving() && drops_nobody) || known == nullptr) return next;

@@ -117,7 +117,8 @@ class CommitsSurvive : public Checker {
     return format("{}/{}", machine, group);
   }
 
-  // The record of the commit lies in the log of the group's partition, at the latest in its last committed batch: what follows may never have reached the others.
+  // The record of the commit lies in the log of the group's partition, at the latest in its last
+  // committed batch: what follows may never have reached the others.
   void store(const kafka::OffsetCommitted& fact, sim::EventId id) {
     Stored stored{.offset = fact.offset, .fact = id};
     if (!places_.empty()) {

@@ -28,9 +28,11 @@ class ReplicaEnds {
     /// It reached up to here before it lost unsynced data with its power, or its disk was damaged,
     /// and has not got there again (kafka.md 8.0, F3 and F4); zero: nothing is missing.
     kafka::Offset excused_end{};
-    /// It reached up to here when it was moved away, of which its leader may hear later than itself.
+    /// It reached up to here when it was moved away, of which its leader may hear later than
+    /// itself.
     kafka::Offset deleted_end{};
-    /// A cut has left no record at its end, so a restart may find it shorter: compaction had left a gap there, or it dies between deleting all segments and making the next (K-REP-35).
+    /// A cut has left no record at its end, so a restart may find it shorter: compaction had left a
+    /// gap there, or it dies between deleting all segments and making the next (K-REP-35).
     bool ends_in_nothing = false;
     bool lost_disk = false;        // since the log was read last
     kafka::LeaderEpoch epoch{-1};  // of its latest role in this life

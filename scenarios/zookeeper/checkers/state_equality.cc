@@ -80,7 +80,8 @@ class StateEquality : public Checker {
                        {found->second.fact});
   }
 
-  /// A fuzzy snapshot may hold what others have committed and its own log has not got yet (Z-ST-3): after a restart the state is that of no zxid until the server is so far again.
+  /// A fuzzy snapshot may hold what others have committed and its own log has not got yet (Z-ST-3):
+  /// after a restart the state is that of no zxid until the server is so far again.
   struct Server {
     Zxid applied;
     Zxid in_snapshot;  // at most
