@@ -23,4 +23,8 @@ void check_failed(const char* condition, const char* file, int line, const std::
       format("check failed: {} ({}) at {}:{}", why, condition, from_root(file), line));
 }
 
+void check_failed(const char* condition, const char* file, int line, const char* why) {
+  check_failed(condition, file, line, std::string(why));
+}
+
 }  // namespace logquake::detail

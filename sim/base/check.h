@@ -13,9 +13,12 @@ class CheckFailed : public std::logic_error {
 };
 
 namespace detail {
-[[noreturn]] void check_failed(const char* condition, const char* file, int line,
-                               const std::string& why);
-}
+[[noreturn, gnu::cold]] void check_failed(const char* condition, const char* file, int line,
+                                          const std::string& why);
+// No string is made at the check: a function that has one stays small enough to be inlined.
+[[noreturn, gnu::cold]] void check_failed(const char* condition, const char* file, int line,
+                                          const char* why);
+}  // namespace detail
 
 }  // namespace logquake
 

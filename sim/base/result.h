@@ -52,6 +52,10 @@ class [[nodiscard]] Result {
       : state_(std::in_place_index<1>, std::move(error)) {}  // NOLINT(google-explicit-constructor)
   Result(typename E::Code code)                              // NOLINT(google-explicit-constructor)
       : state_(std::in_place_index<1>, E{code, {}}) {}
+  /// A value that is made where it stays, of `arguments`.
+  template <class... Arguments>
+  explicit Result(std::in_place_t, Arguments&&... arguments)
+      : state_(std::in_place_index<0>, std::forward<Arguments>(arguments)...) {}
 
   bool ok() const { return state_.index() == 0; }
   explicit operator bool() const { return ok(); }
@@ -72,7 +76,13 @@ class [[nodiscard]] Result {
   bool is(typename E::Code code) const { return !ok() && error().code == code; }
 
  private:
-  void check_value() const { LOGQUAKE_CHECK(ok(), to_string(*std::get_if<1>(&state_))); }
+  void check_value() const {
+    if (!ok()) [[unlikely]]
+      fail();
+  }
+  [[noreturn, gnu::noinline, gnu::cold]] void fail() const {
+    detail::check_failed("ok()", __FILE__, __LINE__, to_string(*std::get_if<1>(&state_)));
+  }
   std::variant<T, E> state_;
 };
 
