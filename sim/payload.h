@@ -1,6 +1,7 @@
 // A message between nodes: any described value, carried without being turned into bytes.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -42,8 +43,11 @@ class Payload {
     std::swap(room_, other.room_);
     return *this;
   }
-  ~Payload() {
-    if (is_shared() && --shared()->owners == 0) type_->destroy(shared());
+  ~Payload() { let_go(); }
+
+  void clear() {
+    let_go();
+    type_ = nullptr;
   }
 
   /// The value as its own type, or null where it is another. Valid as long as this payload.
@@ -77,6 +81,7 @@ class Payload {
   struct Copied {};
 
   static constexpr std::size_t inline_bytes = 40;  // chosen: a rumour, a ping, a vote
+  static constexpr std::size_t word = sizeof(void*);
   template <class T>
   static constexpr bool fits_inline = std::is_trivially_copyable_v<T> && sizeof(T) <= inline_bytes
                                       && alignof(T) <= alignof(void*);
@@ -92,7 +97,14 @@ class Payload {
 
   // All that is in the room can be copied byte by byte: a small value, or a pointer.
   Payload(const Payload& other, Copied) noexcept : type_(other.type_) {
-    std::memcpy(room_, other.room_, sizeof(room_));
+    // The first word by itself: mostly it has just been written, and a wider read would wait for
+    // that write to reach the cache.
+    std::memcpy(room_, other.room_, word);
+    std::atomic_signal_fence(std::memory_order_seq_cst);
+    std::memcpy(room_ + word, other.room_ + word, sizeof(room_) - word);
+  }
+  void let_go() {
+    if (is_shared() && --shared()->owners == 0) type_->destroy(shared());
   }
   bool is_shared() const { return type_ != nullptr && type_->destroy != nullptr; }
   void put(Owned* owned) { std::memcpy(room_, &owned, sizeof(owned)); }

@@ -1,7 +1,9 @@
 #include "sim/network/datagrams.h"
 
+#include <memory>
 #include <utility>
 
+#include "sim/base/format.h"
 #include "sim/base/hash.h"
 #include "sim/random.h"
 #include "sim/schedule/blocking.h"
@@ -13,12 +15,62 @@ namespace {
 
 constexpr std::size_t inbox_bound = 65'536;  // chosen: a socket buffer's worth of small datagrams
 
+InFlightDatagram* behind(const InFlightDatagram& datagram) {
+  return static_cast<InFlightDatagram*>(datagram.next);
+}
+
 }  // namespace
 
-void Datagrams::send(Node& from, NodeId to, Payload message) {
+void Datagrams::add_node(Node& node) {
+  Inbox& inbox = inboxes_.emplace_back();
+  inbox.node = &node;
+  inbox.name_hash = node.name_hash_;
+  by_node_.push_back(&inbox);
+}
+
+// A function of the two machines, the instant, and how many this one has sent at the instant
+// before: unlike a stream for each direction it needs no memory, which for machines that talk to
+// everybody would be most of what a datagram costs.
+[[gnu::always_inline]] inline std::int64_t Datagrams::usual_latency(Inbox& from, const Inbox& to) {
+  if (&from == &to) return Links::loopback;
+  const std::int64_t now = scheduler_.now();
+  from.sent_at_once = from.last_sent_at == now ? from.sent_at_once + 1 : 0;
+  from.last_sent_at = now;
+  const auto instant = static_cast<std::uint64_t>(now);
+  Random own(
+      keyed_value(key_ ^ mix64(instant), mix64(from.name_hash) ^ to.name_hash, from.sent_at_once));
+  const NetworkOptions& options = links_.options();
+  return own.between(options.latency_low, options.latency_high).count();
+}
+
+[[gnu::always_inline]] inline InFlightDatagram& Datagrams::put(Node& from, Inbox& to,
+                                                               Payload&& message,
+                                                               std::int64_t arrival) {
+  auto& datagram = free_ != nullptr ? *std::exchange(free_, behind(*free_)) : make_another();
+  datagram.readers = &to.readable;
+  datagram.from = &from;
+  datagram.to = &to;
+  datagram.cause = scheduler_.cause();
+  std::construct_at(&datagram.payload, std::move(message));  // in place of an empty one
+  datagram.sent_at = scheduler_.now();
+  datagram.is_corrupt = false;
+  scheduler_.push(datagram, arrival);
+  return datagram;
+}
+
+InFlightDatagram& Datagrams::make_another() { return all_.emplace_back(); }
+
+void Datagrams::free(InFlightDatagram& datagram) {
+  datagram.payload.clear();
+  datagram.next = std::exchange(free_, &datagram);
+}
+
+void Datagrams::send(Node& from, NodeId to, Payload&& message) {
   if (scheduler_.is_current_task_dead()) return;
-  Node& receiver = from.simulation().node(to);
-  std::int64_t latency = usual_latency(from, receiver);
+  LOGQUAKE_CHECK(static_cast<std::size_t>(to.value()) < by_node_.size(),
+                 format("there is no node {}", to));
+  Inbox& receiver = inbox_of(to);
+  std::int64_t latency = usual_latency(inbox_of(from.id()), receiver);
   if (!links_.are_all_alike()) [[unlikely]] {
     Link& way = links_.between(from.id(), to);
     latency += way.distance.count();
@@ -30,37 +82,7 @@ void Datagrams::send(Node& from, NodeId to, Payload message) {
   put(from, receiver, std::move(message), scheduler_.now() + latency);
 }
 
-// A function of the two machines, the instant, and how many this one has sent at the instant
-// before: unlike a stream for each direction it needs no memory, which for machines that talk to
-// everybody would be most of what a datagram costs.
-std::int64_t Datagrams::usual_latency(Node& from, Node& to) {
-  if (&from == &to) return Links::loopback;
-  Inbox& sender = inbox_of(from.id());
-  const std::int64_t now = scheduler_.now();
-  sender.sent_at_once = sender.last_sent_at == now ? sender.sent_at_once + 1 : 0;
-  sender.last_sent_at = now;
-  const auto instant = static_cast<std::uint64_t>(now);
-  Random own(keyed_value(key_ ^ mix64(instant), mix64(from.name_hash_) ^ to.name_hash_,
-                         sender.sent_at_once));
-  const NetworkOptions& options = links_.options();
-  return own.between(options.latency_low, options.latency_high).count();
-}
-
-InFlightDatagram& Datagrams::put(Node& from, Node& to, Payload message, std::int64_t arrival) {
-  if (free_.empty()) free_.push_back(&all_.emplace_back());
-  auto& datagram = *free_.back();
-  free_.pop_back();
-  datagram.from = &from;
-  datagram.to = &to;
-  datagram.cause = scheduler_.cause();
-  datagram.payload = std::move(message);
-  datagram.sent_at = scheduler_.now();
-  datagram.is_corrupt = false;
-  scheduler_.push(datagram, arrival);
-  return datagram;
-}
-
-void Datagrams::send_through_faults(Link& way, Node& from, Node& to, Payload message,
+void Datagrams::send_through_faults(Link& way, Node& from, Inbox& to, Payload message,
                                     std::int64_t usual) {
   using affliction::Mishap;
   LinkFaults& faults = *way.faults;
@@ -70,7 +92,7 @@ void Datagrams::send_through_faults(Link& way, Node& from, Node& to, Payload mes
     return faults.mishap(mishap, seed, way.label, number);
   };
   const auto lose = [&] {
-    if (listener_) tell(from, to, message, scheduler_.now(), MessageFate::lost);
+    if (listener_) tell(from, *to.node, message, scheduler_.now(), MessageFate::lost);
   };
   if (faults.gate().is_blocked() || suffers(Mishap::loss) != nullptr) return lose();
   std::int64_t leaves = scheduler_.now();
@@ -106,10 +128,10 @@ void Datagrams::tell(const Node& from, const Node& to, const Payload& message, s
 }
 
 Task* Datagrams::deliver(InFlightDatagram& datagram) {
-  Node& to = *datagram.to;
-  trace_.count_event(scheduler_.instant(), to.name_hash_, EventLog::Kind::datagram);
-  Inbox& inbox = inbox_of(to.id());
-  const bool has_room = inbox.waiting.size() < inbox_bound;
+  Inbox& inbox = *datagram.to;
+  const Node& to = *inbox.node;
+  trace_.count_event(scheduler_.instant(), inbox.name_hash, EventLog::Kind::datagram);
+  const bool has_room = inbox.waiting < inbox_bound;
   if (listener_) [[unlikely]] {
     tell(*datagram.from, to, datagram.payload, datagram.sent_at,
          !to.alive_  ? MessageFate::unexpected
@@ -117,25 +139,48 @@ Task* Datagrams::deliver(InFlightDatagram& datagram) {
                      : MessageFate::arrived);
   }
   if (to.alive_ && has_room) {
-    inbox.waiting.push_back(
-        {datagram.from, datagram.cause, std::move(datagram.payload), datagram.is_corrupt});
+    datagram.next = nullptr;
+    if (inbox.waiting++ == 0) {
+      inbox.first = &datagram;
+    } else {
+      inbox.last->next = &datagram;
+    }
+    inbox.last = &datagram;
+    __builtin_prefetch(&datagram.from->name());  // its reader is told
+  } else {
+    free(datagram);
   }
-  datagram.payload = Payload{};
-  free_.push_back(&datagram);
   if (!to.alive_ || inbox.readable.empty()) return nullptr;
   return inbox.readable.wake_one_into();
+}
+
+InFlightDatagram& Datagrams::take_first(Inbox& inbox) {
+  --inbox.waiting;
+  return *std::exchange(inbox.first, behind(*inbox.first));
+}
+
+inline Result<Datagram> Datagrams::hand_over(InFlightDatagram& datagram) {
+  scheduler_.current()->cause = datagram.cause;
+  Result<Datagram> received(std::in_place);
+  received->from = datagram.from->name();
+  std::construct_at(&received->message, std::move(datagram.payload));  // in place of an empty one
+  received->is_corrupt = datagram.is_corrupt;
+  free(datagram);
+  return received;
 }
 
 Result<Datagram> Datagrams::receive(Node& node, Duration timeout) {
   if (!scheduler_.may_block()) return ErrorCode::killed;
   Inbox& inbox = inbox_of(node.id());
   const std::int64_t deadline = node.deadline(timeout);
-  while (inbox.waiting.empty()) {
+  while (inbox.waiting == 0) {
     if (!inbox.readable.wait_until(scheduler_, deadline, "a datagram")) return ErrorCode::timed_out;
   }
-  auto received = inbox.waiting.pop_front();
-  scheduler_.current()->cause = received.cause;
-  return Datagram{received.from->name(), std::move(received.payload), received.is_corrupt};
+  return hand_over(take_first(inbox));
+}
+
+void Datagrams::process_died(NodeId node) {
+  for (Inbox& inbox = inbox_of(node); inbox.waiting > 0;) free(take_first(inbox));
 }
 
 }  // namespace logquake::sim::detail

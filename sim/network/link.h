@@ -12,7 +12,7 @@
 #include "sim/payload.h"
 #include "sim/random.h"
 #include "sim/schedule/sync.h"
-#include "sim/schedule/timing_wheel.h"
+#include "sim/schedule/task.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::sim {
@@ -75,8 +75,8 @@ struct MessageList {
 };
 
 /// One direction of a connection: messages on their way, in order, and those that have arrived.
-struct Pipe : Event {
-  Pipe() : Event(Kind::delivery) {}
+struct Pipe : Arrival {
+  Pipe() : Arrival(Kind::delivery) {}
   Link* link = nullptr;
   Socket* receiver = nullptr;
   MessageList in_flight;

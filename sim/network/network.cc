@@ -39,7 +39,7 @@ Network::~Network() = default;
 
 void Network::add_node(Node& node) {
   names_.emplace(node.name(), node.id());
-  datagrams_.add_node();
+  datagrams_.add_node(node);
 }
 
 // ---- those who look ----
@@ -121,6 +121,7 @@ Task* Network::deliver(void* network, Event& event) {
 }
 
 Task* Network::deliver_to(Pipe& pipe) {
+  __builtin_prefetch(pipe.receiver->out->link);  // its answer goes there
   Message* next = pipes_.take(pipe);
   if (next == nullptr) return nullptr;
   Message& message = *next;
@@ -183,6 +184,7 @@ SocketPair& Network::make_pair(Node& from, Node& to, const Address& address) {
     pipe.link =
         end == 0 ? &links_.between(from.id(), to.id()) : &links_.between(to.id(), from.id());
     pipe.receiver = &pair.ends[1 - end];
+    pipe.readers = &pipe.receiver->readable;
     pipe.last_arrival = 0;
     pipe.is_held = false;
   }
@@ -215,7 +217,7 @@ void Network::reset(Socket& socket) {
   socket.writable.wake_all();
 }
 
-Status Network::send(Socket& socket, Payload message) {
+Status Network::send(Socket& socket, Payload&& message) {
   if (scheduler_.is_current_task_dead()) return ErrorCode::killed;
   if (!socket.is_live) return ErrorCode::closed;
   if (socket.was_reset) return ErrorCode::connection_reset;
@@ -269,6 +271,12 @@ Status Network::wait_for_room(Socket& socket) {
   }
 }
 
+inline Result<Payload> Network::hand_over(Message& message) {
+  Result<Payload> payload(std::in_place, std::move(message.payload));
+  pipes_.free(message);
+  return payload;
+}
+
 Result<Payload> Network::receive(Socket& socket, Duration timeout) {
   if (!scheduler_.may_block()) return ErrorCode::killed;
   const std::int64_t deadline = socket.node->deadline(timeout);
@@ -297,9 +305,7 @@ Result<Payload> Network::receive(Socket& socket, Duration timeout) {
       socket.in->inbox.pop();
       socket.has_received = true;
       scheduler_.current()->cause = message.cause;
-      Payload payload = std::move(message.payload);
-      pipes_.free(message);
-      return payload;
+      return hand_over(message);
     }
     if (socket.was_reset) return ErrorCode::connection_reset;
     if (!socket.readable.wait_until(scheduler_, deadline, "a message")) return ErrorCode::timed_out;

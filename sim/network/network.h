@@ -74,7 +74,7 @@ class Network {
   void machine_came_up(Node& node);
 
   // ---- what Connection and Listener forward ----
-  Status send(detail::Socket& socket, Payload message);
+  Status send(detail::Socket& socket, Payload&& message);
   Result<Payload> receive(detail::Socket& socket, Duration timeout);
   void close(detail::Socket& socket);
   Result<Connection> accept(detail::ListenerState& listener, Duration timeout);
@@ -96,6 +96,7 @@ class Network {
  private:
   static Task* deliver(void* network, Event& event);
   Task* deliver_to(detail::Pipe& pipe);
+  Result<Payload> hand_over(detail::Message& message);
 
   void tell(const detail::Pipe& pipe, const detail::Message& message, MessageFate fate) const;
   void tell_of_arrival(const detail::Pipe& pipe, const detail::Message& message) const;

@@ -88,14 +88,6 @@ void Pipes::plan_again(Pipe& pipe) {
   arm(pipe);
 }
 
-Message* Pipes::take(Pipe& pipe) {
-  if (pipe.in_flight.first->arrives_at < 0) {
-    pipe.is_held = true;
-    return nullptr;
-  }
-  Message& message = pipe.in_flight.pop();
-  arm(pipe);
-  return &message;
-}
+Message& Pipes::make_another() { return all_.emplace_back(); }
 
 }  // namespace logquake::sim::detail

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
-#include <vector>
+#include <utility>
 
 #include "sim/network/link.h"
 #include "sim/network/links.h"
@@ -20,16 +20,14 @@ class Pipes {
   Pipes& operator=(const Pipes&) = delete;
 
   Message& make(Message::Kind kind) {
-    if (free_.empty()) free_.push_back(&all_.emplace_back());
-    Message& message = *free_.back();
-    free_.pop_back();
+    Message& message = free_ != nullptr ? *std::exchange(free_, free_->next) : make_another();
     message.kind = kind;
     return message;
   }
   void free(Message& message) {
-    message.payload = Payload{};
+    message.payload.clear();
     message.was_lost = false;
-    free_.push_back(&message);
+    message.next = std::exchange(free_, &message);
   }
 
   /// Sends the message now.
@@ -40,7 +38,15 @@ class Pipes {
       enqueue_on_healthy_link(pipe, message);
   }
   /// The next message, which has come; null: it was sent into a fault that still lasts.
-  Message* take(Pipe& pipe);
+  Message* take(Pipe& pipe) {
+    if (pipe.in_flight.first->arrives_at < 0) {
+      pipe.is_held = true;
+      return nullptr;
+    }
+    Message& message = pipe.in_flight.pop();
+    arm(pipe);
+    return &message;
+  }
   /// What keeps messages back has changed: those that have not left get new instants, in the order
   /// in which they were sent.
   void plan_again(Pipe& pipe);
@@ -52,6 +58,7 @@ class Pipes {
   }
 
  private:
+  Message& make_another();
   void enqueue_on_healthy_link(Pipe& pipe, Message& message) {
     const std::int64_t now = scheduler_.now();
     message.sent_at = now;
@@ -73,7 +80,7 @@ class Pipes {
   Links& links_;
   Scheduler& scheduler_;
   std::deque<Message> all_;
-  std::vector<Message*> free_;
+  Message* free_ = nullptr;  // a list, by `next`
 };
 
 }  // namespace logquake::sim::detail

@@ -39,7 +39,40 @@ namespace logquake::sim {
   return self.outcome;
 }
 
+inline bool Scheduler::holds_back(const Task& task) const {
+  return strategy_.kind != Strategy::Kind::fifo && task.node->is_held_back();
+}
+
+inline std::int64_t Scheduler::held_back(Task& task) {
+  if (!holds_back(task)) return 0;
+  return strategy_.hold(seed_, task.name_hash, task.occurrence++).count();
+}
+
+[[gnu::always_inline]] inline Task* Scheduler::unpark_into(Task& task) {
+  if (holds_back(task) || task.node->is_hindered()) {
+    unpark(task);
+    return nullptr;
+  }
+  task.parked = false;
+  task.outcome = Wake::signalled;
+  if (task.wake.is_queued()) wheel_.remove(task.wake);
+  return &task;
+}
+
 namespace detail {
+
+inline void WaitQueue::leave(Task& task) {
+  (task.wait_previous != nullptr ? task.wait_previous->wait_next : first_) = task.wait_next;
+  (task.wait_next != nullptr ? task.wait_next->wait_previous : last_) = task.wait_previous;
+  task.wait_previous = task.wait_next = nullptr;
+  task.waiting_in = nullptr;
+}
+
+[[gnu::always_inline]] inline Task* WaitQueue::wake_one_into() {
+  Task& task = *first_;
+  leave(task);
+  return task.scheduler->unpark_into(task);
+}
 
 [[gnu::always_inline]] inline bool WaitQueue::wait_until(Scheduler& scheduler,
                                                          std::int64_t deadline,

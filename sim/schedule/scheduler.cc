@@ -104,18 +104,23 @@ void Scheduler::finish(Task& task) {
 
 // Cache misses are most of what an event costs, and the wheel knows what comes soon: its task and
 // the stack on which it goes on are fetched while this event is handled.
-inline void Scheduler::prefetch_next() const {
+[[gnu::always_inline]] inline void Scheduler::prefetch_next() const {
   const Event* soon = wheel_.hint();
   if (soon == nullptr) return;
   const auto* bytes = reinterpret_cast<const std::byte*>(soon);
   __builtin_prefetch(bytes + 64);
-  if (soon->kind != Event::Kind::wake) return;
-  const Task& task = *reinterpret_cast<const Task*>(soon);
-  __builtin_prefetch(task.node);
-  const auto* stack = static_cast<const std::byte*>(task.context.resume_point);
+  if (soon->kind == Event::Kind::control) return;
+  const Task* task = soon->kind == Event::Kind::wake
+                         ? reinterpret_cast<const Task*>(soon)
+                         : static_cast<const Arrival*>(soon)->readers->first_;
+  if (task == nullptr) return;
+  __builtin_prefetch(reinterpret_cast<const std::byte*>(task) + 128);
+  __builtin_prefetch(task->node);
+  const auto* stack = static_cast<const std::byte*>(task->context.resume_point);
   __builtin_prefetch(stack);
   __builtin_prefetch(stack + 64);
   __builtin_prefetch(stack + 128);
+  __builtin_prefetch(stack + 192);
 }
 
 Task* Scheduler::next_task() {
@@ -207,19 +212,6 @@ void Scheduler::unpark(Task& task) {
   if (task.wake.is_queued()) wheel_.remove(task.wake);
   wheel_.push(task.wake, now_ + held_back(task));
 }
-
-Task* Scheduler::unpark_into(Task& task) {
-  if (holds_back(task) || task.node->is_hindered()) {
-    unpark(task);
-    return nullptr;
-  }
-  task.parked = false;
-  task.outcome = Wake::signalled;
-  if (task.wake.is_queued()) wheel_.remove(task.wake);
-  return &task;
-}
-
-bool Scheduler::concerns_node_of(const Task& task) const { return task.node->is_held_back(); }
 
 void Scheduler::yield(std::uint64_t site_hash) {
   if (holds_.any()) [[unlikely]]

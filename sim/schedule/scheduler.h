@@ -109,15 +109,9 @@ class Scheduler {
   void switch_to(Task* task);
   void prefetch_next() const;
   // Whether the strategy may hold the task back at all.
-  bool holds_back(const Task& task) const {
-    return strategy_.kind != Strategy::Kind::fifo && concerns_node_of(task);
-  }
-  bool concerns_node_of(const Task& task) const;
+  bool holds_back(const Task& task) const;
   // How long the strategy holds the task back at this occurrence.
-  std::int64_t held_back(Task& task) {
-    if (!holds_back(task)) return 0;
-    return strategy_.hold(seed_, task.name_hash, task.occurrence++).count();
-  }
+  std::int64_t held_back(Task& task);
   Task& new_task();
   // Whether the current task, just woken, is to unwind; throws TaskKilled where it may be thrown.
   bool dies_here();

@@ -6,11 +6,18 @@
 
 namespace logquake::sim::detail {
 
+/// Runs on the stack that is jumped to, and returns into its last jump_stack().
+inline boost::context::detail::transfer_t note_stack_left(boost::context::detail::transfer_t left) {
+  *static_cast<void**>(left.data) = left.fctx;
+  return left;
+}
+
 /// Stores in `*from` where this stack is left and goes on at `to`; returns when somebody goes on at
 /// `*from`.
 [[gnu::always_inline]] inline void jump_stack(void** from, void* to) {
-  const auto transfer = boost::context::detail::jump_fcontext(to, from);
-  *static_cast<void**>(transfer.data) = transfer.fctx;
+  // jump_fcontext() is called and never returns, so the processor mispredicts every return after
+  // it. Here a call is paired with a return.
+  boost::context::detail::ontop_fcontext(to, from, &note_stack_left);
 }
 
 }  // namespace logquake::sim::detail

@@ -19,8 +19,7 @@ struct Start {
 // switched to.
 void enter(context::transfer_t transfer) {
   const Start start = *static_cast<const Start*>(transfer.data);
-  transfer = context::jump_fcontext(transfer.fctx, nullptr);
-  *static_cast<void**>(transfer.data) = transfer.fctx;
+  context::jump_fcontext(transfer.fctx, nullptr);
   start.entry(start.argument);
   std::abort();  // entries never return
 }

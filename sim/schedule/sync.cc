@@ -11,22 +11,9 @@ WaitQueue::~WaitQueue() {
     leave(*first_);  // whoever still waits here has only its death to wait for
 }
 
-void WaitQueue::leave(Task& task) {
-  (task.wait_previous != nullptr ? task.wait_previous->wait_next : first_) = task.wait_next;
-  (task.wait_next != nullptr ? task.wait_next->wait_previous : last_) = task.wait_previous;
-  task.wait_previous = task.wait_next = nullptr;
-  task.waiting_in = nullptr;
-}
-
 bool WaitQueue::wait(Node& node, Duration timeout, std::string_view what) {
   if (!node.scheduler_.may_block()) return false;
   return wait_until(node.scheduler_, node.deadline(timeout), what);
-}
-
-Task* WaitQueue::wake_one_into() {
-  Task& task = *first_;
-  leave(task);
-  return task.scheduler->unpark_into(task);
 }
 
 void WaitQueue::wake_one() {

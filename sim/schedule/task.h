@@ -25,6 +25,12 @@ enum class Wake : std::uint8_t { signalled, timed_out };
 /// that catch those must not survive their own death.
 struct TaskKilled {};
 
+/// The coming of a message: an event of the kinds `delivery` and `datagram`.
+struct Arrival : Event {
+  using Event::Event;
+  const detail::WaitQueue* readers = nullptr;  // whose first it will wake
+};
+
 /// It lives at the top of its stack, in the page that the fiber touches anyway: a blocked task
 /// costs one page of memory and one entry of the processor's table of pages. Both are used again
 /// together.

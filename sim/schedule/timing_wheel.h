@@ -37,7 +37,7 @@ struct Event {
 class TimingWheel {
  public:
   /// Queues `event` for `at`, not before the current time. It must not be queued already.
-  void push(Event& event, std::int64_t at) {
+  [[gnu::always_inline]] void push(Event& event, std::int64_t at) {
     LOGQUAKE_CHECK(!event.is_queued(), "an event is queued once");
     LOGQUAKE_CHECK(at >= current_, "nothing happens in the past");
     event.at = at;
@@ -46,7 +46,7 @@ class TimingWheel {
   }
 
   /// Takes `event` out again.
-  void remove(Event& event) {
+  [[gnu::always_inline]] void remove(Event& event) {
     Slot& slot = slots_[event.place];
     if (slot.trailing == &event) slot.trailing = event.next;
     if (slot.first == &event) {
@@ -107,7 +107,8 @@ class TimingWheel {
     Event* trailing = nullptr;
     std::int64_t behind = 0;  // places from `trailing` to the end, more or less
   };
-  static constexpr std::int64_t lookahead = 8;  // chosen: misses that a processor has in flight
+  static constexpr std::int64_t lookahead = 8;      // chosen: misses that a processor has in flight
+  static constexpr std::size_t highest_hinted = 3;  // of the levels: four seconds
   static constexpr std::uintptr_t cache_line_bytes = 64;
 
   std::size_t first_place() const {
@@ -119,7 +120,7 @@ class TimingWheel {
     word &= ~(std::uint64_t{1} << place % 64);
     if (word == 0) occupied_words_ &= ~(std::uint32_t{1} << place / 64);
   }
-  void link(Event& event) {
+  [[gnu::always_inline]] void link(Event& event) {
     const auto difference = static_cast<std::uint64_t>(event.at ^ current_);
     const auto level = static_cast<std::size_t>(63 - std::countl_zero(difference | 1)) / digit_bits;
     const auto digit = static_cast<std::size_t>(event.at >> (digit_bits * level)) % slots;
@@ -129,7 +130,8 @@ class TimingWheel {
     event.next = nullptr;
     if (slot.first == nullptr) {
       slot.first = &event;
-      slot.trailing = &event;
+      // Who waits longer is mostly a time-out, which is taken out again and never walked to.
+      slot.trailing = level <= highest_hinted ? &event : nullptr;
       slot.behind = 0;
       occupied_[place / 64] |= std::uint64_t{1} << place % 64;
       occupied_words_ |= std::uint32_t{1} << place / 64;
