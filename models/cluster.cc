@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "models/broker/config.h"
+#include "models/broker/own_settings.h"
 #include "models/broker/server/broker.h"
 #include "models/connect/worker/worker.h"
 #include "models/connect/worker/worker_config.h"
@@ -57,20 +58,69 @@ std::pair<std::string_view, std::string_view> split(std::string_view host_and_po
   return {host_and_port.substr(0, colon), host_and_port.substr(colon + 1)};
 }
 
-using StopSwitches = std::map<std::string, std::shared_ptr<kafka::StopSwitch>, std::less<>>;
+/// By node: what each starts with the next time.
+using Brokers = std::map<std::string, kafka::BrokerSettings, std::less<>>;
 
 /// What `systemctl stop` does on the broker's machine. Its supervisor starts it again.
-Status stop(sim::Simulation& simulation, const StopSwitches& switches, std::string_view broker) {
-  const auto found = switches.find(broker);
+Status stop(sim::Simulation& simulation, const Brokers& brokers, std::string_view broker) {
+  const auto found = brokers.find(broker);
   auto* node = simulation.find_node(broker);
-  if (found == switches.end() || node == nullptr)
+  if (found == brokers.end() || node == nullptr)
     return Error{ErrorCode::not_found, format("\"{}\" is no broker", broker)};
-  if (simulation.state_of(node->id()) != sim::Simulation::NodeState::up || !found->second->stop)
+  const auto& stop_switch = found->second.stop_switch;
+  if (simulation.state_of(node->id()) != sim::Simulation::NodeState::up || !stop_switch->stop)
     return Error{ErrorCode::unreachable, format("{} does not run", broker)};
-  node->spawn("stop", [stop_switch = found->second] {
+  node->spawn("stop", [stop_switch] {
     if (const auto deed = stop_switch->stop) deed();
   });
   return {};
+}
+
+/// Takes "broker-1 name=value ..." into that broker's settings; its node.
+Result<std::string> edit(Brokers& brokers, std::string_view argument) {
+  std::string lines(argument);
+  std::replace(lines.begin(), lines.end(), ' ', '\n');
+  const auto node = lines.substr(0, lines.find('\n'));
+  const auto found = brokers.find(node);
+  const auto own = kafka::parse_properties(lines.substr(node.size())).value();
+  if (found == brokers.end() || own.empty()) {
+    return Error{ErrorCode::not_found,
+                 format("expected a broker of this cluster and settings, such as \"broker-1 "
+                        "inter.broker.protocol.version=3.7\", found \"{}\"",
+                        argument)};
+  }
+  auto config = kafka::with_own_settings(found->second.config, own);
+  if (!config) return config.error();
+  found->second.config = std::move(*config);
+  return node;
+}
+
+/// Errors: invalid_argument, where the settings are unfit.
+Result<Brokers> brokers_of(const Cluster& cluster) {
+  const auto& settings = cluster.settings();
+  auto shared =
+      kafka::BrokerConfig::from(kafka::parse_properties(settings.broker_properties).value());
+  if (!shared) return shared.error();
+  shared->zookeeper_connect.clear();
+  for (const auto& node : cluster.zookeeper_nodes()) {
+    auto& connect = shared->zookeeper_connect;
+    connect += format("{}{}:{}", connect.empty() ? "" : ",", node, zookeeper_port);
+  }
+  shared->port = kafka_port;
+  Brokers brokers;
+  for (const auto& node : cluster.broker_nodes()) {
+    const auto number = static_cast<int>(brokers.size()) + 1;
+    shared->broker_id = kafka::BrokerId(number);
+    const auto own = settings.own_broker_properties.find(number);
+    auto config =
+        own == settings.own_broker_properties.end()
+            ? *shared
+            : kafka::with_own_settings(*shared, kafka::parse_properties(own->second).value());
+    if (!config) return config.error();
+    brokers[node].config = std::move(*config);
+    brokers[node].follows_settings = settings.follows_settings;
+  }
+  return brokers;
 }
 
 }  // namespace
@@ -158,6 +208,35 @@ connect::WorkerSettings Cluster::worker_settings() const {
   return worker;
 }
 
+Status Cluster::try_reconfiguration(std::string_view argument) const {
+  auto brokers = brokers_of(*this);
+  if (!brokers) return {};  // that is told where they stand
+  const auto edited = edit(*brokers, argument);
+  if (!edited) return edited.error();
+  return {};
+}
+
+void Cluster::place_brokers(sim::Simulation& simulation) const {
+  const auto brokers = std::make_shared<Brokers>(brokers_of(*this).value());
+  for (const auto& node : broker_nodes()) {
+    simulation.add_node(
+        node, [brokers](sim::Node& self) { kafka::run_broker(self, brokers->at(self.name())); });
+  }
+  auto& injector = simulation.injector();
+  injector.add_action(std::string(stop_broker_action),
+                      [&simulation, brokers](std::string_view broker) {
+                        return stop(simulation, *brokers, broker);
+                      });
+  injector.add_action(std::string(reconfigure_broker_action),
+                      [&simulation, brokers](std::string_view argument) -> Status {
+                        const auto broker = edit(*brokers, argument);
+                        if (!broker) return broker.error();
+                        (void)stop(simulation, *brokers,
+                                   *broker);  // one that is down reads it, too
+                        return {};
+                      });
+}
+
 void Cluster::place(sim::Simulation& simulation) const {
   auto zookeeper_settings = zookeeper::parse_zoo_cfg(settings_.zoo_cfg).value();
   zookeeper_settings.client_port = zookeeper_port;  // where all look for it, whatever a file says
@@ -175,29 +254,7 @@ void Cluster::place(sim::Simulation& simulation) const {
       zookeeper::run_zookeeper(self, zookeeper_settings);
     });
   }
-  std::string zookeeper_connect;
-  for (const auto& node : zookeeper_nodes()) {
-    zookeeper_connect +=
-        format("{}{}:{}", zookeeper_connect.empty() ? "" : ",", node, zookeeper_port);
-  }
-  std::int32_t id = 0;
-  StopSwitches stop_switches;
-  for (const auto& node : broker_nodes()) {
-    kafka::BrokerSettings broker{
-        .config =
-            kafka::BrokerConfig::from(kafka::parse_properties(settings_.broker_properties).value())
-                .value()};
-    broker.config.broker_id = kafka::BrokerId(++id);
-    broker.config.zookeeper_connect = zookeeper_connect;
-    broker.config.port = kafka_port;
-    broker.follows_settings = settings_.follows_settings;
-    stop_switches[node] = broker.stop_switch;
-    simulation.add_node(node, [broker](sim::Node& self) { kafka::run_broker(self, broker); });
-  }
-  simulation.injector().add_action(std::string(stop_broker_action),
-                                   [&simulation, stop_switches](std::string_view broker) {
-                                     return stop(simulation, stop_switches, broker);
-                                   });
+  place_brokers(simulation);
   for (const auto& each : settings_.databases) {
     database::ServerSettings server;
     server.port = each.port;

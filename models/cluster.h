@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -51,10 +52,14 @@ struct ClusterSettings {
   /// Whether brokers watch for settings that change while they run. Where nobody changes any, a run
   /// has fewer events without.
   bool follows_settings = true;
+  /// Lines on top of `broker_properties`, by the broker's number (broker/own_settings.h).
+  std::map<int, std::string> own_broker_properties{};
 };
 
 /// What `invoke` calls to stop a broker's process in order; its argument is the broker's node.
 inline constexpr std::string_view stop_broker_action = "stop-broker";
+/// The same after its server.properties was edited: "broker-1 inter.broker.protocol.version=3.7".
+inline constexpr std::string_view reconfigure_broker_action = "reconfigure-broker";
 
 /// Names, addresses and what "localhost" means. A value; place() makes the nodes.
 class Cluster {
@@ -80,10 +85,14 @@ class Cluster {
   /// What is wrong with the settings' texts, without running anything: properties, SQL.
   std::vector<std::string> problems() const;
 
+  /// What is wrong with an argument of reconfigure_broker_action. Errors: not_found, invalid_argument.
+  Status try_reconfiguration(std::string_view argument) const;
+
   /// Adds the nodes, ZooKeeper first, and starts their programs.
   void place(sim::Simulation& simulation) const;
 
  private:
+  void place_brokers(sim::Simulation& simulation) const;
   connect::WorkerSettings worker_settings() const;
   ClusterSettings settings_;
 };

@@ -89,7 +89,6 @@ const Input inputs[] = {
     {"a fast producer", producer,
      "acks=1\nlinger.ms=5\ncompression.type=lz4\nbatch.size=65536\n"
      "key.serializer=org.apache.kafka.common.serialization.StringSerializer\n",
-     "3:1 compression.type: compression is not modelled; expected \"none\", found \"lz4\"\n"
      "* accepted without effect here: key.serializer\n"},
     {"a producer with a contradiction", producer, "enable.idempotence=true\nacks=1\n",
      "2:6 Must set acks to all in order to use the idempotent producer. Otherwise we cannot "

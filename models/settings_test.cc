@@ -120,6 +120,9 @@ Lines other_values(const SettingRow& row) {
                             "http://:1234",
                             "sticky",
                             "murmur2",
+                            "lz4",
+                            "2.6",
+                            "org.apache.kafka.common.replica.RackAwareReplicaSelector",
                             "org.apache.kafka.connect.storage.StringConverter"}) {
     if (value != row.otherwise && !complaint_of(row.type, row.range, value))
       values.emplace_back(value);

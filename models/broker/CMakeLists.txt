@@ -4,8 +4,10 @@ add_library(logquake_broker
   controller/changed_settings.cc
   controller/control_channels.cc
   controller/controller.cc
+  controller/isr_changes.cc
   controller/leaving_broker.cc
   controller/metadata_image.cc
+  controller/placement.cc
   controller/producer_ids.cc
   controller/reassignment.cc
   controller/topic_creation.cc
@@ -37,6 +39,7 @@ add_library(logquake_broker
   log/producer_snapshots.cc
   log/producer_states.cc
   log/segment.cc
+  replication/isr_requests.cc
   replication/isr_writer.cc
   replication/partition.cc
   replication/partition_replica.cc
@@ -66,6 +69,8 @@ add_library(logquake_broker
   described_settings.cc
   dynamic_settings.cc
   group_facts.cc
+  own_settings.cc
+  protocol_level.cc
   replication_facts.cc
   storage_facts.cc
   topic_facts.cc)
@@ -93,6 +98,7 @@ logquake_test(broker
     log/producer_states_test.cc
     config_test.cc
     described_settings_test.cc
+    protocol_level_test.cc
   LIBRARIES logquake::broker logquake::sim_testing rapidcheck rapidcheck_gtest)
 
 logquake_apart(
@@ -103,6 +109,8 @@ logquake_apart(
 logquake_test(broker_rules
   SOURCES
     controller/controller_test.cc
+    controller/isr_changes_test.cc
+    controller/placement_test.cc
     controller/reassignment_test.cc
     controller/topic_creation_test.cc
     controller/topic_growth_test.cc
@@ -125,6 +133,7 @@ logquake_test(broker_cluster
     server/broker_test.cc
     server/config_handler_test.cc
     server/partition_handler_test.cc
+    server/protocol_levels_test.cc
     server/records_handler_test.cc
   LIBRARIES logquake::broker logquake::sim_testing)
 

@@ -109,6 +109,25 @@ void check_partition_counts(SettingsReport& report, const PropertiesText& text) 
   }
 }
 
+void check_protocol_level(SettingsReport& report, const PropertiesText& text) {
+  const auto* entry = text.find("inter.broker.protocol.version");
+  if (entry == nullptr || ProtocolLevel::of(trimmed_value(entry->value))) return;
+  report.problems.push_back(
+      {Kind::refused, entry->key, entry->value_place,
+       format("expected a version of Kafka from {} to 3.7, such as 2.6 or 2.7-IV1", oldest_level),
+       entry->value});
+}
+
+void check_replica_selector(SettingsReport& report, const PropertiesText& text) {
+  constexpr std::string_view own = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+  const auto* entry = text.find("replica.selector.class");
+  if (entry == nullptr || trimmed_value(entry->value).empty() || trimmed_value(entry->value) == own)
+    return;
+  report.problems.push_back({Kind::refused, entry->key, entry->value_place,
+                             format("classes of your own are not modelled; expected {}", own),
+                             entry->value});
+}
+
 }  // namespace
 
 template <class Io>
@@ -147,6 +166,9 @@ void BrokerConfig::settings(Io& io) {
   io("log.dirs", log_dirs);
   io("zookeeper.connect", zookeeper_connect);
   io("port", port);
+  io("broker.rack", rack);
+  io("inter.broker.protocol.version", inter_broker_protocol_version);
+  io("replica.selector.class", replica_selector);
   io("zookeeper.session.timeout.ms", zookeeper_session_timeout);
   io("zookeeper.connection.timeout.ms", zookeeper_connection_timeout);
 
@@ -250,6 +272,8 @@ SettingsReport check_broker_settings(const PropertiesText& text) {
   allow_no_limit(report);
   check_listeners(report, text);
   check_partition_counts(report, text);
+  check_protocol_level(report, text);
+  check_replica_selector(report, text);
   return report;
 }
 
@@ -271,6 +295,15 @@ Result<TopicConfig> TopicConfig::with(const Properties& overrides) const {
   const SettingBinder bind(text);
   config.settings(bind);
   return config;
+}
+
+std::optional<wire::Compression> TopicConfig::codec() const {
+  if (compression_type == "uncompressed") return wire::Compression::none;
+  return wire::codec_named(compression_type);
+}
+
+ProtocolLevel BrokerConfig::protocol_level() const {
+  return ProtocolLevel::of(inter_broker_protocol_version).value_or(ProtocolLevel{});
 }
 
 Properties TopicConfig::to_properties() const { return print(*this); }

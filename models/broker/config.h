@@ -5,12 +5,15 @@
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "models/broker/protocol_level.h"
 #include "models/protocol/ids.h"
+#include "models/protocol/wire/compression.h"
 #include "sim/base/result.h"
 #include "sim/base/setting_table.h"
 #include "sim/base/time.h"
@@ -70,6 +73,8 @@ struct TopicConfig {
   bool compacts() const { return cleanup_policy.find("compact") != std::string::npos; }
   bool deletes() const { return cleanup_policy.find("delete") != std::string::npos; }
   bool stamps_append_time() const { return timestamp_type == "LogAppendTime"; }
+  /// In which batches are stored; nothing: as their producers sent them (K-LOG-18).
+  std::optional<wire::Compression> codec() const;
 
   /// This configuration with `overrides` on top. Errors: invalid_argument (an unknown name, a value
   /// out of range, something that is not modelled) in Kafka's words, which a broker answers with
@@ -151,6 +156,15 @@ struct BrokerConfig {
   std::int32_t transaction_topic_segment_bytes = 100 << 20;
 
   TopicConfig topic_defaults;
+
+  // What may differ between the brokers of one cluster.
+  std::string rack{};  // empty: none
+  std::string inter_broker_protocol_version = "3.7-IV4";
+  std::string replica_selector{};  // a class; empty: leaders serve all consumers
+
+  ProtocolLevel protocol_level() const;
+  /// Whether consumers are sent to a replica in their own rack (K-REP-50).
+  bool selects_by_rack() const { return replica_selector.ends_with(".RackAwareReplicaSelector"); }
 
   /// The settings that somebody wrote down, be it with their defaults: tools print only those. Two
   /// configurations that say the same are equal all the same.

@@ -14,7 +14,7 @@ constexpr std::string_view all_acks =
     "offsets that are stored before all replicas have them are not modelled";
 constexpr std::string_view buffers = "the simulated network has no such limit";
 constexpr std::string_view cleaner = "there is one cleaner, as fast as its disk";
-constexpr std::string_view codecs = "compression is not modelled";
+constexpr std::string_view codecs = "offsets are stored uncompressed";
 constexpr std::string_view consumer_protocol = "only the group protocol of KIP-848 reads it";
 constexpr std::string_view eligible = "eligible leader replicas are not modelled";
 constexpr std::string_view indexes = "indexes are kept in memory";
@@ -23,7 +23,6 @@ constexpr std::string_view kraft_roles = "KRaft is not modelled";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view new_groups = "the group protocol of KIP-848 is not modelled";
 constexpr std::string_view no_request = "nothing here waits for it";
-constexpr std::string_view older = "the protocols of older brokers are not modelled";
 constexpr std::string_view one_disk = "each broker has one disk of its own";
 constexpr std::string_view one_version = "all programs are of one version";
 constexpr std::string_view older_kafka = "only older versions of Kafka read it";
@@ -32,7 +31,6 @@ constexpr std::string_view plug_ins = "only classes that are not modelled read i
 constexpr std::string_view plugins = "classes of your own are not modelled";
 constexpr std::string_view purgatory = "waiting requests leave nothing behind";
 constexpr std::string_view quotas = "there are no quotas";
-constexpr std::string_view racks = "all brokers share these settings, so there is one rack";
 constexpr std::string_view security = "only connections with SSL or SASL read it";
 constexpr std::string_view security_refused = "SSL and SASL are not modelled";
 constexpr std::string_view the_scenario = "the scenario says who is where";
@@ -43,8 +41,7 @@ constexpr std::string_view transactions = "transactions are not modelled";
 
 constexpr SettingRow topic_rows[] = {
     {"cleanup.policy", list, "delete", "[compact, delete]"},
-    {"compression.type", text, "producer", "[uncompressed, zstd, lz4, snappy, gzip, producer]",
-     refused, codecs, "uncompressed"},
+    {"compression.type", text, "producer", "[uncompressed, zstd, lz4, snappy, gzip, producer]"},
     {"delete.retention.ms", int64, "86400000", "[0,...]"},
     {"file.delete.delay.ms", int64, "60000", "[0,...]"},
     {"flush.messages", int64, "9223372036854775807", "[1,...]"},
@@ -92,11 +89,10 @@ constexpr SettingRow broker_rows[] = {
     {"broker.heartbeat.interval.ms", int32, "2000", "", without_effect, kraft},
     {"broker.id", int32, "-1", "", without_effect, the_scenario},
     {"broker.id.generation.enable", boolean, "true", "", without_effect, the_scenario},
-    {"broker.rack", text, "null", "", without_effect, racks},
+    {"broker.rack", text, "null"},
     {"broker.session.timeout.ms", int32, "9000", "", without_effect, kraft},
     {"client.quota.callback.class", klass, "null", "", refused, plugins},
-    {"compression.type", text, "producer", "[uncompressed, zstd, lz4, snappy, gzip, producer]",
-     refused, codecs, "uncompressed"},
+    {"compression.type", text, "producer", "[uncompressed, zstd, lz4, snappy, gzip, producer]"},
     {"connection.failed.authentication.delay.ms", int32, "100", "[0,...]", without_effect,
      security},
     {"connections.max.idle.ms", int64, "600000", "[1,...]"},
@@ -157,8 +153,7 @@ constexpr SettingRow broker_rows[] = {
     {"group.min.session.timeout.ms", int32, "6000", "[1,...]"},
     {"initial.broker.registration.timeout.ms", int32, "60000", "", without_effect, kraft},
     {"inter.broker.listener.name", text, "null", "", without_effect, the_scenario},
-    {"inter.broker.protocol.version", text, "3.7-IV4", "a version of Kafka", refused, older,
-     "3.7 | 3.6 | 3.5 | 3.4 | 3.3 | 3.2 | 3.1 | 3.0 | 2.8"},
+    {"inter.broker.protocol.version", text, "3.7-IV4", "a version of Kafka, from 2.4 on"},
     {"kafka.metrics.polling.interval.secs", int32, "10", "[1,...]", without_effect, metrics},
     {"kafka.metrics.reporters", list, "", "", without_effect, metrics},
     {"leader.imbalance.check.interval.seconds", int64, "300", "[1,...]"},
@@ -299,7 +294,7 @@ constexpr SettingRow broker_rows[] = {
     {"replica.fetch.wait.max.ms", int32, "500", "[0,...]"},
     {"replica.high.watermark.checkpoint.interval.ms", int64, "5000", "[1,...]"},
     {"replica.lag.time.max.ms", int64, "30000", "[1,...]"},
-    {"replica.selector.class", text, "null", "", refused, plugins},
+    {"replica.selector.class", text, "null", "RackAwareReplicaSelector, with its package"},
     {"replica.socket.receive.buffer.bytes", int32, "65536", "", without_effect, buffers},
     {"replica.socket.timeout.ms", int32, "30000", "[1,...]"},
     {"replication.quota.window.num", int32, "11", "[1,...]", without_effect, quotas},

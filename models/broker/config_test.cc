@@ -110,7 +110,7 @@ TEST(TopicConfig, RefusesValuesOutOfBounds) {
   EXPECT_FALSE(TopicConfig{}.with({{"retention.ms", "-2"}}));
   EXPECT_FALSE(TopicConfig{}.with({{"cleanup.policy", "shred"}}));
   EXPECT_FALSE(TopicConfig{}.with({{"min.cleanable.dirty.ratio", "1.5"}}));
-  EXPECT_FALSE(TopicConfig{}.with({{"compression.type", "zstd"}}));
+  EXPECT_FALSE(TopicConfig{}.with({{"compression.type", "zip"}}));
   EXPECT_TRUE(TopicConfig{}.with({{"cleanup.policy", "compact,delete"}, {"retention.ms", "-1"}}));
 }
 

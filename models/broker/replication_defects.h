@@ -133,6 +133,15 @@ inline constexpr sim::Defect deaf_after_expiry{
     .breaks = "K-OPS-41, K-INV-80",
     .needs = "a broker loses its session, and settings are changed after that"};
 
+inline constexpr sim::Defect joiners_do_not_count{
+    .name = "isr.joiners-do-not-count",
+    .about =
+        "A leader commits without a follower that it has asked to have in sync, until it hears the "
+        "answer.",
+    .source = "logquake, after KIP-497",
+    .breaks = "K-INV-6, K-INV-16, K-REP-21",
+    .needs = "records come while a follower is being taken back"};
+
 inline constexpr std::array replication_defects{ack_before_replication, stores_nothing,
                                                 skip_truncation,        truncate_to_high_watermark,
                                                 no_fetch_fencing,       read_past_stale_bound,
@@ -140,6 +149,7 @@ inline constexpr std::array replication_defects{ack_before_replication, stores_n
                                                 no_broker_epoch_check,  no_election_ambiguity_check,
                                                 expiry_not_first,       late_handlers,
                                                 no_owner_check,         stale_controller_read,
-                                                hasty_handover,         deaf_after_expiry};
+                                                hasty_handover,         deaf_after_expiry,
+                                                joiners_do_not_count};
 
 }  // namespace logquake::kafka

@@ -44,6 +44,11 @@ std::string BecameFollower::sentence() const {
   return format("broker {} follows broker {} for {} in epoch {}", broker, leader, partition, epoch);
 }
 
+std::string IsrAltered::sentence() const {
+  return format("the controller stores {} as the in-sync replicas of {}, as broker {} asks",
+                text_of_list(isr), partition, leader);
+}
+
 std::string IsrShrank::sentence() const {
   return format("broker {} drops {} from the in-sync replicas of {}, which are now {}", leader,
                 text_of_list(removed), partition, text_of_list(isr));

@@ -75,6 +75,18 @@ struct ReplicaDeleted {
   std::string sentence() const;
 };
 
+/// The controller stored the ISR that a leader asked for; the leader has yet to hear of it (K-ISR-6).
+struct IsrAltered {
+  static constexpr std::string_view kind = "controller.isr-altered";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string partition;
+  BrokerId leader;
+  LeaderEpoch epoch;
+  std::vector<BrokerId> isr;
+  LOGQUAKE_FIELDS(partition, leader, epoch, isr);
+  std::string sentence() const;
+};
+
 /// The leader dropped members that lag from the set that counts; stated once it is stored (K-ISR-1,
 /// 8).
 struct IsrShrank {
@@ -186,8 +198,8 @@ struct ProduceRefused {
 
 /// All that this file declares.
 using ReplicationFacts =
-    sim::FactList<LeaderElected, BecameLeader, BecameFollower, ReplicaDeleted, IsrShrank,
-                  IsrExpanded, HighWatermarkAdvanced, FollowerHighWatermarkMoved, LogTruncated,
-                  ProduceAcknowledged, ProduceRefused>;
+    sim::FactList<LeaderElected, BecameLeader, BecameFollower, ReplicaDeleted, IsrAltered,
+                  IsrShrank, IsrExpanded, HighWatermarkAdvanced, FollowerHighWatermarkMoved,
+                  LogTruncated, ProduceAcknowledged, ProduceRefused>;
 
 }  // namespace logquake::kafka

@@ -10,6 +10,8 @@
 namespace logquake::kafka {
 namespace {
 
+constexpr auto header_bytes = static_cast<std::int64_t>(wire::batch_header_bytes);
+
 std::int64_t bytes_in_batch(const ProducerBatch& batch, const Record& record) {
   const auto base = batch.records.empty() ? record.timestamp : batch.records.front().timestamp;
   return static_cast<std::int64_t>(wire::record_bytes(record, batch.count(), base));
@@ -27,8 +29,7 @@ bool Accumulator::begins_batch(const TopicPartition& partition, const Record& re
 
 bool Accumulator::has_room(const TopicPartition& partition, const Record& record) const {
   if (!begins_batch(partition, record)) return true;
-  const auto alone =
-      static_cast<std::int64_t>(wire::batch_header_bytes) + bytes_in_batch({}, record);
+  const auto alone = header_bytes + bytes_in_batch({}, record);
   return used_ + std::max<std::int64_t>(config_.batch_size, alone) <= config_.buffer_memory;
 }
 
@@ -39,8 +40,25 @@ ProducerBatch& Accumulator::new_batch(const TopicPartition& partition, Instant c
   batch.id = id;
   batch.partition = partition;
   batch.created = created;
-  batch.bytes = static_cast<std::int64_t>(wire::batch_header_bytes);
+  batch.bytes = header_bytes;
+  batch.ratio = ratios_.of(partition.topic);
   return batch;
+}
+
+void Accumulator::add(ProducerBatch& batch, Record record, SendId send) const {
+  batch.plain_bytes += bytes_in_batch(batch, record);
+  batch.bytes = header_bytes + (config_.compression == wire::Compression::none
+                                    ? batch.plain_bytes
+                                    : CompressionRatios::expected(batch.plain_bytes, batch.ratio));
+  batch.records.push_back(std::move(record));
+  batch.sends.push_back(send);
+}
+
+std::int64_t Accumulator::compressed(const ProducerBatch& batch) const {
+  auto whole = wire::make_batch(batch.records);
+  whole.header.compression = config_.compression;
+  return (std::ssize(wire::encode(whole).value()) - header_bytes) * CompressionRatios::whole /
+         batch.plain_bytes;
 }
 
 std::int64_t Accumulator::append(SendId send, const TopicPartition& partition, Record record,
@@ -52,21 +70,17 @@ std::int64_t Accumulator::append(SendId send, const TopicPartition& partition, R
     batch->is_full = true;
     batch = nullptr;
   }
-  std::int64_t grown = 0;
+  const std::int64_t before = batch ? batch->bytes : 0;
   if (!batch) {
     batch = &new_batch(partition, now);
-    grown = batch->bytes;
     queue.push_back(batch->id);
     const auto alone = batch->bytes + bytes_in_batch(*batch, record);
     batch->reserved = std::max<std::int64_t>(config_.batch_size, alone);
     used_ += batch->reserved;
   }
-  const auto bytes = bytes_in_batch(*batch, record);
-  batch->bytes += bytes;
-  batch->records.push_back(std::move(record));
-  batch->sends.push_back(send);
+  add(*batch, std::move(record), send);
   if (batch->bytes >= config_.batch_size) batch->is_full = true;
-  return grown + bytes;
+  return batch->bytes - before;
 }
 
 bool Accumulator::backs_off(const ProducerBatch& batch, LeaderEpoch epoch, Instant now) const {
@@ -118,6 +132,8 @@ std::vector<BatchId> Accumulator::drain(BrokerId broker, const std::vector<LedPa
       if (!sequences_.may_send(batch, batches_)) continue;
       if (!batch.has_sequence()) sequences_.assign(batch, batches_);
     }
+    if (config_.compression != wire::Compression::none && !batch.was_sent() && !batch.is_piece)
+      ratios_.learn(batch.partition.topic, compressed(batch));
     queue.batches.pop_front();
     queue.is_muted = config_.max_in_flight == 1;
     batch.is_full = true;
@@ -209,6 +225,8 @@ void Accumulator::requeue(ProducerBatch& batch) {
 void Accumulator::split(ProducerBatch& batch) {
   const auto whole = batch;
   const auto most_bytes = whole.is_piece ? whole.bytes / 2 : std::int64_t{config_.batch_size};
+  if (config_.compression != wire::Compression::none)
+    ratios_.begin_anew(whole.partition.topic, compressed(whole));
   if (config_.enable_idempotence) sequences_.forget(whole);
   finish(whole.id);
   std::vector<ProducerBatch*> pieces;
@@ -220,9 +238,7 @@ void Accumulator::split(ProducerBatch& batch) {
       piece->is_piece = true;
       pieces.push_back(piece);
     }
-    piece->bytes += bytes_in_batch(*piece, whole.records[i]);
-    piece->records.push_back(whole.records[i]);
-    piece->sends.push_back(whole.sends[i]);
+    add(*piece, whole.records[i], whole.sends[i]);
   }
   auto sequence = whole.base_sequence;
   for (auto* piece : pieces) {

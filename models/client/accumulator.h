@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/client/compression_ratios.h"
 #include "models/client/config.h"
 #include "models/client/producer_batch.h"
 #include "models/client/sequences.h"
@@ -99,6 +100,9 @@ class Accumulator {
   };
 
   ProducerBatch& new_batch(const TopicPartition& partition, Instant created);
+  void add(ProducerBatch& batch, Record record, SendId send) const;
+  /// The ratio that its records come out at.
+  std::int64_t compressed(const ProducerBatch& batch) const;
   bool backs_off(const ProducerBatch& batch, LeaderEpoch epoch, Instant now) const;
   void settle();
   void requeue(ProducerBatch& batch);
@@ -111,6 +115,7 @@ class Accumulator {
   ProducerConfig config_;
   sim::Random random_;
   Sequences sequences_;
+  CompressionRatios ratios_;
   std::map<BatchId, ProducerBatch> batches_;
   std::map<TopicPartition, Queue> queues_;
   std::map<BrokerId, std::size_t> next_partition_;  // where the next drain begins

@@ -50,6 +50,25 @@ struct Fixture {
   std::int64_t sends = 0;
 };
 
+// As many records of 1,000 bytes as MemoryRecordsBuilder of Kafka 3.7.0 takes into batches of 16 KB.
+TEST(Accumulator, FillsBatchesByWhatItHasLearntOfTheirCompression) {  // K-PRD-17
+  ProducerConfig settings;
+  settings.compression = wire::Compression::gzip;
+  Fixture f(settings);
+  std::vector<std::int32_t> counts;
+
+  for (int round = 0; round <= 100; ++round) {
+    do {
+      f.append(t0, 1, 1000);
+    } while (!f.accumulator.begins_batch(t0, record(1000)));
+    const auto batch = f.drain().at(0);
+    if (round % 25 == 0) counts.push_back(f.accumulator.find(batch)->count());
+    f.accumulator.on_success(batch, Offset(round), no_timestamp);
+  }
+
+  EXPECT_EQ(counts, (std::vector{15, 17, 20, 24, 29}));
+}
+
 TEST(Accumulator, GathersRecordsUntilTheBatchIsFull) {
   Fixture f;
   f.append(t0, 20);

@@ -161,6 +161,9 @@ ProducerConfig read_producer(Settings& settings) {
   io("partitioner.ignore.keys", config.partitioner_ignore_keys);
   io("partitioner.adaptive.partitioning.enable", config.partitioner_adaptive);
   config.partitioning = read_partitioning(settings);
+  std::string codec;
+  io("compression.type", codec);
+  config.compression = wire::codec_named(codec).value_or(wire::Compression::none);
   settle_idempotence(settings, config);
   settle_delivery_timeout(settings, config);
   return config;
@@ -199,6 +202,7 @@ ConsumerConfig read_consumer(Settings& settings) {
       config.group_id.empty() ? "consumer-1" : "consumer-" + config.group_id + "-1";
   read_client(io, config.client);
   io("group.instance.id", config.group_instance_id);
+  io("client.rack", config.rack);
   io("session.timeout.ms", config.session_timeout);
   io("heartbeat.interval.ms", config.heartbeat_interval);
   io("max.poll.interval.ms", config.max_poll_interval);

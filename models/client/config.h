@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "models/protocol/errors.h"
+#include "models/protocol/wire/compression.h"
 #include "sim/base/setting_table.h"
 #include "sim/base/time.h"
 #include "sim/network/connection.h"
@@ -63,6 +64,7 @@ struct ProducerConfig {
   bool partitioner_ignore_keys = false;
   bool partitioner_adaptive = true;
   Partitioning partitioning = Partitioning::built_in;
+  wire::Compression compression = wire::Compression::none;
   bool operator==(const ProducerConfig&) const = default;
 };
 
@@ -87,11 +89,12 @@ struct ConsumerConfig {
   bool allow_auto_create_topics = true;
   bool exclude_internal_topics = true;          // from subscriptions by pattern
   std::vector<std::string> assignors{"range"};  // as members offer them, the first liked best
+  std::string rack{};                           // empty: it reads from leaders
   bool operator==(const ConsumerConfig&) const = default;
 };
 
 /// Errors: INVALID_CONFIG with Kafka's message, "Invalid value -2 for configuration acks: ...".
-/// What Kafka has and this model has not (compression, transactions, security) is refused by name.
+/// What Kafka has and this model has not (transactions, security) is refused by name.
 Outcome<ProducerConfig> parse_producer_config(const Config& config);
 Outcome<ConsumerConfig> parse_consumer_config(const Config& config);
 Outcome<ClientConfig> parse_admin_config(const Config& config);

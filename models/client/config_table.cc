@@ -12,7 +12,6 @@ using enum SettingUse;
 constexpr std::string_view buffers = "the simulated network has no such limit";
 constexpr std::string_view bytes = "the load makes its bytes itself";
 constexpr std::string_view checked = "records that are not checked are not modelled";
-constexpr std::string_view codecs = "compression is not modelled";
 constexpr std::string_view consumer_protocol = "only the group protocol of KIP-848 reads it";
 constexpr std::string_view interceptors = "interceptors are not modelled";
 constexpr std::string_view internal = "Kafka's own programs set it";
@@ -20,7 +19,6 @@ constexpr std::string_view kraft_roles = "KRaft is not modelled";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view new_groups = "the group protocol of KIP-848 is not modelled";
 constexpr std::string_view availability = "a partition is left alone only while it has no leader";
-constexpr std::string_view racks_refused = "reading from the nearest replica is not modelled";
 constexpr std::string_view security = "only connections with SSL or SASL read it";
 constexpr std::string_view security_refused = "SSL and SASL are not modelled";
 constexpr std::string_view plug_ins = "only classes that are not modelled read it";
@@ -70,7 +68,7 @@ constexpr SettingRow producer_rows[] = {
     {"batch.size", int32, "16384", "[0,...]"},
     {"bootstrap.servers", list, ""},
     {"buffer.memory", int64, "33554432", "[0,...]"},
-    {"compression.type", text, "none", "[none, gzip, snappy, lz4, zstd]", refused, codecs},
+    {"compression.type", text, "none", "[none, gzip, snappy, lz4, zstd]"},
     {"connections.max.idle.ms", int64, "540000", "", without_effect, buffers},
     {"delivery.timeout.ms", int32, "120000", "[0,...]"},
     {"enable.idempotence", boolean, "true"},
@@ -102,7 +100,7 @@ constexpr SettingRow consumer_rows[] = {
     {"auto.offset.reset", text, "latest", "[latest, earliest, none]"},
     {"bootstrap.servers", list, ""},
     {"check.crcs", boolean, "true", "", refused, checked},
-    {"client.rack", text, "", "", refused, racks_refused},
+    {"client.rack", text, ""},
     {"connections.max.idle.ms", int64, "540000", "", without_effect, buffers},
     {"default.api.timeout.ms", int32, "60000", "[0,...]"},
     {"enable.auto.commit", boolean, "true"},

@@ -69,8 +69,6 @@ TEST(ProducerConfigs, DeliveryTimeoutCoversLingerAndRequest) {
 }
 
 TEST(ProducerConfigs, WhatIsNotModelledIsRefusedByName) {
-  EXPECT_EQ(producer_complaint({{"compression.type", "lz4"}}),
-            "compression.type: compression is not modelled; expected \"none\", found \"lz4\"");
   EXPECT_EQ(producer_complaint({{"transactional.id", "t"}}),
             "transactional.id: transactions are not modelled; expected no value, found \"t\"");
 }

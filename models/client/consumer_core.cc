@@ -27,7 +27,8 @@ ConsumerCore::ConsumerCore(sim::Node& node, const ConsumerConfig& config)
       mistakes_{.commits_before_delivery = node.has(commit_before_delivery),
                 .never_polls = node.has(never_polls),
                 .keeps_revoked = node.has(keep_revoked_partitions),
-                .assigns_at_once = node.has(assign_before_revocation)},
+                .assigns_at_once = node.has(assign_before_revocation),
+                .resets_at_new_leader = node.has(reset_at_new_leader)},
       changed_(node, "records or the group"),
       commit_wanted_(node, "offsets to commit"),
       offsets_wanted_(node, "partitions without a position") {

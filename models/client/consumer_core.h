@@ -13,6 +13,7 @@
 #include "models/client/consumer.h"
 #include "models/client/consumer_positions.h"
 #include "models/client/group_membership.h"
+#include "models/client/read_replicas.h"
 #include "models/client/topic_pattern.h"
 #include "models/groups/assignors.h"
 #include "models/groups/member_memory.h"
@@ -61,6 +62,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
     bool never_polls = false;
     bool keeps_revoked = false;
     bool assigns_at_once = false;
+    bool resets_at_new_leader = false;
     std::vector<TopicPartition> still_read{};  // of what it says it has given up
   };
   struct AsyncCommit {
@@ -103,6 +105,11 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   // Positions and fetches; whether something was done, nothing where it failed.
   std::vector<TopicPartition> led_by(BrokerId broker,
                                      const std::vector<TopicPartition>& partitions) const;
+  /// What is to be fetched there now: what it leads, or what leaders have sent us to it for.
+  std::vector<TopicPartition> fetched_from(BrokerId broker) const;
+  /// Whether the answer is about where to read, and no more.
+  bool is_sent_elsewhere(BrokerId broker, const TopicPartition& partition,
+                         const FetchPartitionResult& result);
   std::optional<bool> reset_positions(BrokerId broker, Channel& channel);
   std::optional<bool> validate_positions(BrokerId broker, Channel& channel);
   std::optional<bool> fetch(Link& link, Channel& channel);
@@ -121,6 +128,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   ConsumerConfig config_;
   ClusterClient cluster_;
   ConsumerPositions positions_;
+  ReadReplicas read_replicas_;
   Mistakes mistakes_;
   sim::Signal changed_;                     // what poll() waits for
   std::unique_ptr<GroupMembership> group_;  // none without group.id

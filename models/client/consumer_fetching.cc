@@ -122,18 +122,47 @@ std::vector<TopicPartition> ConsumerCore::led_by(
   return led;
 }
 
+std::vector<TopicPartition> ConsumerCore::fetched_from(BrokerId broker) const {
+  auto partitions = positions_.fetchable();
+  std::erase_if(partitions, [&](const TopicPartition& partition) {
+    const auto leader = cluster_.metadata().leader(partition);
+    return !leader || read_replicas_.of(partition).value_or(leader->leader_id) != broker;
+  });
+  return partitions;
+}
+
+bool ConsumerCore::is_sent_elsewhere(BrokerId broker, const TopicPartition& partition,
+                                     const FetchPartitionResult& result) {
+  if (result.preferred_read_replica != no_broker) {
+    read_replicas_.prefer(partition, result.preferred_read_replica,
+                          cluster_.metadata().leader_epoch(partition),
+                          deadline_after(node_.now(), config_.client.metadata_max_age));
+    if (!cluster_.metadata().address(result.preferred_read_replica)) cluster_.request_refresh();
+    wake();
+    return true;
+  }
+  if (result.error_code == ErrorCode::none) return false;
+  const auto leader = cluster_.metadata().leader(partition);
+  if (config_.rack.empty() || (leader && leader->leader_id == broker)) return false;
+  if (read_replicas_.drop(partition)) wake();
+  // What a follower has not got, its leader may have.
+  return result.error_code == ErrorCode::offset_out_of_range;
+}
+
 void ConsumerCore::fetch_from(Link& link) {
   while (!is_closed_) {
+    if (read_replicas_.drop_stale(cluster_.metadata(), node_.now())) wake();
     const bool has_work =
         !led_by(link.broker, positions_.in_phase(Phase::needs_reset)).empty() ||
         !led_by(link.broker, positions_.in_phase(Phase::needs_validation)).empty() ||
-        (!has_news_ && !led_by(link.broker, positions_.fetchable()).empty());
+        (!has_news_ && !fetched_from(link.broker).empty());
     if (!has_work) {
       link.work.wait();
       continue;
     }
     auto* channel = cluster_.channel(link.broker, "data");
     if (!channel || !channel->connect()) {
+      if (read_replicas_.drop(link.broker)) wake();
       cluster_.request_refresh();
       const auto retry_at =
           channel ? channel->next_attempt() : node_.now() + config_.client.retry_backoff;
@@ -183,6 +212,10 @@ std::optional<bool> ConsumerCore::reset_positions(BrokerId broker, Channel& chan
 std::optional<bool> ConsumerCore::validate_positions(BrokerId broker, Channel& channel) {
   const auto partitions = led_by(broker, positions_.in_phase(Phase::needs_validation));
   if (partitions.empty()) return false;
+  if (mistakes_.resets_at_new_leader) {
+    for (const auto& name : partitions) positions_.request_reset(name, OffsetReset::latest);
+    return true;
+  }
   std::map<TopicPartition, ReadPosition> asked;
   OffsetForLeaderEpochRequest request;
   for (const auto& name : partitions) {
@@ -207,12 +240,13 @@ std::optional<bool> ConsumerCore::validate_positions(BrokerId broker, Channel& c
 }
 
 std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
-  const auto partitions = led_by(link.broker, positions_.fetchable());
+  const auto partitions = fetched_from(link.broker);
   if (has_news_ || partitions.empty()) return false;
   FetchRequest request;
   request.max_wait_ms = milliseconds(config_.fetch_max_wait);
   request.min_bytes = config_.fetch_min_bytes;
   request.max_bytes = config_.fetch_max_bytes;
+  request.rack_id = config_.rack;
   std::map<TopicPartition, Offset> asked;
   std::vector<FetchSessionHandler::Wanted> wanted;
   for (const auto& name : partitions) {
@@ -229,6 +263,7 @@ std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
   const auto answer = channel.call(std::move(request), config_.client.request_timeout);
   if (!answer) {
     link.session.fail();
+    if (read_replicas_.drop(link.broker)) wake();
     return std::nullopt;
   }
   if (!link.session.take(*answer)) return true;  // all is asked for anew
@@ -236,7 +271,7 @@ std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
   for (const auto& topic : answer->responses) {
     for (const auto& partition : topic.partitions) {
       const TopicPartition name{topic.topic, partition.partition_index};
-      if (!asked.contains(name)) continue;
+      if (!asked.contains(name) || is_sent_elsewhere(link.broker, name, partition)) continue;
       const auto effects = positions_.on_fetched(name, asked[name], partition);
       if (effects.refresh_metadata) cluster_.request_refresh();
       backs_off = backs_off || effects.back_off;

@@ -47,9 +47,17 @@ inline constexpr sim::Defect assign_before_revocation{
     .source = "logquake",
     .breaks = "K-INV-60, K-ASG-7",
     .needs = "a partition moves from one member of a cooperative group to another"};
+inline constexpr sim::Defect reset_at_new_leader{
+    .name = "consumer.reset-at-new-leader",
+    .about =
+        "Instead of asking a new leader whether its position still holds, a consumer goes on at "
+        "the end.",
+    .source = "logquake, after KIP-320",
+    .breaks = "K-INV-69, K-CON-7",
+    .needs = "a partition that is being read gets another leader"};
 
 inline constexpr std::array client_defects{
-    renumber_after_lost_answer, commit_before_delivery,  never_sends, never_polls,
-    keep_revoked_partitions,    assign_before_revocation};
+    renumber_after_lost_answer, commit_before_delivery,   never_sends,        never_polls,
+    keep_revoked_partitions,    assign_before_revocation, reset_at_new_leader};
 
 }  // namespace logquake::kafka

@@ -19,7 +19,7 @@ struct ProducerBatch {
   TopicPartition partition{};
   std::vector<Record> records{};
   std::vector<SendId> sends{};  // one a record
-  std::int64_t bytes = 0;       // encoded
+  std::int64_t bytes = 0;       // encoded; as expected, where it will be compressed
   std::int64_t reserved = 0;    // of buffer.memory
   bool is_full = false;
   bool is_piece = false;  // of one that the broker found too large
@@ -34,6 +34,10 @@ struct ProducerBatch {
   ProducerEpoch producer_epoch = no_producer_epoch;
   std::int32_t base_sequence = no_sequence;
   bool was_renumbered = false;
+
+  // Compression.
+  std::int64_t plain_bytes = 0;  // of its records
+  std::int64_t ratio = 0;        // expected of it when it was begun (CompressionRatios)
 
   bool has_sequence() const { return base_sequence != no_sequence; }
   bool was_sent() const { return attempts > 0; }

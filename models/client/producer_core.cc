@@ -325,6 +325,7 @@ ProduceRequest ProducerCore::request_of(const std::vector<BatchId>& batches) con
   for (const auto id : batches) {
     const auto& batch = *accumulator_.find(id);
     auto encoded = wire::make_batch(batch.records);
+    encoded.header.compression = config_.compression;
     encoded.header.producer_id = batch.producer_id;
     encoded.header.producer_epoch = batch.producer_epoch;
     encoded.header.base_sequence = batch.base_sequence;

@@ -45,7 +45,13 @@ Group Group::load(std::string id, const GroupRules& rules, const GroupSnapshot& 
     group.members_.emplace(about.id, std::move(member));
   }
   group.state_ = group.members_.empty() ? GroupState::empty : GroupState::stable;
+  group.note_subscriptions();
   return group;
+}
+
+void Group::note_subscriptions() {
+  subscriptions_.clear();
+  for (const auto& [id, member] : members_) subscriptions_.push_back(metadata_of(member.about));
 }
 
 std::vector<StoredMember> Group::members() const {

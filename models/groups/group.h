@@ -135,6 +135,9 @@ class Group {
   std::vector<StoredMember> members() const;
   /// The metadata of a member for the chosen protocol.
   Bytes metadata_of(const StoredMember& member) const;
+  /// That of all members when this generation began, or the group was loaded: by it a coordinator
+  /// knows which topics are read (K-API-47, K-OFS-7).
+  const std::vector<Bytes>& subscriptions() const { return subscriptions_; }
 
   /// The session timeout is the carrier's to check, before there is a group. Source: K-API-11,
   /// K-GRP-9.
@@ -195,6 +198,7 @@ class Group {
                       Instant now);
   JoinGroupResponse current_generation(const Member& member, bool with_members) const;
 
+  void note_subscriptions();
   void prepare_rebalance(std::string why, Instant now, GroupEffects& effects);
   void pass_join_deadline(Instant now, GroupEffects& effects);
   void pass_sync_deadline(Instant now, GroupEffects& effects);
@@ -219,6 +223,7 @@ class Group {
   std::string protocol_type_;
   std::optional<std::string> protocol_;
   std::optional<std::string> leader_;
+  std::vector<Bytes> subscriptions_;
   Members members_;
   std::map<std::string, Swap> swaps_;                    // by the new id
   std::map<std::string, Instant, std::less<>> pending_;  // ids that were handed out, and until when

@@ -223,6 +223,7 @@ void Group::complete_join(Instant now, GroupEffects& effects) {
     return;
   }
   protocol_ = choose_protocol();
+  note_subscriptions();
   change_to(GroupState::completing_rebalance, "all members have joined", effects);
   sync_deadline_ = now + rebalance_timeout();
   for (auto& [id, member] : members_) {

@@ -1,5 +1,4 @@
-// From the controller to the brokers, and back when one wants to leave. In ZooKeeper mode the ISR
-// is written to ZooKeeper by the leader itself. Source: K-CTL, K-MSG-4 to 7.
+// From the controller to the brokers, and back when one wants to leave. Source: K-CTL, K-MSG-4 to 7.
 #pragma once
 
 #include <cstdint>

@@ -6,6 +6,7 @@
 
 #include "models/protocol/admin.h"
 #include "models/protocol/alter_configs.h"
+#include "models/protocol/alter_partition.h"
 #include "models/protocol/api_versions.h"
 #include "models/protocol/control.h"
 #include "models/protocol/create_partitions.h"
@@ -90,7 +91,8 @@ TEST(Messages, AreAllDescribed) {
                                      printed<IncrementalAlterConfigsRequest>(),
                                      printed<AlterPartitionReassignmentsRequest>(),
                                      printed<ListPartitionReassignmentsRequest>(),
-                                     printed<OffsetDeleteRequest>()};
+                                     printed<OffsetDeleteRequest>(),
+                                     printed<AlterPartitionRequest>()};
 
   EXPECT_EQ(all.size(), api_ranges.size());
 }

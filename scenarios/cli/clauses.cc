@@ -7,9 +7,17 @@ namespace {
 
 constexpr std::array all_clauses{
     // ---- Kafka ----
+    Clause{"K-ANO-1",
+           "An acknowledged record is at the offset that its producer was told, and no other."},
     Clause{"K-ANO-2",
            "A value may be in a topic twice where a producer sends again without idempotence."},
-    Clause{"K-ANO-11", "Records may change their order where sends overlap and are sent again."},
+    Clause{"K-ANO-3", "Nobody reads past an acknowledged record without getting it."},
+    Clause{"K-ANO-4", "Who reads a partition to its end gets every acknowledged record."},
+    Clause{"K-ANO-7", "A consumer passes over no record that is there."},
+    Clause{
+        "K-ANO-11",
+        "Records may change their order where sends overlap and are sent again, and nowhere else."},
+    Clause{"K-ANO-14", "Nobody reads a record whose producer was told that it is not stored."},
     Clause{
         "K-API-1e",
         "A fetch is answered at once when there is enough to read, else after its longest wait."},
@@ -43,6 +51,8 @@ constexpr std::array all_clauses{
     Clause{"K-INV-4",
            "Whoever is elected from the in-sync replicas has everything that was committed."},
     Clause{"K-INV-5", "Every running in-sync replica has everything that was committed."},
+    Clause{"K-INV-6",
+           "A leader commits nothing without a follower that the controller has in sync."},
     Clause{"K-INV-7", "Within one leader epoch the high watermark never falls."},
     Clause{"K-INV-8",
            "A log begins at or below its high watermark, and that is at or below its end."},
@@ -69,6 +79,7 @@ constexpr std::array all_clauses{
            "An idempotent producer's record is in the log once, however often it was sent."},
     Clause{"K-INV-41",
            "An idempotent producer's records are in the log in the order of their sending."},
+    Clause{"K-INV-43", "An acknowledgement names the offset of that very record."},
     Clause{"K-INV-60",
            "Within a generation each partition belongs to one member of a group at most."},
     Clause{"K-INV-61", "The generations of a group rise."},
@@ -78,8 +89,12 @@ constexpr std::array all_clauses{
     Clause{"K-INV-64", "A member that was replaced or thrown out commits nothing more."},
     Clause{"K-INV-65",
            "Where a group commits after its work, everything committed has been worked on."},
+    Clause{"K-INV-66", "A consumer is given rising offsets until its position is set anew."},
     Clause{"K-INV-67",
            "Once its members stay, a group settles soon, and each partition has an owner."},
+    Clause{"K-INV-69",
+           "auto.offset.reset moves only a consumer that has no position, or one that the log has "
+           "lost."},
     Clause{"K-INV-70", "A consumer never sees a record that is not committed."},
     Clause{"K-INV-80",
            "Once all brokers are back, every partition has a leader and all its replicas in sync."},

@@ -1,6 +1,7 @@
 add_library(logquake_kafka_scenarios
   admin_deeds.cc
   bootstrap_servers.cc
+  broker_reader.cc
   checkers/acked_records_survive.cc
   checkers/answers_in_time.cc
   checkers/carried_value.cc
@@ -17,6 +18,7 @@ add_library(logquake_kafka_scenarios
   checkers/group_offsets.cc
   checkers/groups_go_forward.cc
   checkers/handovers.cc
+  checkers/history.cc
   checkers/ids_are_new.cc
   checkers/leadership.cc
   checkers/log_bounds.cc
@@ -74,6 +76,7 @@ add_library(logquake_kafka_scenarios
   workloads/command_workload.cc
   workloads/consume_load.cc
   workloads/consume_workload.cc
+  workloads/final_read.cc
   workloads/produce_load.cc
   workloads/produce_workload.cc
   workloads/sql_load.cc
@@ -130,7 +133,7 @@ logquake_test(kafka_verdicts
   LIBRARIES logquake::kafka_scenarios logquake::zookeeper_scenarios
   LABEL exam)
 
-logquake_apart(checkers/controllers_take_turns_test.cc checkers/groups_go_forward_test.cc
+logquake_apart(checkers/history_test.cc checkers/controllers_take_turns_test.cc checkers/groups_go_forward_test.cc
   checkers/handovers_test.cc
   checkers/leadership_test.cc
   checkers/offsets_are_stored_test.cc
@@ -157,6 +160,7 @@ logquake_test(kafka_checkers
     checkers/group_offsets_test.cc
     checkers/groups_go_forward_test.cc
     checkers/handovers_test.cc
+    checkers/history_test.cc
     checkers/ids_are_new_test.cc
     checkers/inherited_shares_test.cc
     checkers/leadership_test.cc

@@ -54,7 +54,8 @@ CheckerFactory in_sync_means_caught_up();
 /// they were hollow. K-REP-26: what is acknowledged under acks=all lies below the high watermark,
 /// in the log of every member of the ISR, and of min.insync.replicas at least. K-INV-4, K-INV-5:
 /// who leads, or could lead next, has all that was ever committed. K-INV-16: who joins the ISR has
-/// it by its own log, whatever the leader believes. K-INV-8: no high watermark is beyond its log.
+/// it by its own log, whatever the leader believes. K-INV-6: nothing is committed without one whom
+/// the controller has taken in, although the leader has not heard so yet. K-INV-8: no high watermark is beyond its log.
 /// K-INV-20: what a process that died had written, and a machine without power had synced, is in
 /// the log that is read from the disk, as far as it was committed. Data that was legally lost
 /// (unclean elections, F3, F4) excuses.
@@ -129,6 +130,13 @@ CheckerFactory answers_come_in_time(AnswerTimes times);
 /// record that changes under its offset breaks K-INV-18, whatever the settings, unless a power loss
 /// or an unclean election took that very record. `profile` is not asked any more.
 CheckerFactory order_per_key(DurabilityProfile profile);
+
+/// K-ANO-1, 3, 4, 7, 11, 14, K-INV-43, 66, 69: what clients saw fits what a fresh consumer reads
+/// when all has healed. Each acknowledged record is at its offset, no refused one anywhere; offsets
+/// rise for a producer and for a consumer, which passes over nothing and keeps its position. What
+/// acks=1, compaction, retention or a history that is not clean have taken is excused. Duplicates
+/// and the order of keys are order_per_key()'s.
+CheckerFactory client_history();
 
 /// An application hears of each record that it has sent, and in time.
 /// K-PRD-13: each record of these applications is acknowledged or given up within

@@ -56,25 +56,30 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     }
   } else if (const auto* became = event.as<kafka::BecameLeader>()) {
     take_over(*became);
+  } else if (const auto* altered = event.as<kafka::IsrAltered>()) {
+    note_isr(altered->partition, altered->epoch, altered->isr);
   } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
-    partitions_[shrank->partition].isr = shrank->isr;
+    note_isr(shrank->partition, shrank->epoch, shrank->isr);
   } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
-    partitions_[expanded->partition].isr = expanded->isr;
+    note_isr(expanded->partition, expanded->epoch, expanded->isr);
   } else if (const auto* created = event.as<kafka::TopicCreated>()) {
     replicas_[created->topic] = created->replicas;
   } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
     const auto is_its = [&](const std::string& partition) {
       return partition.substr(0, partition.rfind('-')) == deleted->topic;
     };
+    doomed_.erase(deleted->topic);
     std::erase_if(partitions_, [&](const auto& entry) { return is_its(entry.first); });
     std::erase_if(delivered_, [&](const auto& entry) { return is_its(entry.first.second); });
     std::erase_if(assigned_, [&](const auto& entry) { return is_its(entry.first); });
   } else if (const auto* controller = event.as<kafka::ControllerElected>()) {
     controller_ = controller->broker;
+    in_office_.insert(controller->broker);
     // The one before may have died between the last write of a move and telling of it.
     for (auto& [name, move] : assigned_) move.is_moving = move.is_moving && !move.has_arrived;
   } else if (const auto* resigned = event.as<kafka::ControllerResigned>()) {
     if (controller_ == resigned->broker) controller_.reset();
+    in_office_.erase(resigned->broker);
   } else if (const auto* started = event.as<kafka::BrokerStarted>()) {
     serving_.insert(started->broker);
   } else if (event.as<zookeeper::LeaderEstablished>() != nullptr ||
@@ -90,12 +95,34 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     clients_.erase(std::string(event.node_name));
     if (const auto broker = broker_of_node(event.node_name)) {
       serving_.erase(*broker);
+      in_office_.erase(*broker);
       std::erase_if(unheard_, [&](const auto& each) { return each.first == *broker; });
       if (controller_ == broker) controller_.reset();
     }
   } else if (!on_administration(event)) {
     on_client_fact(event);
   }
+}
+
+// A leader may hear of its change when the controller has gone on to the next epoch.
+void ClusterView::note_isr(const std::string& name, kafka::LeaderEpoch epoch,
+                           const std::vector<kafka::BrokerId>& isr) {
+  auto& partition = partitions_[name];
+  if (epoch >= partition.epoch) partition.isr = isr;
+}
+
+std::map<kafka::TopicPartition, kafka::Offset> ClusterView::partitions_of_users() const {
+  std::map<kafka::TopicPartition, kafka::Offset> partitions;
+  for (const auto& [name, partition] : partitions_) {
+    const auto dash = name.rfind('-');
+    const auto topic = name.substr(0, dash);
+    if (partition.epoch < kafka::LeaderEpoch{0} || kafka::is_internal(topic) ||
+        doomed_.contains(topic))
+      continue;
+    partitions[{topic, *parse_number<std::int32_t>(name.substr(dash + 1))}] =
+        partition.high_watermark;
+  }
+  return partitions;
 }
 
 bool ClusterView::on_administration(const sim::TraceEvent& event) {
@@ -122,6 +149,7 @@ bool ClusterView::on_administration(const sim::TraceEvent& event) {
       announced_ = created->zxid;
       unannounced_.erase(kafka::znode::read_config_change(created->data).value_or(""));
     }
+    doomed_.on_created(*created);
   } else if (const auto* obeyed = event.as<kafka::SettingsObeyed>()) {
     if (settings_[obeyed->entity] == obeyed->settings)
       unheard_.erase({obeyed->broker, obeyed->entity});

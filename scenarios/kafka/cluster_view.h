@@ -12,6 +12,7 @@
 
 #include "models/broker/facts.h"
 #include "models/quorum/wire/ids.h"
+#include "scenarios/kafka/checkers/doomed_topics.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -73,7 +74,14 @@ class ClusterView {
   /// `gone`: it never asks the bootstrap servers again (K-CON-13).
   bool is_stranded(const std::string& machine, const std::set<kafka::BrokerId>& gone) const;
 
+  /// Whether somebody has won an election, lives, and has not resigned.
+  bool has_controller() const { return !in_office_.empty(); }
+  /// Those of all topics that are neither Kafka's own nor being deleted, with their high watermarks.
+  std::map<kafka::TopicPartition, kafka::Offset> partitions_of_users() const;
+
  private:
+  void note_isr(const std::string& partition, kafka::LeaderEpoch epoch,
+                const std::vector<kafka::BrokerId>& isr);
   void on_client_fact(const sim::TraceEvent& event);
   bool on_administration(const sim::TraceEvent& event);
   bool is_under_way(const std::string& partition, const std::set<kafka::BrokerId>& gone) const;
@@ -105,6 +113,8 @@ class ClusterView {
   std::set<kafka::BrokerId> serving_;
   std::set<std::string> databases_;
   std::string zookeeper_leader_;
+  std::set<kafka::BrokerId> in_office_;  // as they believe: a paused one may be wrong
+  DoomedTopics doomed_;
 };
 
 /// "broker-2", and back from the name of a node.

@@ -10,13 +10,15 @@
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/workloads/command_workload.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
+#include "scenarios/kafka/workloads/final_read.h"
 #include "scenarios/kafka/workloads/sql_workload.h"
 #include "scenarios/zookeeper/fact_kinds.h"
 
 namespace logquake::scenario {
 
 std::vector<sim::FactShape> kafka_facts() {
-  using WorkloadFacts = sim::FactList<OperatorActed, RecordProcessed, ChangeAnswered, CommandRan>;
+  using WorkloadFacts =
+      sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered, CommandRan>;
   auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
                               kafka::ReplicationFacts, kafka::StorageFacts, kafka::TopicFacts,
                               kafka::client::ClientFacts, connect::ConnectFacts, connect::JdbcFacts,

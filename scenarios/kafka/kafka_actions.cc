@@ -251,6 +251,10 @@ constexpr auto action_table = std::to_array<Action>({
     {stop_broker_action,
      "argument: a broker's node; stops its process in order, and its supervisor restarts it",
      nullptr},
+    {reconfigure_broker_action,
+     "argument: \"broker-1 inter.broker.protocol.version=3.7\"; writes that into its "
+     "server.properties, and stops it likewise",
+     nullptr},
     {"remove-znode", "argument: a path in ZooKeeper, \"/controller\" to have another elected",
      begin_removal},
     {create_topic_action, "argument: \"orders partitions=3 replicas=2 retention.ms=60000\"",

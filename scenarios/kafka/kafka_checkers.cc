@@ -104,7 +104,7 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {"log-start-within-watermark", "K-INV-8: no log begins beyond its high watermark",
      Watches::brokers, plain<log_start_within_watermark>},
     {"promises-hold-when-made",
-     "K-REP-26, K-INV-4, 5, 8, 16, 20: what is acknowledged, committed or in sync is so at that "
+     "K-REP-26, K-INV-4, 5, 6, 8, 16, 20: what is acknowledged, committed or in sync is so at that "
      "moment, by the logs of all who matter",
      Watches::brokers, by_durability<promises_hold_when_made>},
     {"roles-never-go-back", "K-INV-9, 13: no role of an earlier epoch, no log that begins lower",
@@ -157,7 +157,21 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
      .read = asked<orders_fit_lives>},
     {.name = "order-per-key",
      .about = "K-INV-18, 40, 41: read once, in the order of sending, unchanged",
-     .read = [](TableReader&, KafkaPlan& plan) { return order_per_key(plan.durability); }},
+     .read =
+         [](TableReader&, KafkaPlan& plan) {
+           plan.judges_order = true;
+           return order_per_key(plan.durability);
+         }},
+    {.name = "history",
+     .about =
+         "K-ANO-1, 3, 4, 7, 11, 14, K-INV-43, 66, 69: what clients saw fits what a fresh consumer "
+         "reads in the end",
+     .read =
+         [](TableReader& parameters, KafkaPlan& plan) {
+           plan.reads_in_the_end = plan.cluster.brokers > 0;
+           if (!plan.reads_in_the_end) parameters.fail("checker", "\"history\" needs a [cluster]");
+           return client_history();
+         }},
     {.name = "source-offsets-are-stored",
      .about = "C-SRC-4: what Kafka has acknowledged is soon stored as read",
      .keys = patience_key,

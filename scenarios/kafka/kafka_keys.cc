@@ -19,6 +19,8 @@ std::vector<Choice> kafka_keys() {
        {number_key("brokers", 1, most_brokers, "3", "how many brokers, `broker-1` and so on"),
         number_key("zookeeper", 1, most_zookeeper_servers, format("{}", cluster.zookeeper_servers),
                    "how many ZooKeeper servers, `zookeeper-1` and so on"),
+        number_key("racks", 0, most_brokers, "0",
+                   "in how many racks the brokers stand, in turn: `rack-1` and so on"),
         boolean_key("administered", false,
                     "whether swarms that draw a `deed` also grow, move and change topics"),
         file_key("properties", "server.properties, the same for each broker"),
@@ -28,6 +30,12 @@ std::vector<Choice> kafka_keys() {
         boolean_key("as_bytes", false,
                     "whether requests and answers travel as the bytes of Kafka's protocol; the run "
                     "is the same, but takes longer")}},
+      {"broker",
+       "[[broker]]: what one broker has for itself",
+       {number_key("id", 1, most_brokers, "its place in the file", "which broker"),
+        file_key("properties",
+                 "its own `broker.rack`, `inter.broker.protocol.version` and "
+                 "`replica.selector.class`; it may repeat what all have")}},
       {"topic",
        "[[topic]]: made before the load begins",
        {text_key("name", needed_key, "what the topic is called"),

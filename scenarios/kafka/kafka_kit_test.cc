@@ -19,8 +19,9 @@ std::string text_of(const std::filesystem::path& file) {
 
 // What checkers hold runs against is mostly an invariant, K-INV-7; these are the others. Any other
 // clause that they name is one by which they excuse something.
-const std::set<std::string> other_promises{"K-API-1e", "K-CTL-9", "K-OPS-41", "K-PRD-13",
-                                           "K-REP-11", "C-DB-15", "C-DB-61",  "C-SRC-4"};
+const std::set<std::string> other_promises{
+    "K-ANO-1",  "K-ANO-3",  "K-ANO-4",  "K-ANO-7", "K-ANO-14", "K-API-1e", "K-CTL-9",
+    "K-OPS-41", "K-PRD-13", "K-REP-11", "C-DB-15", "C-DB-61",  "C-SRC-4"};
 
 TEST(KafkaKit, HasABarForEveryClauseByWhichACheckerExcuses) {
   std::set<std::string> barred;

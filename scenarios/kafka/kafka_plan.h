@@ -43,6 +43,8 @@ struct KafkaPlan {
   int most_min_insync = 1;                  // the greatest min.insync.replicas of any topic
   DurabilityProfile durability;             // that of the least durable topic
   std::vector<CommandWorkload> commands{};  // one for each terminal
+  bool reads_in_the_end = false;            // when all has healed, somebody reads everything
+  bool judges_order = false;                // order-per-key is asked for
 };
 
 }  // namespace logquake::scenario

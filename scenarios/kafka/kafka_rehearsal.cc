@@ -354,6 +354,9 @@ class Rehearsal {
       const auto& names = plan_.operations.names;
       if (std::find(names.begin(), names.end(), argument) == names.end())
         fail(format("no connector is called \"{}\"{}", argument, suggestion(argument, names)));
+    } else if (action == reconfigure_broker_action) {
+      if (const auto fits = Cluster(plan_.cluster).try_reconfiguration(argument); !fits)
+        fail(fits.error().message);
     } else if (action == "drop-table") {
       const auto database = argument.substr(0, argument.find('.'));
       if (!databases_.has_database(database) || database.size() + 1 >= argument.size())

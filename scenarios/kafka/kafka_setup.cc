@@ -9,6 +9,7 @@
 #include "models/database/execution/script.h"
 #include "models/database/sql/parser.h"
 #include "scenarios/kafka/admin_deeds.h"
+#include "scenarios/kafka/broker_reader.h"
 #include "scenarios/kafka/command_reader.h"
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/kafka_rehearsal.h"
@@ -21,8 +22,9 @@
 namespace logquake::scenario {
 
 std::vector<std::string> KafkaSetup::file_keys() {
-  return {"cluster.properties", "cluster.zoo_cfg",  "topic.*.properties",    "database.*.sql",
-          "connect.properties", "connector.*.json", "workload.*.properties", "workload.*.run"};
+  return {"cluster.properties",    "cluster.zoo_cfg",    "topic.*.properties",
+          "database.*.sql",        "connect.properties", "connector.*.json",
+          "workload.*.properties", "workload.*.run",     "broker.*.properties"};
 }
 
 std::vector<Shrinkable> KafkaSetup::shrinkable() {
@@ -45,6 +47,7 @@ std::vector<Shrinkable> KafkaSetup::shrinkable() {
       {.path = "workload.*.value_bytes", .least = 0},
       {.path = "connector.*", .way = Way::absent},
       {.path = "connect", .way = Way::absent},
+      {.path = "broker.*", .way = Way::absent},
       {.path = "topic.*", .way = Way::absent},
       {.path = "database.*", .way = Way::absent},
       {.path = "topic.*.partitions", .least = 1},
@@ -55,6 +58,7 @@ std::vector<Shrinkable> KafkaSetup::shrinkable() {
 
 KafkaSetup::KafkaSetup(TableReader& root) {
   read_cluster(root, plan_);
+  read_brokers(root, plan_);
   read_databases(root, plan_, users_, *trial_);
   read_connect(root, plan_);
   read_topics(root, plan_);
@@ -84,6 +88,8 @@ std::vector<CheckerFactory> KafkaSetup::checkers() const {
   for (const auto& route : routes) factories.push_back(rows_converge_if_any(route));
   auto uncompared = uncompared_tables(plan_, routes);
   if (!uncompared.empty()) factories.push_back(sinks_write_rows(std::move(uncompared)));
+  if (plan_.reads_in_the_end && !plan_.judges_order)
+    factories.push_back(order_per_key(plan_.durability));
   for (auto& each : standing_checkers(plan_)) factories.push_back(std::move(each));
   return factories;
 }

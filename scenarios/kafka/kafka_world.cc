@@ -6,10 +6,12 @@
 
 #include "models/protocol/internal_topics.h"
 #include "models/protocol/wire/byte_carrier.h"
+#include "scenarios/kafka/bootstrap_servers.h"
 #include "scenarios/kafka/held_groups.h"
 #include "scenarios/kafka/held_start.h"
 #include "scenarios/kafka/idle_load.h"
 #include "scenarios/kafka/kafka_actions.h"
+#include "scenarios/kafka/workloads/final_read.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
@@ -204,6 +206,28 @@ void KafkaWorld::healed(const std::set<std::string>& gone) {
   for (std::size_t at = 0; at < consumers.size(); ++at) {
     if (gone.contains(nodes[at])) consumers[at]->is_processing = false;
   }
+  if (plan_.reads_in_the_end && !unready_ && std::ssize(gone_) < plan_.cluster.brokers)
+    add_final_reader();
+}
+
+bool KafkaWorld::can_be_read() const {
+  const auto commits = [this](const auto& entry) {
+    const auto& partition = entry.second;
+    return std::ssize(partition.isr) >= std::min(plan_.most_min_insync, partition.replicas);
+  };
+  return load_done() && view_->unsettled_partitions(gone_).empty() &&
+         std::all_of(view_->partitions().begin(), view_->partitions().end(), commits);
+}
+
+void KafkaWorld::add_final_reader() {
+  auto servers = Cluster(plan_.cluster).bootstrap_servers();
+  std::erase_if(servers, [this](const sim::Address& each) {
+    return gone_.contains(*broker_of_node(each.host));
+  });
+  FinalRead read{.bootstrap_servers = addresses_text(servers),
+                 .may_begin = [this] { return can_be_read(); },
+                 .partitions = [view = view_] { return view->partitions_of_users(); }};
+  simulation_.add_node(std::string(final_reader), final_read_client(std::move(read), final_read_));
 }
 
 std::vector<Hopeless> KafkaWorld::hopeless() const {
@@ -397,6 +421,12 @@ std::vector<Pending> KafkaWorld::pending() const {
   if (std::any_of(consumers.begin(), consumers.end(),
                   [](const auto& client) { return client->is_processing; }))
     pending.push_back({"a consumer processes what it was given", "K-INV-81"});
+  if (!pending.empty()) return pending;  // what follows may be waiting for that
+  if (!serving.empty() && !view_->has_controller())
+    pending.push_back({"no broker is the controller", "K-INV-80"});
+  if (plan_.reads_in_the_end && !final_read_->is_finished && can_be_read())
+    pending.push_back(
+        {"a fresh consumer has not read everything", "K-INV-81", final_read_->trouble});
   return pending;
 }
 

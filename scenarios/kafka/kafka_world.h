@@ -52,6 +52,9 @@ class KafkaWorld : public World {
   };
 
   void add_roles();
+  void add_final_reader();
+  /// Whether a fresh consumer can learn where every partition ends.
+  bool can_be_read() const;
   const Clients& clients(std::string_view type) const;
   /// Whether all that the load needs is there.
   bool is_complete() const;
@@ -87,6 +90,7 @@ class KafkaWorld : public World {
   std::shared_ptr<const InheritedShares> inherited_shares_;
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
+  std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();
   std::vector<Load> loads_;          // one for each type
   std::set<kafka::BrokerId> gone_;   // never to come back
   std::optional<Hopeless> unready_;  // why no load was started

@@ -50,6 +50,15 @@ std::set<std::string> broken_by(const report::RunReport& report) {
   return clauses;
 }
 
+// K-INV-69, K-CON-7.
+TEST_F(PipelineDefects, AConsumerSkipsRecordsOnlyIfItForgetsItsPlaceAtANewLeader) {
+  const auto right = run_seed(stories + "new-leader.toml", nullptr, 1);
+  const auto wrong = run_seed(stories + "new-leader.toml", &kafka::reset_at_new_leader, 1);
+
+  EXPECT_EQ(right.verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(wrong), std::set<std::string>{"K-INV-69"});
+}
+
 // K-INV-40, K-PRD-25.
 TEST_F(PipelineDefects, ABatchIsInTheLogTwiceOnlyIfItIsRenumberedAfterALostAnswer) {
   const auto right = run_seed(stories + "lost-answer.toml", nullptr, 1);

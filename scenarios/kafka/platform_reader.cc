@@ -14,6 +14,7 @@
 #include "models/connect/worker/worker_config.h"
 #include "models/quorum/zoo_cfg.h"
 #include "scenarios/kafka/bootstrap_servers.h"
+#include "scenarios/kafka/broker_reader.h"
 #include "scenarios/kafka/kafka_keys.h"
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/settings_text.h"
@@ -93,6 +94,7 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   auto& cluster = plan.cluster;
   read_zookeeper(*table, cluster);
   cluster.brokers = static_cast<int>(table->integer("brokers", 3, 1, most_brokers));
+  read_racks(*table, plan);
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;
   plan.operations.brokers = cluster.brokers;

@@ -131,6 +131,36 @@ TEST(ReplicationDefects, ALaggardJoinsTheIsrOnlyWithoutTheTestOfTheEpochsStart) 
   EXPECT_EQ(laggard_meets_a_stale_high_watermark(kafka::no_epoch_start.name), Clauses{"K-INV-16"});
 }
 
+/// The controller takes a follower back, and its answer is slow; meanwhile a record comes that the
+/// follower does not get.
+Clauses record_overtakes_the_controllers_answer(std::string_view defect) {
+  bool is_back = false;
+  Story story(defect);
+  story.cluster.simulation.trace().subscribe([&](const sim::TraceEvent& event) {
+    const auto* altered = event.as<kafka::IsrAltered>();
+    is_back = is_back || (altered != nullptr && altered->isr.size() == 3);
+  });
+  return story.tell([&](RawClient& client) {
+    story.cut(story.first, story.third);
+    client.produce(t0, {"b"});
+    story.at_once([&] {
+      story.cluster.simulation.injector().heal_all({});
+      story.network().afflict(story.node_of(story.controller), story.node_of(story.first),
+                              sim::affliction::Delay{2s});
+    });
+    while (!is_back) client.node().sleep_for(10ms);
+    story.cut(story.first, story.third);
+    (void)client.produce_at(story.first, t0, {"c"});
+    client.node().sleep_for(5s);
+  });
+}
+
+TEST(ReplicationDefects, AFollowerCountsFromWhenItsLeaderAsksForIt) {
+  EXPECT_EQ(record_overtakes_the_controllers_answer(""), Clauses{});
+  EXPECT_EQ(record_overtakes_the_controllers_answer(kafka::joiners_do_not_count.name),
+            Clauses{"K-INV-16"});
+}
+
 /// D-K05: a follower that does not hear of two elections goes on fetching from its old leader,
 /// which has cut its own log meanwhile and leads again.
 Clauses zombie_follower_meets_its_old_leader(std::string_view defect) {

@@ -111,6 +111,7 @@ void add_administration(const KafkaPlan& plan, FaultTargets& targets) {
       add(set_topic_action, format("{} {}", topic.name, setting));
     for (std::int32_t partition = 0; partition < std::min(partitions, 2); ++partition) {
       add("elect-leader", format("{}-{}", topic.name, partition));
+      add("delete-records", format("{}-{} before=5", topic.name, partition));
       add(move_partition_action, format("{}-{}", topic.name, partition));  // back
       for (int first = 1; first <= plan.cluster.brokers; ++first) {
         std::string brokers;

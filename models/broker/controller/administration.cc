@@ -55,8 +55,7 @@ Outcome<std::int32_t> ZookeeperController::grow_now(const CreatePartitionsTopic&
                  format("The topic '{}' does not exist.", wanted.name)};
   }
   if (!existing) return answer_to(existing.error());
-  const auto brokers = active_->rules.live();
-  auto after = grown(*existing, wanted, brokers);
+  auto after = grown(*existing, wanted, active_->rules.racks());
   if (!after) return after.error();
   const auto count = static_cast<std::int32_t>(after->partitions.size());
   if (validate_only) return count;

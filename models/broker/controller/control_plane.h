@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/broker/controller/placement.h"
 #include "models/broker/controller/zookeeper_schema.h"
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
@@ -41,8 +42,8 @@ class ControlPlane {
   /// DUPLICATE_BROKER_REGISTRATION (somebody else has this id, or an earlier life has not ended
   /// yet).
   virtual Outcome<BrokerEpoch> enroll(BrokerId self, const BrokerEndpoint& endpoint) = 0;
-  /// Who is registered, sorted.
-  virtual Outcome<std::vector<BrokerId>> enrolled_brokers() = 0;
+  /// Who is registered.
+  virtual Outcome<Racks> enrolled_brokers() = 0;
 
   // ---- topics ----
   virtual Outcome<std::vector<std::string>> topic_names() = 0;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/check.h"
-
 namespace logquake::kafka {
 
 namespace {
@@ -94,22 +92,11 @@ std::optional<LeaderAndIsr> preferred_state(const LeaderAndIsr& current, const R
 std::vector<Replicas> assign_replicas(std::span<const BrokerId> brokers, std::int32_t partitions,
                                       std::int32_t replication_factor, std::size_t start,
                                       std::size_t shift, std::int32_t first_partition) {
-  const std::size_t count = brokers.size();
-  LOGQUAKE_CHECK(static_cast<std::size_t>(replication_factor) <= count,
-                 "no broker holds two replicas of a partition");
-  std::vector<Replicas> assignment;
-  for (std::int32_t partition = 0; partition < partitions; ++partition) {
-    const auto index =
-        static_cast<std::size_t>(first_partition) + static_cast<std::size_t>(partition);
-    if (index > 0 && index % count == 0) ++shift;
-    const std::size_t first = (start + index) % count;
-    Replicas replicas{brokers[first]};
-    for (std::size_t j = 0; j + 1 < static_cast<std::size_t>(replication_factor); ++j) {
-      replicas.push_back(brokers[(first + 1 + (shift + j) % (count - 1)) % count]);
-    }
-    assignment.push_back(std::move(replicas));
-  }
-  return assignment;
+  Racks without_racks;
+  for (const BrokerId id : brokers) without_racks[id] = {};
+  return place_replicas(without_racks,
+                        {partitions, replication_factor, start, shift, first_partition})
+      .value();
 }
 
 void Controller::set_topic(const std::string& topic, TopicAssignment assignment,
@@ -153,6 +140,12 @@ std::vector<BrokerId> Controller::live() const {
   std::vector<BrokerId> ids;
   for (const auto& [id, broker] : brokers_) ids.push_back(id);
   return ids;
+}
+
+Racks Controller::racks() const {
+  Racks racks;
+  for (const auto& [id, broker] : brokers_) racks[id] = broker.endpoint.rack;
+  return racks;
 }
 
 std::vector<BrokerId> Controller::staying() const {
@@ -389,6 +382,7 @@ void Controller::add_live_brokers(OrdersOf& orders, BrokerId to) const {
   for (const auto& [id, live_broker] : brokers_) {
     UpdateMetadataBroker entry;
     entry.id = id;
+    if (!live_broker.endpoint.rack.empty()) entry.rack = live_broker.endpoint.rack;
     entry.endpoints.push_back({.port = live_broker.endpoint.port,
                                .host = live_broker.endpoint.host,
                                .listener = "PLAINTEXT",

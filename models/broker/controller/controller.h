@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "models/broker/controller/placement.h"
 #include "models/broker/controller/reassignment.h"
 #include "models/broker/controller/zookeeper_schema.h"
 #include "models/protocol/control.h"
@@ -63,9 +64,7 @@ std::optional<NextState> next_state(const LeaderAndIsr& current, const Replicas&
 std::optional<LeaderAndIsr> preferred_state(const LeaderAndIsr& current, const Replicas& replicas,
                                             std::span<const BrokerId> live);
 
-/// Places `partitions` times `replication_factor` replicas on `brokers` (sorted, at least as many
-/// as replicas), beginning at `start` with `shift` between the leader and its first follower
-/// (K-CTL-18). `first_partition` is the number of the first of them.
+/// place_replicas() for brokers without racks, at least as many as replicas.
 std::vector<Replicas> assign_replicas(std::span<const BrokerId> brokers, std::int32_t partitions,
                                       std::int32_t replication_factor, std::size_t start,
                                       std::size_t shift, std::int32_t first_partition = 0);
@@ -108,6 +107,13 @@ class Controller {
   std::vector<TopicPartition> still_led_by(BrokerId leaving) const;
   /// Topics marked for deletion all of whose replicas are alive (K-CTL-17).
   std::vector<std::string> deletable_topics() const;
+
+  // ---- what leaders ask for: isr_changes.cc ----
+  /// Null for an id that no topic has.
+  const std::string* topic_with(const Uuid& id) const;
+  /// What is to be stored for a leader that wants this state; the current one where it says so
+  /// already. Errors: those of K-ISR-6.
+  Outcome<LeaderAndIsr> altered(const TopicPartition& partition, LeaderAndIsr wanted) const;
 
   // ---- what administrators ask for: administration_rules.cc ----
   /// Errors: ELECTION_NOT_NEEDED, PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE,
@@ -160,6 +166,7 @@ class Controller {
   const std::map<std::string, TopicAssignment>& topics() const { return topics_; }
   const std::set<std::string>& topics_to_delete() const { return deleting_; }
   std::vector<BrokerId> live() const;
+  Racks racks() const;
   const LeaderAndIsr* state(const TopicPartition& partition) const;
   /// Nothing for an unknown partition.
   const Replicas* replicas(const TopicPartition& partition) const;

@@ -8,7 +8,8 @@ std::vector<TopicPartition> MetadataImage::apply(const UpdateMetadataRequest& re
   live_.clear();
   for (const auto& broker : request.live_brokers) {
     if (broker.endpoints.empty()) continue;
-    brokers_[broker.id] = {broker.endpoints.front().host, broker.endpoints.front().port};
+    brokers_[broker.id] = {broker.endpoints.front().host, broker.endpoints.front().port,
+                           broker.rack.value_or("")};
   }
   for (const auto& [id, endpoint] : brokers_) live_.push_back(id);
 
@@ -33,6 +34,12 @@ std::vector<TopicPartition> MetadataImage::apply(const UpdateMetadataRequest& re
     }
   }
   return removed;
+}
+
+std::optional<sim::Address> MetadataImage::controller_address() const {
+  const auto found = brokers_.find(controller_);
+  if (found == brokers_.end()) return std::nullopt;
+  return sim::Address{found->second.host, static_cast<std::uint16_t>(found->second.port)};
 }
 
 const MetadataImage::Topic* MetadataImage::topic(const std::string& topic) const {

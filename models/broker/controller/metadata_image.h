@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "models/protocol/control.h"
 #include "models/protocol/ids.h"
 #include "models/protocol/internal_topics.h"
+#include "sim/network/connection.h"
 
 namespace logquake::kafka {
 
@@ -42,6 +44,8 @@ class MetadataImage {
   bool is_alive(BrokerId broker) const { return brokers_.contains(broker); }
   /// Who told this last; -1 before anybody did.
   BrokerId controller() const { return controller_; }
+  /// Nothing while that one is not known to be alive.
+  std::optional<sim::Address> controller_address() const;
 
  private:
   std::map<std::string, Topic> topics_;

@@ -135,8 +135,7 @@ Outcome<TopicAssignment> TopicCreation::take_assignment(const CreatableTopic& wa
   return assignment;
 }
 
-Outcome<TopicAssignment> TopicCreation::assign(const CreatableTopic& wanted,
-                                               const std::vector<BrokerId>& live) {
+Outcome<TopicAssignment> TopicCreation::assign(const CreatableTopic& wanted, const Racks& live) {
   if (!wanted.assignments.empty()) {
     if (wanted.num_partitions != -1 || wanted.replication_factor != -1) {
       return Error{ErrorCode::invalid_request,
@@ -155,17 +154,15 @@ Outcome<TopicAssignment> TopicCreation::assign(const CreatableTopic& wanted,
     return Error{ErrorCode::invalid_replication_factor,
                  "Replication factor must be larger than 0."};
   }
-  if (replicas > static_cast<std::int32_t>(live.size())) {
-    return Error{
-        ErrorCode::invalid_replication_factor,
-        format("Replication factor: {} larger than available brokers: {}.", replicas, live.size())};
+  Placement placement{.partitions = partitions, .replication_factor = replicas};
+  if (replicas <= std::ssize(live)) {
+    placement.start = random_.below(live.size());
+    placement.shift = random_.below(live.size());
   }
-  const auto start = random_.below(live.size());
-  const auto shift = random_.below(live.size());
-  const auto placed = assign_replicas(live, partitions, replicas, start, shift);
+  const auto placed = place_replicas(live, placement);
+  if (!placed) return placed.error();
   TopicAssignment assignment;
-  for (std::size_t i = 0; i < placed.size(); ++i)
-    assignment.partitions[static_cast<std::int32_t>(i)] = placed[i];
+  for (std::int32_t number = 0; const auto& each : *placed) assignment.partitions[number++] = each;
   return assignment;
 }
 

@@ -43,7 +43,7 @@ class TopicCreation {
   Outcome<CreatedTopic> try_to_make(const CreatableTopic& wanted, bool validate_only,
                                     bool automatic);
   Outcome<> check_free(const std::string& name);
-  Outcome<TopicAssignment> assign(const CreatableTopic& wanted, const std::vector<BrokerId>& live);
+  Outcome<TopicAssignment> assign(const CreatableTopic& wanted, const Racks& live);
   static Outcome<TopicAssignment> take_assignment(const CreatableTopic& wanted);
   Outcome<TopicSettings> check_settings(const CreatableTopic& wanted) const;
 

@@ -18,7 +18,7 @@ class Names : public ControlPlane {
   explicit Names(std::string rival) : rival_(std::move(rival)) {}
 
   Outcome<BrokerEpoch> enroll(BrokerId, const BrokerEndpoint&) override { return BrokerEpoch{1}; }
-  Outcome<std::vector<BrokerId>> enrolled_brokers() override { return std::vector{BrokerId(1)}; }
+  Outcome<Racks> enrolled_brokers() override { return Racks{{BrokerId(1), ""}}; }
   Outcome<std::vector<std::string>> topic_names() override { return names_; }
   Outcome<TopicPresence> presence_of(const std::string& topic) override {
     const bool is_there = std::ranges::find(names_, topic) != names_.end();

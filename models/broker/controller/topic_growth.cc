@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "models/broker/controller/controller.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -19,13 +18,13 @@ Error misplaced(std::string why) { return {ErrorCode::invalid_replica_assignment
 /// The replicas of the new partitions as they were asked for.
 Outcome<std::vector<Replicas>> taken_from(const std::vector<CreatePartitionsAssignment>& wanted,
                                           std::int32_t first, std::size_t added,
-                                          std::size_t replicas, std::span<const BrokerId> brokers) {
+                                          std::size_t replicas, const Racks& brokers) {
   std::vector<std::string> unknown;
   std::vector<Replicas> placed;
   for (const auto& entry : wanted) {
     placed.push_back(entry.broker_ids);
     for (const BrokerId id : entry.broker_ids) {
-      if (std::ranges::find(brokers, id) == brokers.end()) unknown.push_back(format("{}", id));
+      if (!brokers.contains(id)) unknown.push_back(format("{}", id));
     }
   }
   if (!unknown.empty())
@@ -63,7 +62,7 @@ Outcome<std::vector<Replicas>> taken_from(const std::vector<CreatePartitionsAssi
 }  // namespace
 
 Outcome<TopicAssignment> grown(const TopicAssignment& existing, const CreatePartitionsTopic& wanted,
-                               std::span<const BrokerId> brokers) {
+                               const Racks& brokers) {
   if (!existing.adding.empty() || !existing.removing.empty()) {
     return Error{
         ErrorCode::reassignment_in_progress,
@@ -84,17 +83,14 @@ Outcome<TopicAssignment> grown(const TopicAssignment& existing, const CreatePart
   if (wanted.assignments) {
     placed = taken_from(*wanted.assignments, before, static_cast<std::size_t>(added), first.size(),
                         brokers);
-  } else if (first.size() > brokers.size()) {
-    placed = Error{ErrorCode::invalid_replication_factor,
-                   format("Replication factor: {} larger than available brokers: {}.", first.size(),
-                          brokers.size())};
   } else {
     // As if the topic had been made with them, beginning where its first partition leads.
-    const auto start = static_cast<std::size_t>(std::ranges::lower_bound(brokers, first.front()) -
-                                                brokers.begin()) %
-                       brokers.size();
-    placed = assign_replicas(brokers, added, static_cast<std::int32_t>(first.size()), start, start,
-                             before);
+    const auto leader = brokers.lower_bound(first.front());
+    const auto start = leader == brokers.end()
+                           ? 0
+                           : static_cast<std::size_t>(std::distance(brokers.begin(), leader));
+    placed = place_replicas(brokers,
+                            {added, static_cast<std::int32_t>(first.size()), start, start, before});
   }
   if (!placed) return placed.error();
   TopicAssignment after = existing;

@@ -3,18 +3,17 @@
 // AdminZkClient.createNewPartitionsAssignment().
 #pragma once
 
-#include <span>
-
+#include "models/broker/controller/placement.h"
 #include "models/broker/controller/zookeeper_schema.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/errors.h"
 
 namespace logquake::kafka {
 
-/// The topic with as many partitions as are wanted; `brokers` are those that are alive, sorted.
+/// The topic with as many partitions as are wanted; `brokers` are those that are alive.
 /// Errors: REASSIGNMENT_IN_PROGRESS, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT,
 /// INVALID_REPLICATION_FACTOR.
 Outcome<TopicAssignment> grown(const TopicAssignment& existing, const CreatePartitionsTopic& wanted,
-                               std::span<const BrokerId> brokers);
+                               const Racks& brokers);
 
 }  // namespace logquake::kafka

@@ -13,11 +13,17 @@ Replicas placed_on(std::initializer_list<int> ids) {
   return replicas;
 }
 
+Racks without_racks(std::initializer_list<int> ids) {
+  Racks racks;
+  for (const int id : ids) racks[BrokerId(id)] = {};
+  return racks;
+}
+
 // As three real brokers placed them: the topic began at 3,1 and 1,2.
 TEST(TopicGrowth, PlacesNewPartitionsAsTheRealBrokerDoes) {  // K-CTL-18
   const TopicAssignment before{.topic_id = {},
                                .partitions = {{0, placed_on({3, 1})}, {1, placed_on({1, 2})}}};
-  const auto brokers = placed_on({1, 2, 3});
+  const auto brokers = without_racks({1, 2, 3});
 
   const auto after = grown(before, {.name = "t", .count = 4}, brokers);
 
@@ -30,7 +36,7 @@ TEST(TopicGrowth, PlacesNewPartitionsAsTheRealBrokerDoes) {  // K-CTL-18
 TEST(TopicGrowth, RefusesWithTheRealBrokersWords) {  // K-API-37
   const TopicAssignment before{.topic_id = {},
                                .partitions = {{0, placed_on({3, 1})}, {1, placed_on({1, 2})}}};
-  const auto brokers = placed_on({1, 2, 3});
+  const auto brokers = without_racks({1, 2, 3});
   const auto refused = [&](std::int32_t count, std::vector<Replicas> placed = {}) {
     CreatePartitionsTopic wanted{.name = "t", .count = count};
     if (!placed.empty()) wanted.assignments.emplace();
@@ -55,7 +61,7 @@ TEST(TopicGrowth, WaitsForPartitionsThatMove) {
   TopicAssignment before{.topic_id = {}, .partitions = {{0, placed_on({3, 1})}}};
   before.adding[0] = placed_on({3});
 
-  EXPECT_TRUE(grown(before, {.name = "t", .count = 2}, placed_on({1, 2, 3}))
+  EXPECT_TRUE(grown(before, {.name = "t", .count = 2}, without_racks({1, 2, 3}))
                   .is(ErrorCode::reassignment_in_progress));
 }
 

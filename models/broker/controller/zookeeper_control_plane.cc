@@ -31,12 +31,12 @@ Outcome<BrokerEpoch> ZookeeperStore::enroll(BrokerId self, const BrokerEndpoint&
   return *epoch;
 }
 
-Outcome<std::vector<BrokerId>> ZookeeperStore::enrolled_brokers() {
+Outcome<Racks> ZookeeperStore::enrolled_brokers() {
   const auto live = brokers();
   if (!live) return translated(live.error());
-  std::vector<BrokerId> ids;
-  for (const auto& [id, broker] : *live) ids.push_back(id);
-  return ids;
+  Racks racks;
+  for (const auto& [id, broker] : *live) racks[id] = broker.endpoint.rack;
+  return racks;
 }
 
 Outcome<std::vector<std::string>> ZookeeperStore::topic_names() {

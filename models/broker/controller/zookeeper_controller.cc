@@ -171,6 +171,9 @@ void ZookeeperController::process(Kind kind) {
     case Kind::isr_changed:
       (void)on_isr_changed();
       return;
+    case Kind::isr_altered:
+      (void)continue_moves();
+      return;
     case Kind::replicas_deleted:
       (void)on_replicas_deleted();
       return;

@@ -15,6 +15,7 @@
 #include "models/broker/controller/control_channels.h"
 #include "models/broker/controller/controller.h"
 #include "models/broker/controller/zookeeper_store.h"
+#include "models/protocol/alter_partition.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/quorum/wire/watch_event.h"
@@ -50,6 +51,8 @@ class ZookeeperController {
   /// Moves a broker's leaderships to others and takes it out of every ISR, so that it can stop
   /// without anybody waiting (K-CTL-14). Blocks until its turn has come.
   ControlledShutdownResponse shut_down(const ControlledShutdownRequest& request);
+  /// Stores the ISRs that a leader asks for, and tells all brokers (K-ISR-6). Blocks likewise.
+  AlterPartitionResponse alter(const AlterPartitionRequest& request);
   // ---- what administrators ask for: administration.cc. Each blocks until its turn has come. ----
   /// Gives the topic more partitions; how many it has then. Errors: NOT_CONTROLLER,
   /// UNKNOWN_TOPIC_OR_PARTITION, INVALID_TOPIC_EXCEPTION (it is being deleted), those of grown().
@@ -84,7 +87,8 @@ class ZookeeperController {
     brokers_changed,
     topics_changed,
     deletions_changed,
-    isr_changed,
+    isr_changed,  // by a leader itself
+    isr_altered,  // by this controller
     replicas_deleted,
     rebalance,
     settings_changed,
@@ -96,7 +100,7 @@ class ZookeeperController {
     Kind kind{};
     sim::EventId cause;
   };
-  /// What somebody asked for and waits for: an administrator, or a broker that is about to stop.
+  /// What somebody asked for and waits for: an administrator, a leader, a broker that stops.
   struct Asked {
     std::function<void()> deed;
     std::optional<bool> was_done;  // no: this is not the controller
@@ -160,6 +164,11 @@ class ZookeeperController {
   Step on_replicas_deleted();
   // leaving_broker.cc
   ControlledShutdownResponse let_go(const ControlledShutdownRequest& request);
+  // isr_changes.cc
+  AlterPartitionResponse alter_now(const AlterPartitionRequest& request);
+  Outcome<LeaderAndIsr> store_isr(const TopicPartition& partition, BrokerId leader,
+                                  const AlterPartitionPartition& asked,
+                                  std::set<TopicPartition>& changed);
 
   // administration.cc
   /// Runs `deed` as an event of the active controller; whether it was one, and still is.

@@ -116,6 +116,7 @@ std::string write_broker(const BrokerEndpoint& endpoint, WallTime now) {
   json["features"] = Json::object();
   json["listener_security_protocol_map"] = {{"PLAINTEXT", "PLAINTEXT"}};
   json["endpoints"] = {format("PLAINTEXT://{}:{}", endpoint.host, endpoint.port)};
+  if (!endpoint.rack.empty()) json["rack"] = endpoint.rack;
   json["jmx_port"] = -1;
   json["port"] = endpoint.port;
   json["host"] = endpoint.host;
@@ -129,7 +130,8 @@ std::optional<BrokerEndpoint> read_broker(std::string_view text) {
   auto host = string(json, "host");
   const auto port = integer(json, "port");
   if (!host || !port) return std::nullopt;
-  return BrokerEndpoint{std::move(*host), static_cast<std::int32_t>(*port)};
+  return BrokerEndpoint{std::move(*host), static_cast<std::int32_t>(*port),
+                        string(json, "rack").value_or("")};
 }
 
 std::string write_controller(BrokerId id, WallTime now) {

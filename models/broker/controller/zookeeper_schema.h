@@ -32,6 +32,7 @@ struct LeaderAndIsr {
 struct BrokerEndpoint {
   std::string host;
   std::int32_t port = 0;
+  std::string rack{};  // empty: none
   bool operator==(const BrokerEndpoint&) const = default;
 };
 

@@ -138,7 +138,7 @@ class ZookeeperStore : public ControlPlane {
 
   // ---- as a ControlPlane: zookeeper_control_plane.cc ----
   Outcome<BrokerEpoch> enroll(BrokerId self, const BrokerEndpoint& endpoint) override;
-  Outcome<std::vector<BrokerId>> enrolled_brokers() override;
+  Outcome<Racks> enrolled_brokers() override;
   Outcome<std::vector<std::string>> topic_names() override;
   Outcome<TopicPresence> presence_of(const std::string& topic) override;
   Outcome<> add_topic(const std::string& topic, const TopicAssignment& assignment,

@@ -68,8 +68,8 @@ OffsetDeleteResponse GroupOffsets::remove(const OffsetDeleteRequest& request) {
       response.error_code = ErrorCode::non_empty_group;
       return response;
     }
-    for (const auto& member : entry->group.members()) {
-      const auto subscription = decode_subscription(entry->group.metadata_of(member));
+    for (const auto& metadata : entry->group.subscriptions()) {
+      const auto subscription = decode_subscription(metadata);
       if (subscription) std::ranges::copy(subscription->topics, std::back_inserter(subscribed));
     }
   }
@@ -78,10 +78,12 @@ OffsetDeleteResponse GroupOffsets::remove(const OffsetDeleteRequest& request) {
     const bool is_read = std::ranges::find(subscribed, topic.name) != subscribed.end();
     OffsetDeleteTopicResult result{.name = topic.name, .partitions = {}};
     for (const auto& partition : topic.partitions) {
-      result.partitions.push_back(
-          {partition.partition_index,
-           is_read ? ErrorCode::group_subscribed_to_topic : ErrorCode::none});
-      if (!is_read) doomed.push_back({topic.name, partition.partition_index});
+      const TopicPartition id{topic.name, partition.partition_index};
+      const auto error = !exists_(id) ? ErrorCode::unknown_topic_or_partition
+                         : is_read    ? ErrorCode::group_subscribed_to_topic
+                                      : ErrorCode::none;
+      result.partitions.push_back({id.partition, error});
+      if (error == ErrorCode::none) doomed.push_back(id);
     }
     response.topics.push_back(std::move(result));
   }

@@ -134,7 +134,11 @@ OffsetCommitResponse GroupOffsets::commit(const OffsetCommitRequest& request) {
                                      .member = request.member_id,
                                      .generation = request.generation_id,
                                      .error = std::string(name_of(error))});
-    for (const auto& commit : commits) commit.result->error_code = error;
+    for (auto& topic : response.topics) {
+      for (auto& result : topic.partitions) {
+        if (result.error_code != ErrorCode::unknown_topic_or_partition) result.error_code = error;
+      }
+    }
     return response;
   }
   if (commits.empty()) return response;
@@ -236,8 +240,8 @@ std::vector<TopicPartition> GroupOffsets::expired_in(const GroupEntry& entry) co
   if (!is_empty && !is_stable && !mistakes_.expires_when_unstable) return {};
 
   std::vector<std::string> subscribed;
-  for (const auto& member : group.members()) {
-    const auto subscription = decode_subscription(group.metadata_of(member));
+  for (const auto& metadata : group.subscriptions()) {
+    const auto subscription = decode_subscription(metadata);
     if (is_stable && !subscription) return {};
     if (is_stable)
       subscribed.insert(subscribed.end(), subscription->topics.begin(), subscription->topics.end());

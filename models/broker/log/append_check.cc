@@ -9,6 +9,20 @@ namespace {
 
 AppendError refused(ErrorCode code, std::string message) { return {code, std::move(message), {}}; }
 
+AppendError too_large(std::int64_t size, const TopicConfig& config) {
+  return refused(ErrorCode::message_too_large,
+                 logquake::format("{} bytes, at most {}", size, config.max_message_bytes));
+}
+
+AppendError beyond_segment(std::int64_t size, const TopicConfig& config) {
+  return refused(ErrorCode::record_list_too_large,
+                 logquake::format("{} bytes, segments take {}", size, config.segment_bytes));
+}
+
+bool is_rebuilt(const wire::BatchHeader& header, const TopicConfig& config) {
+  return config.codec().value_or(header.compression) != header.compression;
+}
+
 /// What a client hears whose batch has no readable header: old messages are whole, but refused.
 ErrorCode code_of(const Error& no_header) {
   return no_header.code == ErrorCode::unsupported_for_message_format ? ErrorCode::invalid_record
@@ -94,10 +108,7 @@ Result<wire::BatchHeader, AppendError> check_batch(ByteView records, const Topic
   auto header = check_shape(records);
   if (!header) return header;
   const auto size = static_cast<std::int64_t>(records.size());
-  if (size > config.max_message_bytes) {
-    return refused(ErrorCode::message_too_large,
-                   logquake::format("{} bytes, at most {}", size, config.max_message_bytes));
-  }
+  if (size > config.max_message_bytes) return too_large(size, config);
   if (!wire::has_valid_crc(records))
     return refused(ErrorCode::corrupt_message, "the checksum is wrong");
   if (header->record_count <= 0 || header->record_count != header->last_offset_delta + 1) {
@@ -122,15 +133,25 @@ Result<wire::BatchHeader, AppendError> check_batch(ByteView records, const Topic
       header->timestamp_type == wire::TimestampType::log_append_time) {
     return refused(ErrorCode::invalid_timestamp, "the producer claims the time of the append");
   }
-  if (size > config.segment_bytes) {
-    return refused(ErrorCode::record_list_too_large,
-                   logquake::format("{} bytes, segments take {}", size, config.segment_bytes));
-  }
+  if (!is_rebuilt(*header, config) && size > config.segment_bytes)
+    return beyond_segment(size, config);
   if (header->is_transactional) {
     // Without a transaction coordinator no transaction is ever open here (K-API-P4).
     return refused(ErrorCode::invalid_txn_state, "no transaction is open on this partition");
   }
   return header;
+}
+
+Result<Bytes, AppendError> as_stored(ByteView records, const wire::BatchHeader& header,
+                                     const TopicConfig& config) {
+  if (!is_rebuilt(header, config)) return Bytes(records.begin(), records.end());
+  auto batch = wire::decode(records).value();
+  batch.header.compression = *config.codec();
+  auto bytes = wire::encode(batch).value();
+  const auto size = static_cast<std::int64_t>(bytes.size());
+  if (size > config.max_message_bytes) return too_large(size, config);
+  if (size > config.segment_bytes) return beyond_segment(size, config);
+  return bytes;
 }
 
 }  // namespace logquake::kafka

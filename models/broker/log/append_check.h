@@ -41,4 +41,9 @@ ErrorCode check_request_shape(ByteView records);
 Result<wire::BatchHeader, AppendError> check_batch(ByteView records, const TopicConfig& config,
                                                    WallTime now, AppendOrigin origin);
 
+/// A batch that has passed check_batch(), as its topic stores it: compressed with the topic's own
+/// codec, if that has one. Errors: MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE. Source: K-LOG-18.
+Result<Bytes, AppendError> as_stored(ByteView records, const wire::BatchHeader& header,
+                                     const TopicConfig& config);
+
 }  // namespace logquake::kafka

@@ -74,6 +74,7 @@ class BatchCleaner {
   Outcome<> rewrite(wire::RecordBatch& batch, bool needs_horizon) {
     auto& header = batch.header;
     if (batch.records.empty()) {
+      header.compression = wire::Compression::none;
       header.has_delete_horizon = false;
       header.base_timestamp = no_timestamp;
     } else {

@@ -14,8 +14,6 @@ namespace {
 
 AppendError append_error(const Error& error) { return {error.code, error.message, {}}; }
 
-Bytes copy_of(ByteView bytes) { return {bytes.begin(), bytes.end()}; }
-
 }  // namespace
 
 Log::Log(LogDirectory& directory, TopicPartition partition, const CurrentTopicConfig& config)
@@ -52,6 +50,8 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
   if (auto usable = check_usable(); !usable) return append_error(usable.error());
   auto header = check_batch(records.view(), *config_, node().wall_clock(), origin);
   if (!header) return header.error();
+  auto batch = as_stored(records.view(), *header, *config_);
+  if (!batch) return batch.error();
   if (header->has_producer() && origin == AppendOrigin::client &&
       !directory_.defects().sequences_unchecked) {
     if (const auto known = producers_.find_duplicate(*header)) {
@@ -61,11 +61,10 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
                                    .producer_id = header->producer_id,
                                    .base_sequence = header->base_sequence,
                                    .base_offset = known->base_offset});
-      return Appended{
-          .base_offset = known->base_offset,
-          .last_offset = known->last_offset,
-          .append_time = config_->stamps_append_time() ? known->timestamp : no_timestamp,
-          .is_duplicate = true};
+      return Appended{.base_offset = known->base_offset,
+                      .last_offset = known->last_offset,
+                      .append_time = known->timestamp,
+                      .is_duplicate = true};
     }
     if (auto fits = producers_.check(*header); !fits) {
       node().probe(sequence_refused);
@@ -79,12 +78,11 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
                        logquake::format("append to {}: epoch {} is over", partition_, epoch),
                        {}};
   }
-  return append_checked(records.view(), *header, epoch);
+  return append_checked(std::move(*batch), *header, epoch);
 }
 
-Result<Appended, AppendError> Log::append_checked(ByteView records, const wire::BatchHeader& header,
+Result<Appended, AppendError> Log::append_checked(Bytes batch, const wire::BatchHeader& header,
                                                   LeaderEpoch epoch) {
-  Bytes batch = copy_of(records);
   wire::set_base_offset(batch, log_end_);
   wire::set_partition_leader_epoch(batch, epoch);
   Timestamp append_time = no_timestamp;
@@ -269,8 +267,9 @@ bool Log::is_in_older_segment(Offset offset) const { return offset < active().ba
 Outcome<std::optional<TimestampedOffset>> Log::find_timestamp(Timestamp timestamp) const {
   if (auto usable = check_usable(); !usable) return usable.error();
   const auto segment = std::ranges::find_if(segments_, [&](const auto& entry) {
-    const BatchPlace* place = entry.second.find_timestamp(timestamp);
-    return place != nullptr && place->last_offset >= log_start_;
+    const Segment& each = entry.second;
+    return each.max_timestamp() >= timestamp && !each.batches().empty() &&
+           each.batches().back().last_offset >= log_start_;
   });
   if (segment == segments_.end()) return std::optional<TimestampedOffset>{};
   // The segment may go while a stalled disk answers.

@@ -231,7 +231,7 @@ class Log {
   Outcome<> cut_torn_tail(Segments::iterator torn, const SegmentScan& scan);
 
   // log.cc
-  Result<Appended, AppendError> append_checked(ByteView records, const wire::BatchHeader& header,
+  Result<Appended, AppendError> append_checked(Bytes batch, const wire::BatchHeader& header,
                                                LeaderEpoch epoch);
   Outcome<> write(ByteView batch, const wire::BatchHeader& header, bool as_leader);
   bool needs_roll(const wire::BatchHeader& header) const;

@@ -1,5 +1,5 @@
-// Stores the ISR changes of the partitions this broker leads, and announces them to the controller.
-// Source: K-ISR-4, K-ISR-7, K-ISR-8.
+// Stores the ISR changes of the partitions this broker leads, and announces them to the controller:
+// how brokers do it below inter.broker.protocol.version 2.7. Source: K-ISR-4, K-ISR-7, K-ISR-8.
 #pragma once
 
 #include <deque>

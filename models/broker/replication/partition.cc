@@ -253,6 +253,14 @@ void Partition::on_isr_stored(const IsrProposal& proposal, std::int32_t partitio
   notify();
 }
 
+BrokerId Partition::closest_replica(const std::string& rack, Offset offset) const {
+  const auto& brokers = context_.metadata.brokers();
+  return replica_.closest_replica(offset, [&](BrokerId id) {
+    const auto broker = brokers.find(id);
+    return broker != brokers.end() && broker->second.rack == rack;
+  });
+}
+
 // ---- reading ----
 
 Offset Partition::upper_bound(const FetchAsk& ask) const {
@@ -353,6 +361,7 @@ Outcome<> Partition::apply(const FetchPosition& asked, const FetchPartitionResul
   const Lock lock(changing_);
   if (position(asked.epoch) != asked) return {};
   if (!fetched.records.empty()) {
+    if (auto begun = begin_with(fetched.records); !begun) return begun;
     const auto end = log_.append_as_follower(fetched.records);
     if (!end) return end.error();
   }
@@ -365,6 +374,15 @@ Outcome<> Partition::apply(const FetchPosition& asked, const FetchPartitionResul
   }
   if (!fetched.records.empty()) notify();
   return {};
+}
+
+// A leader's log may begin inside a batch (K-LOG-33). Who has begun anew there takes the whole of it.
+Outcome<> Partition::begin_with(const RecordData& records) {
+  if (log_.log_start() < log_.log_end()) return {};
+  const auto first = wire::read_header(records.view());
+  if (!first || first->base_offset >= log_.log_end() || first->last_offset() < log_.log_end())
+    return {};
+  return begin_anew(first->base_offset, "its leader's log begins inside a batch");
 }
 
 void Partition::set_follower_high_watermark(Offset offset) {
@@ -409,6 +427,17 @@ Outcome<> Partition::cut(const FetchPosition& asked, const EpochEndOffset& diver
   return truncate(to, "its leader's log parts from its own");
 }
 
+bool Partition::knows_epoch(LeaderEpoch epoch) const {
+  const auto own = log_.end_offset_for(epoch);
+  return !own.is_defined() || own.epoch == epoch;
+}
+
+Outcome<> Partition::cut_to_high_watermark(const FetchPosition& asked) {
+  const Lock lock(changing_);
+  if (position(asked.epoch) != asked) return {};
+  return truncate(log_.high_watermark(), "no epoch tells what its leader has of it");
+}
+
 Outcome<> Partition::adapt_to(const FetchPosition& asked, Offset leader_start, Offset leader_end) {
   const Lock lock(changing_);
   if (position(asked.epoch) != asked) return {};
@@ -416,17 +445,20 @@ Outcome<> Partition::adapt_to(const FetchPosition& asked, Offset leader_start, O
   if (leader_end < log_.log_end())
     return truncate(leader_end, "its leader's log ends before its own");
   if (leader_start <= log_.log_end()) return {};
+  return begin_anew(leader_start, format("its leader's log begins only at {}", leader_start));
+}
+
+Outcome<> Partition::begin_anew(Offset start, std::string why) {
   if (auto usable = log_.check_usable(); !usable) return usable;
-  context_.node.record(
-      LogTruncated{.partition = name_,
-                   .broker = context_.self,
-                   .epoch = replica_.leader_epoch(),
-                   .to = log_.log_start(),
-                   .from = log_.log_end(),
-                   .high_watermark = log_.high_watermark(),
-                   .is_leader = false,
-                   .why = format("its leader's log begins only at {}", leader_start)});
-  auto restarted = log_.restart_at(leader_start);
+  context_.node.record(LogTruncated{.partition = name_,
+                                    .broker = context_.self,
+                                    .epoch = replica_.leader_epoch(),
+                                    .to = std::min(log_.log_start(), start),
+                                    .from = log_.log_end(),
+                                    .high_watermark = log_.high_watermark(),
+                                    .is_leader = false,
+                                    .why = std::move(why)});
+  auto restarted = log_.restart_at(start);
   notify();
   if (!restarted || !context_.save_recovery_points) return restarted;
   return context_.save_recovery_points();

@@ -73,7 +73,7 @@ struct PartitionContext {
   ReplicaRules rules;                        // but for min.insync.replicas, which the topic says
   bool truncates_to_high_watermark = false;  // defect repl.truncate-to-high-watermark
   bool reads_past_stale_bound = false;       // defect replica.read-past-stale-bound
-  /// Takes an ISR change to ZooKeeper; must not block.
+  /// Takes an ISR change to where it is stored; must not block.
   std::function<void(Partition&, const IsrProposal&)> propose;
   /// Makes the recovery points durable once a log was cut: what a power loss brings back of it must
   /// be checked, and its epochs learnt again (K-REC-2).
@@ -172,6 +172,10 @@ class Partition {
   /// Drops lagging members from the ISR (K-ISR-1).
   void check_lag();
   void on_isr_stored(const IsrProposal& proposal, std::int32_t partition_epoch);
+  void on_isr_refused(const IsrProposal& proposal) { replica_.on_isr_refused(proposal); }
+  /// Which replica in sync a consumer in `rack` is to read from at `offset`: this one, unless only
+  /// others are there (K-REP-50).
+  BrokerId closest_replica(const std::string& rack, Offset offset) const;
 
   // ---- reading ----
   /// Validates a fetch and takes a look (K-REP-11, K-REP-12, K-REP-30, K-API-1f). Does not block.
@@ -200,6 +204,11 @@ class Partition {
   Outcome<> apply(const FetchPosition& asked, const FetchPartitionResult& fetched);
   /// Cuts the log where it parts from the leader's, if `asked` still holds (K-REP-31). Blocks.
   Outcome<> cut(const FetchPosition& asked, const EpochEndOffset& diverging);
+  /// Whether a cut for this answer to OffsetForLeaderEpoch is the last: otherwise this log has
+  /// never had the epoch, and an older one is to be asked for (K-REP-32).
+  bool knows_epoch(LeaderEpoch epoch) const;
+  /// Where no epoch tells what to keep (K-REP-32). Blocks.
+  Outcome<> cut_to_high_watermark(const FetchPosition& asked);
   /// The leader's log ends at `leader_end`, begins at `leader_start` and does not hold what was
   /// asked for (K-REP-35). Blocks.
   Outcome<> adapt_to(const FetchPosition& asked, Offset leader_start, Offset leader_end);
@@ -220,6 +229,8 @@ class Partition {
     ring_alarms();
   }
   Outcome<> truncate(Offset to, std::string_view why);
+  Outcome<> begin_anew(Offset start, std::string why);
+  Outcome<> begin_with(const RecordData& records);
   void set_follower_high_watermark(Offset offset);
 
   const PartitionContext& context_;

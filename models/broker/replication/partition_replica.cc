@@ -1,6 +1,7 @@
 #include "models/broker/replication/partition_replica.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "sim/base/check.h"
 
@@ -203,21 +204,38 @@ Offset PartitionReplica::low_watermark(Offset own_start, std::span<const BrokerI
   return low;
 }
 
+BrokerId PartitionReplica::closest_replica(Offset offset,
+                                           const std::function<bool(BrokerId)>& is_near) const {
+  if (is_near(self_)) return self_;
+  BrokerId closest = self_;
+  const Progress* best = nullptr;
+  for (const auto& [follower, progress] : followers_) {
+    if (!is_in_sync(follower) || !is_near(follower)) continue;
+    if (offset < progress.log_start || offset > progress.log_end) continue;
+    if (best != nullptr && std::tie(progress.log_end, progress.last_caught_up) <
+                               std::tie(best->log_end, best->last_caught_up))
+      continue;
+    closest = follower;
+    best = &progress;
+  }
+  return closest;
+}
+
 std::optional<Offset> PartitionReplica::advance_high_watermark(const ReplicaView& view) const {
   if (role_ != ReplicaRole::leader) return std::nullopt;
   if (static_cast<std::int32_t>(isr_.size()) < effective_min_isr())
     return std::nullopt;  // K-REP-22
 
-  const auto counted = maximal_isr();
   Offset candidate = view.log_end;
   for (const auto& [follower, progress] : followers_) {
-    const bool counts = contains(counted, follower) ||
-                        (contains(view.live, follower) && is_caught_up(progress, view));
-    if (counts) candidate = std::min(candidate, progress.log_end);
+    const bool is_joining = (pending_ && contains(pending_->isr, follower)) ||
+                            (contains(view.live, follower) && is_caught_up(progress, view));
+    if (is_in_sync(follower) || (is_joining && rules_.waits_for_joiners))
+      candidate = std::min(candidate, progress.log_end);
   }
   // A member of the ISR that is no replica (K-REP-44) has never fetched: nothing can be promised
   // for it.
-  for (const BrokerId member : counted) {
+  for (const BrokerId member : isr_) {
     if (member != self_ && !followers_.contains(member)) candidate = unknown_end;
   }
   if (candidate <= view.high_watermark) return std::nullopt;

@@ -36,6 +36,7 @@ struct ReplicaRules {
   bool expand_needs_epoch_start = true;  // K-ISR-2; off: KAFKA-7128
   /// Where the topic's min.insync.replicas can change: what it is now.
   std::function<std::int32_t()> ask_min_insync_replicas{};
+  bool waits_for_joiners = true;  // K-REP-21; off: defect isr.joiners-do-not-count
 };
 
 /// The world around the replica at the instant of an input.
@@ -141,6 +142,9 @@ class PartitionReplica {
   Offset follower_start(BrokerId follower) const;
   /// Where the last of this replica, whose log begins at `own_start`, and the live others begins.
   Offset low_watermark(Offset own_start, std::span<const BrokerId> live) const;
+  /// Of a leader: itself, unless it is not near and a member of the ISR is that has `offset`; of
+  /// those the one that has most (K-REP-50).
+  BrokerId closest_replica(Offset offset, const std::function<bool(BrokerId)>& is_near) const;
   void set_min_insync_replicas(std::int32_t value) {
     rules_.min_insync_replicas = value;
     rules_.ask_min_insync_replicas = {};

@@ -40,7 +40,8 @@ void ReplicaFetcher::add(Partition& partition, LeaderEpoch epoch) {
   Followed& followed = followed_[partition.id()];
   followed.partition = &partition;
   followed.epoch = epoch;
-  followed.is_compared = settings_.truncates;
+  followed.is_compared = settings_.truncates && settings_.truncates_by_fetch;
+  followed.has_to_ask = settings_.truncates && !settings_.truncates_by_fetch;
   refresh(followed);
 }
 
@@ -56,6 +57,7 @@ void ReplicaFetcher::remove(const TopicPartition& partition) {
 
 void ReplicaFetcher::run() {
   while (true) {
+    if (!settings_.truncates_by_fetch && ask_for_ends()) continue;
     look_at_fresh();
     if (session_.is_idle()) {
       changed_.wait(until_next());
@@ -100,6 +102,59 @@ Duration ReplicaFetcher::until_next() const {
   return shortest;
 }
 
+// ---- what to cut, where fetches do not tell ----
+
+bool ReplicaFetcher::ask_for_ends() {
+  OffsetForLeaderEpochRequest request{.replica_id = settings_.self};
+  std::map<TopicPartition, FetchPosition> asked;
+  for (const auto& [id, followed] : followed_) {
+    if (!followed.has_to_ask || followed.stopped || followed.not_before > node_.now()) continue;
+    const auto position = followed.partition->position(followed.epoch);
+    if (!position) continue;
+    if (position->last_epoch == no_leader_epoch) {
+      cut_as_told(TopicPartition(id), *position, {});  // there is nothing to ask about
+      return true;
+    }
+    asked.emplace(id, *position);
+    if (request.topics.empty() || request.topics.back().topic != id.topic)
+      request.topics.push_back({id.topic, {}});
+    request.topics.back().partitions.push_back(
+        {id.partition, position->epoch, position->last_epoch});
+  }
+  if (asked.empty()) return false;
+  const auto response = channel_->call(std::move(request), settings_.socket_timeout);
+  if (!response) {
+    for (const auto& [id, position] : asked)
+      cut_as_told(id, position, {.error_code = ErrorCode::network_exception});
+    return true;
+  }
+  for (const auto& topic : response->topics) {
+    for (const auto& told : topic.partitions) {
+      const auto position = asked.find({topic.topic, told.partition});
+      if (position != asked.end()) cut_as_told(position->first, position->second, told);
+    }
+  }
+  return true;
+}
+
+void ReplicaFetcher::cut_as_told(const TopicPartition& id, const FetchPosition& asked,
+                                 const OffsetForLeaderPartitionResult& told) {
+  Followed* followed = current(id, asked);
+  if (followed == nullptr || followed->partition->position(asked.epoch) != asked) return;
+  if (told.error_code == ErrorCode::fenced_leader_epoch) return stop(*followed);
+  if (told.error_code != ErrorCode::none) return back_off(*followed);
+  Partition& partition = *followed->partition;
+  const bool is_told = told.end_offset != no_offset;
+  const bool is_last = !is_told || partition.knows_epoch(told.leader_epoch);
+  const auto cut = is_told ? partition.cut(asked, {told.leader_epoch, told.end_offset})
+                           : partition.cut_to_high_watermark(asked);
+  followed = current(id, asked);
+  if (followed == nullptr) return;
+  if (!cut) return stop(*followed);
+  followed->has_to_ask = !is_last;
+  refresh(*followed);
+}
+
 // ---- what to ask for ----
 
 void ReplicaFetcher::refresh(Followed& followed) {
@@ -126,8 +181,9 @@ void ReplicaFetcher::look_at_fresh() {
 void ReplicaFetcher::look_at(Followed& followed) {
   const TopicPartition& id = followed.partition->id();
   const bool backs_off = followed.not_before > node_.now();
-  followed.asked =
-      followed.stopped || backs_off ? std::nullopt : followed.partition->position(followed.epoch);
+  followed.asked = followed.stopped || backs_off || followed.has_to_ask
+                       ? std::nullopt
+                       : followed.partition->position(followed.epoch);
   if (followed.asked) {
     const FetchPosition& position = *followed.asked;
     session_.want(
@@ -283,7 +339,8 @@ void ReplicaFetchers::follow(Partition& partition, LeaderEpoch epoch, BrokerId l
         .backoff = config_.replica_fetch_backoff,
         .socket_timeout = config_.replica_socket_timeout,
         .sends_leader_epoch = !node_.has(no_fetch_fencing),
-        .truncates = !node_.has(skip_truncation) && !node_.has(truncate_to_high_watermark)};
+        .truncates = !node_.has(skip_truncation) && !node_.has(truncate_to_high_watermark),
+        .truncates_by_fetch = config_.protocol_level().truncates_by_fetch()};
     fetcher = std::make_unique<ReplicaFetcher>(node_, settings, endpoint);
     node_.spawn(format("replica-fetcher-{}-{}", key.leader, key.number),
                 [&body = *fetcher] { body.run(); });

@@ -1,6 +1,6 @@
 // Fetches from one leader all that this broker follows there: one request in flight, covering every
 // partition, in a session (K-REP 2.10). Source: K-REP-5, K-REP-10, K-REP-15 to 17, K-REP-31,
-// K-REP-35.
+// K-REP-32, K-REP-35.
 #pragma once
 
 #include <map>
@@ -14,6 +14,7 @@
 #include "models/protocol/channel.h"
 #include "models/protocol/fetch_session_handler.h"
 #include "models/protocol/java_hash.h"
+#include "models/protocol/offset_for_leader_epoch.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"
 
@@ -34,7 +35,8 @@ class ReplicaFetcher {
     // Off: defect fetch.no-epoch-fencing. Before KIP-320 a fetch named no epoch at all; what a
     // follower had to cut it asked for once, when it began to follow.
     bool sends_leader_epoch = true;
-    bool truncates = true;  // off: defect replica.skip-truncation
+    bool truncates = true;           // off: defect replica.skip-truncation
+    bool truncates_by_fetch = true;  // off: it asks what to cut before it fetches (K-REP-32)
   };
   ReplicaFetcher(sim::Node& node, Settings settings, const BrokerEndpoint& leader);
   ReplicaFetcher(const ReplicaFetcher&) = delete;
@@ -57,11 +59,16 @@ class ReplicaFetcher {
     Instant not_before{};                  // backing off until then
     bool stopped = false;                  // until there is news about its leadership (K-REP-17)
     bool is_compared = true;               // fetches tell its last epoch (K-REP-30)
+    bool has_to_ask = false;               // what to cut, before it is fetched (K-REP-32)
     std::optional<FetchPosition> asked{};  // with the last request; nothing: not in it
     bool is_fresh = false;                 // in fresh_
     PartitionAlarm alarm{};                // to look again
   };
 
+  /// Asks where the logs part, for all that have to, and cuts; whether there were any.
+  bool ask_for_ends();
+  void cut_as_told(const TopicPartition& id, const FetchPosition& asked,
+                   const OffsetForLeaderPartitionResult& told);
   /// Looks at what may have to be asked otherwise than with the last request.
   void look_at_fresh();
   void look_at(Followed& followed);

@@ -1,6 +1,7 @@
 #include "models/broker/replication/replica_manager.h"
 
 #include <algorithm>
+#include <functional>
 #include <mutex>
 #include <utility>
 
@@ -27,6 +28,12 @@ PartitionState state_of(const LeaderAndIsrPartition& state) {
 
 ReplicaManager::ReplicaManager(sim::Node& node, const BrokerConfig& config, LogManager& logs,
                                const MetadataImage& metadata, IsrWriter& isr_writer)
+    : ReplicaManager(node, config, logs, metadata,
+                     std::bind_front(&IsrWriter::submit, &isr_writer)) {}
+
+ReplicaManager::ReplicaManager(sim::Node& node, const BrokerConfig& config, LogManager& logs,
+                               const MetadataImage& metadata,
+                               std::function<void(Partition&, const IsrProposal&)> propose)
     : node_(node),
       config_(config),
       logs_(logs),
@@ -36,13 +43,11 @@ ReplicaManager::ReplicaManager(sim::Node& node, const BrokerConfig& config, LogM
                .self = BrokerId(config.broker_id),
                .rules = {.lag_time_max = config.replica_lag_time_max,
                          .min_insync_replicas = config.topic_defaults.min_insync_replicas,
-                         .expand_needs_epoch_start = !node.has(no_epoch_start)},
+                         .expand_needs_epoch_start = !node.has(no_epoch_start),
+                         .waits_for_joiners = !node.has(joiners_do_not_count)},
                .truncates_to_high_watermark = node.has(truncate_to_high_watermark),
                .reads_past_stale_bound = node.has(read_past_stale_bound),
-               .propose =
-                   [&isr_writer](Partition& partition, const IsrProposal& proposal) {
-                     isr_writer.submit(partition, proposal);
-                   },
+               .propose = std::move(propose),
                .save_recovery_points = [&logs] { return logs.checkpoint_recovery_points(); }},
       fetchers_(node, config),
       changing_roles_(node, "the turn to change roles") {}

@@ -33,6 +33,10 @@ class ReplicaManager {
  public:
   ReplicaManager(sim::Node& node, const BrokerConfig& config, LogManager& logs,
                  const MetadataImage& metadata, IsrWriter& isr_writer);
+  /// `propose` takes an ISR change to where it is stored, and does not block.
+  ReplicaManager(sim::Node& node, const BrokerConfig& config, LogManager& logs,
+                 const MetadataImage& metadata,
+                 std::function<void(Partition&, const IsrProposal&)> propose);
   ReplicaManager(const ReplicaManager&) = delete;
   ReplicaManager& operator=(const ReplicaManager&) = delete;
 

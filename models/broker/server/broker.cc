@@ -1,6 +1,7 @@
 #include "models/broker/server/broker.h"
 
 #include <charconv>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -16,6 +17,7 @@
 #include "models/broker/described_settings.h"
 #include "models/broker/facts.h"
 #include "models/broker/log/log_manager.h"
+#include "models/broker/replication/isr_requests.h"
 #include "models/broker/replication/isr_writer.h"
 #include "models/broker/replication/replica_manager.h"
 #include "models/broker/server/admin_handler.h"
@@ -42,7 +44,7 @@ namespace {
 ZookeeperController::Settings controller_settings(const BrokerConfig& config,
                                                   const std::string& host) {
   return {.self = BrokerId(config.broker_id),
-          .endpoint = {host, config.port},
+          .endpoint = {host, config.port, config.rack},
           .auto_leader_rebalance = config.auto_leader_rebalance,
           .imbalance_percentage = config.leader_imbalance_percentage,
           .imbalance_check_interval = std::chrono::seconds(config.leader_imbalance_check_seconds),
@@ -59,6 +61,7 @@ class BrokerProcess {
         current_(settings.config),
         config_(current_.broker()),
         follows_settings_(settings.follows_settings),
+        asks_controller_(config_.protocol_level().alters_through_controller()),
         stop_switch_(settings.stop_switch),
         client_(
             node,
@@ -73,7 +76,8 @@ class BrokerProcess {
         controller_(node, store_, controller_settings(config_, node.name())),
         logs_(node, config_, [this](const std::string& topic) { return config_of(topic); }),
         isr_writer_(node, store_, BrokerId(config_.broker_id)),
-        replicas_(node, config_, logs_, metadata_, isr_writer_),
+        isr_requests_(node, config_, metadata_, [this] { return controller_.broker_epoch(); }),
+        replicas_(node, config_, logs_, metadata_, std::bind_front(&BrokerProcess::propose, this)),
         metadata_changed_(node, "news from the controller"),
         creation_(node, config_, store_),
         producer_ids_(node, store_, BrokerId(config_.broker_id)),
@@ -108,7 +112,7 @@ class BrokerProcess {
         [this](const std::vector<TopicPartition>& partitions) { groups_.on_deleted(partitions); });
     auto listener = node_.listen(static_cast<std::uint16_t>(config_.port));
     if (!listener) node_.exit(format("it cannot listen at port {}", config_.port));
-    const auto epoch = store_.enroll(BrokerId(config_.broker_id), {node_.name(), config_.port});
+    const auto epoch = store_.enroll(config_.broker_id, {node_.name(), config_.port, config_.rack});
     if (!epoch) {
       // As a broker does that is back before its old session has ended: its supervisor goes on
       // trying (K-CTL-3).
@@ -122,7 +126,11 @@ class BrokerProcess {
                                .clean = logs_.was_clean(),
                                .partitions = static_cast<std::int32_t>(logs_.partitions().size())});
     logs_.start();
-    isr_writer_.start();
+    if (asks_controller_) {
+      isr_requests_.start();
+    } else {
+      isr_writer_.start();
+    }
     groups_.start();
     replicas_.start();
     controller_.start();
@@ -134,6 +142,11 @@ class BrokerProcess {
   }
 
  private:
+  void propose(Partition& partition, const IsrProposal& proposal) {
+    if (asks_controller_) return isr_requests_.submit(partition, proposal);
+    isr_writer_.submit(partition, proposal);
+  }
+
   void stop() {
     if (std::exchange(is_stopping_, true)) return;
     if (is_started_ && config_.controlled_shutdown)
@@ -280,6 +293,10 @@ class BrokerProcess {
         [this](const ControlledShutdownRequest& request, const RequestContext&) {
           return controller_.shut_down(request);
         });
+    dispatcher_.serve<AlterPartitionRequest>(
+        [this](const AlterPartitionRequest& request, const RequestContext&) {
+          return controller_.alter(request);
+        });
     serve_groups(dispatcher_, finder_, groups_);
   }
 
@@ -319,6 +336,7 @@ class BrokerProcess {
   CurrentConfig current_;
   const BrokerConfig& config_;  // as it is now
   const bool follows_settings_;
+  const bool asks_controller_;  // for another ISR
   std::shared_ptr<StopSwitch> stop_switch_;
   zookeeper::ZooKeeperClient client_;
   ZookeeperStore store_;
@@ -328,6 +346,7 @@ class BrokerProcess {
   MetadataImage metadata_;
   LogManager logs_;
   IsrWriter isr_writer_;
+  IsrRequests isr_requests_;
   ReplicaManager replicas_;
   sim::Signal metadata_changed_;
   TopicCreation creation_;

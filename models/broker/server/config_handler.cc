@@ -1,6 +1,7 @@
 #include "models/broker/server/config_handler.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <utility>
@@ -106,6 +107,15 @@ AlterConfigsResourceResponse answer_to(const Resource& resource, const Outcome<>
   return response;
 }
 
+/// As the protocol numbers it, from 1; zero: unknown (K-API-32).
+std::int8_t type_of(SettingTable table, std::string_view name) {
+  using enum SettingType;
+  constexpr std::array types{boolean, text, int32, int16, int64, decimal, list, klass, password};
+  const auto* row = find_setting(table, name);
+  if (row == nullptr) return 0;
+  return static_cast<std::int8_t>(std::ranges::find(types, row->type) - types.begin() + 1);
+}
+
 }  // namespace
 
 // ---- describing ----
@@ -134,6 +144,7 @@ void ConfigHandler::describe_topic(const DescribeConfigsResource& resource,
     DescribedConfig entry;
     entry.name = name;
     entry.value = value;
+    entry.config_type = type_of(topic_settings(), name);
     const auto usual = defaults.find(name);
     const bool is_usual = usual != defaults.end() && usual->second == value;
     entry.config_source = overrides->contains(name)     ? from_topic
@@ -163,6 +174,7 @@ void ConfigHandler::describe_broker(const DescribeConfigsResource& resource,
     DescribedConfig entry;
     entry.name = name;
     entry.value = value;
+    entry.config_type = type_of(broker_settings(), name);
     entry.read_only = reach_of(name) == SettingReach::nobody;
     const auto usual = defaults.find(name);
     entry.config_source = !is_default && config_.own().contains(name)         ? from_this_broker

@@ -32,10 +32,7 @@ bool hand_leaderships_over(sim::Node& node, const BrokerConfig& config,
   LeadershipsMoved fact{.broker = config.broker_id, .attempts = 0, .why_not = {}};
   std::optional<sim::Address> controller;  // the last one known serves where there is none now
   for (int left = config.controlled_shutdown_max_retries; left > 0; --left) {
-    const auto found = metadata.brokers().find(metadata.controller());
-    if (found != metadata.brokers().end()) {
-      controller = sim::Address{found->second.host, static_cast<std::uint16_t>(found->second.port)};
-    }
+    if (auto known = metadata.controller_address()) controller = std::move(known);
     ++fact.attempts;
     fact.why_not = ask(node, config, controller, epoch);
     if (fact.why_not.empty()) break;

@@ -31,7 +31,9 @@ void FetchHandler::read_all(const FetchRequest& request, FetchSession& session, 
   // The first batch is read whatever its size.
   if (node_.buggify(small_fetch)) budget = std::min<std::int64_t>(budget, 1);
   bool found_records = false;
+  const bool may_redirect = !request.rack_id.empty() && config_.selects_by_rack();
   for (auto& target : session.targets) {
+    if (may_redirect && redirect(target, request.rack_id)) continue;
     if (!target.stands() || replicas_.is_offline()) {
       read(target, std::min<std::int64_t>(target.max_bytes, budget), !found_records);
       const auto size = static_cast<std::int64_t>(target.result.records.size());
@@ -68,6 +70,17 @@ void FetchHandler::read(FetchTarget& target, std::int64_t limit, bool whole_firs
   result.records = std::move(fetched->read.records);
   target.note(bounds, fetched->version);
   target.answered_version = fetched->version;
+}
+
+bool FetchHandler::redirect(FetchTarget& target, const std::string& rack) {
+  const auto hosted = replicas_.find(target.id);
+  if (target.ask.is_follower() || !hosted || !(*hosted)->replica().is_leader()) return false;
+  const BrokerId closest = (*hosted)->closest_replica(rack, target.ask.offset);
+  if (closest == config_.broker_id) return false;
+  read(target, 0, false);
+  if (target.result.error_code == ErrorCode::none) target.result.preferred_read_replica = closest;
+  target.settled = true;
+  return true;
 }
 
 void FetchHandler::note_progress(FetchTarget& target) {

@@ -24,6 +24,8 @@ class FetchHandler {
   /// again. What would be answered alike again is not read.
   void read_all(const FetchRequest& request, FetchSession& session, bool is_first);
   void read(FetchTarget& target, std::int64_t limit, bool whole_first_batch);
+  /// Whether a consumer is sent to a replica in its own rack instead (K-REP-50).
+  bool redirect(FetchTarget& target, const std::string& rack);
   void note_progress(FetchTarget& target);
   /// Whether the answer is not to wait any longer; looks again only at what has changed.
   bool is_due(const FetchRequest& request, FetchSession& session);

@@ -42,10 +42,10 @@ void FetchTarget::note(const ReadBounds& looked, std::int64_t seen_version) {
 }
 
 bool FetchTarget::tell() {
-  const bool is_news = !result.records.empty() || result.error_code != ErrorCode::none ||
-                       result.high_watermark != told_high_watermark ||
-                       result.log_start_offset != told_log_start ||
-                       result.diverging_epoch.end_offset != no_offset;
+  const bool is_news =
+      !result.records.empty() || result.error_code != ErrorCode::none ||
+      result.high_watermark != told_high_watermark || result.log_start_offset != told_log_start ||
+      result.preferred_read_replica != no_broker || result.diverging_epoch.end_offset != no_offset;
   told_high_watermark = result.error_code == ErrorCode::none ? result.high_watermark : no_offset;
   told_log_start = result.log_start_offset;
   return is_news;

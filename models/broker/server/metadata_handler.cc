@@ -71,6 +71,7 @@ MetadataResponse MetadataHandler::handle(const MetadataRequest& request) {
     broker.node_id = id;
     broker.host = endpoint.host;
     broker.port = endpoint.port;
+    if (!endpoint.rack.empty()) broker.rack = endpoint.rack;
     response.brokers.push_back(std::move(broker));
   }
   response.cluster_id = cluster_id_;

@@ -29,6 +29,13 @@ bool is_any_transactional(const ProduceRequest& request) {
   });
 }
 
+/// Refusals that a broker expects come without (K-API-P3).
+bool tells_log_start(ErrorCode refusal) {
+  return refusal != ErrorCode::not_leader_or_follower && refusal != ErrorCode::message_too_large &&
+         refusal != ErrorCode::record_list_too_large && refusal != ErrorCode::corrupt_message &&
+         refusal != ErrorCode::kafka_storage_error;
+}
+
 /// What the defect broker.stores-nothing answers with: the offsets that the batch would have got.
 Result<LeaderAppend, AppendError> pretend_to_append(const Partition& partition,
                                                     const RecordData& records) {
@@ -89,6 +96,7 @@ std::optional<PendingAppend> ProduceHandler::append(const ProduceRequest& reques
   if (!done) {
     refuse(partition, result, done.error().code);
     result.error_message = done.error().message;
+    if (tells_log_start(result.error_code)) result.log_start_offset = (*found)->log().log_start();
     for (const auto& record : done.error().records)
       result.record_errors.push_back({record.index, record.message});
     return std::nullopt;

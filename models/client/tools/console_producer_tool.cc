@@ -16,7 +16,7 @@ constexpr auto producer_options = std::to_array<ToolOption>({
     {"batch-size"},
     {"bootstrap-server"},
     {"broker-list"},
-    {"compression-codec", Takes::perhaps_value, false},
+    {"compression-codec", Takes::perhaps_value},
     {"help", Takes::nothing},
     {"line-reader", Takes::value, false},
     {"max-block-ms"},
@@ -114,6 +114,10 @@ class ConsoleProducer {
     auto config = run_.client("console-producer", is_new ? "bootstrap-server" : "broker-list");
     for (const auto& [setting, option, otherwise] : producer_settings)
       config[std::string(setting)] = run_.arguments.value_or(option, otherwise);
+    if (run_.arguments.has("compression-codec")) {
+      const auto codec = run_.arguments.value_or("compression-codec", "");
+      config["compression.type"] = codec.empty() ? "gzip" : codec;
+    }
     for (const auto& [name, value] : pairs_of(run_.arguments.values("producer-property"))) {
       if (name != "bootstrap.servers") config[name] = value;
     }

@@ -86,7 +86,7 @@ TEST(ConnectorValidation, RefusesByNameWhatIsNotModelled) {
         "source connection.url=jdbc:mysql://localhost/shop?sessionVariables=a=1",
         "source connection.nullCatalogMeansCurrent=false", "sink table.types=table,view",
         "sink errors.deadletterqueue.topic.name=dead",
-        "source producer.override.compression.type=lz4", "source exactly.once.support=required",
+        "source producer.override.transactional.id=t", "source exactly.once.support=required",
         "source timestamp.granularity=nanos_long"}) {
     const Properties config = changed(directive);
     const auto plugin = find_connector_plugin(config.at("connector.class")).value();

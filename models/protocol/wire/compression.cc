@@ -23,6 +23,8 @@ namespace {
 // `most` bytes.
 using Decompressed = std::optional<Bytes>;
 
+constexpr std::array<std::string_view, 5> codec_names{"none", "gzip", "snappy", "lz4", "zstd"};
+
 constexpr std::size_t growth = 64 << 10;  // chosen: by how much a result grows at once
 
 char* chars(Bytes& bytes, std::size_t at = 0) { return reinterpret_cast<char*>(bytes.data()) + at; }
@@ -227,6 +229,12 @@ Decompressed decompressed(Compression codec, ByteView bytes, std::size_t most) {
 
 }  // namespace
 
+std::optional<Compression> codec_named(std::string_view name) {
+  const auto* found = std::find(codec_names.begin(), codec_names.end(), name);
+  if (found == codec_names.end()) return std::nullopt;
+  return static_cast<Compression>(found - codec_names.begin());
+}
+
 Bytes compress(Compression codec, ByteView bytes) {
   switch (codec) {
     case Compression::none:
@@ -245,10 +253,9 @@ Bytes compress(Compression codec, ByteView bytes) {
 
 Outcome<Bytes> decompress(Compression codec, ByteView bytes, std::size_t most) {
   if (auto out = decompressed(codec, bytes, most)) return std::move(*out);
-  constexpr std::array<std::string_view, 5> names{"no codec", "gzip", "snappy", "lz4", "zstd"};
   return Error{ErrorCode::corrupt_message,
                format("{} bytes that {} does not understand, or that become more than {}",
-                      bytes.size(), names[static_cast<std::size_t>(codec)], most)};
+                      bytes.size(), codec_names[static_cast<std::size_t>(codec)], most)};
 }
 
 std::uint32_t crc32(ByteView bytes) {

@@ -3,6 +3,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <string_view>
 
 #include "models/protocol/errors.h"
 #include "sim/base/bytes.h"
@@ -10,6 +12,9 @@
 namespace logquake::kafka::wire {
 
 enum class Compression : std::uint8_t { none, gzip, snappy, lz4, zstd };
+
+/// As settings name it: "none", "gzip"; nothing for any other word.
+std::optional<Compression> codec_named(std::string_view name);
 
 inline constexpr std::size_t most_decompressed_bytes = std::size_t{128} << 20;  // chosen
 

@@ -88,9 +88,14 @@ class Witness {
                   .cause = {},
                   .at = Instant(std::chrono::milliseconds(now_)),
                   .node = sim::NodeId(0),
-                  .node_name = "node-1",
+                  .node_name = node_,
                   .type = &sim::fact_type<Fact>,
                   .fact = &fact});
+    return *this;
+  }
+  /// What follows is stated on a machine of that name.
+  Witness& on(std::string node) {
+    node_ = std::move(node);
     return *this;
   }
   Witness& end(bool healed = true) {
@@ -104,6 +109,7 @@ class Witness {
 
  private:
   Judges judges_;
+  std::string node_ = "node-1";
   std::int64_t last_ = 0;
   std::int64_t now_ = 0;
 };

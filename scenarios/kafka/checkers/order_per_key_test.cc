@@ -199,6 +199,19 @@ TEST(OrderPerKey, ExcusesADuplicateOfWhatWasRenumberedWhenAnotherRecordWasRefuse
   }
 }
 
+TEST(OrderPerKey, AValueThatWasSentTwiceMayStandThereTwice) {
+  TwoSent witness(true, {}, [](TwoSent& sent) {
+    sent.state(client::RecordSent{.client = "p",
+                                  .session = 1,
+                                  .send = 3,
+                                  .partition = {"t", 0},
+                                  .key_digest = a_key,
+                                  .value_digest = 101});
+  });
+
+  EXPECT_EQ(witness.read(1, 0).read(2, 1).read(1, 2).end().broken(), Clauses{});
+}
+
 TEST(OrderPerKey, CannotJudgeWithoutARecord) {
   EXPECT_EQ(TwoSent().end().unknowns().size(), 1U);
   EXPECT_TRUE(TwoSent().read(1, 0).end().unknowns().empty());

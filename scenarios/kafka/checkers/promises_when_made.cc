@@ -23,13 +23,19 @@ class PromisesHoldWhenMade : public Checker {
     } else if (const auto* became = event.as<kafka::BecameLeader>()) {
       judge_heir(became->partition, became->leader, became->epoch, "K-INV-4", findings);
       ends_.lead(*became);
+    } else if (const auto* altered = event.as<kafka::IsrAltered>()) {
+      unheard_[altered->partition] = {*altered, event.id};
     } else if (const auto* loaded = event.as<kafka::LogLoaded>()) {
       judge_log(*loaded, findings);
     } else {
       ends_.on_fact(event);
       if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
+        unheard_.erase(expanded->partition);
         judge_members(*expanded, findings);
+      } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
+        unheard_.erase(shrank->partition);
       } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
+        judge_commit(*advanced, findings);
         if (advanced->offset <= advanced->log_end) return;
         findings.violation(
             "K-INV-8",
@@ -129,7 +135,29 @@ class PromisesHoldWhenMade : public Checker {
     }
   }
 
+  void judge_commit(const kafka::HighWatermarkAdvanced& fact, Findings& findings) {
+    const auto unheard = unheard_.find(fact.partition);
+    if (unheard == unheard_.end()) return;
+    const auto& [stored, id] = unheard->second;
+    const auto& partition = ends_.partition(fact.partition);
+    if (stored.epoch != fact.epoch || fact.epoch < partition.led_in ||
+        !partition.counts(fact.epoch))
+      return;
+    for (const auto member : stored.isr) {
+      const auto log = partition.replicas.find(member);
+      if (log != partition.replicas.end() && log->second.has(fact.offset - 1)) continue;
+      return findings.violation(
+          "K-INV-6",
+          format("{}: leader {} commits all below {}, but the log of broker {}, which the "
+                 "controller has in sync, ends at {}",
+                 fact.partition, fact.leader, fact.offset, member, reach_of(partition, member)),
+          {id});
+    }
+  }
+
   int least_;
+  // What the controller has stored, until the leader has heard of it.
+  std::map<std::string, std::pair<kafka::IsrAltered, sim::EventId>> unheard_;
   ReplicaEnds ends_;
   std::int64_t answers_ = 0;
 };

@@ -90,6 +90,21 @@ TEST(PromisesWhenMade, AHighWatermarkThatAMemberHasNotReachedIsHollow) {
   EXPECT_EQ(witness.broken(), Clauses{"K-REP-26"});
 }
 
+TEST(PromisesWhenMade, WhomTheControllerHasInSyncCountsBeforeTheLeaderHearsOfIt) {
+  const auto commit_after = [](std::vector<BrokerId> stored) {
+    return one_record()
+        .state(appends(3, 0))
+        .state(kafka::IsrAltered{"orders-0", BrokerId(1), LeaderEpoch(0), std::move(stored)})
+        .state(appends(1, 1, true))
+        .state(appends(2, 1))
+        .state(commits(1, 2, 2))
+        .broken();
+  };
+
+  EXPECT_EQ(commit_after({BrokerId(1), BrokerId(2), BrokerId(3)}), Clauses{"K-INV-6"});
+  EXPECT_EQ(commit_after({BrokerId(1), BrokerId(2)}), Clauses{});
+}
+
 TEST(PromisesWhenMade, WhoLeadsHasAllThatWasCommitted) {
   EXPECT_TRUE(one_record().state(leads(2, 1, 1, 0)).broken().empty());
   EXPECT_EQ(one_record().state(leads(3, 1, 0, 0)).broken(), Clauses{"K-INV-4"});

@@ -15,9 +15,15 @@ void StuckFollowers::on_fact(const sim::TraceEvent& event) {
     auto& partition = partitions_[leads->partition];
     partition.stuck.erase(leads->leader);
     auto& from = partition.led_again_from;
-    if (leads->epoch == partition.led_in)
+    if (leads->epoch > partition.led_in) partition.written = leads->epoch_start;
+    if (leads->epoch == partition.led_in && leads->epoch_start < partition.written)
       from = std::min(from.value_or(leads->epoch_start), leads->epoch_start);
     partition.led_in = std::max(partition.led_in, leads->epoch);
+  } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
+    if (!appended->as_leader) return;
+    auto& partition = partitions_[appended->partition];
+    if (appended->epoch == partition.led_in)
+      partition.written = std::max(partition.written, appended->last_offset + 1);
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     auto& start = partitions_[moved->partition].starts[moved->broker];
     start = std::max(start, moved->log_start);

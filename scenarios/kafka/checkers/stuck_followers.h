@@ -31,7 +31,8 @@ class StuckFollowers {
   struct Partition {
     std::map<kafka::BrokerId, Stuck> stuck;
     kafka::LeaderEpoch led_in{-1};
-    std::optional<kafka::Offset> led_again_from;      // the lowest, by a leader in its own epoch
+    kafka::Offset written{};  // how far the leader of that epoch has had its log
+    std::optional<kafka::Offset> led_again_from;      // the lowest, by one that came back with less
     std::map<kafka::BrokerId, kafka::Offset> starts;  // the highest that each log has had
   };
   void give_up(const kafka::PartitionFailed& fact);

@@ -16,7 +16,11 @@ using kafka::Offset;
 /// Broker 1 leads in epoch 0, broker 2 follows with ten records.
 class StuckFollower : public ::testing::Test {
  protected:
-  StuckFollower() { lead(0, 0); }
+  StuckFollower() {
+    lead(0, 0);
+    simulation.record(kafka::BatchAppended{
+        .partition = "t-0", .broker = BrokerId(1), .as_leader = true, .last_offset = Offset(9)});
+  }
   void lead(int epoch, int from) {
     simulation.record(kafka::BecameLeader{.partition = "t-0",
                                           .leader = BrokerId(1),
@@ -47,6 +51,13 @@ TEST_F(StuckFollower, IsExcusedWhereItsLeaderCameBackInItsEpochWithLess) {
 
   EXPECT_EQ(clause(), "K-REP-37");
   EXPECT_EQ(clause({BrokerId(2)}), "") << "nobody waits for it";
+}
+
+TEST_F(StuckFollower, IsNotExcusedWhereItsLeaderCameBackWithEverything) {
+  lead(0, 10);
+  simulation.record(kafka::PartitionFailed{"t-0", BrokerId(2), BrokerId(1), Offset(12)});
+
+  EXPECT_EQ(clause(), "");
 }
 
 TEST_F(StuckFollower, IsToldAndNotExcusedWhereEpochsSayWhatToCut) {
