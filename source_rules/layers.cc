@@ -95,6 +95,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"scenarios", "scenarios/* models models/* reports sim sim/base"},
     {"property_tests", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"conformance/released", "scenarios/* models models/* reports sim sim/base sim/testing"},
+    {"conformance/kafka", "models/* sim sim/base"},
     {"conformance/zookeeper", "models/quorum models/quorum/* sim sim/base"},
     {"benchmarks", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"examples",

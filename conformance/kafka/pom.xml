@@ -1,20 +1,15 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The jars that Settings.java asks. -->
+<!-- The published jars of the broker that `record` runs; ZooKeeper comes along. -->
 <project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>logquake</groupId>
-  <artifactId>kafka-settings</artifactId>
+  <artifactId>kafka-conformance</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>3.7.0</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>connect-runtime</artifactId>
       <version>3.7.0</version>
     </dependency>
   </dependencies>

@@ -1,0 +1,23 @@
+# Real brokers are spoken to by kafka_conformance only, which nothing else needs; the recordings are compared in the
+# tests.
+if(LOGQUAKE_BUILD_TESTS)
+  add_library(logquake_kafka_conformance EXCLUDE_FROM_ALL
+    admin_steps.cc
+    group_steps.cc
+    log_steps.cc
+    recording.cc
+    session.cc
+    simulated_platform.cc
+    transcript.cc)
+  target_link_libraries(logquake_kafka_conformance PUBLIC logquake::broker PRIVATE logquake::warnings)
+  # The brokers do the work.
+  target_compile_options(logquake_kafka_conformance PRIVATE -O0)
+
+  add_executable(kafka_conformance EXCLUDE_FROM_ALL conformance.cc socket_platform.cc)
+  target_link_libraries(kafka_conformance PRIVATE logquake_kafka_conformance logquake::warnings)
+
+  logquake_test(kafka_recordings
+    SOURCES recordings_test.cc
+    LIBRARIES logquake_kafka_conformance
+    LABEL scenario)
+endif()

@@ -1,0 +1,53 @@
+// Three brokers, real or simulated, as the player meets them: bytes in, bytes out.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string_view>
+
+#include "models/protocol/ids.h"
+#include "sim/base/bytes.h"
+#include "sim/base/time.h"
+
+namespace logquake::kafka::conformance {
+
+inline constexpr int broker_count = 3;
+/// It starts first and is never stopped: who would follow it is a race.
+inline constexpr BrokerId controller{1};
+
+/// What both kinds run with. Nothing happens by the clock that the steps do not ask for.
+inline constexpr std::string_view broker_settings = R"(auto.create.topics.enable=false
+auto.leader.rebalance.enable=false
+group.initial.rebalance.delay.ms=0
+log.retention.ms=-1
+offsets.topic.num.partitions=3
+replica.fetch.backoff.ms=100
+replica.fetch.wait.max.ms=100
+zookeeper.session.timeout.ms=6000
+)";
+
+/// One connection. Frames are without their length.
+class Link {
+ public:
+  virtual ~Link() = default;
+  virtual void send(const Bytes& frame) = 0;
+  /// Nothing where the broker has closed, or says nothing for a minute.
+  virtual std::optional<Bytes> receive() = 0;
+  /// Whether that would return at once.
+  virtual bool has_answer() = 0;
+};
+
+class Platform {
+ public:
+  virtual ~Platform() = default;
+  /// Null where nobody listens.
+  virtual std::unique_ptr<Link> dial(BrokerId broker) = 0;
+  virtual void wait(Duration length) = 0;
+  /// As kill -9, and as kill, do it. Each returns when the process has ended.
+  virtual void kill(BrokerId broker) = 0;
+  virtual void stop(BrokerId broker) = 0;
+  /// Returns at once.
+  virtual void start(BrokerId broker) = 0;
+};
+
+}  // namespace logquake::kafka::conformance

@@ -1,0 +1,28 @@
+// The steps of a seed, played against a cluster, and files of what came of them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "conformance/kafka/platform.h"
+
+namespace logquake::kafka::conformance {
+
+struct Recording {
+  std::uint64_t seed = 0;
+  std::size_t operations = 0;  // so many lines at least
+  std::vector<std::string> lines{};
+  std::string trouble{};  // why it has ended before that
+};
+
+Recording play(Platform& platform, std::uint64_t seed, std::size_t operations);
+
+void write_recording(const std::string& path, const Recording& recording);
+/// Throws where it is none.
+Recording read_recording(const std::string& path);
+
+/// Where the simulated brokers answer its steps otherwise; empty where they do not.
+std::string compare_with_simulation(const Recording& real, int most = 5);
+
+}  // namespace logquake::kafka::conformance
