@@ -86,6 +86,26 @@ TEST_F(ClientsAndBrokers, WithoutASelectorItReadsFromTheLeader) {
   EXPECT_EQ(read_without("broker-1", "", 5s), 0U);
 }
 
+// K-CTL-17.
+TEST_F(ClientsAndBrokers, AGroupLetsGoOfATopicThatIsBeingDeleted) {
+  run("offsets.topic.num.partitions=1", [&](sim::Node& node) {
+    auto admin = Admin::create(node, with({}));
+    ASSERT_TRUE(admin->create_topic({.name = "u"}, {{BrokerId(1), BrokerId(3)}}));
+    auto consumer =
+        Consumer::create(node, with({{"group.id", "g"}, {"auto.offset.reset", "earliest"}}));
+    ASSERT_TRUE(consumer->subscribe({"t", "u"}));
+    (void)consumer->poll(10s);
+    ASSERT_EQ(consumer->assignment().size(), 2U);
+    simulation_.crash_process(simulation_.node("broker-3").id());
+    node.sleep_for(30s);
+
+    ASSERT_TRUE(admin->delete_topic("u"));
+    for (int round = 0; round < 60; ++round) (void)consumer->poll(1s);
+
+    EXPECT_EQ(consumer->assignment(), std::vector{t0});
+  });
+}
+
 TEST_F(ClientsAndBrokers, WhatIsTooLargeForABrokerFitsWhenItIsCompressed) {  // K-PRD-17
   run("message.max.bytes=500", [](sim::Node& node) {
     auto plain = Producer::create(node, with({}));

@@ -120,6 +120,9 @@ Result<Brokers> brokers_of(const Cluster& cluster) {
     brokers[node].config = std::move(*config);
     brokers[node].follows_settings = settings.follows_settings;
   }
+  const bool has_several = std::ranges::any_of(
+      brokers, [](const auto& each) { return each.second.config.directories().size() > 1; });
+  for (auto& [node, broker] : brokers) broker.watches_directories = has_several;
   return brokers;
 }
 

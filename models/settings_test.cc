@@ -214,7 +214,7 @@ TEST(Settings, AcceptTheFilesThatKafkaShips) {
   };
 
   EXPECT_EQ(all("server.properties", kafka::check_broker_settings),
-            Lines{"accepted without effect here: broker.id, log.dirs, zookeeper.connect"});
+            Lines{"accepted without effect here: broker.id, zookeeper.connect"});
   EXPECT_EQ(all("zookeeper.properties", zookeeper::check_zoo_cfg),
             Lines{"accepted without effect here: admin.enableServer"});
   EXPECT_EQ(all("connect-distributed.properties", connect::check_worker_settings), Lines{});

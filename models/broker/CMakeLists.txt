@@ -7,6 +7,7 @@ add_library(logquake_broker
   controller/isr_changes.cc
   controller/leaving_broker.cc
   controller/metadata_image.cc
+  controller/offline_replicas.cc
   controller/placement.cc
   controller/producer_ids.cc
   controller/reassignment.cc
@@ -27,6 +28,7 @@ add_library(logquake_broker
   log/append_check.cc
   log/checkpoints.cc
   log/cleaner.cc
+  log/directory_logs.cc
   log/leader_epochs.cc
   log/log.cc
   log/log_cleaner.cc
@@ -34,6 +36,7 @@ add_library(logquake_broker
   log/log_directory.cc
   log/log_loading.cc
   log/log_manager.cc
+  log/log_topic_id.cc
   log/log_producers.cc
   log/log_retention.cc
   log/producer_snapshots.cc
@@ -132,6 +135,7 @@ logquake_test(broker_cluster
     server/broker_api_test.cc
     server/broker_test.cc
     server/config_handler_test.cc
+    server/log_directories_test.cc
     server/partition_handler_test.cc
     server/protocol_levels_test.cc
     server/records_handler_test.cc

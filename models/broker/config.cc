@@ -327,6 +327,17 @@ Result<BrokerConfig> BrokerConfig::with(const Properties& overrides) const {
   return config;
 }
 
+std::vector<std::string> BrokerConfig::directories() const {
+  std::vector<std::string> paths;
+  for (auto path : list_value(log_dirs)) {
+    while (path.size() > 1 && path.ends_with('/')) path.pop_back();
+    if (!path.empty() && std::ranges::find(paths, path) == paths.end())
+      paths.push_back(std::move(path));
+  }
+  if (paths.empty()) paths.push_back(BrokerConfig().log_dirs);
+  return paths;
+}
+
 Properties BrokerConfig::to_properties() const {
   auto properties = print(*this);
   properties["offsets.retention.minutes"] =

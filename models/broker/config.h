@@ -163,6 +163,8 @@ struct BrokerConfig {
   std::string replica_selector{};  // a class; empty: leaders serve all consumers
 
   ProtocolLevel protocol_level() const;
+  /// Those of `log_dirs`, each once; at least one.
+  std::vector<std::string> directories() const;
   /// Whether consumers are sent to a replica in their own rack (K-REP-50).
   bool selects_by_rack() const { return replica_selector.ends_with(".RackAwareReplicaSelector"); }
 

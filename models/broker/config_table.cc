@@ -23,7 +23,7 @@ constexpr std::string_view kraft_roles = "KRaft is not modelled";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view new_groups = "the group protocol of KIP-848 is not modelled";
 constexpr std::string_view no_request = "nothing here waits for it";
-constexpr std::string_view one_disk = "each broker has one disk of its own";
+constexpr std::string_view one_disk = "without log.dirs the one directory is called kafka-logs";
 constexpr std::string_view one_version = "all programs are of one version";
 constexpr std::string_view older_kafka = "only older versions of Kafka read it";
 constexpr std::string_view placeholders = "nobody fills in placeholders here";
@@ -176,7 +176,7 @@ constexpr SettingRow broker_rows[] = {
     {"log.cleaner.threads", int32, "1", "[0,...]", without_effect, cleaner},
     {"log.cleanup.policy", list, "delete", "[compact, delete]"},
     {"log.dir", text, "/tmp/kafka-logs", "", without_effect, one_disk},
-    {"log.dirs", text, "null", "", without_effect, one_disk},
+    {"log.dirs", text, "null"},
     {"log.flush.interval.messages", int64, "9223372036854775807", "[1,...]"},
     {"log.flush.interval.ms", int64, "null", "[0,...]"},
     {"log.flush.offset.checkpoint.interval.ms", int32, "60000", "[0,...]"},

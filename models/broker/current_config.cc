@@ -4,7 +4,8 @@
 
 namespace logquake::kafka {
 
-CurrentConfig::CurrentConfig(BrokerConfig file) : file_(std::move(file)), now_(file_) {}
+CurrentConfig::CurrentConfig(BrokerConfig file, Mistakes mistakes)
+    : file_(std::move(file)), now_(file_), mistakes_(mistakes) {}
 
 void CurrentConfig::renew(Topic& topic) const {
   const auto config = now_.topic_defaults.with(topic.own);
@@ -40,7 +41,10 @@ void CurrentConfig::set_brokers(Properties of_all, Properties own) {
     }
     if (const auto config = now_.with(known)) now_ = *config;
   }
-  for (auto& [name, topic] : topics_) renew(topic);
+  for (auto& [name, topic] : topics_) {
+    if (mistakes_.forgets_overrides) topic.own.clear();
+    renew(topic);
+  }
 }
 
 }  // namespace logquake::kafka

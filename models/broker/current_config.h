@@ -29,7 +29,12 @@ class CurrentTopicConfig {
 
 class CurrentConfig {
  public:
-  explicit CurrentConfig(BrokerConfig file);
+  /// Defects; right as they stand.
+  struct Mistakes {
+    bool forgets_overrides = false;
+  };
+  explicit CurrentConfig(BrokerConfig file) : CurrentConfig(std::move(file), {}) {}
+  CurrentConfig(BrokerConfig file, Mistakes mistakes);
   CurrentConfig(const CurrentConfig&) = delete;
   CurrentConfig& operator=(const CurrentConfig&) = delete;
 
@@ -59,6 +64,7 @@ class CurrentConfig {
   Properties of_all_;
   Properties own_;
   BrokerConfig now_;
+  Mistakes mistakes_;
   std::map<std::string, Topic> topics_;
 };
 

@@ -53,9 +53,18 @@ inline constexpr sim::Defect cleaning_ignores_high_watermark{
     .breaks = "K-INV-21, K-INV-1, K-RET-3",
     .needs = "a compacted topic whose segments roll while a follower lags"};
 
+inline constexpr sim::Defect high_watermark_unclamped{
+    .name = "recovery.unclamped-high-watermark",
+    .about =
+        "A log begins with the high watermark of its checkpoint, also where it ends before that.",
+    .source = "after KAFKA-3978 (D-K12: hw.clamp=false)",
+    .breaks = "K-INV-8, K-REC-5",
+    .needs = "a power loss that takes committed records from a replica"};
+
 inline constexpr std::array log_defects{
-    marker_delete_late, marker_write_unloaded, retention_ignores_high_watermark,
-    recovery_skips_crc, sequences_unchecked,   cleaning_ignores_high_watermark};
+    marker_delete_late,      marker_write_unloaded, retention_ignores_high_watermark,
+    recovery_skips_crc,      sequences_unchecked,   cleaning_ignores_high_watermark,
+    high_watermark_unclamped};
 
 // ---- groups ----
 inline constexpr sim::Defect offsets_acknowledged_early{

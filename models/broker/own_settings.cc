@@ -11,9 +11,9 @@ Result<BrokerConfig> with_own_settings(const BrokerConfig& shared, const Propert
     if (!next) return next.error();
     // The scenario says who is where.
     next->broker_id = shared.broker_id;
-    next->log_dirs = shared.log_dirs;
     next->zookeeper_connect = shared.zookeeper_connect;
     next->port = shared.port;
+    config.log_dirs = next->log_dirs;
     config.rack = next->rack;
     config.inter_broker_protocol_version = next->inter_broker_protocol_version;
     config.replica_selector = next->replica_selector;
@@ -23,7 +23,7 @@ Result<BrokerConfig> with_own_settings(const BrokerConfig& shared, const Propert
         logquake::ErrorCode::invalid_argument,
         format(
             "{} is the same for all brokers, as cluster.properties has it; one broker may have its "
-            "own broker.rack, inter.broker.protocol.version and replica.selector.class",
+            "own broker.rack, log.dirs, inter.broker.protocol.version and replica.selector.class",
             name)};
   }
   return config;

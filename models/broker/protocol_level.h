@@ -21,6 +21,8 @@ struct ProtocolLevel {
   bool truncates_by_fetch() const { return *this >= ProtocolLevel{2, 7, 1}; }
   /// Whether leaders ask the controller for another ISR (K-ISR-5), or store it themselves (K-ISR-8).
   bool alters_through_controller() const { return *this >= ProtocolLevel{2, 7, 2}; }
+  /// Whether a log knows the id of its topic (K-LOG-20).
+  bool stores_topic_ids() const { return *this >= ProtocolLevel{2, 8, 0}; }
 };
 
 /// The first that moves partitions as the controller here does (KIP-455).

@@ -133,6 +133,13 @@ inline constexpr sim::Defect deaf_after_expiry{
     .breaks = "K-OPS-41, K-INV-80",
     .needs = "a broker loses its session, and settings are changed after that"};
 
+inline constexpr sim::Defect overrides_forgotten{
+    .name = "settings.forget-overrides",
+    .about = "When a setting of the brokers changes, topics lose the settings of their own.",
+    .source = "KAFKA-9254 (D-K34: config.preserve_overrides=false)",
+    .breaks = "K-REP-26, K-INV-1, K-INV-21",
+    .needs = "a topic that is stricter than its brokers, and any change of their settings"};
+
 inline constexpr sim::Defect joiners_do_not_count{
     .name = "isr.joiners-do-not-count",
     .about =
@@ -150,6 +157,6 @@ inline constexpr std::array replication_defects{ack_before_replication, stores_n
                                                 expiry_not_first,       late_handlers,
                                                 no_owner_check,         stale_controller_read,
                                                 hasty_handover,         deaf_after_expiry,
-                                                joiners_do_not_count};
+                                                joiners_do_not_count,   overrides_forgotten};
 
 }  // namespace logquake::kafka

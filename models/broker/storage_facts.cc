@@ -28,6 +28,12 @@ std::string LogDirectoryFailed::sentence() const {
   return logquake::format("broker {} takes {} offline: {}: {}", broker, directory, deed, error);
 }
 
+std::string TopicIdDiffers::sentence() const {
+  return logquake::format(
+      "broker {} does not serve {}: its log has the topic id {}, the topic has {}", broker,
+      partition, stored, ordered);
+}
+
 std::string SegmentDeleted::sentence() const {
   return logquake::format("broker {} deletes {} from {} to {} ({})", broker, partition, base_offset,
                           end_offset, why);

@@ -86,6 +86,19 @@ struct LogDirectoryFailed {
   std::string sentence() const;
 };
 
+/// A log on disk belongs to an earlier topic of its name: the broker does not serve it (K-CTL-9).
+struct TopicIdDiffers {
+  static constexpr std::string_view kind = "broker.topic-id-differs";
+  static constexpr sim::Level level = sim::Level::info;
+  BrokerId broker;
+  std::string partition;
+  std::string file;
+  std::string stored;
+  std::string ordered;
+  LOGQUAKE_FIELDS(broker, partition, file, stored, ordered);
+  std::string sentence() const;
+};
+
 /// A log began another segment (K-LOG-24).
 struct SegmentRolled {
   static constexpr std::string_view kind = "broker.segment-rolled";
@@ -191,8 +204,9 @@ struct LogsClosed {
 };
 
 /// All that this file declares.
-using StorageFacts = sim::FactList<LogLoaded, BatchAppended, LogStartMoved, LogRecovered,
-                                   LogDirectoryFailed, SegmentRolled, SegmentDeleted, LogCleaned,
-                                   LogUncleanable, LogFlushed, DuplicateBatch, LogsClosed>;
+using StorageFacts =
+    sim::FactList<LogLoaded, BatchAppended, LogStartMoved, LogRecovered, LogDirectoryFailed,
+                  SegmentRolled, SegmentDeleted, LogCleaned, LogUncleanable, LogFlushed,
+                  DuplicateBatch, LogsClosed, TopicIdDiffers>;
 
 }  // namespace logquake::kafka

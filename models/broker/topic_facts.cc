@@ -18,6 +18,11 @@ std::string TopicCreated::sentence() const {
 std::string TopicCreated::subject() const { return of_topic(topic); }
 std::string TopicCreated::state() const { return "created"; }
 
+std::string DeletionOrdered::sentence() const {
+  return format("the controller has the replicas of topic {} deleted", topic);
+}
+std::string DeletionOrdered::subject() const { return of_topic(topic); }
+
 std::string TopicDeleted::sentence() const { return format("topic {} is deleted", topic); }
 std::string TopicDeleted::subject() const { return of_topic(topic); }
 

@@ -35,7 +35,17 @@ struct TopicCreated {
   std::string state() const;
 };
 
-/// A topic's last znode is gone (K-CTL-17).
+/// The controller orders a topic's replicas deleted; again whenever a broker comes (K-CTL-17).
+struct DeletionOrdered {
+  static constexpr std::string_view kind = "controller.deletion-ordered";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string topic;
+  LOGQUAKE_FIELDS(topic);
+  std::string sentence() const;
+  std::string subject() const;
+};
+
+/// A topic's last replica is gone, and its znodes are about to (K-CTL-17).
 struct TopicDeleted {
   static constexpr std::string_view kind = "broker.topic-deleted";
   static constexpr sim::Level level = sim::Level::info;
@@ -119,7 +129,7 @@ struct SettingsObeyed {
 std::string text_of_settings(const std::map<std::string, std::string>& settings);
 
 /// All that this file declares.
-using TopicFacts = sim::FactList<TopicCreated, TopicDeleted, TopicRefused, TopicGrown,
-                                 ReplicasAssigned, SettingsChanged, SettingsObeyed>;
+using TopicFacts = sim::FactList<TopicCreated, DeletionOrdered, TopicDeleted, TopicRefused,
+                                 TopicGrown, ReplicasAssigned, SettingsChanged, SettingsObeyed>;
 
 }  // namespace logquake::kafka

@@ -47,6 +47,11 @@ bool ClusterClient::wants_refresh() const {
   return is_requested_ || node_.now() - refreshed_at_ >= config_.metadata_max_age;
 }
 
+void ClusterClient::wait_for_request(Duration timeout) {
+  const auto age = node_.now() - refreshed_at_;
+  wanted_signal_.wait(age < timeout ? timeout - age : timeout);
+}
+
 // All known brokers, or those of the settings, from a drawn one on.
 std::vector<sim::Address> ClusterClient::candidates() {
   std::vector<sim::Address> addresses;

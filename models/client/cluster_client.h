@@ -50,8 +50,8 @@ class ClusterClient {
   /// Marks what is known as out of date: whoever refreshes in the background does so soon.
   void request_refresh();
   bool wants_refresh() const;
-  /// Blocks until somebody asks for a refresh, or `timeout`.
-  void wait_for_request(Duration timeout) { wanted_signal_.wait(timeout); }
+  /// Blocks until somebody asks for a refresh, or `timeout` has passed since the last one.
+  void wait_for_request(Duration timeout);
   void wake() { wanted_signal_.notify_all(); }
 
   /// Fetches metadata of the wanted topics from some broker that answers. Blocks; one at a time, a

@@ -168,6 +168,7 @@ std::map<std::string, Bytes> ConsumerCore::assign_members(
   want_topics();
   (void)cluster_.refresh();  // what is known serves where nobody answers
   assigned_counts_ = partition_counts(group_topics_);
+  if (assigned_counts_.size() < group_topics_.size()) cluster_.request_refresh();
   const auto assign = mistakes_.assigns_at_once && assignor->name == cooperative_sticky_assignor
                           ? assign_stickily
                           : assignor->assign;

@@ -15,7 +15,7 @@ void MetadataCache::update(const MetadataResponse& response) {
   for (const auto& topic : response.topics) {
     errors_[topic.name] = topic.error_code;
     if (topic.error_code != ErrorCode::none) {
-      if (topic.error_code == ErrorCode::unknown_topic_or_partition) forget(topic.name);
+      forget(topic.name);
       continue;
     }
     // One that was unknown meanwhile may have been so to a broker that had just started.

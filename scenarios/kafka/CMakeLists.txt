@@ -2,6 +2,7 @@ add_library(logquake_kafka_scenarios
   admin_deeds.cc
   bootstrap_servers.cc
   broker_reader.cc
+  ailing_brokers.cc
   checkers/acked_records_survive.cc
   checkers/answers_in_time.cc
   checkers/carried_value.cc

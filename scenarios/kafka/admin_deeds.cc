@@ -78,9 +78,9 @@ std::string delete_topic(kafka::Admin& admin, const AdminOrder& order) {
 }
 
 std::string grow_topic(kafka::Admin& admin, const AdminOrder& order) {
-  const auto count = number_of<std::int32_t>(order, "partitions");
-  if (!count) return "expected partitions=, and how many there are to be";
-  return told(admin.create_partitions(order.subject, *count));
+  if (auto slip = slip_in("grow-topic", order)) return std::move(*slip);
+  return told(
+      admin.create_partitions(order.subject, *number_of<std::int32_t>(order, "partitions")));
 }
 
 std::string set_topic(kafka::Admin& admin, const AdminOrder& order) {
@@ -88,9 +88,8 @@ std::string set_topic(kafka::Admin& admin, const AdminOrder& order) {
 }
 
 std::string set_brokers(kafka::Admin& admin, const AdminOrder& order) {
-  const auto broker = broker_of_node(order.subject);
-  if (!broker && order.subject != "all") return expected("\"all\" or a broker", order.subject);
-  return told(admin.alter_broker_configs(broker, changes_in(order)));
+  if (auto slip = slip_in(set_brokers_action, order)) return std::move(*slip);
+  return told(admin.alter_broker_configs(broker_of_node(order.subject), changes_in(order)));
 }
 
 std::string elect_leader(kafka::Admin& admin, const AdminOrder& order) {
@@ -125,6 +124,25 @@ std::string delete_records(kafka::Admin& admin, const AdminOrder& order) {
   return told(admin.delete_records(*partition, before));
 }
 
+std::optional<std::string> slip_in(std::string_view action, const AdminOrder& order) {
+  if (action == set_brokers_action && order.subject != "all" && !broker_of_node(order.subject))
+    return expected("\"all\" or a broker", order.subject);
+  if (action == "grow-topic" && !number_of<std::int32_t>(order, "partitions"))
+    return "expected partitions=, and how many there are to be";
+  // Those about one partition, and the one word that each takes.
+  const std::string_view word = action == "elect-leader"          ? "unclean"
+                                : action == move_partition_action ? "to"
+                                : action == "delete-records"      ? "before"
+                                                                  : "";
+  if (word.empty()) return std::nullopt;
+  if (!kafka::parse_topic_partition(order.subject)) return expected(a_partition, order.subject);
+  for (const auto& [name, value] : order.words) {
+    if (name != word) return expected(format("\"{}\" or nothing", word), name);
+    if (name == "before" && !parse_number<std::int64_t>(value)) return expected("an offset", value);
+  }
+  return std::nullopt;
+}
+
 std::multimap<std::string, AdminOrder> orders_in(const Value& document) {
   std::multimap<std::string, AdminOrder> orders;
   const Value* faults = document.find("fault");
@@ -145,6 +163,7 @@ std::multimap<std::string, AdminOrder> orders_in(const Value& document) {
 void prepare_for(const std::multimap<std::string, AdminOrder>& orders, KafkaPlan& plan) {
   auto& durability = plan.durability;
   for (const auto& [action, order] : orders) {
+    if (action != set_brokers_action) plan.own_min_insync.clear();
     const auto in_sync = number_of<std::int32_t>(order, "min.insync.replicas");
     if (in_sync) {
       durability.min_insync_replicas = std::min(durability.min_insync_replicas, *in_sync);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,9 @@ struct AdminOrder {
 };
 /// Errors: invalid_argument (nothing is named, or a word twice).
 Result<AdminOrder> read_order(std::string_view argument);
+
+/// What is wrong with it whatever the cluster says.
+std::optional<std::string> slip_in(std::string_view action, const AdminOrder& order);
 
 // Each blocks, and returns "done" or why not.
 std::string create_topic(kafka::Admin& admin, const AdminOrder& order);

@@ -18,7 +18,7 @@ struct BrokerStory {
   sim::Defect defect;
   std::string clause;
 };
-void PrintTo(const BrokerStory& story, std::ostream* out) { *out << story.file; }
+void PrintTo(const BrokerStory& story, std::ostream* out) { *out << story.defect.name; }
 
 class BrokerDefects : public ::testing::TestWithParam<BrokerStory> {
  protected:
@@ -48,10 +48,12 @@ TEST_P(BrokerDefects, BreakTheirClauseAndNothingElseDoes) {
 
 INSTANTIATE_TEST_SUITE_P(
     Kafka, BrokerDefects,
-    ::testing::Values(BrokerStory{"defects/hasty-handover.toml", kafka::hasty_handover, "K-INV-5"},
-                      BrokerStory{"defects/early-answer.toml", kafka::loads_nothing, "K-INV-62"},
-                      BrokerStory{"regressions/static-members.toml", kafka::instance_forgotten,
-                                  "K-INV-81"}));
+    ::testing::Values(
+        BrokerStory{"defects/hasty-handover.toml", kafka::hasty_handover, "K-INV-5"},
+        BrokerStory{"defects/torn-batch.toml", kafka::high_watermark_unclamped, "K-INV-8"},
+        BrokerStory{"defects/forgotten-overrides.toml", kafka::overrides_forgotten, "K-REP-26"},
+        BrokerStory{"defects/early-answer.toml", kafka::loads_nothing, "K-INV-62"},
+        BrokerStory{"regressions/static-members.toml", kafka::instance_forgotten, "K-INV-81"}));
 
 }  // namespace
 }  // namespace logquake::scenario

@@ -2,6 +2,7 @@
 // kafka_checkers.cc, which says when it watches.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -58,8 +59,10 @@ CheckerFactory in_sync_means_caught_up();
 /// the controller has taken in, although the leader has not heard so yet. K-INV-8: no high watermark is beyond its log.
 /// K-INV-20: what a process that died had written, and a machine without power had synced, is in
 /// the log that is read from the disk, as far as it was committed. Data that was legally lost
-/// (unclean elections, F3, F4) excuses.
-CheckerFactory promises_hold_when_made(DurabilityProfile profile);
+/// (unclean elections, F3, F4) excuses. `own_least`: in how many logs a record must be, for topics
+/// that ask for more than the profile.
+CheckerFactory promises_hold_when_made(DurabilityProfile profile,
+                                       std::map<std::string, int> own_least = {});
 
 /// K-INV-13, K-INV-9: no replica takes up a role of an earlier leader epoch, and no log begins
 /// lower than before, within one life of its broker.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/broker/controller/control_plane.h"
 #include "models/broker/controller/zookeeper_schema.h"
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
@@ -64,14 +65,13 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     note_isr(expanded->partition, expanded->epoch, expanded->isr);
   } else if (const auto* created = event.as<kafka::TopicCreated>()) {
     replicas_[created->topic] = created->replicas;
-  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-    const auto is_its = [&](const std::string& partition) {
-      return partition.substr(0, partition.rfind('-')) == deleted->topic;
-    };
-    doomed_.erase(deleted->topic);
-    std::erase_if(partitions_, [&](const auto& entry) { return is_its(entry.first); });
-    std::erase_if(delivered_, [&](const auto& entry) { return is_its(entry.first.second); });
-    std::erase_if(assigned_, [&](const auto& entry) { return is_its(entry.first); });
+  } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
+    doomed_.on_fact(event);
+    std::erase_if(unheard_, [&](const auto& each) {
+      return each.second == kafka::topic_entity(ordered->topic);
+    });
+  } else if (event.as<kafka::TopicDeleted>() != nullptr) {
+    doomed_.on_fact(event);
   } else if (const auto* controller = event.as<kafka::ControllerElected>()) {
     controller_ = controller->broker;
     in_office_.insert(controller->broker);
@@ -102,6 +102,10 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   } else if (!on_administration(event)) {
     on_client_fact(event);
   }
+  if (doomed_.is_empty()) return;
+  const auto is_doomed = [this](const auto& entry) { return doomed_.has_partition(entry.first); };
+  std::erase_if(partitions_, is_doomed);
+  std::erase_if(assigned_, is_doomed);
 }
 
 // A leader may hear of its change when the controller has gone on to the next epoch.
@@ -116,9 +120,7 @@ std::map<kafka::TopicPartition, kafka::Offset> ClusterView::partitions_of_users(
   for (const auto& [name, partition] : partitions_) {
     const auto dash = name.rfind('-');
     const auto topic = name.substr(0, dash);
-    if (partition.epoch < kafka::LeaderEpoch{0} || kafka::is_internal(topic) ||
-        doomed_.contains(topic))
-      continue;
+    if (partition.epoch < kafka::LeaderEpoch{0} || kafka::is_internal(topic)) continue;
     partitions[{topic, *parse_number<std::int32_t>(name.substr(dash + 1))}] =
         partition.high_watermark;
   }
@@ -149,7 +151,6 @@ bool ClusterView::on_administration(const sim::TraceEvent& event) {
       announced_ = created->zxid;
       unannounced_.erase(kafka::znode::read_config_change(created->data).value_or(""));
     }
-    doomed_.on_created(*created);
   } else if (const auto* obeyed = event.as<kafka::SettingsObeyed>()) {
     if (settings_[obeyed->entity] == obeyed->settings)
       unheard_.erase({obeyed->broker, obeyed->entity});
@@ -190,10 +191,15 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
       auto& put = put_[to_string(set->partition)];
       put = std::min(put, set->offset);
     }
-    // What auto.offset.reset=latest or a seek leaves out nobody waits for.
-    if (set->why != "latest" && set->why != "seek") return;
     auto& next = delivered_[{reader(*set), to_string(set->partition)}];
-    next = std::max(next, set->offset);
+    // A consumer takes its position along into the next topic of that name, until it is set anew.
+    if (doomed_.ever_had(set->partition.topic)) next = set->offset;
+    // What auto.offset.reset=latest or a seek leaves out nobody waits for.
+    if (set->why == "latest" || set->why == "seek") next = std::max(next, set->offset);
+    // Nor for what it had read and committed before a leader lost it.
+    const auto before = read_before_loss_.find({reader(*set), to_string(set->partition)});
+    if (set->why == "committed" && before != read_before_loss_.end())
+      next = std::max(next, std::min(set->offset, before->second));
   } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
     for (const auto& partition : assigned->partitions)
       readers_[{assigned->group, to_string(partition)}] = event.node_name;
@@ -263,7 +269,9 @@ void ClusterView::take_over(const kafka::BecameLeader& fact) {
   partition.high_watermark = fact.epoch_start;
   if (leads_again) return;
   for (auto& [reader, next] : delivered_) {
-    if (reader.second == fact.partition) next = std::min(next, fact.epoch_start);
+    if (reader.second != fact.partition || next <= fact.epoch_start) continue;
+    auto& before = read_before_loss_[reader];
+    before = std::max(before, std::exchange(next, fact.epoch_start));
   }
   if (const auto put = put_.find(fact.partition); put != put_.end())
     put->second = std::min(put->second, fact.epoch_start);

@@ -102,6 +102,7 @@ class ClusterView {
   std::set<std::string> unannounced_;  // stored, and no notification has followed (K-OPS-41)
   zookeeper::Zxid announced_;          // of the last notification
   std::map<std::pair<std::string, std::string>, kafka::Offset> delivered_;
+  std::map<std::pair<std::string, std::string>, kafka::Offset> read_before_loss_;
   std::map<std::pair<std::string, std::string>, std::string> readers_;  // by group and partition
   std::map<std::string, kafka::Offset> put_;                            // by sinks
   struct Client {

@@ -128,6 +128,12 @@ TEST(ClusterView, AwaitsWhatComesInThePlaceOfLostRecords) {
   f.lead(2, {two});
 
   EXPECT_EQ(f.view.delivered("g", "t-0"), Offset{0});
+  f.simulation.record(kafka::client::PositionSet{.client = "c",
+                                                 .group = "g",
+                                                 .partition = {"t", 0},
+                                                 .offset = Offset{50},
+                                                 .why = "committed"});
+  EXPECT_EQ(f.view.delivered("g", "t-0"), Offset{46}) << "but nobody goes back behind a commit";
 }
 
 TEST(ClusterView, KnowsWhoReadsAPartition) {

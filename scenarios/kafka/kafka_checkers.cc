@@ -106,7 +106,10 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {"promises-hold-when-made",
      "K-REP-26, K-INV-4, 5, 6, 8, 16, 20: what is acknowledged, committed or in sync is so at that "
      "moment, by the logs of all who matter",
-     Watches::brokers, by_durability<promises_hold_when_made>},
+     Watches::brokers,
+     [](const KafkaPlan& plan) {
+       return promises_hold_when_made(plan.durability, plan.own_min_insync);
+     }},
     {"roles-never-go-back", "K-INV-9, 13: no role of an earlier epoch, no log that begins lower",
      Watches::brokers, plain<roles_and_starts_never_go_back>},
     {"groups-go-forward",

@@ -34,7 +34,7 @@ std::vector<Choice> kafka_keys() {
        "[[broker]]: what one broker has for itself",
        {number_key("id", 1, most_brokers, "its place in the file", "which broker"),
         file_key("properties",
-                 "its own `broker.rack`, `inter.broker.protocol.version` and "
+                 "its own `broker.rack`, `log.dirs`, `inter.broker.protocol.version` and "
                  "`replica.selector.class`; it may repeat what all have")}},
       {"topic",
        "[[topic]]: made before the load begins",

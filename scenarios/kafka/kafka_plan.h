@@ -38,10 +38,12 @@ struct KafkaPlan {
   std::vector<RowRoute> routes;            // that must converge
   std::vector<std::string> folded_topics;  // that sinks must have put whole
   std::vector<CopyingSink> sinks;
-  std::vector<std::string> uncompared;      // topics whose rows no promise follows to their tables
-  bool awaits_sources = false;              // somebody reads what they bring, and no promise does
-  int most_min_insync = 1;                  // the greatest min.insync.replicas of any topic
-  DurabilityProfile durability;             // that of the least durable topic
+  std::vector<std::string> uncompared;  // topics whose rows no promise follows to their tables
+  bool awaits_sources = false;          // somebody reads what they bring, and no promise does
+  int most_min_insync = 1;              // the greatest min.insync.replicas of any topic
+  DurabilityProfile durability;         // that of the least durable topic
+  /// Of topics that have one of their own and keep it, and as many replicas.
+  std::map<std::string, int> own_min_insync{};
   std::vector<CommandWorkload> commands{};  // one for each terminal
   bool reads_in_the_end = false;            // when all has healed, somebody reads everything
   bool judges_order = false;                // order-per-key is asked for

@@ -10,6 +10,7 @@
 #include "models/connect/plugins/connector_request.h"
 #include "scenarios/engine/document/suggestion.h"
 #include "scenarios/engine/document/table_reader.h"
+#include "scenarios/kafka/admin_deeds.h"
 #include "scenarios/kafka/cluster_rehearsal.h"
 #include "scenarios/kafka/database_trial.h"
 #include "scenarios/kafka/load_rehearsal.h"
@@ -361,6 +362,8 @@ class Rehearsal {
       const auto database = argument.substr(0, argument.find('.'));
       if (!databases_.has_database(database) || database.size() + 1 >= argument.size())
         fail(format("expected DATABASE.TABLE of this scenario, found \"{}\"", argument));
+    } else if (const auto order = read_order(argument)) {
+      if (const auto slip = slip_in(action, *order)) fail(*slip);
     }
   }
 

@@ -64,7 +64,8 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
       obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())),
       vanished_clients_(sim::SharedView<VanishedClients>().fed_by(simulation.trace())),
       stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())),
-      inherited_shares_(listening(simulation, std::make_shared<InheritedShares>())) {
+      inherited_shares_(listening(simulation, std::make_shared<InheritedShares>())),
+      ailing_brokers_(listening(simulation, std::make_shared<AilingBrokers>())) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
   for (auto& type : workload_types()) loads_.push_back({std::move(type), {}});
   for (const auto& route : plan.routes)
@@ -198,6 +199,8 @@ std::set<std::string> KafkaWorld::expendable(sim::Random& random) const {
 
 void KafkaWorld::healed(const std::set<std::string>& gone) {
   operator_->restarts_now = plan_.operations.restarts_failed;
+  operator_->treat_brokers = [&simulation = simulation_, brokers = ailing_brokers_](
+                                 sim::Node& terminal) { brokers->treat(simulation, terminal); };
   for (const auto& node : gone) {
     if (const auto broker = broker_of_node(node)) gone_.insert(*broker);
   }
@@ -412,6 +415,7 @@ std::vector<Pending> KafkaWorld::pending() const {
   const auto expected = static_cast<std::size_t>(plan_.cluster.brokers) - gone_.size();
   if (serving.size() < expected)
     pending.push_back({format("{} of {} brokers serve", serving.size(), expected), "K-INV-80"});
+  for (auto& line : ailing_brokers_->lines(gone_)) pending.push_back({std::move(line), "K-INV-80"});
   pending_rows(pending);
   for (auto& each : groups_behind()) {
     const auto obstacle = obstacles_->of_group(each.group);

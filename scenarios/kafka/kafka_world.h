@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/engine/scenario/kit.h"
+#include "scenarios/kafka/ailing_brokers.h"
 #include "scenarios/kafka/checkers/copy_work.h"
 #include "scenarios/kafka/checkers/inherited_shares.h"
 #include "scenarios/kafka/checkers/obstacles.h"
@@ -88,6 +89,7 @@ class KafkaWorld : public World {
   std::shared_ptr<const VanishedClients> vanished_clients_;
   std::shared_ptr<const StuckFollowers> stuck_followers_;
   std::shared_ptr<const InheritedShares> inherited_shares_;
+  std::shared_ptr<const AilingBrokers> ailing_brokers_;
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();

@@ -35,6 +35,7 @@ class Operator {
     progress_.is_ready = progress_.refused.empty();
     for (;;) {
       node_.sleep_for(restart_round);
+      if (progress_.treat_brokers) progress_.treat_brokers(node_);
       if (!progress_.restarts_now) continue;
       for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
         look_after(plan_.connectors[at], plan_.names[at]);

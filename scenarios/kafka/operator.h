@@ -1,6 +1,6 @@
 // The person at the keyboard: creates topics, posts connectors, and once all has healed restarts
-// what has FAILED, posts again what has gone, makes anew what has no tasks, and ends the database
-// sessions of clients that are gone.
+// what has FAILED, posts again what has gone, makes anew what has no tasks, ends the database
+// sessions of clients that are gone, and restarts brokers that ail.
 #pragma once
 
 #include <cstdint>
@@ -49,6 +49,8 @@ struct OperatorProgress {
   };
   /// Likewise: those that hold what others wait for, though their clients are gone.
   std::function<std::vector<DeadSession>()> dead_sessions{};
+  /// Likewise, when all has healed: restarts the brokers that need it.
+  std::function<void(sim::Node&)> treat_brokers{};
 };
 
 /// Works until its node dies; nothing that it does is taken back by a fault, for its machine is

@@ -133,6 +133,8 @@ void read_topics(TableReader& root, KafkaPlan& plan) {
       durability.min_insync_replicas =
           std::min(durability.min_insync_replicas, valid->min_insync_replicas);
       plan.most_min_insync = std::max(plan.most_min_insync, valid->min_insync_replicas);
+      if (!plan.is_administered && topic.replication >= valid->min_insync_replicas)
+        plan.own_min_insync[topic.name] = valid->min_insync_replicas;
     }
     if (topic.replication > 0)
       durability.replicas = std::min<int>(durability.replicas, topic.replication);

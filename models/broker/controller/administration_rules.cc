@@ -35,7 +35,7 @@ Outcome<StateChange> Controller::elect(ElectionType type, const TopicPartition& 
                           format("Failed to elect leader for partition {}", partition)};
   const LeaderAndIsr* current = state(partition);
   if (current == nullptr) return unavailable;
-  const auto alive = staying();
+  const auto alive = online(staying(), partition);
   const bool has_leader = std::ranges::find(alive, current->leader) != alive.end();
   if (is_preferred ? current->leader == assigned->front() : has_leader)
     return Error{ErrorCode::election_not_needed, {}};
@@ -117,8 +117,9 @@ Outcome<ReplicaAssignment> Controller::reassigned(const TopicPartition& partitio
   const LeaderAndIsr* known = state(partition);
   const bool drops_nobody = replicas_without(current.replicas, next.replicas).empty();
   if ((next.is_moving() && drops_nobody) || known == nullptr) return next;
-  const bool keeps_leader = known->leader == no_broker ||
-                            state_after_arrival(*known, next.replicas, staying()).has_value();
+  const bool keeps_leader =
+      known->leader == no_broker ||
+      state_after_arrival(*known, next.replicas, online(staying(), partition)).has_value();
   if (!keeps_leader || replicas_without(known->isr, next.replicas).size() == known->isr.size())
     return misplaced("None of the replicas that would stay is in sync.");
   return next;
@@ -140,7 +141,9 @@ std::vector<StateChange> Controller::plan_new_epoch(const TopicPartition& partit
 std::vector<StateChange> Controller::plan_arrival(const TopicPartition& partition,
                                                   const Replicas& target) const {
   const LeaderAndIsr* current = state(partition);
-  auto next = current != nullptr ? state_after_arrival(*current, target, staying()) : std::nullopt;
+  auto next = current != nullptr
+                  ? state_after_arrival(*current, target, online(staying(), partition))
+                  : std::nullopt;
   if (!next) return {};
   return {changed(partition, std::move(*next))};
 }

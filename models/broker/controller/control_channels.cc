@@ -74,6 +74,8 @@ bool ControlChannels::deliver(BrokerId broker, Queue& queue, const Request& requ
         if constexpr (std::is_same_v<std::decay_t<decltype(body)>, StopReplicaRequest>) {
           if (!queue.given_up && response->error_code == ErrorCode::none)
             on_stopped_(broker, body, *response);
+        } else if constexpr (std::is_same_v<std::decay_t<decltype(body)>, LeaderAndIsrRequest>) {
+          if (!queue.given_up && on_roles_taken_) on_roles_taken_(broker, *response);
         }
         return true;
       },

@@ -28,8 +28,15 @@ class ControlChannels {
   using OnStopped =
       std::function<void(BrokerId, const StopReplicaRequest&, const StopReplicaResponse&)>;
 
-  ControlChannels(sim::Node& node, Settings settings, OnStopped on_stopped)
-      : node_(node), settings_(settings), on_stopped_(std::move(on_stopped)) {}
+  /// `on_roles_taken` hears of every answer to LeaderAndIsr.
+  using OnRolesTaken = std::function<void(BrokerId, const LeaderAndIsrResponse&)>;
+
+  ControlChannels(sim::Node& node, Settings settings, OnStopped on_stopped,
+                  OnRolesTaken on_roles_taken = {})
+      : node_(node),
+        settings_(settings),
+        on_stopped_(std::move(on_stopped)),
+        on_roles_taken_(std::move(on_roles_taken)) {}
   ControlChannels(const ControlChannels&) = delete;
   ControlChannels& operator=(const ControlChannels&) = delete;
 
@@ -64,6 +71,7 @@ class ControlChannels {
   sim::Node& node_;
   Settings settings_;
   OnStopped on_stopped_;
+  OnRolesTaken on_roles_taken_;
   std::map<BrokerId, std::shared_ptr<Queue>> queues_;
   std::int64_t opened_ = 0;
 };

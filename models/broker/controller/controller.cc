@@ -172,10 +172,10 @@ std::vector<StateChange> Controller::plan(const std::set<std::string>& topics) c
 void Controller::plan_topic(const std::string& topic, const TopicAssignment& assignment,
                             std::vector<StateChange>& changes) const {
   if (deleting_.contains(topic)) return;
-  const auto present = live();
-  const auto alive = staying();
   for (const auto& [index, replicas] : assignment.partitions) {
     const TopicPartition partition{topic, index};
+    const auto present = online(live(), partition);
+    const auto alive = online(staying(), partition);
     const LeaderAndIsr* current = state(partition);
     StateChange change{.partition = partition, .state = {}};
     if (current == nullptr) {
@@ -217,7 +217,7 @@ std::vector<StateChange> Controller::plan_preferred(std::int32_t imbalance_perce
       if (current == nullptr || current->leader == replicas.front()) continue;
       auto& moves = elsewhere[replicas.front()];
       moves.push_back({.partition = partition, .state = {}});
-      if (auto next = preferred_state(*current, replicas, alive)) {
+      if (auto next = preferred_state(*current, replicas, online(alive, partition))) {
         moves.back().state = std::move(*next);
         moves.back().state.controller_epoch = epoch_;
       }
@@ -256,7 +256,8 @@ std::vector<StateChange> Controller::plan_handover(BrokerId leaving, bool only_i
                                      const LeaderAndIsr& current) {
     if (current.leader != leaving) return;
     const auto heir = std::ranges::find_if(replicas, [&](BrokerId id) {
-      return contains(stay, id) && (contains(current.isr, id) || !only_in_sync);
+      return contains(stay, id) && is_online(id, partition) &&
+             (contains(current.isr, id) || !only_in_sync);
     });
     if (heir == replicas.end()) return;
     StateChange change{.partition = partition, .state = current};
@@ -322,11 +323,7 @@ std::vector<std::string> Controller::deletable_topics() const {
     const auto found = topics_.find(topic);
     if (found == topics_.end() || !found->second.adding.empty() || !found->second.removing.empty())
       continue;  // it goes when its partitions have arrived
-    const bool all_alive = std::ranges::all_of(found->second.partitions, [this](const auto& entry) {
-      return std::ranges::all_of(entry.second,
-                                 [this](BrokerId id) { return brokers_.contains(id); });
-    });
-    if (all_alive) topics.push_back(topic);
+    topics.push_back(topic);
   }
   return topics;
 }
@@ -413,7 +410,7 @@ void Controller::add_metadata(OrdersOf& orders, BrokerId to, const TopicPartitio
       .replicas = *assigned,
       .offline_replicas = {}};
   for (const BrokerId replica : *assigned) {
-    if (!brokers_.contains(replica)) entry.offline_replicas.push_back(replica);
+    if (!is_online(replica, partition)) entry.offline_replicas.push_back(replica);
   }
   topic.partition_states.push_back(std::move(entry));
 }

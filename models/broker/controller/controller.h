@@ -79,6 +79,7 @@ class Controller {
   void remove_broker(BrokerId id) {
     brokers_.erase(id);
     shutting_down_.erase(id);
+    offline_.erase(id);
   }
   /// The broker is about to stop: it is still there, and gets no leadership any more (K-CTL-14).
   void begin_shutdown(BrokerId id) { shutting_down_.insert(id); }
@@ -105,8 +106,15 @@ class Controller {
   std::vector<StateChange> plan_departure(BrokerId leaving) const;
   /// What it leads still although there are other replicas.
   std::vector<TopicPartition> still_led_by(BrokerId leaving) const;
-  /// Topics marked for deletion all of whose replicas are alive (K-CTL-17).
+  /// Topics marked for deletion none of whose partitions is on its way (K-CTL-17).
   std::vector<std::string> deletable_topics() const;
+
+  // ---- log directories that fail: offline_replicas.cc ----
+  /// The broker lives, but this replica counts as dead until it registers anew; whether that is
+  /// news (K-CTL-19).
+  bool mark_offline(BrokerId broker, const TopicPartition& partition);
+  /// LeaderAndIsr for all that it hosts: its answer tells what is offline.
+  void tell_hosted(OrdersOf& orders, BrokerId broker) const;
 
   // ---- what leaders ask for: isr_changes.cc ----
   /// Null for an id that no topic has.
@@ -185,6 +193,10 @@ class Controller {
                 bool is_deletion) const;
   /// Those of live() that may be given a leadership.
   std::vector<BrokerId> staying() const;
+  /// Of these brokers those whose replica of the partition is not offline.
+  std::vector<BrokerId> online(std::vector<BrokerId> brokers,
+                               const TopicPartition& partition) const;
+  bool is_online(BrokerId broker, const TopicPartition& partition) const;
   /// Calls `each` with what a controlled shutdown acts on: the partitions of `broker` that have
   /// other replicas and a state, and are not being deleted.
   template <class Each>
@@ -194,6 +206,7 @@ class Controller {
   ControllerEpoch epoch_;
   std::map<BrokerId, LiveBroker> brokers_;
   std::set<BrokerId> shutting_down_;  // Invariant: all of them are in brokers_, until they are gone
+  std::map<BrokerId, std::set<TopicPartition>> offline_;
   std::map<std::string, TopicAssignment> topics_;
   std::map<TopicPartition, LeaderAndIsr> states_;
   std::set<std::string> unclean_topics_;

@@ -176,7 +176,7 @@ TEST(Controller, LeavesTopicsThatAreBeingDeletedAlone) {
   controller.remove_broker(BrokerId(1));
 
   EXPECT_TRUE(controller.plan().empty());
-  EXPECT_TRUE(controller.deletable_topics().empty());
+  EXPECT_EQ(controller.deletable_topics(), std::vector<std::string>{"t"}) << "for those who live";
 }
 
 TEST(Controller, DeletesReplicasWithTheEpochThatIsAlwaysNewer) {

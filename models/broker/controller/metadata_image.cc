@@ -31,6 +31,9 @@ std::vector<TopicPartition> MetadataImage::apply(const UpdateMetadataRequest& re
                                                  .replicas = state.replicas,
                                                  .isr = state.isr,
                                                  .offline = state.offline_replicas};
+      // Who is dead, and comes back, the list of the living tells.
+      std::erase_if(known.partitions[state.partition_index].offline,
+                    [this](BrokerId id) { return !is_alive(id); });
     }
   }
   return removed;

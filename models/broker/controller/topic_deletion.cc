@@ -1,5 +1,5 @@
-// How topics go: every live replica is deleted first, then the znodes. A topic with a replica on a
-// broker that is down waits for it. Source: K-CTL-17.
+// How topics go: every live replica is deleted first, then the znodes. While a replica's broker
+// is down the topic is gone for clients, and its name is taken. Source: K-CTL-17, K-OPS-50 to 55.
 #include <algorithm>
 
 #include "models/broker/controller/zookeeper_controller.h"
@@ -30,6 +30,7 @@ ZookeeperController::Step ZookeeperController::resume_deletions() {
     for (const auto& [index, replicas] : active_->rules.topics().at(topic).partitions) {
       waiting.insert(replicas.begin(), replicas.end());
     }
+    node_.record(DeletionOrdered{.topic = topic});
     active_->rules.tell_deletion(orders, topic);
   }
   if (!orders.empty()) channels_.send(std::move(orders));
@@ -57,6 +58,8 @@ ZookeeperController::Step ZookeeperController::on_replicas_deleted() {
     if (waiting.empty()) finished.push_back(topic);
   }
   for (const auto& topic : finished) {
+    // Before the name is free: this process may not live to say it afterwards.
+    node_.record(TopicDeleted{.topic = topic});
     const auto known = active_->rules.topics().find(topic);
     if (known != active_->rules.topics().end()) {
       const auto removed = store_.remove_topic(active_->term, topic, known->second);
@@ -65,7 +68,6 @@ ZookeeperController::Step ZookeeperController::on_replicas_deleted() {
     active_->deleting.erase(topic);
     active_->rules.forget_topic(topic);
     active_->listed.clear();  // one of the same name may come before the next look
-    node_.record(TopicDeleted{.topic = topic});
   }
   return Step::done;
 }

@@ -48,7 +48,8 @@ ZookeeperController::ZookeeperController(sim::Node& node, ZookeeperStore& store,
       channels_(
           node, {.self = settings_.self, .socket_timeout = settings_.socket_timeout},
           [this](BrokerId broker, const StopReplicaRequest& request,
-                 const StopReplicaResponse& response) { on_stopped(broker, request, response); }),
+                 const StopReplicaResponse& response) { on_stopped(broker, request, response); },
+          std::bind_front(&ZookeeperController::on_roles_taken, this)),
       changed_(node, "a controller event"),
       mistakes_{.resigns_late = node.has(expiry_not_first),
                 .hands_over_hastily = node.has(hasty_handover),
@@ -130,6 +131,8 @@ void ZookeeperController::on_watch_event(const zookeeper::WatchEvent& event) {
     put(Kind::deletions_changed);
   } else if (event.path == znode::isr_changes) {
     put(Kind::isr_changed);
+  } else if (event.path == znode::directory_failures) {
+    put(Kind::directory_failed);
   }
 }
 
@@ -176,6 +179,12 @@ void ZookeeperController::process(Kind kind) {
       return;
     case Kind::replicas_deleted:
       (void)on_replicas_deleted();
+      return;
+    case Kind::directory_failed:
+      (void)on_directory_failed();
+      return;
+    case Kind::replicas_offline:
+      (void)on_replicas_offline();
       return;
     case Kind::rebalance:
       (void)on_rebalance();
@@ -288,6 +297,7 @@ ZookeeperController::Step ZookeeperController::take_over() {
   OrdersOf orders;
   active_->rules.tell_everything(orders);
   channels_.send(std::move(orders));
+  if (settings_.watches_directories) put(Kind::directory_failed);
   std::set<BrokerId> everybody;
   for (const auto& [id, broker] : active_->rules.brokers()) everybody.insert(id);
   if (continue_moves(everybody) == Step::failed) return Step::failed;
@@ -324,7 +334,6 @@ ZookeeperController::Step ZookeeperController::on_brokers_changed() {
       rules.remove_broker(id);
       channels_.close(id);
     }
-    active_->deleting.clear();  // begun again when all replicas are back (K-CTL-17)
     state_live_brokers();
     const auto plan = [&rules] { return rules.plan(); };
     if (carry_out_and_tell(plan) == Step::failed) return Step::failed;
@@ -345,6 +354,7 @@ ZookeeperController::Step ZookeeperController::on_brokers_changed() {
   rules.tell_changed(news, changed, created);
   channels_.send(std::move(news));
   if (continue_moves(come) == Step::failed) return Step::failed;
+  active_->deleting.clear();  // those who were away have not heard of it (K-CTL-17)
   return resume_deletions();
 }
 

@@ -34,7 +34,8 @@ class ZookeeperController {
     std::int32_t imbalance_percentage = 10;
     Duration imbalance_check_interval = 300s;
     Duration socket_timeout = 30s;
-    bool unclean_by_default = false;  // unclean.leader.election.enable of the broker
+    bool unclean_by_default = false;   // unclean.leader.election.enable of the broker
+    bool watches_directories = false;  // where a broker may outlive one
   };
   ZookeeperController(sim::Node& node, ZookeeperStore& store, Settings settings);
   ZookeeperController(const ZookeeperController&) = delete;
@@ -90,6 +91,8 @@ class ZookeeperController {
     isr_changed,  // by a leader itself
     isr_altered,  // by this controller
     replicas_deleted,
+    directory_failed,
+    replicas_offline,
     rebalance,
     settings_changed,
     asked,
@@ -114,6 +117,7 @@ class ZookeeperController {
         deleting;                       // topics, and who has yet to delete its replicas
     std::set<std::string> fresh{};      // topics whose first leaders are not all stored yet
     std::vector<std::string> listed{};  // as last seen, each known to the rules; empty: look at all
+    std::set<TopicPartition> gone_offline{};  // on some broker; nobody has been told yet
   };
   /// Defects; right as they stand.
   struct Mistakes {
@@ -162,6 +166,10 @@ class ZookeeperController {
   void on_stopped(BrokerId broker, const StopReplicaRequest& request,
                   const StopReplicaResponse& response);
   Step on_replicas_deleted();
+  // offline_replicas.cc
+  Step on_directory_failed();
+  void on_roles_taken(BrokerId broker, const LeaderAndIsrResponse& response);
+  Step on_replicas_offline();
   // leaving_broker.cc
   ControlledShutdownResponse let_go(const ControlledShutdownRequest& request);
   // isr_changes.cc

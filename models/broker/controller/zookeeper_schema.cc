@@ -226,6 +226,15 @@ std::vector<TopicPartition> read_isr_change(std::string_view text) {
   return partitions;
 }
 
+std::string write_directory_failure(BrokerId broker) {
+  return Json{{"version", 1}, {"broker", broker.value()}, {"event", 1}}.dump();
+}
+
+std::optional<BrokerId> read_directory_failure(std::string_view text) {
+  const auto id = integer(parse(text), "broker");
+  return id ? std::optional(as<BrokerId>(*id)) : std::nullopt;
+}
+
 std::string write_config(const std::map<std::string, std::string>& config) {
   Json json;
   json["version"] = 1;

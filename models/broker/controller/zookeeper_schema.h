@@ -63,6 +63,7 @@ inline constexpr std::string_view brokers = "/brokers";
 inline constexpr std::string_view broker_ids = "/brokers/ids";
 inline constexpr std::string_view topics = "/brokers/topics";
 inline constexpr std::string_view isr_changes = "/isr_change_notification";
+inline constexpr std::string_view directory_failures = "/log_dir_event_notification";
 inline constexpr std::string_view deleted_topics = "/admin/delete_topics";
 inline constexpr std::string_view topic_configs = "/config/topics";
 inline constexpr std::string_view config_changes = "/config/changes";
@@ -100,6 +101,8 @@ std::string write_state(const LeaderAndIsr& state);
 std::optional<LeaderAndIsr> read_state(std::string_view text);
 std::string write_isr_change(const std::vector<TopicPartition>& partitions);
 std::vector<TopicPartition> read_isr_change(std::string_view text);
+std::string write_directory_failure(BrokerId broker);
+std::optional<BrokerId> read_directory_failure(std::string_view text);
 std::string write_config(const std::map<std::string, std::string>& config);
 std::optional<std::map<std::string, std::string>> read_config(std::string_view text);
 /// "topics/orders": whose settings have changed.

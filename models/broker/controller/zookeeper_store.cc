@@ -395,6 +395,31 @@ zookeeper::Status ZookeeperStore::remove_isr_changes(const ControllerTerm& term,
   return {};
 }
 
+zookeeper::Status ZookeeperStore::announce_directory_failure(BrokerId self) {
+  const auto made = retry([&] {
+    return client_.create(format("{}/log_dir_event_", znode::directory_failures),
+                          znode::write_directory_failure(self),
+                          zookeeper::CreateMode::persistent_sequential);
+  });
+  if (!made) return made.error();
+  return {};
+}
+
+zookeeper::Result<std::map<std::string, BrokerId>> ZookeeperStore::directory_failures(Watch watch) {
+  const auto names =
+      retry([&] { return client_.children(std::string(znode::directory_failures), watch); });
+  if (!names) return names.error();
+  std::map<std::string, BrokerId> failures;
+  for (const auto& name : names->names) {
+    const auto path = format("{}/{}", znode::directory_failures, name);
+    const auto read = retry([&] { return client_.get(path); });
+    if (read.is(Code::no_node)) continue;
+    if (!read) return read.error();
+    failures[path] = znode::read_directory_failure(read->data.value_or("")).value_or(no_broker);
+  }
+  return failures;
+}
+
 zookeeper::Result<ProducerIdBlock> ZookeeperStore::reserve_producer_ids(BrokerId self) {
   const std::string path(znode::producer_id_block);
   while (true) {

@@ -111,6 +111,9 @@ class ZookeeperStore : public ControlPlane {
 
   // ---- notifications ----
   zookeeper::Status announce_isr_changes(const std::vector<TopicPartition>& partitions);
+  zookeeper::Status announce_directory_failure(BrokerId self);
+  /// Who has announced one, by the znode.
+  zookeeper::Result<std::map<std::string, BrokerId>> directory_failures(zookeeper::Watch watch);
   /// Children of /isr_change_notification with what they announce.
   zookeeper::Result<std::map<std::string, std::vector<TopicPartition>>> isr_changes(
       zookeeper::Watch watch);

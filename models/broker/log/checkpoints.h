@@ -17,6 +17,7 @@ inline constexpr std::string_view high_watermark_file = "replication-offset-chec
 inline constexpr std::string_view log_start_file = "log-start-offset-checkpoint";
 inline constexpr std::string_view first_dirty_file = "cleaner-offset-checkpoint";
 inline constexpr std::string_view leader_epoch_file = "leader-epoch-checkpoint";
+inline constexpr std::string_view topic_id_file = "partition.metadata";
 inline constexpr std::string_view clean_shutdown_file = ".kafka_cleanshutdown";
 
 /// One offset a partition.

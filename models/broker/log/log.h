@@ -106,6 +106,11 @@ class Log {
   const TopicConfig& config() const { return *config_; }
   void set_config(const TopicConfig& config) { config_ = config; }
 
+  bool is_offline() const { return directory_.is_offline(); }
+  /// Notes on disk which topic the log belongs to, unless that is known. Errors:
+  /// INCONSISTENT_TOPIC_ID (an earlier one of that name), KAFKA_STORAGE_ERROR.
+  Outcome<> belong_to(const Uuid& topic_id);
+
   Offset log_start() const { return log_start_; }
   Offset log_end() const { return log_end_; }
   Offset high_watermark() const { return high_watermark_; }

@@ -1,9 +1,9 @@
-// Which log is compacted next. One task, as log.cleaner.threads says by default. Source: K-RET-2,
+// Which log is compacted next. One task for each directory. Source: K-RET-2,
 // K-RET-3, K-RET-8; Kafka 3.7, LogCleaner, LogCleanerManager.
 #include <algorithm>
 #include <string>
 
-#include "models/broker/log/log_manager.h"
+#include "models/broker/log/directory_logs.h"
 #include "models/broker/storage_facts.h"
 #include "sim/base/setting_range.h"
 
@@ -27,7 +27,7 @@ std::int64_t least_millionths(const TopicConfig& config) {
 
 }  // namespace
 
-void LogManager::run_cleaner() {
+void DirectoryLogs::run_cleaner() {
   while (!directory_.is_offline() && !stopped_) {
     const auto cleaned = clean_the_dirtiest();
     if (!cleaned || !apply_retention(true)) return;
@@ -35,7 +35,7 @@ void LogManager::run_cleaner() {
   }
 }
 
-Outcome<bool> LogManager::clean_the_dirtiest() {
+Outcome<bool> DirectoryLogs::clean_the_dirtiest() {
   Log* dirtiest = nullptr;
   Cleanable most;
   for (const auto& [partition, log] : logs_) {
@@ -65,7 +65,7 @@ Outcome<bool> LogManager::clean_the_dirtiest() {
   return true;
 }
 
-Outcome<> LogManager::checkpoint_first_dirty() {
+Outcome<> DirectoryLogs::checkpoint_first_dirty() {
   Offsets offsets;
   for (const auto& [partition, log] : logs_) {
     if (log->config().compacts()) offsets[partition] = log->first_dirty();

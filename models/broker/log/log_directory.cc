@@ -19,7 +19,8 @@ LogDirectory::LogDirectory(sim::Node& node, BrokerId broker, std::string path)
                .sequences_unchecked = node.has(sequences_unchecked),
                .cleaning_ignores_high_watermark = node.has(cleaning_ignores_high_watermark),
                .marker_is_removed_late = node.has(marker_delete_late),
-               .marker_is_written_unloaded = node.has(marker_write_unloaded)},
+               .marker_is_written_unloaded = node.has(marker_write_unloaded),
+               .high_watermark_is_unclamped = node.has(high_watermark_unclamped)},
       went_offline_(node, "the log directory to fail"),
       has_rolled_(node, "a segment to be rolled") {}
 

@@ -21,6 +21,7 @@ struct LogDefects {
   bool cleaning_ignores_high_watermark = false;
   bool marker_is_removed_late = false;
   bool marker_is_written_unloaded = false;
+  bool high_watermark_is_unclamped = false;
 };
 
 /// One directory of log.dirs. Lives as long as the broker's process.

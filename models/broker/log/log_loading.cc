@@ -55,6 +55,7 @@ Outcome<> Log::load(const LogStart& start) {
   }
   const Offset checkpointed = start.high_watermark.value_or(log_start_);
   if (set_high_watermark(checkpointed) < checkpointed) node().probe(recovered_below_high_watermark);
+  if (directory_.defects().high_watermark_is_unclamped) high_watermark_ = checkpointed;
   last_flush_ = node().now();
   node().record(LogLoaded{.broker = directory_.broker(),
                           .partition = to_string(partition_),

@@ -1,186 +1,107 @@
 #include "models/broker/log/log_manager.h"
 
-#include <mutex>
-#include <set>
+#include <algorithm>
+#include <iterator>
+#include <utility>
 
-#include "models/broker/probes.h"
 #include "models/broker/storage_facts.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
 namespace {
 
-// Kafka's scheduler takes a period of 0 for "once". Source: Kafka 3.7, KafkaScheduler.schedule(),
-// LogManager.InitialTaskDelayMs.
-constexpr Duration delay_of_single_tasks = 30s;
-
-std::string path_in(const LogDirectory& directory, std::string_view name) {
-  return logquake::format("{}/{}", directory.path(), name);
-}
-
-template <class Map, class Key>
-auto value_in(const Map& map, const Key& key) -> std::optional<typename Map::mapped_type> {
-  const auto found = map.find(key);
-  if (found == map.end()) return std::nullopt;
-  return found->second;
+Error maybe_offline(const TopicPartition& partition) {
+  return {ErrorCode::kafka_storage_error,
+          logquake::format("{} may be in a directory that is offline", partition)};
 }
 
 }  // namespace
 
 LogManager::LogManager(sim::Node& node, const BrokerConfig& config, ConfigOf config_of)
-    : node_(node),
-      config_(config),
-      config_of_(std::move(config_of)),
-      directory_(node, config.broker_id, config.log_dirs),
-      recovery_points_{.file = {node, path_in(directory_, recovery_point_file)}},
-      high_watermarks_{.file = {node, path_in(directory_, high_watermark_file)}},
-      log_starts_{.file = {node, path_in(directory_, log_start_file)}},
-      first_dirty_(node, path_in(directory_, first_dirty_file)),
-      creating_(node, "the creation of a log") {}
+    : node_(node), broker_(config.broker_id), config_of_(std::move(config_of)) {
+  for (auto& path : config.directories())
+    directories_.push_back(
+        std::make_unique<DirectoryLogs>(node, config, std::move(path), config_of_));
+}
+
+Outcome<> LogManager::in_each(const std::function<Outcome<>(DirectoryLogs&)>& deed) {
+  Outcome<> last = ErrorCode::kafka_storage_error;
+  for (const auto& each : directories_) {
+    if (each->is_offline()) continue;
+    auto done = deed(*each);
+    if (!done && !each->is_offline()) return done;
+    if (!done) last = std::move(done);
+  }
+  return is_offline() ? last : Outcome<>{};
+}
 
 // ---- start and stop ----
 
-Outcome<> LogManager::load() {
-  was_clean_ = node_.disk().exists(path_in(directory_, clean_shutdown_file));
-  if (!directory_.defects().marker_is_removed_late) {
-    if (auto removed = remove_marker(); !removed) return removed;
-  }
-  if (auto loaded = load_logs(); !loaded) return loaded;
-  loaded_ = true;
-  return {};
-}
-
-Outcome<> LogManager::remove_marker() {
-  const std::string marker = path_in(directory_, clean_shutdown_file);
-  if (!node_.disk().exists(marker)) return {};
-  if (auto removed = node_.disk().remove(marker); !removed)
-    return failed("remove the marker", removed.error());
-  // Syncing any file makes the removal durable: a power loss before the first checkpoint must not
-  // bring the marker back over logs that have grown meanwhile.
-  auto file = node_.disk().open(path_in(directory_, recovery_point_file), sim::Open::create);
-  if (!file) return failed("remove the marker", file.error());
-  if (auto synced = file->sync(); !synced) return failed("remove the marker", synced.error());
-  return {};
-}
-
-Outcome<> LogManager::load_logs() {
-  // A damaged checkpoint of recovery points or log starts only costs time: everything is checked.
-  const Offsets none;
-  const auto recovery_points = recovery_points_.file.read();
-  const auto log_starts = log_starts_.file.read();
-  const auto first_dirty = first_dirty_.read();
-  const auto high_watermarks = high_watermarks_.file.read();
-  if (!high_watermarks) return failed("read the high watermarks", high_watermarks.error());
-
-  std::set<TopicPartition> found;
-  const auto prefix = directory_.path() + "/";
-  for (const auto& path : node_.disk().list(directory_.path())) {
-    const auto end = path.find('/', prefix.size());
-    if (end == std::string::npos) continue;
-    const auto name = path.substr(prefix.size(), end - prefix.size());
-    if (name.ends_with("-delete")) {
-      if (auto removed = node_.disk().remove(path); !removed)
-        return failed("clean up", removed.error());
-    } else if (auto partition = parse_topic_partition(name)) {
-      found.insert(std::move(*partition));
-    }
-  }
-  std::string topic;
-  CurrentTopicConfig config{TopicConfig{}};
-  for (const auto& partition : found) {
-    if (partition.topic != topic) {  // as Kafka, which asks once for each
-      topic = partition.topic;
-      config = config_of_(topic);
-    }
-    auto log = Log::open_following(
-        directory_, partition, config,
-        {.recovery_point = value_in(recovery_points ? *recovery_points : none, partition),
-         .high_watermark = value_in(*high_watermarks, partition),
-         .log_start = value_in(log_starts ? *log_starts : none, partition),
-         .was_clean = was_clean_,
-         .first_dirty = value_in(first_dirty ? *first_dirty : none, partition),
-         .producer_expiration = config_.producer_id_expiration});
-    if (!log) return log.error();
-    logs_[partition] = std::move(*log);
-    ++generation_;
-    node_.yield(between_logs_loaded);
-  }
-  return {};
-}
+Outcome<> LogManager::load() { return in_each(&DirectoryLogs::load); }
 
 void LogManager::start() {
-  every("checkpoint-recovery-points", config_.flush_offset_checkpoint_interval,
-        [this]() -> Outcome<> {
-          if (auto removed = remove_marker(); !removed)
-            return removed;  // it is gone already, but for the defect
-          if (auto status = directory_.empty_trash(); !status)
-            return failed("empty the trash", status.error());
-          return checkpoint_recovery_points();
-        });
-  every("checkpoint-log-starts", config_.start_offset_checkpoint_interval,
-        [this] { return checkpoint_log_starts(); });
-  every("checkpoint-high-watermarks", config_.high_watermark_checkpoint_interval,
-        [this] { return checkpoint_high_watermarks(); });
-  every("log-retention", config_.retention_check_interval,
-        [this] { return apply_retention(false); });
-  if (config_.log_cleaner_enable) node_.spawn("log-cleaner", [this] { run_cleaner(); });
-  every("expire-producers", config_.producer_id_expiration_check_interval, [this]() -> Outcome<> {
-    for (const auto& [partition, log] : logs_)
-      log->expire_producers(config_.producer_id_expiration);
-    return {};
-  });
-  if (config_.log_flush_scheduler_interval != Duration::max()) {
-    every("log-flusher", config_.log_flush_scheduler_interval,
-          [this] { return for_each_log([](Log& log) { return log.flush_if_due(); }); });
-  }
-  node_.spawn("flush-rolled-segments", [this] {
-    while (!directory_.is_offline()) {
-      const TopicPartition partition = directory_.next_to_flush();
-      Log* log = find(partition);
-      if (log != nullptr && !log->flush_rolled()) break;
-    }
-  });
-}
-
-void LogManager::every(std::string task, Duration interval, std::function<Outcome<>()> deed) {
-  node_.spawn(std::move(task), [this, interval, deed = std::move(deed)] {
-    if (interval == Duration::zero()) {
-      node_.sleep_for(delay_of_single_tasks);
-      if (!directory_.is_offline() && !stopped_) (void)deed();
-      return;
-    }
-    while (!directory_.is_offline() && !stopped_) {
-      node_.sleep_for(interval);
-      if (stopped_ || !deed()) break;
-    }
-  });
+  for (const auto& each : directories_) each->start();
 }
 
 Outcome<> LogManager::shutdown() {
-  stopped_ = true;
-  auto closed = for_each_log([](Log& log) { return log.close(); });
-  if (!closed) return closed;
-  for (const auto write :
-       {&LogManager::checkpoint_recovery_points, &LogManager::checkpoint_log_starts,
-        &LogManager::checkpoint_high_watermarks}) {
-    if (auto written = (this->*write)(); !written) return written;
+  bool are_marked = true;
+  auto closed = in_each([&](DirectoryLogs& logs) -> Outcome<> {
+    const auto marked = logs.shutdown();
+    if (!marked) return marked.error();
+    are_marked = are_marked && *marked;
+    return {};
+  });
+  if (closed)
+    node_.record(LogsClosed{.broker = broker_, .marker = are_marked && !is_any_offline()});
+  return closed;
+}
+
+bool LogManager::was_clean() const {
+  return std::ranges::all_of(directories_, &DirectoryLogs::was_clean);
+}
+
+// ---- directories that fail ----
+
+bool LogManager::is_offline() const {
+  return std::ranges::all_of(directories_, &DirectoryLogs::is_offline);
+}
+
+bool LogManager::is_any_offline() const {
+  return std::ranges::any_of(directories_, &DirectoryLogs::is_offline);
+}
+
+bool LogManager::is_offline(const TopicPartition& partition) const {
+  return std::ranges::any_of(directories_, [&](const auto& each) {
+    return each->is_offline() &&
+           (each->find(partition) != nullptr || each->has_files_of(partition));
+  });
+}
+
+void LogManager::wait_until_offline() {
+  for (const auto& each : directories_) each->wait_until_offline();
+}
+
+void LogManager::on_failure(const std::function<void()>& deed) {
+  if (directories_.size() < 2) return;
+  for (const auto& each : directories_) {
+    node_.spawn("log-directory-failure", [this, &logs = *each, deed] {
+      logs.wait_until_offline();
+      if (!is_offline()) deed();
+    });
   }
-  node_.yield(between_flush_and_marker);
-  const bool write_marker = loaded_ || directory_.defects().marker_is_written_unloaded;
-  if (write_marker) {
-    auto marker = node_.disk().open(path_in(directory_, clean_shutdown_file), sim::Open::create);
-    if (!marker) return failed("write the marker", marker.error());
-    if (auto synced = marker->sync(); !synced) return failed("write the marker", synced.error());
-  }
-  node_.record(LogsClosed{.broker = config_.broker_id, .marker = write_marker});
-  return {};
 }
 
 // ---- the logs ----
 
+DirectoryLogs* LogManager::home_of(const TopicPartition& partition) const {
+  const auto found = std::ranges::find_if(
+      directories_, [&](const auto& each) { return each->find(partition) != nullptr; });
+  return found == directories_.end() ? nullptr : found->get();
+}
+
 Log* LogManager::find(const TopicPartition& partition) {
-  const auto found = logs_.find(partition);
-  return found == logs_.end() ? nullptr : found->second.get();
+  auto* home = home_of(partition);
+  return home == nullptr ? nullptr : home->find(partition);
 }
 
 Outcome<Log*> LogManager::get_or_create(const TopicPartition& partition,
@@ -197,101 +118,43 @@ Outcome<Log*> LogManager::get_or_create_following(const TopicPartition& partitio
 
 Outcome<Log*> LogManager::find_or_open(const TopicPartition& partition,
                                        const std::function<CurrentTopicConfig()>& config) {
-  const std::lock_guard lock(creating_);
   if (Log* log = find(partition)) return log;
-  if (directory_.is_offline()) {
-    return Error{ErrorCode::kafka_storage_error,
-                 logquake::format("create {}: the directory is offline", partition)};
-  }
-  auto log = Log::open_following(directory_, partition, config(), LogStart{.was_clean = true});
-  if (!log) return log.error();
-  ++generation_;
-  return (logs_[partition] = std::move(*log)).get();
+  if (is_offline(partition)) return maybe_offline(partition);
+  const auto emptiest = std::ranges::min_element(directories_, {}, [](const auto& each) {
+    return std::pair(each->is_offline(), each->size());
+  });
+  return (*emptiest)->find_or_open(partition, config);
 }
 
 Outcome<> LogManager::remove(const TopicPartition& partition) {
-  const std::lock_guard lock(creating_);
-  const auto found = logs_.find(partition);
-  if (found == logs_.end()) return {};
-  Log& log = *found->second;
-  removed_.push_back(std::move(found->second));
-  logs_.erase(found);
-  ++generation_;
-  if (auto removed = log.remove(); !removed) return removed;
-  // A log of the same name must not be born with these.
-  for (const auto write :
-       {&LogManager::checkpoint_recovery_points, &LogManager::checkpoint_log_starts,
-        &LogManager::checkpoint_high_watermarks}) {
-    if (auto written = (this->*write)(); !written) return written;
-  }
-  return {};
+  if (auto* home = home_of(partition)) return home->remove(partition);
+  return is_any_offline() ? maybe_offline(partition) : Outcome<>{};
 }
 
 std::vector<TopicPartition> LogManager::partitions() const {
   std::vector<TopicPartition> partitions;
-  for (const auto& [partition, log] : logs_) partitions.push_back(partition);
+  for (const auto& each : directories_)
+    std::ranges::move(each->partitions(), std::back_inserter(partitions));
+  std::ranges::sort(partitions);
   return partitions;
 }
 
 void LogManager::set_config(const std::string& topic, const TopicConfig& config) {
-  for (const auto& [partition, log] : logs_) {
-    if (partition.topic == topic) log->set_config(config);
-  }
+  for (const auto& each : directories_) each->set_config(topic, config);
 }
 
-// ---- upkeep ----
-
-template <class Deed>
-Outcome<> LogManager::for_each_log(Deed deed) {
-  for (const auto& partition : partitions()) {  // the map may change while a deed blocks
-    Log* log = find(partition);
-    if (log == nullptr) continue;
-    auto done = deed(*log);
-    if (!done && directory_.is_offline()) return done;
-  }
-  return {};
-}
-
-Outcome<> LogManager::apply_retention(bool to_compacted) {
-  return for_each_log([to_compacted](Log& log) -> Outcome<> {
-    if (log.config().compacts() != to_compacted) return {};
-    auto deleted = log.apply_retention();
-    return deleted ? Outcome<>{} : deleted.error();
-  });
+void LogManager::set_config(const BrokerConfig& config) {
+  for (const auto& each : directories_) each->set_config(config);
 }
 
 Outcome<> LogManager::checkpoint_high_watermarks() {
-  return write(high_watermarks_, &Log::high_watermark, "checkpoint the high watermarks");
+  return in_each(&DirectoryLogs::checkpoint_high_watermarks);
 }
 Outcome<> LogManager::checkpoint_recovery_points() {
-  return write(recovery_points_, &Log::recovery_point, "checkpoint the recovery points");
+  return in_each(&DirectoryLogs::checkpoint_recovery_points);
 }
 Outcome<> LogManager::checkpoint_log_starts() {
-  return write(log_starts_, &Log::log_start, "checkpoint the log starts");
-}
-
-Outcome<> LogManager::write(Checkpoint& checkpoint, Offset (Log::*offset)() const,
-                            std::string_view what) {
-  std::vector<Offset> offsets;
-  offsets.reserve(logs_.size());
-  for (const auto& [partition, log] : logs_) offsets.push_back(((*log).*offset)());
-  if (checkpoint.generation != generation_ || checkpoint.offsets != offsets) {
-    std::string text = offsets_head(logs_.size());
-    auto next = offsets.begin();
-    for (const auto& [partition, log] : logs_) append_offset(text, partition, *next++);
-    checkpoint.generation = generation_;
-    checkpoint.offsets = std::move(offsets);
-    checkpoint.text = std::make_shared<const std::string>(std::move(text));
-  }
-  const auto text = checkpoint.text;  // another one may take its place while this is written
-  if (auto written = checkpoint.file.write_text(*text); !written)
-    return failed(what, written.error());
-  return {};
-}
-
-Error LogManager::failed(std::string_view deed, const logquake::Error& error) {
-  directory_.fail(deed, error);
-  return Error{ErrorCode::kafka_storage_error, logquake::format("{}: {}", deed, to_string(error))};
+  return in_each(&DirectoryLogs::checkpoint_log_starts);
 }
 
 }  // namespace logquake::kafka

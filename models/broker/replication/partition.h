@@ -140,6 +140,8 @@ class Partition {
   ControllerEpoch controller_epoch() const { return controller_epoch_; }
   /// It is no longer hosted here; whoever still holds it finds neither leader nor follower.
   bool is_gone() const { return gone_; }
+  /// Its log directory has failed.
+  bool is_offline() const { return log_.is_offline(); }
   /// Grows with every change of what bounds() answers and a read finds; a log directory that goes
   /// offline is no change of its partitions.
   std::int64_t version() const { return log_.version() + role_changes_; }

@@ -74,10 +74,11 @@ Partition* ReplicaManager::hosted(const std::string& topic, std::int32_t partiti
 
 Outcome<Partition*> ReplicaManager::find(const std::string& topic, std::int32_t partition) {
   if (Partition* known = hosted(topic, partition)) {
-    if (logs_.is_offline()) return Error{ErrorCode::kafka_storage_error, known->name()};
+    if (known->is_offline()) return Error{ErrorCode::kafka_storage_error, known->name()};
     return known;
   }
   const TopicPartition id{topic, partition};
+  if (logs_.is_offline(id)) return Error{ErrorCode::kafka_storage_error, to_string(id)};
   const bool exists = metadata_.partition(id) != nullptr;
   return Error{exists ? ErrorCode::not_leader_or_follower : ErrorCode::unknown_topic_or_partition,
                to_string(id)};
@@ -150,6 +151,9 @@ Outcome<Partition*> ReplicaManager::get_or_create(const TopicPartition& partitio
   const auto log =
       config ? logs_.get_or_create_following(partition, *config) : logs_.get_or_create(partition);
   if (!log) return log.error();
+  if (config_.protocol_level().stores_topic_ids()) {
+    if (const auto belongs = (*log)->belong_to(topic_id); !belongs) return belongs.error();
+  }
   auto& entry = hosted_[partition.topic][partition.partition];
   if (!entry) entry = std::make_unique<Partition>(context_, partition, topic_id, **log);
   return entry.get();
@@ -181,7 +185,7 @@ ErrorCode ReplicaManager::apply_to(const LeaderAndIsrRequest& request,
                                    const LeaderAndIsrPartition& state,
                                    std::optional<CurrentTopicConfig>& config) {
   const TopicPartition id{topic.topic_name, state.partition_index};
-  if (logs_.is_offline()) return ErrorCode::kafka_storage_error;
+  if (logs_.is_offline(id)) return ErrorCode::kafka_storage_error;
   if (Partition* known = hosted(id)) {
     if (known->topic_id() != topic.topic_id) return ErrorCode::inconsistent_topic_id;
     if (state.leader_epoch <= known->replica().leader_epoch())
@@ -190,6 +194,9 @@ ErrorCode ReplicaManager::apply_to(const LeaderAndIsrRequest& request,
   if (std::ranges::find(state.replicas, context_.self) == state.replicas.end()) {
     return ErrorCode::unknown_topic_or_partition;
   }
+  // For all it knows the log is there, and an empty one must not take its place.
+  if (!state.is_new && logs_.is_any_offline() && logs_.find(id) == nullptr)
+    return ErrorCode::kafka_storage_error;
   const auto partition = get_or_create(id, topic.topic_id, config);
   if (!partition) return partition.error().code;
 
@@ -219,6 +226,17 @@ void ReplicaManager::stop_fetching() {
   }
 }
 
+void ReplicaManager::give_up_offline() {
+  const Lock lock(changing_roles_);
+  for (const auto& [topic, partitions] : hosted_) {
+    for (const auto& [number, partition] : partitions) {
+      if (!partition->is_offline()) continue;
+      fetchers_.stop(partition->id());
+      partition->stop(false);
+    }
+  }
+}
+
 StopReplicaResponse ReplicaManager::apply(const StopReplicaRequest& request) {
   const Lock lock(changing_roles_);
   StopReplicaResponse response;
@@ -237,6 +255,7 @@ StopReplicaResponse ReplicaManager::apply(const StopReplicaRequest& request) {
 }
 
 ErrorCode ReplicaManager::stop(const TopicPartition& id, const StopReplicaPartition& order) {
+  if (logs_.is_offline(id)) return ErrorCode::kafka_storage_error;
   Partition* partition = hosted(id);
   if (partition != nullptr) {
     const bool is_newer = order.leader_epoch == no_leader_epoch ||
@@ -257,10 +276,9 @@ ErrorCode ReplicaManager::stop(const TopicPartition& id, const StopReplicaPartit
     }
     if (topic->second.empty()) hosted_.erase(topic);
   }
-  if (logs_.find(id) != nullptr) {
-    if (const auto removed = logs_.remove(id); !removed) return removed.error().code;
-    node_.record(ReplicaDeleted{.broker = context_.self, .partition = to_string(id)});
-  }
+  const bool was_there = logs_.find(id) != nullptr;
+  if (const auto removed = logs_.remove(id); !removed) return removed.error().code;
+  if (was_there) node_.record(ReplicaDeleted{.broker = context_.self, .partition = to_string(id)});
   return ErrorCode::none;
 }
 

@@ -51,8 +51,10 @@ class ReplicaManager {
   /// (K-API-0g).
   Outcome<Partition*> find(const std::string& topic, std::int32_t partition);
   Outcome<Partition*> find(const TopicPartition& id) { return find(id.topic, id.partition); }
-  /// The log directory has failed: nothing can be read here any more.
+  /// Every log directory has failed: nothing can be read here any more.
   bool is_offline() const { return logs_.is_offline(); }
+  /// Neither leads nor follows what is in a directory that has failed (K-LOG-17). Blocks.
+  void give_up_offline();
 
   /// Appends to a partition that this broker leads and waits until it is replicated: what
   /// coordinators do. Returns the base offset. Blocks for at most `timeout`. Errors: as a producer

@@ -20,6 +20,7 @@
 #include "models/broker/replication/isr_requests.h"
 #include "models/broker/replication/isr_writer.h"
 #include "models/broker/replication/replica_manager.h"
+#include "models/broker/replication_defects.h"
 #include "models/broker/server/admin_handler.h"
 #include "models/broker/server/config_handler.h"
 #include "models/broker/server/control_handler.h"
@@ -41,15 +42,17 @@ namespace logquake::kafka {
 
 namespace {
 
-ZookeeperController::Settings controller_settings(const BrokerConfig& config,
+ZookeeperController::Settings controller_settings(const BrokerSettings& settings,
                                                   const std::string& host) {
+  const BrokerConfig& config = settings.config;
   return {.self = BrokerId(config.broker_id),
           .endpoint = {host, config.port, config.rack},
           .auto_leader_rebalance = config.auto_leader_rebalance,
           .imbalance_percentage = config.leader_imbalance_percentage,
           .imbalance_check_interval = std::chrono::seconds(config.leader_imbalance_check_seconds),
           .socket_timeout = config.controller_socket_timeout,
-          .unclean_by_default = config.topic_defaults.unclean_leader_election_enable};
+          .unclean_by_default = config.topic_defaults.unclean_leader_election_enable,
+          .watches_directories = settings.watches_directories || config.directories().size() > 1};
 }
 
 /// Everything of one life of the process. Only wiring: each part is a class of its own.
@@ -58,7 +61,7 @@ class BrokerProcess {
   BrokerProcess(sim::Node& node, const BrokerSettings& settings,
                 std::vector<sim::Address> zookeeper)
       : node_(node),
-        current_(settings.config),
+        current_(settings.config, {.forgets_overrides = node.has(overrides_forgotten)}),
         config_(current_.broker()),
         follows_settings_(settings.follows_settings),
         asks_controller_(config_.protocol_level().alters_through_controller()),
@@ -73,7 +76,7 @@ class BrokerProcess {
         store_(node, client_),
         settings_(node, store_, [this](const std::string& entity) { on_settings(entity); }),
         reading_settings_(node, "the turn to read settings"),
-        controller_(node, store_, controller_settings(config_, node.name())),
+        controller_(node, store_, controller_settings(settings, node.name())),
         logs_(node, config_, [this](const std::string& topic) { return config_of(topic); }),
         isr_writer_(node, store_, BrokerId(config_.broker_id)),
         isr_requests_(node, config_, metadata_, [this] { return controller_.broker_epoch(); }),
@@ -137,6 +140,10 @@ class BrokerProcess {
     if (follows_settings_) settings_.start();
     is_started_ = true;
     node_.spawn("acceptor", [this, &listener] { accept(*listener); });
+    logs_.on_failure([this] {
+      replicas_.give_up_offline();
+      (void)store_.persist([this] { return store_.announce_directory_failure(config_.broker_id); });
+    });
     logs_.wait_until_offline();
     node_.exit("its log directory has failed");
   }

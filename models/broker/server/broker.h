@@ -29,6 +29,8 @@ struct BrokerSettings {
   /// Whether it watches for settings that change while it runs. Where nobody changes any, a run has
   /// fewer events without.
   bool follows_settings = true;
+  /// Whether another broker has several log directories, of whose failures a controller must hear.
+  bool watches_directories = false;
 };
 
 /// The servers of `zookeeper.connect`: "zookeeper-1:2181,zookeeper-2:2181". Ports default to 2181.

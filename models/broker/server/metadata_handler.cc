@@ -24,7 +24,9 @@ MetadataTopic MetadataHandler::known(const std::string& name,
     entry.replica_nodes = partition.replicas;
     entry.isr_nodes = partition.isr;
     for (const BrokerId replica : partition.replicas) {
-      if (!metadata_.is_alive(replica)) entry.offline_replicas.push_back(replica);
+      if (!metadata_.is_alive(replica) ||
+          std::ranges::find(partition.offline, replica) != partition.offline.end())
+        entry.offline_replicas.push_back(replica);
     }
     if (metadata_.is_alive(partition.leader)) {
       entry.leader_id = partition.leader;

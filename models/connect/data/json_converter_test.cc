@@ -74,8 +74,7 @@ TEST(JsonConverter, ReadsEachEnvelopeAsIfItWereTheFirst) {
       R"({"schema":{"type":"struct","fields":[{"type":"string","field":"id"}]},"payload":{"id":"x"}})",
       R"({"schema":{"type":"struct","payload":1,"fields":[]},"payload":{}})",
       R"({"schema":null,"payload":{"id":10}})",
-      R"({"payload":{"id":"11"},"schema":{"type":"map","keys":{"type":"string"},)"
-      R"("values":{"type":"string"}}})",
+      R"({"payload":{"id":"11"},"schema":{"type":"map","keys":{"type":"string"},"values":{"type":"string"}}})",
   };
   const auto printed = [](const Result<SchemaAndValue>& read) {
     return read.ok() ? to_text(read->schema, read->value) : to_string(read.error());

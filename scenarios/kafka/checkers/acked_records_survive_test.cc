@@ -163,8 +163,7 @@ TEST(AckedRecordsSurvive, LetsALeaderAnswerForWhatItHasCutOff) {  // K-REP-26
 TEST(AckedRecordsSurvive, LetsGoOfATopicThatIsBeingDeleted) {
   const auto broken_after_asking = [](const std::string& topic) {
     return Acknowledged()
-        .state(zookeeper::ZnodeCreated{.path = "/admin/delete_topics/" + topic,
-                                       .zxid = zookeeper::Zxid(5)})
+        .state(kafka::DeletionOrdered{topic})
         .state(kafka::ReplicaDeleted{.broker = BrokerId(1), .partition = "t-0"})
         .end()
         .broken();

@@ -1,34 +1,37 @@
-// Topics whose deletion was asked for and is not done: their logs go one by one, and a broker that
-// is down keeps them from being gone. Source: K-CTL-17.
+// Topics that are being deleted: they promise nothing any more, though a broker that is away may
+// hold their end up for good (K-CTL-17).
 #pragma once
 
 #include <set>
 #include <string>
 #include <string_view>
 
-#include "models/broker/controller/zookeeper_schema.h"
-#include "models/quorum/facts.h"
+#include "models/broker/topic_facts.h"
+#include "sim/trace/fact.h"
 
 namespace logquake::scenario {
 
 class DoomedTopics {
  public:
-  /// Each server of the ensemble tells of the node.
-  void on_created(const zookeeper::ZnodeCreated& asked) {
-    const auto name = asked.path.rfind('/');
-    if (asked.zxid <= last_ ||
-        !std::string_view(asked.path).substr(0, name).ends_with(kafka::znode::deleted_topics))
-      return;
-    last_ = asked.zxid;
-    topics_.insert(asked.path.substr(name + 1));
+  void on_fact(const sim::TraceEvent& event) {
+    if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
+      topics_.insert(ordered->topic);
+      ever_.insert(ordered->topic);
+    } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
+      topics_.erase(deleted->topic);
+    }
   }
-  /// It is gone.
-  void erase(const std::string& topic) { topics_.erase(topic); }
-  bool contains(const std::string& topic) const { return topics_.contains(topic); }
+  bool is_empty() const { return topics_.empty(); }
+  /// Whether "orders-0" is of such a topic.
+  bool has_partition(std::string_view partition) const {
+    return !topics_.empty() && topics_.contains(partition.substr(0, partition.rfind('-')));
+  }
+  /// Also where another topic has its name now.
+  bool ever_had(std::string_view topic) const { return ever_.contains(topic); }
 
  private:
-  std::set<std::string> topics_;
-  zookeeper::Zxid last_;
+  std::set<std::string, std::less<>> topics_;
+  std::set<std::string, std::less<>> ever_;
 };
 
 }  // namespace logquake::scenario

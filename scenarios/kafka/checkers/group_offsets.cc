@@ -15,6 +15,7 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
+#include "scenarios/kafka/checkers/doomed_topics.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
@@ -73,15 +74,14 @@ class CommitsSurvive : public Checker {
     } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
       if (advanced->partition.starts_with(kafka::offsets_topic))
         watermarks_[{advanced->partition, advanced->leader}] = advanced->offset;
+    } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
+      forget(ordered->topic);
+      doomed_.on_fact(event);
     } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-      const auto is_gone = [&](const auto& entry) {
-        return topic_of(entry.first.second) == deleted->topic;  // the offsets too (K-OFS-9)
-      };
-      std::erase_if(stored_, is_gone);
-      std::erase_if(awaited_, is_gone);
-      if (deleted->topic == kafka::offsets_topic) places_.clear();
+      forget(deleted->topic);
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
-      store(*committed, event.id);
+      // A coordinator may hear of a deletion at any time after it.
+      if (!doomed_.ever_had(topic_of(committed->partition))) store(*committed, event.id);
     } else if (const auto* expired = event.as<kafka::OffsetExpired>()) {
       const auto stored = stored_.find({expired->group, expired->partition});
       if (stored != stored_.end()) stored->second.expired = event.id;
@@ -112,6 +112,14 @@ class CommitsSurvive : public Checker {
   }
 
  private:
+  /// Its offsets go with it (K-OFS-9).
+  void forget(const std::string& topic) {
+    const auto is_gone = [&](const auto& entry) { return topic_of(entry.first.second) == topic; };
+    std::erase_if(stored_, is_gone);
+    std::erase_if(awaited_, is_gone);
+    if (topic == kafka::offsets_topic) places_.clear();
+  }
+
   // One machine may have members of several groups, as a Connect worker with two sinks has.
   static std::string member_on(std::string_view machine, const std::string& group) {
     return format("{}/{}", machine, group);
@@ -176,6 +184,7 @@ class CommitsSurvive : public Checker {
   std::map<std::pair<std::string, std::string>, Stored> awaited_;  // member, partition
   std::map<std::string, std::set<kafka::TopicPartition>> kept_;    // by member
   std::int64_t positions_ = 0;
+  DoomedTopics doomed_;
 };
 
 class CommitsFollowProcessing : public Checker {

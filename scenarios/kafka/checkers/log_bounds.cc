@@ -10,6 +10,7 @@ namespace {
 class LogStartWithinWatermark : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    if (const auto* loaded = event.as<kafka::LogLoaded>()) return judge(*loaded, findings);
     const auto* moved = event.as<kafka::LogStartMoved>();
     if (moved == nullptr) return;
     ++moves_;
@@ -26,6 +27,14 @@ class LogStartWithinWatermark : public Checker {
   }
 
  private:
+  static void judge(const kafka::LogLoaded& fact, Findings& findings) {
+    if (fact.log_start <= fact.high_watermark && fact.high_watermark <= fact.log_end) return;
+    findings.violation(
+        "K-INV-8",
+        format("{}: broker {} begins with the high watermark {} in a log from {} up to {}",
+               fact.partition, fact.broker, fact.high_watermark, fact.log_start, fact.log_end));
+  }
+
   std::int64_t moves_ = 0;
 };
 

@@ -7,6 +7,7 @@
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/replica_ends.h"
+#include "scenarios/kafka/checkers/replica_logs.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -14,8 +15,9 @@ namespace {
 
 class PromisesHoldWhenMade : public Checker {
  public:
-  explicit PromisesHoldWhenMade(DurabilityProfile profile)
-      : least_(std::min(profile.min_insync_replicas, profile.replicas)) {}
+  PromisesHoldWhenMade(DurabilityProfile profile, std::map<std::string, int> own_least)
+      : least_(std::min(profile.min_insync_replicas, profile.replicas)),
+        own_least_(std::move(own_least)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
@@ -29,7 +31,9 @@ class PromisesHoldWhenMade : public Checker {
       judge_log(*loaded, findings);
     } else {
       ends_.on_fact(event);
-      if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
+      if (const auto* deleted = event.as<kafka::ReplicaDeleted>()) {
+        own_least_.erase(topic_of(deleted->partition));  // it may come back as any other
+      } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
         unheard_.erase(expanded->partition);
         judge_members(*expanded, findings);
       } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
@@ -74,9 +78,12 @@ class PromisesHoldWhenMade : public Checker {
     int holders = 0;
     for (const auto& [broker, replica] : partition.replicas)
       holders += replica.has(fact.last_offset) ? 1 : 0;
-    if (holders < least_) {
+    const auto own =
+        own_least_.empty() ? own_least_.end() : own_least_.find(topic_of(fact.partition));
+    const int least = own == own_least_.end() ? least_ : own->second;
+    if (holders < least) {
       findings.violation("K-REP-26",
-                         format("{}, which {} of at least {} logs hold", what(), holders, least_));
+                         format("{}, which {} of at least {} logs hold", what(), holders, least));
       return;
     }
     for (const auto member : leader.isr) {
@@ -156,6 +163,7 @@ class PromisesHoldWhenMade : public Checker {
   }
 
   int least_;
+  std::map<std::string, int> own_least_;  // by topic
   // What the controller has stored, until the leader has heard of it.
   std::map<std::string, std::pair<kafka::IsrAltered, sim::EventId>> unheard_;
   ReplicaEnds ends_;
@@ -216,9 +224,11 @@ class RolesAndStarts : public Checker {
 
 }  // namespace
 
-CheckerFactory promises_hold_when_made(DurabilityProfile profile) {
-  return {"promises-hold-when-made",
-          [profile] { return std::make_unique<PromisesHoldWhenMade>(profile); }};
+CheckerFactory promises_hold_when_made(DurabilityProfile profile,
+                                       std::map<std::string, int> own_least) {
+  return {"promises-hold-when-made", [profile, own_least = std::move(own_least)] {
+            return std::make_unique<PromisesHoldWhenMade>(profile, own_least);
+          }};
 }
 CheckerFactory roles_and_starts_never_go_back() {
   return {"roles-never-go-back", [] { return std::make_unique<RolesAndStarts>(); }};

@@ -121,6 +121,18 @@ TEST(PromisesWhenMade, WhoLeadsHasAllThatWasCommitted) {
             Clauses{"K-INV-4"});
 }
 
+TEST(PromisesWhenMade, APowerLossCountsUntilTheLogsOfEveryDirectoryWereRead) {
+  const auto loaded_empty_after = [](bool has_failed) {
+    auto witness = one_record();
+    witness.state(sim::NodeLostPower{.node = "broker-2"});
+    if (has_failed) witness.state(kafka::LogDirectoryFailed{BrokerId(2), "one", "", ""});
+    return witness.state(kafka::BrokerStarted{BrokerId(2), false, 0}).state(loads(2, 0)).broken();
+  };
+
+  EXPECT_EQ(loaded_empty_after(true), Clauses{});
+  EXPECT_EQ(loaded_empty_after(false), Clauses{"K-INV-20"});
+}
+
 TEST(PromisesWhenMade, WhoLostItsPowerIsExcused) {
   auto witness = one_record();
   witness.state(sim::NodeLostPower{.node = "broker-2"})

@@ -56,6 +56,7 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
     replica = {.deleted_end = std::max({replica.end, replica.excused_end, replica.deleted_end})};
   } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
     forget_topic(deleted->topic);
+    doomed_.on_fact(event);
   } else {
     note_trouble(event);
   }
@@ -63,10 +64,15 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
 
 void ReplicaEnds::note_trouble(const sim::TraceEvent& event) {
   damage_.on_fact(event);
+  doomed_.on_fact(event);
   if (const auto* dark = event.as<sim::NodeLostPower>()) {
     if (const auto broker = broker_of_node(dark->node)) lost_power_.insert(*broker);
   } else if (const auto* started = event.as<kafka::BrokerStarted>()) {
-    lost_power_.erase(started->broker);
+    if (!half_loaded_.contains(started->broker)) lost_power_.erase(started->broker);
+  } else if (const auto* failed = event.as<kafka::LogDirectoryFailed>()) {
+    half_loaded_.insert(failed->broker);
+  } else if (const auto* begun = event.as<sim::NodeStarted>()) {
+    if (const auto broker = broker_of_node(begun->node)) half_loaded_.erase(*broker);
   } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
     const auto broker = broker_of_node(wiped->node);
     for (auto& [name, known] : partitions_) {
@@ -85,7 +91,8 @@ std::optional<ReplicaEnds::Loss> ReplicaEnds::load(const kafka::LogLoaded& fact)
   const auto expected = std::min(kept, known.highest_watermark);
   std::optional<Loss> loss;
   const bool is_damaged = replica.lost_disk || damage_.has_lied(broker_node(fact.broker));
-  if (fact.log_end < expected && !is_damaged && !replica.ends_in_nothing)
+  if (fact.log_end < expected && !is_damaged && !replica.ends_in_nothing &&
+      !doomed_.has_partition(fact.partition))
     loss = {expected, lost_power};
   replica.lost_disk = false;
   if (fact.log_end < replica.end) replica.excused_end = std::max(replica.excused_end, replica.end);

@@ -11,6 +11,7 @@
 
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers/disk_damage.h"
+#include "scenarios/kafka/checkers/doomed_topics.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -91,8 +92,10 @@ class ReplicaEnds {
   void forget_topic(const std::string& topic);
 
   std::map<std::string, Partition, std::less<>> partitions_;
-  std::set<kafka::BrokerId> lost_power_;  // since they served last
+  std::set<kafka::BrokerId> lost_power_;   // since they loaded all their logs last
+  std::set<kafka::BrokerId> half_loaded_;  // a directory has failed in this life
   DiskDamage damage_;
+  DoomedTopics doomed_;
   // The one that was asked for last: facts come in flocks.
   const std::string* last_name_ = nullptr;
   Partition* last_ = nullptr;

@@ -83,6 +83,8 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
     if (query->table == route_.from) note_query(*query);
   } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
     deleted_topics_[deleted->topic] = event.id;
+  } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
+    deleted_topics_[ordered->topic] = event.id;
   }
 }
 
@@ -471,7 +473,8 @@ std::optional<RowTracker::Excuse> RowTracker::excused(const SourceRow& row) cons
 std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) const {
   if (const auto* lost = history_->excuse(place.partition, place.offset, place.epoch)) return *lost;
   const auto topic = deleted_topics_.find(topic_of(place.partition));
-  if (topic != deleted_topics_.end() && place.fact < topic->second)
+  // A sink takes its position along into the next topic of that name.
+  if (topic != deleted_topics_.end() && (place.fact < topic->second || was_put(place)))
     return Excuse{format("topic {} was deleted before the sink had read them", topic->first),
                   "K-CTL-17"};
   if (was_put(place)) return skipped_.excuse(place.partition, place.offset);
