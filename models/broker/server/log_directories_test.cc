@@ -36,7 +36,7 @@ class LogDirectories : public ::testing::Test {
   sim::Disk& disk() { return cluster.simulation.node("broker-1").disk(); }
   /// The directory of t-0.
   void fail_first(RawClient& client) {
-    (void)disk().fail_writes({.path = sim::PathPattern("/one/t-0/*")});
+    (void)disk().fail_writes({.path = {"/one/t-0/*"}});
     EXPECT_EQ(client.produce_at(BrokerId(1), t0, {"lost"}).error_code,
               ErrorCode::kafka_storage_error);
     client.node().sleep_for(1s);
@@ -59,6 +59,7 @@ TEST_F(LogDirectories, ALogGoesWhereFewestAre) {  // K-LOG-17, K-LOG-20
   });
 }
 
+// K-API-0g.
 TEST_F(LogDirectories, WhatWasInOneThatFailsGoesElsewhereAndTheRestStays) {  // K-CTL-19
   run([&](RawClient& client) {
     fail_first(client);
@@ -116,7 +117,7 @@ TEST_F(LogDirectories, ADeletedTopicIsGoneAtOnceAndItsNameIsTakenUntilTheyAreBac
 TEST_F(LogDirectories, ABrokerEndsWithItsLastOne) {
   run([&](RawClient& client) {
     fail_first(client);
-    (void)disk().fail_writes({.path = sim::PathPattern("/two/t-1/*")});
+    (void)disk().fail_writes({.path = {"/two/t-1/*"}});
     (void)client.produce_at(BrokerId(1), t1, {"lost"});
     client.node().sleep_for(60s);
 
