@@ -84,6 +84,7 @@ TEST(ClientTools, TellOfTopicsAsTheRealOneDoes) { expect_recorded("kafka-topics.
 
 TEST(ClientTools, ReadAndWriteAsTheRealOnesDo) { expect_recorded("console.txt"); }
 
+// K-OPS-71, K-OPS-72.
 TEST(ClientTools, DealWithGroupsAsTheRealOneDoes) { expect_recorded("kafka-consumer-groups.txt"); }
 
 TEST(ClientTools, ChangeSettingsAndLeadersAsTheRealOnesDo) { expect_recorded("settings.txt"); }

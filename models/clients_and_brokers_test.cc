@@ -121,6 +121,7 @@ TEST_F(ClientsAndBrokers, WhatIsTooLargeForABrokerFitsWhenItIsCompressed) {  // 
   });
 }
 
+// K-LOG-18.
 TEST_F(ClientsAndBrokers, AndIsTooLargeAgainWhereTheBrokerUnpacksIt) {
   run("message.max.bytes=500\ncompression.type=uncompressed", [](sim::Node& node) {
     auto producer = Producer::create(node, with({{"compression.type", "lz4"}}));

@@ -69,6 +69,7 @@ TEST(Accumulator, FillsBatchesByWhatItHasLearntOfTheirCompression) {  // K-PRD-1
   EXPECT_EQ(counts, (std::vector{15, 17, 20, 24, 29}));
 }
 
+// K-PRD-10.
 TEST(Accumulator, GathersRecordsUntilTheBatchIsFull) {
   Fixture f;
   f.append(t0, 20);
@@ -87,6 +88,7 @@ TEST(Accumulator, GivesALargeRecordABatchOfItsOwn) {
   EXPECT_EQ(f.accumulator.queued_batches(t0), 3);
 }
 
+// K-PRD-11.
 TEST(Accumulator, LingersUnlessFullOrFollowedOrFlushed) {
   auto settings = config();
   settings.linger = 50ms;
@@ -102,6 +104,7 @@ TEST(Accumulator, LingersUnlessFullOrFollowedOrFlushed) {
   EXPECT_EQ(f.ready(), f.now);
 }
 
+// K-PRD-12.
 TEST(Accumulator, DrainsOneBatchAPartitionUpToTheRequestSize) {
   auto settings = config();
   settings.max_request_size = 250;
@@ -170,6 +173,7 @@ TEST(Accumulator, FailsWhatIsNot) {
   EXPECT_FALSE(effects.done[0].is_indeterminate);
 }
 
+// K-PRD-16.
 TEST(Accumulator, CallsAFailureIndeterminateAfterALostAnswer) {
   auto settings = config();
   settings.enable_idempotence = false;
@@ -215,6 +219,7 @@ TEST(Accumulator, WithOneRequestInFlightKeepsTheOrder) {
   EXPECT_EQ(f.drain()[0], first);
 }
 
+// K-PRD-14.
 TEST(Accumulator, SplitsABatchThatIsTooLarge) {
   Fixture f;
   f.append(t0, 8);
@@ -271,6 +276,7 @@ TEST(IdempotentProducer, WaitsForItsIdentity) {
   EXPECT_TRUE(accumulator.drain(broker, {{t0, LeaderEpoch{1}}}, Instant{}).empty());
 }
 
+// K-PRD-21.
 TEST(IdempotentProducer, NumbersRecordsPerPartition) {
   Fixture f;
   f.append(t0, 20);
@@ -284,6 +290,7 @@ TEST(IdempotentProducer, NumbersRecordsPerPartition) {
   EXPECT_EQ(f.numbers(second[0]), "0:" + std::to_string(f.accumulator.find(first[0])->count()));
 }
 
+// K-PRD-22.
 TEST(IdempotentProducer, RetriesInTheOrderOfSequences) {
   Fixture f;
   f.append(t0, 20);
@@ -303,6 +310,7 @@ TEST(IdempotentProducer, RetriesInTheOrderOfSequences) {
   EXPECT_EQ(f.drain()[0], second);
 }
 
+// K-PRD-23.
 TEST(IdempotentProducer, TakesADuplicateForASuccessAtAnUnknownOffset) {
   Fixture f;
   f.append(t0);

@@ -139,6 +139,7 @@ TEST(Admin, TellsWhichPartitionsMove) {
   });
 }
 
+// K-OPS-75.
 TEST(Admin, AsksTheCoordinatorToDeleteGroupsAndTheirOffsets) {
   sim::Simulation simulation;
   FakeCluster cluster(simulation, 2);

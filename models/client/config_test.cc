@@ -51,6 +51,7 @@ TEST(ProducerConfigs, ComplainInKafkasWords) {
             "Invalid url in bootstrap.servers: nowhere");
 }
 
+// K-PRD-20.
 TEST(ProducerConfigs, ConflictsSwitchIdempotenceOffUnlessItWasAskedFor) {
   EXPECT_FALSE(parse_producer_config(with({{"acks", "1"}}))->enable_idempotence);
   EXPECT_EQ(producer_complaint({{"acks", "1"}, {"enable.idempotence", "true"}}),

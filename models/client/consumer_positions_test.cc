@@ -58,6 +58,7 @@ TEST(ConsumerPositions, BeginAtTheCommittedOffset) {
   EXPECT_EQ(f.positions.take_changes()[0].why, "committed");
 }
 
+// K-CON-6.
 TEST(ConsumerPositions, ResetByPolicyWithoutACommittedOffset) {
   Fixture f(OffsetReset::latest);
   f.positions.on_committed(t0, std::nullopt);
@@ -98,6 +99,7 @@ TEST(ConsumerPositions, PassOverWhatLiesBeforeThemInABatch) {
   EXPECT_EQ(f.taken(), "5 6 ");
 }
 
+// K-LOG-10.
 TEST(ConsumerPositions, PassOverControlBatches) {
   Fixture f;
   f.place(0);
@@ -137,6 +139,7 @@ TEST(ConsumerPositions, KeepTheirRecordsWhilePaused) {
   EXPECT_TRUE(f.positions.fetchable().empty());
 }
 
+// K-CON-11.
 TEST(ConsumerPositions, SeekingDropsTheBuffer) {
   Fixture f;
   f.place(0);
@@ -146,6 +149,7 @@ TEST(ConsumerPositions, SeekingDropsTheBuffer) {
   EXPECT_FALSE(f.positions.has_records());
 }
 
+// K-OPS-64.
 TEST(ConsumerPositions, OutOfRangeResetsByPolicy) {
   Fixture f;
   f.place(99);

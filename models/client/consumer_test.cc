@@ -122,6 +122,7 @@ std::string poll_values(Consumer& consumer, std::size_t count) {
   return text;
 }
 
+// K-CON-1.
 TEST(Consumer, JoinsItsGroupAndReadsFromTheBeginning) {
   Fixture f;
   f.run([&](sim::Node& node) {
@@ -149,6 +150,7 @@ TEST(Consumer, ReadsOnFromTheCommittedOffset) {
   });
 }
 
+// K-CON-8.
 TEST(Consumer, CommitsWhatEarlierPollsReturned) {
   Fixture f;
   f.run([&](sim::Node& node) {
@@ -213,6 +215,7 @@ TEST(Consumer, CommitsOnCloseAndLeaves) {
   EXPECT_EQ(f.group.leaves, 1);
 }
 
+// K-CON-9.
 TEST(Consumer, CommitSyncRetriesWhatCanBeRetried) {
   Fixture f;
   f.group.commit_error = ErrorCode::coordinator_load_in_progress;
@@ -261,6 +264,7 @@ TEST(Consumer, CommitsInOrderWhetherItWaitsOrNot) {
   });
 }
 
+// K-CON-4.
 TEST(Consumer, AFencedGenerationFailsTheCommitAndLosesThePartitions) {
   Fixture f;
   f.run([&](sim::Node& node) {

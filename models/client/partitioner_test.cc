@@ -7,6 +7,7 @@
 namespace logquake::kafka {
 namespace {
 
+// K-PRD-2.
 TEST(Murmur2, HasTheCheckValuesOfTheSpec) {
   EXPECT_EQ(murmur2(view_of("21")), -973932308);
   EXPECT_EQ(murmur2(view_of("foobar")), -790332482);
@@ -16,6 +17,7 @@ TEST(Murmur2, HasTheCheckValuesOfTheSpec) {
   EXPECT_EQ(murmur2(view_of("abc")), 479470107);
 }
 
+// K-PRD-1.
 TEST(Partitioner, KeepsAKeyOnItsPartition) {
   EXPECT_EQ(partition_for_key(view_of("21"), 3), (-973932308 & 0x7fffffff) % 3);
   EXPECT_EQ(partition_for_key(view_of(""), 1), 0);

@@ -47,6 +47,7 @@ TEST(RangeAssignor, PassesOverTopicsThatDoNotExist) {
   EXPECT_EQ(printed(assign_ranges({}, {{"a", {}, {"t"}}})), "a:\n");
 }
 
+// K-ASG-2.
 TEST(RangeAssignor, PutsStaticMembersFirstByInstance) {
   const auto assignments = assign_ranges(
       {{"t", 3}}, {{"a", {}, {"t"}}, {"z", "instance-1", {"t"}}, {"y", "instance-2", {"t"}}});

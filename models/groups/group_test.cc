@@ -11,6 +11,7 @@ using Story = testing::GroupStory;
 
 constexpr ErrorCode none = ErrorCode::none;
 
+// K-GRP-10.
 TEST(Group, TheAssignmentIsStoredBeforeAnybodySeesIt) {
   Story story;
   story.join({.id = "a"});
@@ -60,6 +61,7 @@ TEST(Group, AStableGroupAnswersSyncFromMemory) {
   EXPECT_EQ(story.synced(story.sync("a"))->assignment, to_bytes("all"));
 }
 
+// K-API-14.
 TEST(Group, SyncsAreCheckedInOrder) {
   Story story;
   story.settle({"a"});
@@ -78,6 +80,7 @@ TEST(Group, SyncsAreCheckedInOrder) {
             ErrorCode::inconsistent_group_protocol);
 }
 
+// K-GRP-12.
 TEST(Group, ASilentMemberLosesItsSession) {
   Story story;
   story.settle({"a", "b"});
@@ -91,6 +94,7 @@ TEST(Group, ASilentMemberLosesItsSession) {
   EXPECT_EQ(story.group.state(), GroupState::preparing_rebalance);
 }
 
+// K-GRP-11.
 TEST(Group, MembersThatDoNotSyncAreRemoved) {
   Story story;
   story.join({.id = "a"});
@@ -108,6 +112,7 @@ TEST(Group, MembersThatDoNotSyncAreRemoved) {
   EXPECT_EQ(story.group.state(), GroupState::preparing_rebalance);
 }
 
+// K-GRP-14.
 TEST(Group, TheLastMemberLeavesAnEmptyGroupBehind) {
   Story story;
   story.settle({"a"});
@@ -156,6 +161,7 @@ TEST(Group, CommitsAreCheckedAgainstMembershipAndGeneration) {
   EXPECT_EQ(check("a", 1), none);  // in PreparingRebalance, too
 }
 
+// K-GRP-17.
 TEST(Group, WhoWaitsHearsThatTheCoordinatorMoved) {
   Story story;
   story.join({.id = "a"});

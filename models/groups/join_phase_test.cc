@@ -101,6 +101,7 @@ TEST(JoinPhase, ThePendingIdKeepsARebalanceOpen) {
   EXPECT_NE(story.joined(rejoin), nullptr);
 }
 
+// K-API-12.
 TEST(JoinPhase, ANewMemberBeginsARebalanceAndTheOthersHearOfIt) {
   Story story;
   story.settle({"a"});
@@ -213,6 +214,7 @@ TEST(JoinPhase, ATieGoesToTheSmallestName) {
   EXPECT_EQ(story.joined(second)->protocol_name, "range");
 }
 
+// K-API-11.
 TEST(JoinPhase, MembersWithoutACommonProtocolAreRefused) {
   Story story;
   story.join({.id = "a", .protocol = "range"});
@@ -223,6 +225,7 @@ TEST(JoinPhase, MembersWithoutACommonProtocolAreRefused) {
   EXPECT_EQ(story.joined(stranger)->generation_id, no_generation);
 }
 
+// K-GRP-16.
 TEST(JoinPhase, AFullGroupRefusesMore) {
   Story story({.max_size = 1});
   story.settle({"a"});

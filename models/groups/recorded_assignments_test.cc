@@ -33,6 +33,7 @@ std::string as_recorded(const Assignments& assignments) {
   return text;
 }
 
+// K-ASG-4, K-ASG-6.
 TEST(Assignors, AnswerAsThoseOfTheJavaClient) {
   std::ifstream file(std::string(LOGQUAKE_SOURCE_DIR) + "/models/groups/testdata/assignments.tsv");
   std::map<std::string, int> asked;

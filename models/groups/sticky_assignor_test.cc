@@ -72,6 +72,7 @@ TEST(StickyAssignor, KeepsNoPartitionThatIsGone) {
 
 // Drawn groups whose members want any topics: each partition has one owner who wants it, nobody
 // could take one from a member that has two more, and a second round changes nothing.
+// K-INV-68.
 TEST(StickyAssignor, IsCompleteEvenAndStable) {
   sim::Random random(11);
   for (int round = 0; round < 400; ++round) {

@@ -7,6 +7,7 @@
 namespace logquake::kafka {
 namespace {
 
+// K-ASG-1.
 TEST(ConsumerSubscriptions, HaveTheBytesOfVersionOne) {
   const ConsumerSubscription subscription{{"ab"}, {{"ab", 3}}};
 

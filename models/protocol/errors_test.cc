@@ -5,6 +5,7 @@
 namespace logquake::kafka {
 namespace {
 
+// K-ERR-1.
 TEST(ErrorCodes, CarryTheNumbersAndNamesOfTheWire) {
   EXPECT_EQ(static_cast<int>(ErrorCode::not_leader_or_follower), 6);
   EXPECT_EQ(name_of(ErrorCode::not_leader_or_follower), "NOT_LEADER_OR_FOLLOWER");
@@ -12,6 +13,7 @@ TEST(ErrorCodes, CarryTheNumbersAndNamesOfTheWire) {
   EXPECT_EQ(name_of(ErrorCode::unknown_server_error), "UNKNOWN_SERVER_ERROR");
 }
 
+// K-ERR-3.
 TEST(ErrorCodes, AreRetriableAsTheErrorTableSays) {
   EXPECT_TRUE(is_retriable(ErrorCode::not_enough_replicas));
   EXPECT_TRUE(is_retriable(ErrorCode::not_coordinator));
@@ -26,6 +28,7 @@ TEST(ErrorCodes, RefreshMetadataWhereTheErrorTableSaysSo) {
   EXPECT_FALSE(refreshes_metadata(ErrorCode::unknown_leader_epoch));
 }
 
+// K-ERR-2.
 TEST(ErrorCodes, UnknownNumbersAreUnknownServerErrors) {
   EXPECT_EQ(error_code(5), ErrorCode::leader_not_available);
   EXPECT_EQ(error_code(12345), ErrorCode::unknown_server_error);

@@ -69,6 +69,7 @@ TEST(Election, FollowsTheTableOfKRep40And41) {
   }
 }
 
+// K-CTL-16.
 TEST(Election, BeginsWithTheFirstLiveReplica) {
   const auto first = initial_state(ids({3, 1, 2}), ids({1, 2}));
 
@@ -179,6 +180,7 @@ TEST(Controller, LeavesTopicsThatAreBeingDeletedAlone) {
   EXPECT_EQ(controller.deletable_topics(), std::vector<std::string>{"t"}) << "for those who live";
 }
 
+// K-CTL-11.
 TEST(Controller, DeletesReplicasWithTheEpochThatIsAlwaysNewer) {
   auto controller = controller_of_three();
   controller.set_state(t0, {BrokerId(1), LeaderEpoch(5), ids({1, 2, 3}), ControllerEpoch(4), 9});

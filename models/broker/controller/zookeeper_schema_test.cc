@@ -7,6 +7,7 @@ namespace {
 
 constexpr WallTime noon{std::chrono::seconds(1'700'000'000)};
 
+// K-CTL-1.
 TEST(ZookeeperSchema, NamesTheZnodesAsKafkaDoes) {
   EXPECT_EQ(znode::broker(BrokerId(2)), "/brokers/ids/2");
   EXPECT_EQ(znode::partition_state({"orders", 3}), "/brokers/topics/orders/partitions/3/state");

@@ -311,6 +311,7 @@ bool former_controller_is_fenced(std::set<std::string, std::less<>> defects) {
 }
 
 // The former leader's session is as good as ever: only the version that its writes name stops it.
+// K-CTL-5.
 TEST(Fencing, StopsAControllerThatDoesNotKnowOfItsSuccessor) {  // Z-KZ-6, Z-KZ-11, Z-RC-3
   EXPECT_TRUE(former_controller_is_fenced({}));
   EXPECT_FALSE(former_controller_is_fenced({std::string(no_controller_epoch_check.name)}));

@@ -166,6 +166,7 @@ TEST(GroupCoordinator, TwoMembersShareAGeneration) {
   });
 }
 
+// K-OFS-6.
 TEST(GroupCoordinator, ANewCoordinatorKnowsOffsetsAndMembers) {
   with_broker([](Broker& broker) {
     const auto joined = join(broker, alice);
@@ -212,6 +213,7 @@ TEST(GroupCoordinator, AnOverlookedLeadershipIsNotLoaded) {
   });
 }
 
+// K-API-8.
 TEST(GroupCoordinator, CommitsAreRefusedAsKafkaDoes) {
   with_broker([](Broker& broker) {
     const JoinGroupResponse stranger{.generation_id = Generation{3}, .member_id = "x"};
@@ -237,6 +239,7 @@ TEST(GroupCoordinator, CommitsAreRefusedAsKafkaDoes) {
   });
 }
 
+// K-OFS-5.
 TEST(GroupCoordinator, AppendErrorsAreTranslated) {
   with_broker([](Broker& broker) {
     const auto with_failure = [&](ErrorCode failure) {

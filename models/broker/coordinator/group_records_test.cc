@@ -5,6 +5,7 @@
 namespace logquake::kafka {
 namespace {
 
+// K-OFS-2, K-OFS-3.
 TEST(GroupRecords, AnOffsetHasTheBytesOfKafkasSchema) {
   const auto record = offset_record({"g", {"t", 2}},
                                     CommittedOffset{.offset = Offset{5},
@@ -26,6 +27,7 @@ TEST(GroupRecords, AnOffsetHasTheBytesOfKafkasSchema) {
             "00000000000003e8");
 }
 
+// K-OFS-4.
 TEST(GroupRecords, AGroupHasTheBytesOfKafkasSchema) {
   const auto record = group_record(
       "g",

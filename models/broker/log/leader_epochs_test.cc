@@ -17,6 +17,7 @@ constexpr EpochEnd end(std::int32_t epoch, std::int64_t offset) {
   return {LeaderEpoch{epoch}, Offset{offset}};
 }
 
+// K-LOG-61.
 TEST(LeaderEpochs, AnEpochWithoutRecordsIsNoted) {
   auto cache = epochs({at(1, 0)});
 
@@ -38,6 +39,7 @@ TEST(LeaderEpochs, AppendsOfTheSameEpochChangeNothing) {
   EXPECT_EQ(cache.entries(), (std::vector{at(3, 5)}));
 }
 
+// K-LOG-62.
 TEST(LeaderEpochs, AnswersWhereAnEpochEnded) {
   const auto cache = epochs({at(2, 10), at(4, 20), at(7, 30)});
   const Offset log_end{35};
@@ -51,6 +53,7 @@ TEST(LeaderEpochs, AnswersWhereAnEpochEnded) {
   EXPECT_EQ(LeaderEpochs{}.end_offset_for(LeaderEpoch{0}, log_end), EpochEnd{});
 }
 
+// K-LOG-63.
 TEST(LeaderEpochs, TruncationRemovesTheEpochsThatStartThereOrLater) {
   auto cache = epochs({at(2, 10), at(4, 20), at(7, 30)});
 

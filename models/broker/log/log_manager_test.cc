@@ -223,6 +223,7 @@ TEST(LogManager, ARemovedLogIsGoneAndItsNameFree) {
              }}});
 }
 
+// K-REC-6.
 TEST(LogManager, AnEmptyDiskIsAnEmptyBroker) {
   run_lives({{[](sim::Node&, LogManager& logs) {
     ASSERT_TRUE(logs.load());

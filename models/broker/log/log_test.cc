@@ -27,6 +27,7 @@ ErrorCode code_of(const Result<Appended, AppendError>& outcome) {
   return outcome.ok() ? ErrorCode::none : outcome.error().code;
 }
 
+// K-LOG-15.
 TEST(Log, ALeaderGivesDenseOffsetsAndItsEpoch) {
   run_program([](sim::Node& node) {
     Bench bench(node);
@@ -45,6 +46,7 @@ TEST(Log, ALeaderGivesDenseOffsetsAndItsEpoch) {
   });
 }
 
+// K-REP-12.
 TEST(Log, ReadsStopBelowTheirUpperBound) {
   run_program([](sim::Node& node) {
     Bench bench(node);
@@ -92,6 +94,7 @@ TEST(Log, ReadsOutsideItAreRefused) {
   });
 }
 
+// K-REP-15.
 TEST(Log, AFollowerKeepsItsLeadersBytes) {
   run_program([](sim::Node& node) {
     Bench leader(node);
@@ -187,6 +190,7 @@ TEST(Log, LogAppendTimeIsTheBrokersWallClock) {
   });
 }
 
+// K-LOG-24.
 TEST(Log, RollsWhenASegmentIsFull) {
   run_program([](sim::Node& node) {
     Bench bench(node, {.segment_bytes = 200});
@@ -216,6 +220,7 @@ TEST(Log, RollsWhenItsRecordsAreFarApartInTime) {
   });
 }
 
+// K-REC-1.
 TEST(Log, FlushMessagesMakesEachAppendDurable) {
   run_program([](sim::Node& node) {
     Bench bench(node, {.flush_messages = 1});
@@ -284,6 +289,7 @@ TEST(Log, RestartsEmptyAtAnyOffset) {
   });
 }
 
+// K-LOG-30, K-LOG-32.
 TEST(Log, TheHighWatermarkStaysInsideTheLog) {
   run_program([](sim::Node& node) {
     Bench bench(node);
@@ -299,6 +305,7 @@ TEST(Log, TheHighWatermarkStaysInsideTheLog) {
   });
 }
 
+// K-API-2a.
 TEST(Log, FindsOffsetsByTimestamp) {
   run_program([](sim::Node& node) {
     Bench bench(node);
@@ -314,6 +321,7 @@ TEST(Log, FindsOffsetsByTimestamp) {
   });
 }
 
+// K-INV-22.
 TEST(Log, RetentionBySizeStopsAtTheHighWatermark) {
   run_program([](sim::Node& node) {
     Bench bench(node, {.retention_bytes = 0, .segment_bytes = 100});
@@ -358,6 +366,7 @@ TEST(Log, ACompactedLogIsNotDeletedByAge) {
   });
 }
 
+// K-LOG-14.
 TEST(Log, RefusesBatchesInTheOrderOfTheChecks) {
   run_program([](sim::Node& node) {
     Bench bench(node,

@@ -61,6 +61,7 @@ TEST(ProducerStates, ANewEpochBeginsAtZero) {
   EXPECT_EQ(code_of(states, {.sequence = 0, .epoch = 2}), ErrorCode::none);
 }
 
+// K-LOG-42.
 TEST(ProducerStates, FenceAnOlderEpoch) {
   ProducerStates states;
   states.apply(batch({.epoch = 2}));
@@ -68,6 +69,7 @@ TEST(ProducerStates, FenceAnOlderEpoch) {
   EXPECT_EQ(code_of(states, {.sequence = 1, .epoch = 1}), ErrorCode::invalid_producer_epoch);
 }
 
+// K-LOG-40.
 TEST(ProducerStates, RecogniseTheLastFiveBatches) {
   ProducerStates states;
   for (int i = 0; i < 6; ++i) states.apply(batch({.sequence = i, .offset = 100 + i}));

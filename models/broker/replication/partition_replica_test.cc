@@ -57,6 +57,7 @@ Bench leader(std::int64_t log_end, std::vector<BrokerId> isr = all, ReplicaRules
   return bench;
 }
 
+// K-REP-13.
 TEST(PartitionReplica, HoldsTheHighWatermarkUntilEveryMemberHasFetched) {
   auto bench = leader(10);
 
@@ -65,6 +66,7 @@ TEST(PartitionReplica, HoldsTheHighWatermarkUntilEveryMemberHasFetched) {
   EXPECT_EQ(bench.fetch(b3, 10).high_watermark, Offset(10));
 }
 
+// K-REP-25.
 TEST(PartitionReplica, NeverLowersTheLeadersHighWatermark) {
   auto bench = leader(10);
   bench.fetch(b2, 10);
@@ -133,6 +135,7 @@ TEST(PartitionReplica, DropsAMemberThatHasNotCaughtUpForLagTime) {
   EXPECT_EQ(bench.check_lag().propose, (IsrProposal{{b1, b2}, LeaderEpoch(5), 7}));
 }
 
+// K-REP-14.
 TEST(PartitionReplica, CountsAsCaughtUpAtTheFetchBeforeWhenTheEndOfThenIsReached) {
   auto bench = leader(10);
   bench.now = at(1s);
@@ -151,6 +154,7 @@ TEST(PartitionReplica, CountsAsCaughtUpAtTheFetchBeforeWhenTheEndOfThenIsReached
   EXPECT_EQ(bench.check_lag().propose, (IsrProposal{{b1, b3}, LeaderEpoch(5), 7}));
 }
 
+// K-ISR-4.
 TEST(PartitionReplica, ProposesOneChangeAtATime) {
   auto bench = leader(10, {b1});
 
@@ -160,6 +164,7 @@ TEST(PartitionReplica, ProposesOneChangeAtATime) {
   EXPECT_EQ(bench.check_lag().propose, std::nullopt);
 }
 
+// K-REP-21, K-REP-23.
 TEST(PartitionReplica, CountsPendingRemovalsUntilTheyAreStored) {
   auto bench = leader(10);
   bench.now = at(1s);
@@ -175,6 +180,7 @@ TEST(PartitionReplica, CountsPendingRemovalsUntilTheyAreStored) {
   EXPECT_EQ(bench.rules.isr(), (std::vector{b1, b2}));
 }
 
+// K-ISR-7.
 TEST(PartitionReplica, GoesBackToTheCommittedSetWhenAProposalIsRefused) {
   auto bench = leader(10, {b1, b2});
   const auto expand = bench.fetch(b3, 10);
@@ -238,6 +244,7 @@ TEST(PartitionReplica, RefusesToAcknowledgeOnceTooFewAreLeft) {
   EXPECT_EQ(bench.acknowledge(10, 5), ErrorCode::not_enough_replicas_after_append);
 }
 
+// K-REP-4, K-OPS-32.
 TEST(PartitionReplica, AcknowledgesNothingAppendedBeforeItLostTheLead) {
   auto bench = leader(10);
   bench.rules.become_follower(led_by(b2, 6, all, 8));
@@ -288,6 +295,7 @@ TEST(PartitionReplica, ServesNoLatestOffsetBeforeItsEpochIsCommitted) {
   EXPECT_TRUE(bench.rules.serves_latest(bench.high_watermark));
 }
 
+// K-REP-3.
 TEST(PartitionReplica, AcceptsNoStateOlderThanItsOwnIsrChange) {
   auto bench = leader(10, {b1, b2});
   const auto expand = bench.fetch(b3, 10);

@@ -12,6 +12,7 @@ using testing::t0;
 using testing::TestCluster;
 using testing::with_topic;
 
+// K-API-3c.
 TEST(BrokerAdmin, CreatesATopicThatIsAskedFor) {
   TestCluster cluster({}, 3, {{"num.partitions", "2"}, {"default.replication.factor", "3"}});
 
@@ -26,6 +27,7 @@ TEST(BrokerAdmin, CreatesATopicThatIsAskedFor) {
   });
 }
 
+// K-OFS-1.
 TEST(BrokerAdmin, MakesInternalTopicsAsTheirOwnSettingsSay) {
   TestCluster cluster({}, 3, {{"transaction.state.log.num.partitions", "4"}});
 

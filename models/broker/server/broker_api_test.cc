@@ -37,6 +37,7 @@ ListOffsetsPartitionResult list_offset(RawClient& client, BrokerId broker, Times
   return client.call(broker, std::move(request))->topics.front().partitions.front();
 }
 
+// K-API-0f.
 TEST(BrokerApi, AdvertisesOnlyWhatItServes) {
   with_topic([](RawClient& client, BrokerId leader) {
     const auto response = client.call(leader, ApiVersionsRequest{});
@@ -184,6 +185,7 @@ TEST(BrokerApi, FencesReadersByLeaderEpoch) {
   });
 }
 
+// K-API-2a.
 TEST(BrokerApi, FindsOffsetsByTimestamp) {
   with_topic([](RawClient& client, BrokerId leader) {
     client.produce(t0, {"a", "b"});
@@ -196,6 +198,7 @@ TEST(BrokerApi, FindsOffsetsByTimestamp) {
 }
 
 // The second replica leads and has a record of which nobody knows yet whether it is committed.
+// K-API-2b, K-OPS-33.
 TEST(BrokerApi, NamesNoOffsetWhileTheHighWatermarkLags) {  // K-REP-24
   TestCluster cluster({}, 3, {{"zookeeper.session.timeout.ms", "6000"}});
   cluster.run([&](RawClient& client) {
@@ -242,6 +245,7 @@ TEST(BrokerApi, NamesNoOffsetWhileTheHighWatermarkLags) {  // K-REP-24
   });
 }
 
+// K-API-23.
 TEST(BrokerApi, TellsWhereAnEpochEnds) {
   with_topic([](RawClient& client, BrokerId leader) {
     client.produce(t0, {"a", "b"});
@@ -256,6 +260,7 @@ TEST(BrokerApi, TellsWhereAnEpochEnds) {
   });
 }
 
+// K-API-1f.
 TEST(BrokerApi, ReturnsOutOfRangeBeyondTheEnd) {
   with_topic([](RawClient& client, BrokerId leader) {
     client.produce(t0, {"a"});
@@ -368,6 +373,7 @@ TEST(BrokerApi, SaysOnceWhyAGroupHasNoCoordinator) {  // K-API-10
   EXPECT_EQ(refused[0].setting, "offsets.topic.replication.factor");
 }
 
+// K-INV-44.
 TEST(BrokerApi, HandsOutEveryProducerIdOnce) {
   with_topic([](RawClient& client, BrokerId) {
     std::set<ProducerId> ids;

@@ -65,6 +65,7 @@ TEST(Broker, KeepsWhatItAcknowledgedWhenTheLeaderCrashes) {
 
 // Whoever leads after a clean stop does so before the broker is gone: nobody waits for a session to
 // expire (K-CTL-14, K-REC-3).
+// K-OPS-2, K-OPS-3.
 TEST(Broker, HandsItsLeadershipsOverBeforeItStops) {
   TestCluster cluster({}, 3,
                       {{"min.insync.replicas", "2"}, {"controlled.shutdown.enable", "true"}});
@@ -115,6 +116,7 @@ TEST(Broker, LeadsOnUntilItIsGoneWithoutControlledShutdown) {
 
 // What Kafka 3.7.0 does: the broker shuts down, and its supervisor starts it until the old session
 // has ended (K-CTL-3).
+// K-OPS-6.
 TEST(Broker, ExitsWhileItsOldSessionHoldsItsZnode) {
   TestCluster cluster;
   std::vector<std::string> refused;

@@ -108,6 +108,7 @@ TEST(MorePartitions, ServeAsSoonAsTheAnswerIsThere) {  // K-OPS-10, K-OPS-11
 
 // ---- elections ----
 
+// K-OPS-30, K-OPS-31.
 TEST(ElectionByHand, GivesThePreferredReplicaItsPlaceBack) {  // K-REP-42
   TestCluster cluster({}, 3, {{"auto.leader.rebalance.enable", "false"}});
   cluster.run([&](RawClient& client) {

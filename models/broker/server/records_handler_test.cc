@@ -25,6 +25,7 @@ DeleteRecordsPartitionResult delete_records(RawClient& client, const TopicPartit
   return client.call(leader, request)->topics.front().partitions.front();
 }
 
+// K-OPS-60.
 TEST(DeletedRecords, AreGoneFromEveryReplica) {  // K-LOG-33, K-OPS-61
   with_topic([](RawClient& client, BrokerId leader) {
     client.produce(t0, {"a"});
@@ -42,6 +43,7 @@ TEST(DeletedRecords, AreGoneFromEveryReplica) {  // K-LOG-33, K-OPS-61
   });
 }
 
+// K-API-21.
 TEST(DeletedRecords, AreRefusedAsByTheRealBroker) {  // K-LOG-34
   with_topic([](RawClient& client, BrokerId) {
     client.produce(t0, {"a"});

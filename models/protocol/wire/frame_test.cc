@@ -18,6 +18,7 @@ RequestEnvelope request(Request body, std::int16_t version) {
   return {Request::api_key, CorrelationId{3}, "me", std::move(body), version};
 }
 
+// K-WIRE-1, K-WIRE-2.
 TEST(Frames, HoldHeaderAndBody) {
   const HeartbeatRequest beat{"g", Generation{4}, "m"};
 
@@ -44,6 +45,7 @@ TEST(Frames, HoldHeaderAndBody) {
   EXPECT_EQ(read.api_version, 4);
 }
 
+// K-WIRE-10.
 TEST(Frames, RefuseAValueThatTheVersionLacks) {
   const HeartbeatRequest beat{"g", Generation{4}, "m", "an instance"};
 
@@ -91,6 +93,7 @@ TEST(Frames, SayWhereTheyBreakOff) {
 }
 
 // A tag that only a later version has is an error, as it is for Kafka; an unknown one is skipped.
+// K-WIRE-6.
 TEST(Frames, KnowTheVersionsOfTags) {
   auto bytes = encode_request(request(FetchRequest{}, 12)).value();
   const auto with_tag = [&](std::uint8_t tag) {
@@ -105,6 +108,7 @@ TEST(Frames, KnowTheVersionsOfTags) {
 }
 
 // K-API-18: the client asked in a version that the broker lacks.
+// K-WIRE-3.
 TEST(Frames, ApiVersionsAreAnsweredInVersionZero) {
   ApiVersionsResponse refusal{ErrorCode::unsupported_version, {{ApiKey::api_versions, 0, 3}}};
   const auto bytes = encode_response({CorrelationId{1}, refusal}, ApiKey::api_versions, 0).value();

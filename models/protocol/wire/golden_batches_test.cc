@@ -46,6 +46,7 @@ std::string decoded(ByteView bytes) {
   return lines;
 }
 
+// K-LOG-19.
 TEST(GoldenBatches, HoldTheRecordsThatKafkaReads) {
   auto text = open_recording("batches.txt.gz");
   std::string what;

@@ -17,6 +17,7 @@ std::string varint_hex(std::int32_t value) {
   return to_hex(out.buffer());
 }
 
+// K-WIRE-5.
 TEST(Varints, AreZigZagInGroupsOfSeven) {
   EXPECT_EQ(varint_hex(0), "00");
   EXPECT_EQ(varint_hex(-1), "01");
@@ -72,6 +73,7 @@ TEST(Readers, SayWhatIsMissingWhere) {
   EXPECT_EQ(in.failure(), "byte 4: int32 needs 4 bytes, 2 are left");
 }
 
+// K-WIRE-4.
 TEST(Readers, RefuseImpossibleLengths) {
   Writer out;
   out.int32(-7);

@@ -26,6 +26,7 @@ RecordBatch sample() {
   return batch;
 }
 
+// K-LOG-3.
 TEST(RecordBatches, HaveTheBytesOfMagicTwo) {
   const auto bytes = encode(make_batch({record("k", "v", 16)})).value();
 
@@ -69,6 +70,7 @@ TEST(RecordBatches, ComeBackAsTheyWent) {
   EXPECT_EQ(decoded.header.record_count, 2);
 }
 
+// K-LOG-2.
 TEST(RecordBatches, TheLeaderRewritesOffsetAndEpochOutsideTheCrc) {
   auto bytes = encode(sample()).value();
   const auto crc = read_header(bytes)->crc;
@@ -95,6 +97,7 @@ TEST(RecordBatches, OtherRewritesComputeTheCrcAnew) {
   EXPECT_EQ(decoded.header.base_sequence, 100);
 }
 
+// K-LOG-7.
 TEST(RecordBatches, SequencesWrapToZero) {
   constexpr auto largest = std::numeric_limits<std::int32_t>::max();
 
@@ -114,6 +117,7 @@ TEST(RecordBatches, CompactedBatchesMayBeEmpty) {
   EXPECT_EQ(decoded.header.last_offset(), Offset{43});
 }
 
+// K-LOG-9.
 TEST(RecordBatches, ControlRecordsNameTheirType) {
   Writer key;
   key.int16(0);
@@ -123,6 +127,7 @@ TEST(RecordBatches, ControlRecordsNameTheirType) {
   EXPECT_EQ(control_type({0, std::nullopt, std::nullopt, {}}), std::nullopt);
 }
 
+// K-LOG-5.
 TEST(RecordBatches, AreCompressedAsTheirHeaderSays) {
   for (const auto codec :
        {Compression::gzip, Compression::snappy, Compression::lz4, Compression::zstd}) {
@@ -144,6 +149,7 @@ TEST(RecordBatches, OfAnotherCodecThanTheySayAreCorrupt) {
   EXPECT_TRUE(decode(bytes).is(ErrorCode::corrupt_message));
 }
 
+// K-LOG-11.
 TEST(RecordBatches, OfOldMagicAreRefused) {
   auto bytes = encode(sample()).value();
   bytes[16] = std::byte{1};
