@@ -57,8 +57,8 @@ TEST(WorkerPool, OutlivesWorkThatDies) {
 
 TEST(WorkerPool, EndsWorkThatHangs) {
   WorkerPool pool({.jobs = 2, .patience = 300ms}, [](std::uint64_t number) -> std::string {
-    while (number == 1) ::usleep(1000);
-    return "done";
+    if (number != 1) return "done";
+    for (;;) ::usleep(1000);
   });
 
   const auto results = results_of(pool, 4);
