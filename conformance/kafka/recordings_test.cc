@@ -22,7 +22,7 @@ TEST_P(KafkaRecording, IsWhatTheSimulatedBrokersAnswer) {
   ASSERT_GE(real.lines.size(), real.operations);
   EXPECT_EQ(compare_with_simulation(real), "");
 }
-INSTANTIATE_TEST_SUITE_P(Seeds, KafkaRecording, testing::Values(1, 2));
+INSTANTIATE_TEST_SUITE_P(Seeds, KafkaRecording, testing::Values(1, 8));
 
 TEST(KafkaRecordings, DoNotPassWithOneAnswerChanged) {
   auto real = recorded(1);

@@ -53,6 +53,14 @@ OffsetFetchPartitionResult position_of(const GroupEntry* entry, const TopicParti
   return result;
 }
 
+bool names_only_strangers(const OffsetCommitResponse& response) {
+  return !response.topics.empty() && std::ranges::all_of(response.topics, [](const auto& topic) {
+    return std::ranges::all_of(topic.partitions, [](const auto& result) {
+      return result.error_code == ErrorCode::unknown_topic_or_partition;
+    });
+  });
+}
+
 }  // namespace
 
 GroupOffsets::GroupOffsets(sim::Node& node, const BrokerConfig& config, GroupStore& groups,
@@ -109,6 +117,7 @@ std::vector<GroupOffsets::Commit> GroupOffsets::admit(const OffsetCommitRequest&
 OffsetCommitResponse GroupOffsets::commit(const OffsetCommitRequest& request) {
   OffsetCommitResponse response;
   auto commits = admit(request, response);
+  if (commits.empty() && names_only_strangers(response)) return response;  // no group is asked
   ErrorCode error = groups_.check(request.group_id, true);
   GroupEntry* entry = error == ErrorCode::none ? groups_.find(request.group_id) : nullptr;
   if (error == ErrorCode::none && entry == nullptr) {
