@@ -10,11 +10,11 @@
 
 namespace logquake::scenario {
 
-inline constexpr std::int64_t most_brokers = 9;  // chosen: beyond it nothing new happens
-inline constexpr std::int64_t most_zookeeper_servers =
-    7;                                                 // the largest that is of any use (Z-TQ-1)
-inline constexpr std::int64_t most_partitions = 1000;  // chosen: a small cluster's
-inline constexpr std::int64_t most_members = 100;      // chosen: more learn nothing new
+inline constexpr std::int64_t most_zookeeper_servers = 7;  // the largest of any use (Z-TQ-1)
+// Chosen: as far as benchmarks/growth measures.
+inline constexpr std::int64_t most_brokers = 90;
+inline constexpr std::int64_t most_partitions = 10'000;
+inline constexpr std::int64_t most_members = 1000;
 inline constexpr std::int64_t most_rounds = 1'000'000'000;
 inline constexpr std::int64_t most_keys = 1'000'000;
 inline constexpr std::int64_t most_value_bytes = 1'000'000;

@@ -52,6 +52,8 @@ struct PartitionLogs {
   /// Where some replica's log begins, if that is beyond `end`: who has no more than that has
   /// nothing of it, and begins anew there.
   std::optional<kafka::Offset> start_beyond(kafka::Offset end) const;
+  /// Below it no replica has anything left, and nobody need remember anything.
+  kafka::Offset lowest_start() const;
 };
 
 class ReplicaLogs {

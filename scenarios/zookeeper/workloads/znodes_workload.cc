@@ -84,9 +84,9 @@ class Znodes {
       if (set) versions_[path] = set->version;
       work.count(set);
     } else if (what == 5) {
-      const auto list =
-          work.client.children(random.chance({1, 2}) ? path : std::string(folder), watch);
-      if (list) tidy(work, list->names);
+      const auto parent = random.chance({1, 2}) ? path : std::string(folder);
+      const auto list = work.client.children(parent, watch);
+      if (list) tidy(work, parent, list->names);
       work.count(list);
     } else if (what == 6) {
       work.count(work.client.exists(path, watch));
@@ -98,12 +98,18 @@ class Znodes {
   }
 
   // Sequential nodes would fill the folder.
-  void tidy(ClientAtWork& work, const std::vector<std::string>& names) const {
-    constexpr std::size_t many = 12;  // chosen
+  void tidy(ClientAtWork& work, const std::string& parent,
+            const std::vector<std::string>& names) const {
+    constexpr std::size_t many = 12;  // chosen: some go
+    constexpr std::size_t too_many =
+        200;  // chosen: all go, or each look takes longer than the last
     if (names.size() <= many) return;
     for (const auto& name : names) {
-      if (name.ends_with("0") || name.ends_with("5"))
+      if (names.size() > too_many) {
+        work.count(work.client.remove(format("{}/{}", parent, name)));
+      } else if (name.ends_with("0") || name.ends_with("5")) {
         work.count(work.client.remove(format("{}/{}", folder, name)));
+      }
     }
   }
 
