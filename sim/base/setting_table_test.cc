@@ -40,10 +40,8 @@ TEST(SettingTable, TellsAllProblemsWithTheirPlacesInKafkasWords) {
           "1:6 Invalid value 0 for configuration size: Value must be at least 1",
           "2:6 Invalid value yes for configuration on: Expected value to be either true or false",
           "3:7 Invalid value 1.5 for configuration ratio: Value must be no more than 1",
-          "4:8 Invalid value compact, shred for configuration policy: String must be one of: "
-          "compact, delete",
-          "5:7 Invalid value new for configuration level: String must be one of (case "
-          "insensitive): CLASSIC, CONSUMER",
+          R"(4:8 Invalid value compact, shred for configuration policy: String must be one of: compact, delete)",
+          R"x(5:7 Invalid value new for configuration level: String must be one of (case insensitive): CLASSIC, CONSUMER)x",
           "6:1 size2: unknown setting; did you mean \"size\"?",
           "0:0 Missing required configuration \"where\" which has no default value."}));
 }

@@ -49,7 +49,7 @@ TEST(Latency, ThatIsExponentialHasItsMeanAndATail) {
   Duration sum{};
   for (const auto each : all) sum += each;
 
-  EXPECT_NEAR(static_cast<double>(sum.count() / 4000), 21e6, 1.5e6);
+  EXPECT_NEAR(static_cast<double>(sum.count()) / 4000, 21e6, 1.5e6);
   EXPECT_GT(all.back(), 100ms);
 }
 

@@ -175,10 +175,35 @@ TEST(Document, SaysWhatItFoundInPlaceOfAFile) {
 
 // Whatever the bytes: an answer or a problem with a place, never a crash.
 TEST(Document, SurvivesAnyMixtureOfItsOwnPieces) {
-  const std::vector<std::string> pieces{
-      "[",     "]",      "{",          "}",  "a",    ".",       "=",    ",",  "\"", "'",
-      "'''",   "\"\"\"", "\n",         "#",  "1",    "\\",      "true", " ",  "é",  "\xff",
-      "[[a]]", "1e9",    "1979-05-27", "\t", "\r\n", "\\u00e9", "inf",  "-0", "\0x"};
+  const std::vector<std::string> pieces{"[",
+                                        "]",
+                                        "{",
+                                        "}",
+                                        "a",
+                                        ".",
+                                        "=",
+                                        ",",
+                                        "\"",
+                                        "'",
+                                        "'''",
+                                        "\"\"\"",
+                                        "\n",
+                                        "#",
+                                        "1",
+                                        "\\",
+                                        "true",
+                                        " ",
+                                        "é",
+                                        "\xff",
+                                        "[[a]]",
+                                        "1e9",
+                                        "1979-05-27",
+                                        "\t",
+                                        "\r\n",
+                                        "\\u00e9",
+                                        "inf",
+                                        "-0",
+                                        std::string("\0x", 2)};
   for (std::uint64_t seed = 1; seed <= 4000; ++seed) {
     sim::Random random(seed);
     std::string text;
