@@ -207,14 +207,15 @@ Outcome<> TopicCreation::check_free(const std::string& name) {
 
 Outcome<CreatedTopic> TopicCreation::try_to_make(const CreatableTopic& wanted, bool validate_only,
                                                  bool automatic) {
-  if (auto reason = reason_against_topic_name(wanted.name)) {
-    return Error{ErrorCode::invalid_topic_exception, std::move(*reason)};
-  }
-  if (auto free = check_free(wanted.name); !free) return free.error();
+  // CreateTopics tells of replicas that cannot be placed before it tells of the name.
+  const auto bad_name = reason_against_topic_name(wanted.name);
+  if (bad_name && automatic) return Error{ErrorCode::invalid_topic_exception, *bad_name};
+  if (auto free = bad_name ? Outcome<>{} : check_free(wanted.name); !free) return free.error();
   const auto live = control_plane_.enrolled_brokers();
   if (!live) return live.error();
   auto assignment = assign(wanted, *live);
   if (!assignment) return assignment.error();
+  if (bad_name) return Error{ErrorCode::invalid_topic_exception, *bad_name};
   auto settings = check_settings(wanted);
   if (!settings) return settings.error();
   const auto high = random_.next();
