@@ -49,7 +49,8 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     auto& partition = partitions_[elected->partition];
     partition.leader = elected->leader;
     partition.epoch = elected->epoch;
-    partition.isr = elected->isr;
+    // A controller that was held up tells of it when the leader may have changed that already.
+    if (partition.led_in != elected->epoch) partition.isr = elected->isr;
     partition.replicas = replicas_of(elected->partition);
     if (const auto move = assigned_.find(elected->partition); move != assigned_.end()) {
       auto& [target, is_moving, has_arrived] = move->second;

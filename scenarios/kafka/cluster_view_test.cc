@@ -87,6 +87,16 @@ TEST(ClusterView, IsNotMisledByALeaderOfAnOlderEpoch) {
   EXPECT_TRUE(f.view.unsettled_partitions().empty());
 }
 
+TEST(ClusterView, IsNotMisledByAnElectionThatIsToldLate) {
+  Fixture f;
+  f.elect(1, {one, two, three});
+  f.lead(2, {two, three, one});
+
+  f.elect(2, {two, three});
+
+  EXPECT_TRUE(f.view.unsettled_partitions().empty());
+}
+
 TEST(ClusterView, AwaitsNothingThatTheLeaderHasLost) {
   Fixture f;
   f.elect(1, {one, two, three});
