@@ -11,8 +11,8 @@ namespace {
 // Chosen: far above any real weight, and no sum of 255 of them, doubled, overflows.
 constexpr std::int64_t greatest_weight = std::numeric_limits<std::int32_t>::max();
 
-Error unusable(std::string why) {
-  return {ErrorCode::invalid_argument, "quorum verifier: " + std::move(why)};
+logquake::Error unusable(std::string why) {
+  return {logquake::ErrorCode::invalid_argument, "quorum verifier: " + std::move(why)};
 }
 
 }  // namespace
@@ -59,7 +59,7 @@ std::int64_t QuorumVerifier::weight(ServerId server) const {
 
 // What is asked here suffices: two quorums have most of the groups each, so they share one, and in
 // it each has most of the weight; where no weight is negative, they then share a server of it.
-Status QuorumVerifier::check() const {
+logquake::Status QuorumVerifier::check() const {
   if (voters_.empty()) return unusable("expected at least one voter, found none");
   std::set<ServerId> seen;
   std::int64_t total = 0;

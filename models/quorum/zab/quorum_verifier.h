@@ -35,7 +35,7 @@ class QuorumVerifier {
 
   /// Whether quorums exist and every two of them share a server; to be asked at start-up. Errors:
   /// invalid_argument. Source: Z-QV-3.
-  Status check() const;
+  logquake::Status check() const;
 
   bool operator==(const QuorumVerifier&) const = default;
 
