@@ -7,6 +7,7 @@ add_library(logquake_zookeeper_scenarios
   checkers/delivery.cc
   checkers/epochs.cc
   checkers/holes.cc
+  checkers/horizon.cc
   checkers/leadership.cc
   checkers/lost_history.cc
   checkers/member_logs.cc
@@ -55,6 +56,7 @@ logquake_test(zookeeper_checkers
     checkers/delivery_test.cc
     checkers/epochs_test.cc
     checkers/holes_test.cc
+    checkers/horizon_test.cc
     checkers/leadership_test.cc
     checkers/lost_history_test.cc
     checkers/protocol_test.cc

@@ -10,6 +10,7 @@
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/engine/scenario/scenario.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/base/format.h"
 #include "sim/testing/rounds.h"
@@ -91,6 +92,25 @@ TEST(ZookeeperScenarios, OneServerKeepsItsPromisesUnderEveryWorkload) {
     SCOPED_TRACE(workload);
     EXPECT_GT(run_one_server(workload, sim::testing::rounds(10, 3)).succeeded, 20);
   }
+}
+
+// So many transactions that checkers forget the first of them (checkers/horizon.h).
+constexpr std::string_view busy_servers = R"(
+length = "150s"
+settle = "60s"
+[zookeeper]
+servers = 3
+[faults]
+mix = "crash, network"
+intensity = "1/4"
+[[workload]]
+type = "{}"
+clients = 8
+every = "5ms"
+)";
+
+TEST(ZookeeperScenarios, ALongHistoryIsJudgedByItsEnd) {
+  EXPECT_GT(run_servers(std::string(busy_servers), "znodes", 1, {}).succeeded, 4 * Horizon::stride);
 }
 
 // Clients 1 and 2 sleep for longer than their sessions live, one of them with the lock.

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <iterator>
+#include <map>
 #include <unordered_map>
 
 #include "models/quorum/wire/ids.h"
@@ -21,6 +23,21 @@ using ByZxid = std::unordered_map<zookeeper::Zxid, Value, ZxidHash>;
 template <class Value>
 void erase_above(zookeeper::Zxid last, ByZxid<Value>& values) {
   std::erase_if(values, [last](const auto& entry) { return entry.first > last; });
+}
+
+/// How many went.
+template <class Value>
+std::size_t erase_below(zookeeper::Zxid first, ByZxid<Value>& values) {
+  return std::erase_if(values, [first](const auto& entry) { return entry.first < first; });
+}
+
+/// Keeps the last one below: whoever loses what is forgotten loses that one too.
+template <class Value>
+std::size_t erase_below(zookeeper::Zxid first, std::map<zookeeper::Zxid, Value>& values) {
+  const auto before = values.size();
+  const auto kept = values.lower_bound(first);
+  if (kept != values.begin()) values.erase(values.begin(), std::prev(kept));
+  return before - values.size();
 }
 
 }  // namespace logquake::scenario

@@ -46,6 +46,7 @@ void ClientView::on_fact(const sim::TraceEvent& event) {
   is_unasked_ = false;
   note_moves(event);
   const bool is_news = history_.on_fact(event);
+  if (horizon().has_moved()) forget(horizon());
   if (history_.has_gap()) put_in_doubt();
   if (const auto* sent = event.as<zookeeper::RequestSent>()) {
     open_[sent->session].push_back(
@@ -73,6 +74,17 @@ void ClientView::on_fact(const sim::TraceEvent& event) {
       is_unasked_ = false;
       belated_.reset();
     }
+  }
+}
+
+void ClientView::forget(const Horizon& horizon) {
+  multis_.erase(multis_.begin(), multis_.lower_bound(horizon.zxid()));
+  for (const auto session : horizon.ended()) {
+    open_.erase(session);
+    moves_.erase(session);
+    servers_.erase(session);
+    auto offer = offers_.lower_bound({session, {}});
+    while (offer != offers_.end() && offer->first.first == session) offer = offers_.erase(offer);
   }
 }
 

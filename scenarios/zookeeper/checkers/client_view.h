@@ -29,6 +29,7 @@ class ClientView {
   void on_fact(const sim::TraceEvent& event);
   const ZnodeHistory& history() const { return history_; }
   ZnodeHistory& history() { return history_; }
+  const Horizon& horizon() const { return history_.horizon(); }
 
   /// The request that the last fact, a reply, has answered.
   const std::optional<OpenRequest>& answered() const { return answered_; }
@@ -43,6 +44,7 @@ class ClientView {
   const std::vector<zookeeper::AskedOperation>* members_at(zookeeper::Zxid zxid) const;
 
  private:
+  void forget(const Horizon& horizon);
   void put_in_doubt();
   void match(zookeeper::SessionId session, zookeeper::Zxid zxid, zookeeper::OpCode op,
              const std::string& path, const std::string& data);

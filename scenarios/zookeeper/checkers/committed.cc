@@ -11,10 +11,13 @@
 #include "models/quorum/facts.h"
 #include "models/quorum/service/reply_facts.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/by_zxid.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "scenarios/zookeeper/checkers/member_logs.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -29,6 +32,8 @@ class Committed : public Checker {
       : ensemble_(std::move(ensemble)), force_sync_(force_sync) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) earlier_ += erase_below(horizon_->zxid(), committed_);
     judge_loss(event, findings);
     if (const auto* lost = event.as<sim::NodeLostDisk>()) {
       const auto held = logs_.of(lost->node);
@@ -56,7 +61,7 @@ class Committed : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-6", format("{} committed transactions", committed_.size()));
+    findings.promise("Z-INV-6", format("{} committed transactions", earlier_ + committed_.size()));
   }
 
  private:
@@ -176,6 +181,7 @@ class Committed : public Checker {
   // Nobody applies, and so nobody answers, what no leader has counted a quorum for.
   void judge_delivery(Zxid zxid, const sim::TraceEvent& event, Findings& findings) const {
     if (counted_.empty() || zxid <= inherited_ || committed_.contains(zxid)) return;
+    if (horizon_->is_forgotten(zxid)) return;
     findings.violation("Z-BC-4", format("{} applies zxid {}, which no leader has committed",
                                         event.node_name, hex_of(zxid)));
   }
@@ -220,7 +226,8 @@ class Committed : public Checker {
     }
     inherited_ = std::max(inherited_, established.zxid);
     for (const auto zxid : log.entries()) {
-      if (zxid <= established.zxid) committed_.try_emplace(zxid, event.id);
+      if (zxid <= established.zxid && !horizon_->is_forgotten(zxid))
+        committed_.try_emplace(zxid, event.id);
     }
     if (!leader_ || leader_->epoch < established.epoch)
       leader_ = Leader{established.epoch, log, event.id};
@@ -238,9 +245,11 @@ class Committed : public Checker {
 
   Ensemble ensemble_;
   bool force_sync_;
+  sim::SharedView<Horizon> horizon_;
   MemberLogs logs_;
   std::map<Zxid, sim::EventId> committed_;
-  Zxid inherited_;  // the end of the longest history that a leader began with
+  std::size_t earlier_ = 0;  // commits below the horizon
+  Zxid inherited_;           // the end of the longest history that a leader began with
   std::map<std::int64_t, std::int64_t> counted_;  // epoch -> the last counter committed in it
   std::optional<Leader> leader_;                  // of the highest epoch so far
   std::map<std::string, sim::EventId> cut_off_;   // whose history a leader cuts, and since when

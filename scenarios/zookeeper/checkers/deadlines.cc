@@ -8,8 +8,10 @@
 #include "models/quorum/ensemble_facts.h"
 #include "models/quorum/facts.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -28,6 +30,10 @@ class Deadlines : public Checker {
         end_of_session_((sync_limit + 4) * tick + slack) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) {
+      for (const auto id : horizon_->ended()) closed_.erase(id);
+    }
     if (event.at >= next_glance_) {
       next_glance_ = event.at + glance;
       judge(event.at, findings);
@@ -115,7 +121,8 @@ class Deadlines : public Checker {
 
   void note_session(const sim::TraceEvent& event) {
     if (const auto* created = event.as<zookeeper::SessionCreated>()) {
-      if (!created->client.empty()) connect(created->session, created->timeout, event);
+      if (!created->client.empty() && !horizon_->is_forgotten(created->zxid))
+        connect(created->session, created->timeout, event);
     } else if (const auto* resumed = event.as<zookeeper::SessionResumed>()) {
       connect(resumed->session, resumed->timeout, event);
     } else if (const auto* closed = event.as<zookeeper::ConnectionClosed>()) {
@@ -181,6 +188,7 @@ class Deadlines : public Checker {
 
   Duration end_of_service_;
   Duration end_of_session_;
+  sim::SharedView<Horizon> horizon_;
   Instant next_glance_;
   std::map<std::string, Server> servers_;  // that serve
   std::map<SessionId, Session> sessions_;

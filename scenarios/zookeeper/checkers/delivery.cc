@@ -6,6 +6,7 @@
 #include "models/quorum/facts.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/by_zxid.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "scenarios/zookeeper/checkers/member_logs.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
@@ -20,6 +21,8 @@ using zookeeper::Zxid;
 class Delivery : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) forget_below(horizon_->zxid());
     logs_.on_fact(event);
     if (const auto* proposed = event.as<zookeeper::TransactionProposed>()) {
       take_proposal(*proposed, event, findings);
@@ -32,8 +35,8 @@ class Delivery : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-3",
-                     format("{} deliveries of {} transactions", deliveries_, proposals_.size()));
+    findings.promise("Z-INV-3", format("{} deliveries of {} transactions", deliveries_,
+                                       earlier_ + proposals_.size()));
   }
 
  private:
@@ -46,6 +49,12 @@ class Delivery : public Checker {
     std::string node;  // that delivered it first
     sim::EventId fact;
   };
+
+  void forget_below(Zxid zxid) {
+    earlier_ += erase_below(zxid, proposals_);
+    erase_below(zxid, delivered_);
+    erase_below(zxid, next_);
+  }
 
   void take_proposal(const zookeeper::TransactionProposed& proposed, const sim::TraceEvent& event,
                      Findings& findings) {
@@ -86,7 +95,7 @@ class Delivery : public Checker {
     ++deliveries_;
     const auto zxid = delivered.zxid;
     const auto proposal = proposals_.find(zxid);
-    if (proposal == proposals_.end() && !proposals_.empty()) {
+    if (proposal == proposals_.end() && !proposals_.empty() && !horizon_->is_forgotten(zxid)) {
       findings.violation("Z-INV-2", format("{} delivers zxid {}, which nobody proposed",
                                            event.node_name, hex_of(zxid)));
     } else if (proposal != proposals_.end() && proposal->second.content != delivered.content) {
@@ -125,6 +134,7 @@ class Delivery : public Checker {
 
   // Each delivered transaction has one successor, the same at all servers.
   void follow(Zxid before, Zxid zxid, const sim::TraceEvent& event, Findings& findings) {
+    if (horizon_->is_forgotten(zxid)) return;
     delivered_.try_emplace(delivered_.end(), zxid, event.id);
     // What a marker stands for depends on who tells it, and an empty server's first one may be any.
     if (counter_of(before) == 0) return;
@@ -156,12 +166,14 @@ class Delivery : public Checker {
   }
 
   sim::SharedView<MemberLogs> logs_;
+  sim::SharedView<Horizon> horizon_;
   ByZxid<Proposal> proposals_;
   std::map<Zxid, sim::EventId> delivered_;     // by anybody
   ByZxid<Successor> next_;                     // in the order of delivery
   std::map<std::string, Zxid> last_;           // delivered by each node
   std::map<std::int64_t, Successor> leaders_;  // by epoch: the end of the initial history
   std::int64_t deliveries_ = 0;
+  std::size_t earlier_ = 0;  // proposals below the horizon
 };
 
 }  // namespace

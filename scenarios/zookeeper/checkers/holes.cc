@@ -6,8 +6,10 @@
 #include "models/quorum/facts.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/by_zxid.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "scenarios/zookeeper/checkers/member_logs.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -19,6 +21,8 @@ using zookeeper::Zxid;
 class Holes : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) erase_below(horizon_->zxid(), proposals_);
     if (const auto* established = event.as<zookeeper::LeaderEstablished>()) {
       last_of_[established->epoch] = established->zxid;
     } else if (const auto* proposed = event.as<zookeeper::TransactionProposed>()) {
@@ -66,6 +70,7 @@ class Holes : public Checker {
         {proposal->second.fact});
   }
 
+  sim::SharedView<Horizon> horizon_;
   MemberLogs logs_;
   ByZxid<Proposal> proposals_;
   std::map<std::int64_t, Zxid> last_of_;  // by epoch

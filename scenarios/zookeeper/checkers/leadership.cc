@@ -8,8 +8,10 @@
 #include "models/quorum/facts.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/by_zxid.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -19,6 +21,8 @@ using zookeeper::Zxid;
 class Leadership : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) earlier_ += erase_below(horizon_->zxid(), contents_);
     if (const auto* established = event.as<zookeeper::LeaderEstablished>()) {
       ++elections_;
       take_leader(established->epoch, event, findings);
@@ -40,7 +44,7 @@ class Leadership : public Checker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("Z-INV-1", format("{} leaders established", elections_));
-    findings.promise("Z-INV-22", format("{} transactions", contents_.size()));
+    findings.promise("Z-INV-22", format("{} transactions", earlier_ + contents_.size()));
   }
 
  private:
@@ -76,6 +80,7 @@ class Leadership : public Checker {
   }
   void take_content(Zxid zxid, std::uint64_t hash, std::string_view deed,
                     const sim::TraceEvent& event, Findings& findings) {
+    if (horizon_->is_forgotten(zxid)) return;
     const auto [at, is_new] =
         contents_.try_emplace(zxid, Content{hash, {std::string(event.node_name), event.id}});
     if (is_new || at->second.hash == hash) return;
@@ -88,7 +93,9 @@ class Leadership : public Checker {
   std::map<std::int64_t, Told> leaders_;  // by epoch
   std::map<std::string, std::int64_t> promised_;
   std::int64_t forgotten_ = 0;  // the highest promise that went with a disk
+  sim::SharedView<Horizon> horizon_;
   ByZxid<Content> contents_;
+  std::size_t earlier_ = 0;  // transactions below the horizon
   std::int64_t elections_ = 0;
 };
 

@@ -8,11 +8,14 @@
 
 #include "models/quorum/wire/ids.h"
 #include "scenarios/engine/scenario/checker.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 
 /// Z-ST-7: where a disk was lost, voters may elect somebody without what was committed, or in an
-/// epoch that there was before. From then on two histories have the same numbers.
+/// epoch that there was before. From then on two histories have the same numbers. So they have
+/// where a standalone server begins again below the horizon.
 class LostHistory {
  public:
   /// Whether the fact says that this has happened, now or before.
@@ -20,6 +23,7 @@ class LostHistory {
   bool is_lost() const { return is_lost_; }
 
  private:
+  sim::SharedView<Horizon> horizon_;
   bool disk_was_lost_ = false;
   bool is_lost_ = false;
   zookeeper::Zxid committed_;

@@ -26,6 +26,7 @@ class Recipes : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);
+    if (history_.horizon().has_moved()) forget();
     if (history_.has_gap()) {
       history_.doubt_ephemerals();
       had_gap_ = true;
@@ -48,14 +49,28 @@ class Recipes : public Checker {
     findings.promise("Z-RC-4", format("{} times somebody headed a line", heads_));
     findings.promise("Z-RC-5", format("{} times somebody passed a barrier", entries_));
     findings.promise("Z-RC-6", format("{} lists of members", lists_));
-    findings.promise("Z-RC-7", format("{} values of counters", values_.size()));
+    findings.promise("Z-RC-7", format("{} values of counters", additions_));
   }
 
  private:
+  using Values = std::map<std::pair<std::string, std::int64_t>, sim::EventId>;
   struct Token {
     Zxid zxid;
     sim::EventId fact;
   };
+
+  // A barrier that is slow to fill is told by a count in place of names.
+  void forget() {
+    for (const auto& path : std::exchange(ever_, {})) {
+      if (!path.ends_with("/ready")) ++earlier_children_[std::string(zookeeper::parent_of(path))];
+    }
+    std::erase_if(earlier_children_, [this](const auto& parent) {
+      const auto state = history_.at(parent.first, history_.horizon().zxid());
+      return state.is_certain && !state.exists &&
+             history_.changes(parent.first, Zxid(), history_.frontier()).empty();
+    });
+    earlier_values_ = std::exchange(values_, {});
+  }
 
   // Of those whose places are there and that it waits for, none has a smaller number.
   void judge_head(const zookeeper::LineHeaded& headed, const sim::TraceEvent& event,
@@ -100,7 +115,8 @@ class Recipes : public Checker {
 
   void judge_entry(const zookeeper::BarrierEntered& entered, Findings& findings) {
     ++entries_;
-    std::int64_t present = 0;
+    const auto earlier = earlier_children_.find(entered.barrier);
+    std::int64_t present = earlier == earlier_children_.end() ? 0 : earlier->second;
     const auto prefix = entered.barrier + "/";
     for (auto at = ever_.lower_bound(prefix); at != ever_.end() && at->starts_with(prefix); ++at) {
       if (*at != prefix + "ready") ++present;
@@ -121,17 +137,22 @@ class Recipes : public Checker {
 
   void judge_addition(const zookeeper::CounterAdded& added, const sim::TraceEvent& event,
                       Findings& findings) {
-    const auto [at, is_new] = values_.try_emplace({added.path, added.value}, event.id);
+    ++additions_;
+    auto& values = earlier_values_.contains({added.path, added.value}) ? earlier_values_ : values_;
+    const auto [at, is_new] = values.try_emplace({added.path, added.value}, event.id);
     if (is_new) return;
     findings.violation("Z-RC-7", format("two clients made {} {}", added.path, added.value),
                        {at->second});
   }
 
   ZnodeHistory history_;
-  std::set<std::string> ever_;  // paths that existed at some time
+  std::set<std::string> ever_;  // paths that were created since the horizon moved
+  std::map<std::string, std::int64_t> earlier_children_;  // how many before, by parent
   std::map<std::string, Token> tokens_;
-  std::map<std::pair<std::string, std::int64_t>, sim::EventId> values_;
-  bool had_gap_ = false;  // some changes were never told
+  Values values_;
+  Values earlier_values_;  // before the horizon moved
+  bool had_gap_ = false;   // some changes were never told
+  std::int64_t additions_ = 0;
   std::int64_t heads_ = 0;
   std::int64_t entries_ = 0;
   std::int64_t lists_ = 0;

@@ -7,7 +7,9 @@
 #include "models/quorum/tree/request_preparer.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/by_zxid.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -19,6 +21,11 @@ using zookeeper::Zxid;
 class RefusedWork : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) {
+      earlier_ += erase_below(horizon_->zxid(), refused_);
+      erase_below(horizon_->zxid(), changed_);
+    }
     if (const auto* refused = event.as<zookeeper::WriteRefused>()) {
       refuse(refused->zxid, "Z-INV-21", event, findings);
     } else if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
@@ -38,7 +45,7 @@ class RefusedWork : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-21", format("{} writes refused", refused_.size()));
+    findings.promise("Z-INV-21", format("{} writes refused", earlier_ + refused_.size()));
   }
 
  private:
@@ -64,6 +71,7 @@ class RefusedWork : public Checker {
     }
   }
   void refuse(Zxid zxid, std::string clause, const sim::TraceEvent& event, Findings& findings) {
+    if (horizon_->is_forgotten(zxid)) return;
     refused_[zxid] = {clause, event.id};
     const auto found = changed_.find(zxid);
     if (found != changed_.end())
@@ -83,8 +91,10 @@ class RefusedWork : public Checker {
         {other});
   }
 
+  sim::SharedView<Horizon> horizon_;
   ByZxid<Refused> refused_;
   ByZxid<Changed> changed_;
+  std::size_t earlier_ = 0;  // refusals below the horizon
 };
 
 }  // namespace

@@ -10,7 +10,9 @@
 #include "models/quorum/facts.h"
 #include "models/quorum/service/reply_facts.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -23,6 +25,10 @@ using zookeeper::Zxid;
 class SessionOrder : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) {
+      for (const auto id : horizon_->ended()) earlier_ += sessions_.erase(id);
+    }
     if (const auto* sent = event.as<zookeeper::RequestSent>()) {
       sessions_[sent->session].waiting.push_back(sent->xid);
     } else if (const auto* lost = event.as<zookeeper::RequestLost>()) {
@@ -44,7 +50,8 @@ class SessionOrder : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-16", format("{} replies to {} sessions", replies_, sessions_.size()));
+    findings.promise("Z-INV-16",
+                     format("{} replies to {} sessions", replies_, earlier_ + sessions_.size()));
   }
 
  private:
@@ -88,10 +95,12 @@ class SessionOrder : public Checker {
                                          server, hex_of(replied.zxid), hex_of(replied.session)));
   }
 
+  sim::SharedView<Horizon> horizon_;
   std::map<SessionId, Session> sessions_;
   std::map<std::string, Zxid, std::less<>>
       cut_off_;  // by server: its last write of a session that has moved
   std::int64_t replies_ = 0;
+  std::size_t earlier_ = 0;  // sessions that ended below the horizon
 };
 
 }  // namespace

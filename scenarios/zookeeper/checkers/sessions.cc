@@ -6,7 +6,9 @@
 
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/first_told.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -17,6 +19,10 @@ using zookeeper::Zxid;
 class Sessions : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) {
+      for (const auto id : horizon_->ended()) earlier_ += sessions_.erase(id);
+    }
     if (told_.is_gap(event)) {
       // Sessions may have come and ephemerals gone that nobody told of.
       is_complete_ = false;
@@ -43,7 +49,7 @@ class Sessions : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-12", format("{} sessions", sessions_.size()));
+    findings.promise("Z-INV-12", format("{} sessions", earlier_ + sessions_.size()));
     findings.promise("Z-INV-13", format("{} expired", expiries_));
   }
 
@@ -59,6 +65,7 @@ class Sessions : public Checker {
   void open(const zookeeper::SessionCreated& created, const sim::TraceEvent& event,
             Findings& findings) {
     (void)told_.is_news(event.node_name, created.zxid);
+    if (horizon_->is_forgotten(created.zxid)) return;
     auto& session = sessions_[created.session];
     if (session.created && *session.created != created.zxid) {
       findings.violation(
@@ -125,11 +132,13 @@ class Sessions : public Checker {
                               to_text(expired.timeout)));
   }
 
+  sim::SharedView<Horizon> horizon_;
   FirstTold told_;
   bool is_complete_ = true;  // every session that is open has been told of
   std::map<SessionId, Session> sessions_;
   std::map<std::string, SessionId> owners_;  // of ephemerals
   std::int64_t expiries_ = 0;
+  std::size_t earlier_ = 0;  // sessions that ended below the horizon
 };
 
 }  // namespace

@@ -7,7 +7,9 @@
 #include "models/quorum/history_facts.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/by_zxid.h"
+#include "scenarios/zookeeper/checkers/horizon.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -18,6 +20,8 @@ using zookeeper::Zxid;
 class StateEquality : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    horizon_.on_fact(event);
+    if (horizon_->has_moved()) erase_below(horizon_->zxid(), states_);
     if (const auto* delivered = event.as<zookeeper::TransactionDelivered>()) {
       auto& server = servers_[event.node];
       server.applied = delivered->zxid;
@@ -87,6 +91,7 @@ class StateEquality : public Checker {
     Zxid in_snapshot;  // at most
   };
   std::map<sim::NodeId, Server> servers_;
+  sim::SharedView<Horizon> horizon_;
   ByZxid<State> states_;  // the first that anybody told
   std::int64_t compared_ = 0;
 };

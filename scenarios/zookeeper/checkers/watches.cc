@@ -24,6 +24,9 @@ class WatchEvents : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     view_.on_fact(event);
+    if (view_->horizon().has_moved()) {
+      for (const auto session : view_->horizon().ended()) clients_.erase(session);
+    }
     if (const auto* reply = event.as<zookeeper::ReplyReceived>()) {
       if (!view_->answered() || reply->error == ErrorCode::unimplemented) return;
       auto& client = clients_[reply->session];
@@ -181,8 +184,10 @@ class WatchEvents : public Checker {
                        : has_data            ? data->second.since
                                              : child->second.since;
     const auto to = view_->history().frontier();
+    const auto at_first = view_->history().at(event.path, since);
+    const bool may_be_forgotten = view_->horizon().is_forgotten(since) && !at_first.exists;
     const bool has_changed =
-        !view_->history().changes(event.path, since, to).empty() ||
+        may_be_forgotten || !view_->history().changes(event.path, since, to).empty() ||
         (is_of_child && !view_->history().child_changes(event.path, since, to).empty()) ||
         !view_->history().at(event.path, to).is_certain;
     if (!has_changed) {

@@ -129,6 +129,7 @@ class LinearizableWrites : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     view_.on_fact(event);
+    if (view_->horizon().has_moved()) erase_below(view_->horizon().zxid(), zxids_);
     if (view_->is_unasked()) {
       findings.violation("Z-INV-17", format("a write took effect that its client did not ask for, "
                                             "or a second time: {}",
@@ -144,6 +145,7 @@ class LinearizableWrites : public Checker {
     if (event.as<zookeeper::RequestLost>() != nullptr) ++lost_;
     const auto* reply = event.as<zookeeper::ReplyReceived>();
     if (reply == nullptr || !view_->answered() || !zookeeper::is_write(reply->op)) return;
+    if (view_->horizon().is_forgotten(reply->zxid - 1)) return;
     ++writes_;
     judge(*view_->answered(), *reply, event, findings);
   }
