@@ -48,6 +48,7 @@ add_library(logquake_kafka_scenarios
   cluster_view.cc
   command_reader.cc
   container_environment.cc
+  dead_ends.cc
   database_trial.cc
   database_users.cc
   fact_kinds.cc

@@ -1,13 +1,10 @@
 #include "scenarios/kafka/kafka_world.h"
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
-#include "models/protocol/internal_topics.h"
 #include "models/protocol/wire/byte_carrier.h"
 #include "scenarios/kafka/bootstrap_servers.h"
-#include "scenarios/kafka/held_groups.h"
 #include "scenarios/kafka/held_start.h"
 #include "scenarios/kafka/idle_load.h"
 #include "scenarios/kafka/kafka_actions.h"
@@ -40,12 +37,6 @@ std::int64_t done_by(const std::vector<std::shared_ptr<Progress>>& clients) {
   return done;
 }
 
-std::string line_of(const RowTracker& rows, const std::string& first, std::int64_t count) {
-  const auto& route = rows.route();
-  return format("{} waits for {} row{} of {}, the first of them {}={}", route.to, count,
-                count == 1 ? "" : "s", route.from, route.key, first);
-}
-
 }  // namespace
 
 std::vector<std::string> consumer_nodes(const KafkaPlan& plan) {
@@ -61,6 +52,7 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
     : simulation_(simulation),
       plan_(plan),
       view_(listening(simulation, std::make_shared<ClusterView>())),
+      history_(sim::SharedView<CleanHistory>().fed_by(simulation.trace())),
       obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())),
       vanished_clients_(sim::SharedView<VanishedClients>().fed_by(simulation.trace())),
       stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())),
@@ -235,148 +227,17 @@ void KafkaWorld::add_final_reader() {
 
 std::vector<Hopeless> KafkaWorld::hopeless() const {
   if (unready_) return {*unready_};
-  std::vector<Hopeless> hopeless;
-  const auto orphaned = view_->orphaned_by(gone_);
-  const auto behind = groups_behind();
-  for (const auto& [partition, isr] : orphaned) {
-    std::string members;
-    for (const auto broker : isr)
-      members += format("{}{}", members.empty() ? "" : ", ", broker_node(broker));
-    const auto why = format("its replicas in sync, {}, are gone", members);
-    const auto unsettled = view_->unsettled_partitions(gone_);
-    if (const auto found = unsettled.find(partition); found != unsettled.end())
-      hopeless.push_back({found->second, "K-REP-40", why});
-    for (const auto& each : behind) {
-      if (each.partition == partition) {
-        hopeless.push_back({each.line, "K-REP-40", why});
-      } else if (view_->coordinates(partition, each.group)) {
-        hopeless.push_back({each.line, "K-REP-40",
-                            format("nobody coordinates the group: of {} {}", partition, why)});
-      }
-    }
-  }
-  for (const auto& each : behind) {
-    if (is_stranded(each)) {
-      hopeless.push_back(
-          {each.line, "K-CON-13",
-           "whoever should read it knows of no broker but those that are gone, and never asks the "
-           "bootstrap servers again"});
-    } else if (inherited_shares_->are_empty(each.group)) {
-      hopeless.push_back({each.line, "K-GRP-15",
-                          "its static member came back to an assignment without partitions, and "
-                          "that causes no rebalance"});
-    } else if (const auto refused = obstacles_->of_topic(std::string(kafka::offsets_topic));
-               refused && !gone_.empty() && !view_->has_topic(kafka::offsets_topic)) {
-      hopeless.push_back({each.line, "K-API-19",
-                          "nobody coordinates the group, for a broker is gone: " + refused->why});
-    }
-  }
-  hopeless_groups(behind, hopeless);
-  hopeless_rows(orphaned, hopeless);
-  const auto hold = hold_on_followers(plan_.cluster);
-  for (const auto& [partition, line] : view_->unsettled_partitions(gone_)) {
-    if (hold) hopeless.push_back({line, hold->clause, hold->why});
-    const auto excuse = stuck_followers_->excuse(partition, gone_);
-    if (orphaned.contains(partition) || !excuse) continue;
-    hopeless.push_back({line, excuse->clause, excuse->why});
-    // With enough others in sync everybody goes on.
-    if (std::ssize(view_->partitions().at(partition).isr) >= plan_.most_min_insync) continue;
-    for (const auto& each : behind) {
-      if (each.partition == partition || view_->coordinates(partition, each.group))
-        hopeless.push_back({each.line, excuse->clause, excuse->why});
-    }
-    refused_rows(partition, *excuse, hopeless);
-  }
-  return hopeless;
-}
-
-// Groups that have never read anything, for their settings keep them from it.
-void KafkaWorld::hopeless_groups(const std::vector<Behind>& behind,
-                                 std::vector<Hopeless>& hopeless) const {
-  const auto& consumers = clients("consume");
-  std::size_t member = 0;
-  for (const auto& group : plan_.consume) {
-    std::int64_t records = 0;
-    for (int each = 0; each < group.members && member < consumers.size(); ++each)
-      records += consumers[member++]->done_so_far;
-    const auto hold = hold_on_group(group.workload.config, plan_.cluster);
-    if (records > 0 || !hold) continue;
-    for (const auto& each : behind) {
-      if (each.group == group.workload.config.at("group.id"))
-        hopeless.push_back({each.line, hold->clause, hold->why});
-    }
-  }
-}
-
-bool KafkaWorld::is_stranded(const Behind& behind) const {
-  const auto reader = view_->reader_of(behind.group, behind.partition);
-  if (!reader.empty()) return view_->is_stranded(reader, gone_);
-  const auto nodes = consumer_nodes(plan_);
-  auto node = nodes.begin();
-  for (const auto& each : plan_.consume) {
-    const auto end = node + each.members;
-    const bool is_it = each.workload.config.at("group.id") == behind.group;
-    if (is_it && std::any_of(node, end, [this](const std::string& machine) {
-          return !view_->is_stranded(machine, gone_);
-        }))
-      return false;
-    node = end;
-  }
-  return true;
-}
-
-void KafkaWorld::refused_rows(const std::string& partition, const CleanHistory::Excuse& excuse,
-                              std::vector<Hopeless>& hopeless) const {
-  for (const auto& rows : rows_) {
-    if (rows->topic() != topic_of(partition) || !obstacles_->of_topic(rows->topic())) continue;
-    std::int64_t count = 0;
-    const auto missing = rows->missing(std::numeric_limits<std::size_t>::max(), count);
-    const bool none_is_stored = std::all_of(
-        missing.begin(), missing.end(),
-        [&](const std::string& key) { return rows->stage_of(key) < RowTracker::Stage::stored; });
-    if (count == 0 || !none_is_stored) continue;
-    hopeless.push_back({line_of(*rows, missing.front(), count), excuse.clause,
-                        format("{} takes no records: {}", partition, excuse.why)});
-  }
-}
-
-// Rows whose every record is on brokers that are gone, or that lie in Kafka while the coordinator
-// of their sink is on such brokers. Where one of the missing waits for something else, none is
-// hopeless.
-void KafkaWorld::hopeless_rows(const Orphans& orphaned, std::vector<Hopeless>& hopeless) const {
-  if (orphaned.empty()) return;
-  const auto groups = obstacles_->sink_groups();
-  const bool is_uncoordinated =
-      std::any_of(orphaned.begin(), orphaned.end(), [&](const auto& orphan) {
-        return std::any_of(groups.begin(), groups.end(), [&](const std::string& group) {
-          return view_->coordinates(orphan.first, group);
-        });
-      });
-  for (const auto& [partition, line] : view_->sinks_behind(plan_.folded_topics)) {
-    if (!is_uncoordinated && !orphaned.contains(partition)) continue;
-    hopeless.push_back(
-        {line, "K-REP-40", "the replicas in sync of it, or of the sink's group, are gone"});
-  }
-  for (const auto& rows : rows_) {
-    std::int64_t count = 0;
-    const auto missing = rows->missing(std::numeric_limits<std::size_t>::max(), count);
-    const auto is_gone = [&](const std::string& key) {
-      const auto& places = rows->source().at(key).places;
-      return !places.empty() && std::all_of(places.begin(), places.end(), [&](const auto& place) {
-        return orphaned.contains(place.partition);
-      });
-    };
-    const auto gone = std::count_if(missing.begin(), missing.end(), is_gone);
-    const bool all_wait_in_kafka = std::all_of(
-        missing.begin(), missing.end(),
-        [&](const std::string& key) { return rows->stage_of(key) == RowTracker::Stage::stored; });
-    if (count == 0 || (gone < count && !(is_uncoordinated && all_wait_in_kafka))) continue;
-    hopeless.push_back({line_of(*rows, missing.front(), count), "K-REP-40",
-                        gone == count
-                            ? "every replica in sync that has them is gone"
-                            : "nobody coordinates the sink's group: the replicas in sync of its "
-                              "partition are gone"});
-  }
+  return dead_ends({.plan = plan_,
+                    .view = *view_,
+                    .logs = history_->logs(),
+                    .obstacles = *obstacles_,
+                    .stuck_followers = *stuck_followers_,
+                    .inherited_shares = *inherited_shares_,
+                    .rows = rows_,
+                    .consumers = clients("consume"),
+                    .consumer_nodes = consumer_nodes(plan_),
+                    .behind = groups_behind(),
+                    .gone = gone_});
 }
 
 bool KafkaWorld::is_settled() const {
@@ -429,8 +290,7 @@ std::vector<Pending> KafkaWorld::pending() const {
   if (!serving.empty() && !view_->has_controller())
     pending.push_back({"no broker is the controller", "K-INV-80"});
   if (plan_.reads_in_the_end && !final_read_->is_finished && can_be_read())
-    pending.push_back(
-        {"a fresh consumer has not read everything", "K-INV-81", final_read_->trouble});
+    pending.push_back({std::string(unfinished_final_read), "K-INV-81", final_read_->trouble});
   return pending;
 }
 
@@ -439,7 +299,7 @@ void KafkaWorld::pending_rows(std::vector<Pending>& pending) const {
     std::int64_t count = 0;
     const auto missing = rows->missing(1, count);
     if (count == 0) continue;
-    pending.push_back({line_of(*rows, missing.front(), count), "C-INV-63",
+    pending.push_back({line_of_missing(*rows, missing.front(), count), "C-INV-63",
                        obstacles_->of_row(*rows, missing.front()).why});
   }
   for (const auto& [partition, line] : view_->sinks_behind(plan_.folded_topics)) {
@@ -472,8 +332,8 @@ std::vector<std::string> KafkaWorld::idle() const {
                      .terminals = clients("commands")});
 }
 
-std::vector<KafkaWorld::Behind> KafkaWorld::groups_behind(std::size_t most) const {
-  std::vector<Behind> behind;
+std::vector<GroupBehind> KafkaWorld::groups_behind(std::size_t most) const {
+  std::vector<GroupBehind> behind;
   for (const auto& group : plan_.consume) {
     if (!group.is_awaited) continue;
     const auto& name = group.workload.config.find("group.id")->second;

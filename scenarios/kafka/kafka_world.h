@@ -10,6 +10,7 @@
 
 #include "scenarios/engine/scenario/kit.h"
 #include "scenarios/kafka/ailing_brokers.h"
+#include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/copy_work.h"
 #include "scenarios/kafka/checkers/inherited_shares.h"
 #include "scenarios/kafka/checkers/obstacles.h"
@@ -17,6 +18,7 @@
 #include "scenarios/kafka/checkers/stuck_followers.h"
 #include "scenarios/kafka/checkers/vanished_clients.h"
 #include "scenarios/kafka/cluster_view.h"
+#include "scenarios/kafka/dead_ends.h"
 #include "scenarios/kafka/kafka_plan.h"
 #include "scenarios/kafka/kafka_workloads.h"
 #include "scenarios/kafka/operator.h"
@@ -65,26 +67,13 @@ class KafkaWorld : public World {
   bool is_copying() const;
   void pending_rows(std::vector<Pending>& pending) const;
   std::string why_producers_wait() const;
-  using Orphans = std::map<std::string, std::vector<kafka::BrokerId>>;
-  void hopeless_rows(const Orphans& orphaned, std::vector<Hopeless>& hopeless) const;
-  /// Rows that wait for a partition whose followers have stopped for good.
-  void refused_rows(const std::string& partition, const CleanHistory::Excuse& excuse,
-                    std::vector<Hopeless>& hopeless) const;
-  // What a group has yet to read of a partition.
-  struct Behind {
-    std::string group;
-    std::string partition;
-    std::string line;
-  };
-  std::vector<Behind> groups_behind(std::size_t most = SIZE_MAX) const;
-  /// Whether whoever should read it knows only brokers that are gone (K-CON-13).
-  bool is_stranded(const Behind& each) const;
-  void hopeless_groups(const std::vector<Behind>& behind, std::vector<Hopeless>& hopeless) const;
+  std::vector<GroupBehind> groups_behind(std::size_t most = SIZE_MAX) const;
 
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
   std::shared_ptr<ClusterView> view_;
   std::vector<std::shared_ptr<const RowTracker>> rows_;
+  std::shared_ptr<const CleanHistory> history_;
   std::shared_ptr<const Obstacles> obstacles_;
   std::shared_ptr<const VanishedClients> vanished_clients_;
   std::shared_ptr<const StuckFollowers> stuck_followers_;

@@ -131,7 +131,8 @@ class PromisesHoldWhenMade : public Checker {
 
   void judge_members(const kafka::IsrExpanded& fact, Findings& findings) {
     const auto& partition = ends_.partition(fact.partition);
-    if (!partition.counts(fact.epoch)) return;
+    // The controller's answer may come when the member has long cut its log for another leader.
+    if (!partition.counts(fact.epoch) || fact.epoch < partition.led_in) return;
     for (const auto member : fact.added) {
       const auto end = reach_of(partition, member);
       const auto needed = std::max(fact.high_watermark, fact.epoch_start);

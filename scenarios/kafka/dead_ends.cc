@@ -1,0 +1,218 @@
+#include "scenarios/kafka/dead_ends.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <utility>
+
+#include "models/protocol/internal_topics.h"
+#include "scenarios/kafka/held_groups.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+class DeadEnds : PlatformAtEnd {
+ public:
+  explicit DeadEnds(const PlatformAtEnd& platform)
+      : PlatformAtEnd(platform),
+        orphaned_(view.orphaned_by(gone)),
+        unsettled_(view.unsettled_partitions(gone)) {}
+
+  std::vector<Hopeless> find() && {
+    of_orphans();
+    of_readers();
+    of_held_groups();
+    if (!orphaned_.empty()) of_orphaned_rows();
+    of_followers();
+    of_compacted_ends();
+    return std::move(found_);
+  }
+
+ private:
+  void of_orphans() {
+    for (const auto& [partition, isr] : orphaned_) {
+      std::string members;
+      for (const auto broker : isr)
+        members += format("{}{}", members.empty() ? "" : ", ", broker_node(broker));
+      const auto why = format("its replicas in sync, {}, are gone", members);
+      if (const auto line = unsettled_.find(partition); line != unsettled_.end())
+        found_.push_back({line->second, "K-REP-40", why});
+      for (const auto& each : behind) {
+        if (each.partition == partition) {
+          found_.push_back({each.line, "K-REP-40", why});
+        } else if (view.coordinates(partition, each.group)) {
+          found_.push_back({each.line, "K-REP-40",
+                            format("nobody coordinates the group: of {} {}", partition, why)});
+        }
+      }
+    }
+  }
+
+  void of_readers() {
+    for (const auto& each : behind) {
+      if (is_stranded(each)) {
+        found_.push_back({each.line, "K-CON-13",
+                          "whoever should read it knows of no broker but those that are gone, and "
+                          "never asks the "
+                          "bootstrap servers again"});
+      } else if (inherited_shares.are_empty(each.group)) {
+        found_.push_back({each.line, "K-GRP-15",
+                          "its static member came back to an assignment without partitions, and "
+                          "that causes no rebalance"});
+      } else if (const auto refused = obstacles.of_topic(std::string(kafka::offsets_topic));
+                 refused && !gone.empty() && !view.has_topic(kafka::offsets_topic)) {
+        found_.push_back({each.line, "K-API-19",
+                          "nobody coordinates the group, for a broker is gone: " + refused->why});
+      }
+    }
+  }
+
+  // Whether whoever should read it knows only brokers that are gone (K-CON-13).
+  bool is_stranded(const GroupBehind& group) const {
+    const auto reader = view.reader_of(group.group, group.partition);
+    if (!reader.empty()) return view.is_stranded(reader, gone);
+    auto node = consumer_nodes.begin();
+    for (const auto& each : plan.consume) {
+      const auto end = node + each.members;
+      const bool is_it = each.workload.config.at("group.id") == group.group;
+      if (is_it && std::any_of(node, end, [this](const std::string& machine) {
+            return !view.is_stranded(machine, gone);
+          }))
+        return false;
+      node = end;
+    }
+    return true;
+  }
+
+  // Groups that have never read anything, for their settings keep them from it.
+  void of_held_groups() {
+    std::size_t member = 0;
+    for (const auto& group : plan.consume) {
+      std::int64_t records = 0;
+      for (int each = 0; each < group.members && member < consumers.size(); ++each)
+        records += consumers[member++]->done_so_far;
+      const auto hold = hold_on_group(group.workload.config, plan.cluster);
+      if (records > 0 || !hold) continue;
+      for (const auto& each : behind) {
+        if (each.group == group.workload.config.at("group.id"))
+          found_.push_back({each.line, hold->clause, hold->why});
+      }
+    }
+  }
+
+  // Rows whose every record is on brokers that are gone, or that lie in Kafka while the coordinator
+  // of their sink is on such brokers. Where one of the missing waits for something else, none is
+  // hopeless.
+  void of_orphaned_rows() {
+    const auto groups = obstacles.sink_groups();
+    const bool is_uncoordinated =
+        std::any_of(orphaned_.begin(), orphaned_.end(), [&](const auto& orphan) {
+          return std::any_of(groups.begin(), groups.end(), [&](const std::string& group) {
+            return view.coordinates(orphan.first, group);
+          });
+        });
+    for (const auto& [partition, line] : view.sinks_behind(plan.folded_topics)) {
+      if (!is_uncoordinated && !orphaned_.contains(partition)) continue;
+      found_.push_back(
+          {line, "K-REP-40", "the replicas in sync of it, or of the sink's group, are gone"});
+    }
+    for (const auto& table : rows) {
+      std::int64_t count = 0;
+      const auto missing = table->missing(std::numeric_limits<std::size_t>::max(), count);
+      const auto is_gone = [&](const std::string& key) {
+        const auto& places = table->source().at(key).places;
+        return !places.empty() && std::all_of(places.begin(), places.end(), [&](const auto& place) {
+          return orphaned_.contains(place.partition);
+        });
+      };
+      const auto lost = std::count_if(missing.begin(), missing.end(), is_gone);
+      const bool all_wait_in_kafka =
+          std::all_of(missing.begin(), missing.end(), [&](const std::string& key) {
+            return table->stage_of(key) == RowTracker::Stage::stored;
+          });
+      if (count == 0 || (lost < count && !(is_uncoordinated && all_wait_in_kafka))) continue;
+      found_.push_back({line_of_missing(*table, missing.front(), count), "K-REP-40",
+                        lost == count
+                            ? "every replica in sync that has them is gone"
+                            : "nobody coordinates the sink's group: the replicas in sync of its "
+                              "partition are gone"});
+    }
+  }
+
+  void of_followers() {
+    const auto hold = hold_on_followers(plan.cluster);
+    for (const auto& [partition, line] : unsettled_) {
+      if (hold) found_.push_back({line, hold->clause, hold->why});
+      const auto excuse = stuck_followers.excuse(partition, gone);
+      if (orphaned_.contains(partition) || !excuse) continue;
+      found_.push_back({line, excuse->clause, excuse->why});
+      // With enough others in sync everybody goes on.
+      if (std::ssize(view.partitions().at(partition).isr) >= plan.most_min_insync) continue;
+      for (const auto& each : behind) {
+        if (each.partition == partition || view.coordinates(partition, each.group))
+          found_.push_back({each.line, excuse->clause, excuse->why});
+      }
+      of_refused_rows(partition, *excuse);
+    }
+  }
+
+  // Rows that wait for a partition whose followers have stopped for good.
+  void of_refused_rows(const std::string& partition, const CleanHistory::Excuse& excuse) {
+    for (const auto& table : rows) {
+      if (table->topic() != topic_of(partition) || !obstacles.of_topic(table->topic())) continue;
+      std::int64_t count = 0;
+      const auto missing = table->missing(std::numeric_limits<std::size_t>::max(), count);
+      const bool none_is_stored = std::all_of(
+          missing.begin(), missing.end(),
+          [&](const std::string& key) { return table->stage_of(key) < RowTracker::Stage::stored; });
+      if (count == 0 || !none_is_stored) continue;
+      found_.push_back({line_of_missing(*table, missing.front(), count), excuse.clause,
+                        format("{} takes no records: {}", partition, excuse.why)});
+    }
+  }
+
+  // A replica that compacted records and then lost those that had replaced them has a log that
+  // ends with nothing: no reader gets there before somebody writes again.
+  void of_compacted_ends() {
+    const auto why = [](const std::string& partition) {
+      return format(
+          "its leader had compacted the last records of {} when it lost those that replaced them",
+          partition);
+    };
+    for (const auto& each : behind) {
+      if (is_compacted_from(each.partition, view.delivered(each.group, each.partition)))
+        found_.push_back({each.line, "K-INV-21", why(each.partition)});
+    }
+    for (const auto& [partition, state] : view.partitions()) {
+      if (is_compacted_from(partition, state.high_watermark - 1))
+        found_.push_back({std::string(unfinished_final_read), "K-INV-21", why(partition)});
+    }
+  }
+  bool is_compacted_from(const std::string& partition, kafka::Offset offset) const {
+    const auto* log = logs.find(partition, view.partitions().at(partition).leader);
+    if (log == nullptr || offset >= log->end || log->first_cut_at(offset) != log->batches.end())
+      return false;
+    // What is missing there, a cleaner has taken.
+    const auto kept_to =
+        log->batches.empty() ? log->start : log->batches.rbegin()->second.last_offset + 1;
+    const auto& compacted = logs.partitions().at(partition).compacted;
+    return compacted.lower_bound(kept_to) != compacted.lower_bound(log->end);
+  }
+
+  std::map<std::string, std::vector<kafka::BrokerId>> orphaned_;
+  std::map<std::string, std::string> unsettled_;
+  std::vector<Hopeless> found_;
+};
+
+}  // namespace
+
+std::vector<Hopeless> dead_ends(const PlatformAtEnd& platform) { return DeadEnds(platform).find(); }
+
+std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count) {
+  const auto& route = rows.route();
+  return format("{} waits for {} row{} of {}, the first of them {}={}", route.to, count,
+                count == 1 ? "" : "s", route.from, route.key, first);
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,53 @@
+// What a healed platform still waits for and, by the system's own rules, will never get.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/engine/scenario/kit.h"
+#include "scenarios/kafka/checkers/inherited_shares.h"
+#include "scenarios/kafka/checkers/obstacles.h"
+#include "scenarios/kafka/checkers/replica_logs.h"
+#include "scenarios/kafka/checkers/row_tracker.h"
+#include "scenarios/kafka/checkers/stuck_followers.h"
+#include "scenarios/kafka/cluster_view.h"
+#include "scenarios/kafka/kafka_plan.h"
+#include "scenarios/kafka/workloads/progress.h"
+
+namespace logquake::scenario {
+
+/// What a group has yet to read of a partition.
+struct GroupBehind {
+  std::string group;
+  std::string partition;
+  std::string line;
+};
+
+/// A platform that has had its time to converge, with all that is known of it; lent for one call.
+struct PlatformAtEnd {
+  const KafkaPlan& plan;
+  const ClusterView& view;
+  const ReplicaLogs& logs;
+  const Obstacles& obstacles;
+  const StuckFollowers& stuck_followers;
+  const InheritedShares& inherited_shares;
+  const std::vector<std::shared_ptr<const RowTracker>>& rows;
+  const std::vector<std::shared_ptr<Progress>>& consumers;  // group after group
+  std::vector<std::string> consumer_nodes;                  // likewise
+  std::vector<GroupBehind> behind;
+  const std::set<kafka::BrokerId>& gone;  // never to come back
+};
+
+/// Each names the pending line that it explains.
+std::vector<Hopeless> dead_ends(const PlatformAtEnd& platform);
+
+/// The pending lines that are made in two places.
+std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count);
+inline constexpr std::string_view unfinished_final_read =
+    "a fresh consumer has not read everything";
+
+}  // namespace logquake::scenario
