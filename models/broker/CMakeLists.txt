@@ -127,12 +127,14 @@ logquake_test(broker_rules
   LIBRARIES logquake::broker logquake::sim_testing)
 
 logquake_apart(server/broker_test.cc)
+logquake_apart(server/broker_connection_test.cc)
 logquake_test(broker_cluster
   SOURCES
     controller/zookeeper_controller_test.cc
     coordinator/group_deletion_test.cc
     server/admin_handler_test.cc
     server/broker_api_test.cc
+    server/broker_connection_test.cc
     server/broker_test.cc
     server/config_handler_test.cc
     server/log_directories_test.cc
