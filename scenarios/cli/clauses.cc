@@ -99,6 +99,8 @@ constexpr std::array all_clauses{
     Clause{"K-INV-80",
            "Once all brokers are back, every partition has a leader and all its replicas in sync."},
     Clause{"K-INV-81", "Once all brokers are back, producers and consumers get on."},
+    Clause{"K-ISR-7",
+           "A leader whose controller does not know a partition asks no more for its ISR."},
     Clause{"K-LOG-14", "A broker refuses batches that are too large, damaged or inconsistent."},
     Clause{"K-LOG-43",
            "A partition takes an idempotent producer's batches in the order of their sequence "

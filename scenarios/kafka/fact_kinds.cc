@@ -2,6 +2,7 @@
 
 #include "models/broker/facts.h"
 #include "models/broker/follower_facts.h"
+#include "models/broker/leader_facts.h"
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
@@ -20,9 +21,9 @@ std::vector<sim::FactShape> kafka_facts() {
   using WorkloadFacts =
       sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered, CommandRan>;
   auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
-                              kafka::ReplicationFacts, kafka::StorageFacts, kafka::TopicFacts,
-                              kafka::client::ClientFacts, connect::ConnectFacts, connect::JdbcFacts,
-                              database::DatabaseFacts, WorkloadFacts>();
+                              kafka::LeaderFacts, kafka::ReplicationFacts, kafka::StorageFacts,
+                              kafka::TopicFacts, kafka::client::ClientFacts, connect::ConnectFacts,
+                              connect::JdbcFacts, database::DatabaseFacts, WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))
       facts.push_back(std::move(fact));  // no recipe runs here

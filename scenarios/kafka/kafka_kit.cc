@@ -80,7 +80,7 @@ class KafkaKit : public Kit {
          "sync, a client that knows only brokers that are gone, a group that its settings "
          "keep from reading, a FAILED connector or task",
          {"K-REP-40", "K-CON-13", "C-TSK-1", "C-CFG-6", "C-DB-90", "C-DB-91", "K-API-11",
-          "K-API-19", "K-CON-2", "K-CON-6", "K-GRP-5", "K-GRP-15", "K-LOG-14"}}};
+          "K-API-19", "K-CON-2", "K-CON-6", "K-GRP-5", "K-GRP-15", "K-ISR-7", "K-LOG-14"}}};
   }
   std::vector<sim::Defect> defects() const override {
     return joined<sim::Defect>(zookeeper::quorum_defects, zookeeper::zab_defects,

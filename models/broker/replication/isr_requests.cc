@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/broker/leader_facts.h"
 #include "models/broker/replication_probes.h"
 #include "sim/base/format.h"
 
@@ -112,6 +113,9 @@ bool IsrRequests::take(const AlterPartitionPartitionResult& result, const Change
       return true;
     case ErrorCode::unknown_topic_or_partition:
     case ErrorCode::unknown_topic_id:
+      node_.record(IsrChangeAbandoned{to_string(change.partition->id()), config_.broker_id,
+                                      change.proposal.leader_epoch, controller_->address().host});
+      return true;
     case ErrorCode::invalid_request:
       return true;
     default:

@@ -74,7 +74,12 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
   } else if (const auto* produced = event.as<connect::RecordProduced>()) {
     note_produced(*produced, event.id);
   } else if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
-    epochs_[acknowledged->partition][acknowledged->base_offset] = acknowledged->epoch;
+    // Where offsets are given out anew, the batches that began among them are no more.
+    auto& epochs = epochs_[acknowledged->partition];
+    const auto batch =
+        epochs.insert_or_assign(acknowledged->base_offset, acknowledged->epoch).first;
+    const auto last = std::max(acknowledged->base_offset, acknowledged->last_offset);
+    epochs.erase(std::next(batch), epochs.upper_bound(last));
   } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
     if (delivered->partition.topic == topic_) skipped_.deliver(*delivered, *history_);
   } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {

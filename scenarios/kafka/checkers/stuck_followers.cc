@@ -3,17 +3,25 @@
 #include <algorithm>
 
 #include "models/broker/facts.h"
+#include "sim/base/format.h"
 
 namespace logquake::scenario {
 
 void StuckFollowers::on_fact(const sim::TraceEvent& event) {
   if (const auto* failed = event.as<kafka::PartitionFailed>()) {
     give_up(*failed);
+  } else if (const auto* abandoned = event.as<kafka::IsrChangeAbandoned>()) {
+    give_up(*abandoned);
+  } else if (const auto* elected = event.as<kafka::ControllerElected>()) {
+    if (elected->epoch < controller_epoch_) return;
+    controller_epoch_ = elected->epoch;
+    controller_ = format("broker-{}", elected->broker);
   } else if (const auto* follows = event.as<kafka::BecameFollower>()) {
     partitions_[follows->partition].stuck.erase(follows->broker);  // it tries again
   } else if (const auto* leads = event.as<kafka::BecameLeader>()) {
     auto& partition = partitions_[leads->partition];
     partition.stuck.erase(leads->leader);
+    partition.abandoned.reset();
     auto& from = partition.led_again_from;
     if (leads->epoch > partition.led_in) partition.written = leads->epoch_start;
     if (leads->epoch == partition.led_in && leads->epoch_start < partition.written)
@@ -47,10 +55,22 @@ void StuckFollowers::give_up(const kafka::PartitionFailed& fact) {
   }
 }
 
+void StuckFollowers::give_up(const kafka::IsrChangeAbandoned& fact) {
+  auto& partition = partitions_[fact.partition];
+  if (fact.epoch < partition.led_in) return;
+  partition.abandoned = {fact.sentence(), std::nullopt};
+  // The one in office knows every partition that has a leader.
+  if (fact.controller != controller_)
+    partition.abandoned->excuse = {fact.sentence() + ": it was deposed and had not noticed",
+                                   "K-ISR-7"};
+}
+
 std::string StuckFollowers::why(const std::string& partition) const {
   const auto found = partitions_.find(partition);
-  if (found == partitions_.end() || found->second.stuck.empty()) return {};
-  return found->second.stuck.begin()->second.said;
+  if (found == partitions_.end()) return {};
+  const auto& known = found->second;
+  if (!known.stuck.empty()) return known.stuck.begin()->second.said;
+  return known.abandoned ? known.abandoned->said : std::string();
 }
 
 std::optional<CleanHistory::Excuse> StuckFollowers::excuse(
@@ -60,7 +80,7 @@ std::optional<CleanHistory::Excuse> StuckFollowers::excuse(
   for (const auto& [broker, stuck] : found->second.stuck) {
     if (stuck.excuse && !gone.contains(broker)) return stuck.excuse;
   }
-  return std::nullopt;
+  return found->second.abandoned ? found->second.abandoned->excuse : std::nullopt;
 }
 
 }  // namespace logquake::scenario

@@ -1,5 +1,6 @@
 // Followers that have given up on a partition, and whether Kafka's own would have: only where
-// leader epochs could not tell them what to cut off. Source: K-REP-17, K-REP-37.
+// leader epochs could not tell them what to cut off. And those whose leader has given up asking for
+// them. Source: K-REP-17, K-REP-37, K-ISR-7.
 #pragma once
 
 #include <map>
@@ -8,6 +9,7 @@
 #include <string>
 
 #include "models/broker/follower_facts.h"
+#include "models/broker/leader_facts.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "sim/trace/fact.h"
 
@@ -30,14 +32,18 @@ class StuckFollowers {
   };
   struct Partition {
     std::map<kafka::BrokerId, Stuck> stuck;
+    std::optional<Stuck> abandoned;  // all who are not in sync, by their leader
     kafka::LeaderEpoch led_in{-1};
     kafka::Offset written{};  // how far the leader of that epoch has had its log
     std::optional<kafka::Offset> led_again_from;      // the lowest, by one that came back with less
     std::map<kafka::BrokerId, kafka::Offset> starts;  // the highest that each log has had
   };
   void give_up(const kafka::PartitionFailed& fact);
+  void give_up(const kafka::IsrChangeAbandoned& fact);
 
   std::map<std::string, Partition> partitions_;
+  std::string controller_;  // the machine of the newest
+  kafka::ControllerEpoch controller_epoch_{};
 };
 
 }  // namespace logquake::scenario

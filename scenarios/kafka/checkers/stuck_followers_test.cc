@@ -80,5 +80,20 @@ TEST_F(StuckFollower, IsExcusedBelowWhereItsLeadersLogHadBegunBefore) {
   EXPECT_EQ(clause(), "K-REP-17");
 }
 
+TEST_F(StuckFollower, IsExcusedWhereADeposedControllerMadeItsLeaderGiveUp) {  // K-ISR-7
+  const auto is_unknown_to = [&](const std::string& controller) {
+    simulation.record(kafka::IsrChangeAbandoned{"t-0", BrokerId(1), LeaderEpoch(0), controller});
+  };
+  simulation.record(kafka::ControllerElected{BrokerId(3), kafka::ControllerEpoch(1)});
+  simulation.record(kafka::ControllerElected{BrokerId(2), kafka::ControllerEpoch(2)});
+
+  is_unknown_to("broker-2");
+  EXPECT_EQ(clause(), "");
+  is_unknown_to("broker-3");
+  EXPECT_EQ(clause(), "K-ISR-7");
+  lead(1, 10);
+  EXPECT_EQ(clause(), "");
+}
+
 }  // namespace
 }  // namespace logquake::scenario
