@@ -14,6 +14,7 @@ add_library(logquake_kafka_scenarios
   checkers/controllers_take_turns.cc
   checkers/copy_work.cc
   checkers/disk_damage.cc
+  checkers/epochs_match.cc
   checkers/failures_are_explained.cc
   checkers/follower_terms.cc
   checkers/group_offsets.cc
@@ -37,6 +38,7 @@ add_library(logquake_kafka_scenarios
   checkers/row_versions.cc
   checkers/rows_converge.cc
   checkers/sends_end.cc
+  checkers/sequences_go_on.cc
   checkers/sinks_write_rows.cc
   checkers/skipped_records.cc
   checkers/stuck_followers.cc
@@ -157,6 +159,7 @@ logquake_test(kafka_checkers
     checkers/controller_epochs_test.cc
     checkers/controllers_take_turns_test.cc
     checkers/copy_work_test.cc
+    checkers/epochs_match_test.cc
     checkers/failures_are_explained_test.cc
     checkers/follower_terms_test.cc
     checkers/group_offsets_test.cc
@@ -178,6 +181,7 @@ logquake_test(kafka_checkers
     checkers/row_versions_test.cc
     checkers/rows_converge_test.cc
     checkers/sends_end_test.cc
+    checkers/sequences_go_on_test.cc
     checkers/skipped_records_test.cc
     checkers/stuck_followers_test.cc
     checkers/table_is_fold_test.cc

@@ -234,6 +234,14 @@ CheckerFactory committed_transactions_survive();
 CheckerFactory rows_follow_their_versions();
 
 /// C-DB-15: a database never gives an id again that it has given before.
+/// K-INV-3: a batch that a follower copies is the one that its leader wrote at that offset in that
+/// epoch, and stands behind the same, committed or not.
+CheckerFactory epochs_match();
+
+/// K-INV-42, K-INV-19: a leader takes of an idempotent producer only the sequence that comes next by
+/// its own log. Not judged after a silence of `expiration`, when it may have forgotten the producer.
+CheckerFactory sequences_go_on(Duration expiration);
+
 /// No row of `table` ("mydb.users") is inserted under the key of another that was deleted. Asked
 /// for by scenarios in which the database alone gives the ids: a client may name an old one itself.
 CheckerFactory ids_are_new(std::string table);

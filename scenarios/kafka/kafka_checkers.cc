@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "models/broker/config.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/kafka_keys.h"
 #include "scenarios/kafka/key_choices.h"
@@ -57,6 +58,14 @@ CheckerFactory read_answers(TableReader& parameters, KafkaPlan&) {
   times.in_peace = parameters.duration("in_peace", times.in_peace, 1ms);
   times.rebalances = parameters.duration("rebalances", times.rebalances, 1ms);
   return answers_come_in_time(times);
+}
+
+CheckerFactory read_sequences(TableReader&, KafkaPlan& plan) {
+  const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
+  const auto broker = kafka::BrokerConfig::from(properties ? *properties : kafka::Properties{});
+  const auto expiration = (broker ? *broker : kafka::BrokerConfig{}).producer_id_expiration;
+  // Brokers count from the records' timestamps, and the clocks of producers may be behind.
+  return sequences_go_on(expiration / 2);
 }
 
 std::vector<KeyChoice> route_keys() {
@@ -158,6 +167,13 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {.name = "orders-fit-lives",
      .about = "K-CTL-9: no broker obeys what was ordered in its earlier life",
      .read = asked<orders_fit_lives>},
+    {.name = "epochs-match",
+     .about =
+         "K-INV-3: the same offset and leader epoch mean the same record, and the same before it",
+     .read = asked<epochs_match>},
+    {.name = "sequences-go-on",
+     .about = "K-INV-19, 42: a leader takes the sequence that comes next by its log, and no other",
+     .read = read_sequences},
     {.name = "order-per-key",
      .about = "K-INV-18, 40, 41: read once, in the order of sending, unchanged",
      .read =
