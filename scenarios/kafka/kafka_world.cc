@@ -66,6 +66,9 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
     const auto* exited = event.as<sim::NodeExited>();
     if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
   });
+  operator_->lacks_tasks = [obstacles = obstacles_](const std::string& connector) {
+    return obstacles->lacks_tasks(connector);
+  };
   operator_->silent_connectors = [rows = rows_, obstacles = obstacles_, view = view_,
                                   topics = plan.folded_topics] {
     const bool is_awaited =

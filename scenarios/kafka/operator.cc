@@ -152,8 +152,9 @@ class Operator {
   void look_for_tasks(const std::string& name, std::string_view status) {
     constexpr std::string_view runs = "\"RUNNING\"";
     const auto tasks = status.find("\"tasks\":");
-    const bool is_idle =
-        status.find(runs) < tasks && status.find(runs, tasks) == std::string_view::npos;
+    const bool has_none = status.find(runs, tasks) == std::string_view::npos ||
+                          (progress_.lacks_tasks && progress_.lacks_tasks(name));
+    const bool is_idle = status.find(runs) < tasks && has_none;
     int& rounds = idle_rounds_[name];
     rounds = is_idle ? rounds + 1 : 0;
     if (rounds <= most_idle_rounds) return;

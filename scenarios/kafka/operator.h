@@ -43,6 +43,9 @@ struct OperatorProgress {
   bool restarts_now = false;  // set from outside when all has healed
   /// Likewise: the connectors for which rows wait in vain, and that say nothing.
   std::function<std::vector<std::string>()> silent_connectors{};
+  /// Whether the worker's log says that the connector's tasks are incomplete. Its status need not:
+  /// a worker that died has left RUNNING there.
+  std::function<bool(const std::string& connector)> lacks_tasks{};
   struct DeadSession {
     database::ConnectionSettings server;
     std::uint32_t connection = 0;

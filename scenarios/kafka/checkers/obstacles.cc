@@ -257,6 +257,11 @@ std::optional<Obstacle> Obstacles::of_sink(const std::string& topic) const {
 
 std::optional<Obstacle> Obstacles::of_sources() const { return of_connector("source", {}); }
 
+bool Obstacles::lacks_tasks(const std::string& connector) const {
+  const auto found = connectors_.find(connector);
+  return found != connectors_.end() && found->second.lacks_tasks.has_value();
+}
+
 std::vector<std::string> Obstacles::silent_connectors() const {
   std::vector<std::string> names;
   for (const auto& [name, connector] : connectors_) {

@@ -33,6 +33,8 @@ class Obstacles {
   std::optional<Obstacle> of_sink(const std::string& topic) const;
   /// Why source connectors read nothing; nothing where no fact says.
   std::optional<Obstacle> of_sources() const;
+  /// Whether the last commit of its tasks named some that do not stand before it (C-CFG-6).
+  bool lacks_tasks(const std::string& connector) const;
   /// Connectors that have not been heard of since a database lost its power: by default a driver
   /// waits for ever for an answer that is under way then (socketTimeout, C-DB-90).
   std::vector<std::string> silent_connectors() const;
