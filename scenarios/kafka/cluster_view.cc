@@ -47,6 +47,8 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
       partition.log_start = std::max(partition.log_start, moved->log_start);
   } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
     auto& partition = partitions_[elected->partition];
+    // One that stood still after its write tells of it when its successor has long elected anew.
+    if (elected->epoch < partition.epoch && broker_of_node(event.node_name) != controller_) return;
     partition.leader = elected->leader;
     partition.epoch = elected->epoch;
     // A controller that was held up tells of it when the leader may have changed that already.

@@ -97,6 +97,16 @@ TEST(ClusterView, IsNotMisledByAnElectionThatIsToldLate) {
   EXPECT_TRUE(f.view.unsettled_partitions().empty());
 }
 
+TEST(ClusterView, IsNotMisledByAnEarlierElectionThatADeposedControllerTells) {
+  Fixture f;
+  f.simulation.record(kafka::ControllerElected{two, kafka::ControllerEpoch{2}});
+  f.elect(2, {two, three, one});
+
+  f.elect(1, {one});
+
+  EXPECT_EQ(f.view.leader_of("t-0"), two);
+}
+
 TEST(ClusterView, AwaitsNothingThatTheLeaderHasLost) {
   Fixture f;
   f.elect(1, {one, two, three});
