@@ -25,8 +25,9 @@ constexpr Duration slack = 3s;      // chosen: for slow processors and held task
 
 class Deadlines : public Checker {
  public:
-  Deadlines(Duration tick, std::int32_t sync_limit)
-      : end_of_service_((2 * sync_limit + 4) * tick + slack),
+  Deadlines(Duration tick, std::int32_t init_limit, std::int32_t sync_limit)
+      : end_of_joining_(init_limit * tick),
+        end_of_service_((2 * sync_limit + 4) * tick + slack),
         end_of_session_((sync_limit + 4) * tick + slack) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
@@ -50,6 +51,7 @@ class Deadlines : public Checker {
  private:
   struct Server {
     bool is_leader = false;
+    std::int64_t leader = 0;
     std::int64_t epoch = 0;
     Instant since;       // it serves, or could go on after a pause
     int hindrances = 0;  // pauses and holds that last
@@ -66,7 +68,11 @@ class Deadlines : public Checker {
   // ---- servers ----
 
   void note_server(const sim::TraceEvent& event) {
-    if (const auto* serving = event.as<zookeeper::ServingStarted>()) {
+    if (const auto* decided = event.as<zookeeper::ElectionDecided>()) {
+      const std::string node(event.node_name);
+      chosen_[node] = decided->leader;
+      if (decided->role == "following") joining_[decided->leader][node] = event.at;
+    } else if (const auto* serving = event.as<zookeeper::ServingStarted>()) {
       if (serving->mode != "read-only")
         serve(event, serving->mode == "leader", serving->epoch, serving->zxid);
     } else if (const auto* started = event.as<zookeeper::ServerStarted>()) {
@@ -91,7 +97,10 @@ class Deadlines : public Checker {
   }
   void serve(const sim::TraceEvent& event, bool is_leader, std::int64_t epoch, Zxid zxid) {
     ++services_;
-    auto& server = servers_[std::string(event.node_name)];
+    const std::string node(event.node_name);
+    auto& server = servers_[node];
+    server.leader = chosen_[node];
+    joining_[server.leader].erase(node);
     server.is_leader = is_leader;
     server.epoch = epoch;
     server.since = event.at;
@@ -162,7 +171,7 @@ class Deadlines : public Checker {
       if (server.hindrances > 0) continue;
       if (server.is_leader && server.epoch == epoch_) judge_sessions(name, server, now, findings);
       if (server.epoch >= epoch_ || server.epoch == 0) continue;
-      if (now - std::max(server.since, established_) <= end_of_service_) continue;
+      if (now - std::max(supported_until(server), established_) <= end_of_service_) continue;
       findings.violation(
           server.is_leader ? "Z-TM-2" : "Z-TM-5",
           format("{} still serves in epoch {}, {} after the leader of epoch {} was established",
@@ -170,6 +179,18 @@ class Deadlines : public Checker {
           {server.fact});
       return;
     }
+  }
+  // A follower that got stuck while it joined counts for its leader's quorum for initLimit (Z-TM-3),
+  // and may have taken as long to connect.
+  Instant supported_until(const Server& server) const {
+    Instant until = server.since;
+    const auto found = joining_.find(server.leader);
+    if (found == joining_.end()) return until;
+    for (const auto& [follower, since] : found->second) {
+      if (since + 3 * end_of_joining_ < server.since) continue;  // of an earlier office
+      until = std::max(until, std::max(since + end_of_joining_, server.since) + end_of_joining_);
+    }
+    return until;
   }
   void judge_sessions(const std::string& leader, const Server& server, Instant now,
                       Findings& findings) const {
@@ -186,11 +207,15 @@ class Deadlines : public Checker {
     }
   }
 
+  Duration end_of_joining_;
   Duration end_of_service_;
   Duration end_of_session_;
   sim::SharedView<Horizon> horizon_;
   Instant next_glance_;
-  std::map<std::string, Server> servers_;  // that serve
+  std::map<std::string, Server> servers_;       // that serve
+  std::map<std::string, std::int64_t> chosen_;  // the leader of each one's latest election
+  // By leader: who has set out to follow it, and when, and has not served since.
+  std::map<std::int64_t, std::map<std::string, Instant>> joining_;
   std::map<SessionId, Session> sessions_;
   std::set<SessionId> closed_;
   std::int64_t epoch_ = 0;  // the newest established one
@@ -203,8 +228,9 @@ class Deadlines : public Checker {
 }  // namespace
 
 CheckerFactory zookeeper_deadlines(const zookeeper::ServerSettings& settings) {
-  return {"zookeeper-deadlines", [tick = settings.tick_time, limit = settings.sync_limit] {
-            return std::make_unique<Deadlines>(tick, limit);
+  return {"zookeeper-deadlines",
+          [tick = settings.tick_time, init = settings.init_limit, sync = settings.sync_limit] {
+            return std::make_unique<Deadlines>(tick, init, sync);
           }};
 }
 

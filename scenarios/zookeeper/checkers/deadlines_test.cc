@@ -18,6 +18,7 @@ const zookeeper::SessionClosed nothing_else;  // only so that the time is looked
 EnsembleWitness deadlines_witness() {
   zookeeper::ServerSettings settings;
   settings.tick_time = 500ms;
+  settings.init_limit = 20;
   settings.sync_limit = 4;
   return EnsembleWitness(zookeeper_deadlines(settings))
       .on("a", zookeeper::ServingStarted{"leader", 1, z(1, 0), 0})
@@ -38,6 +39,25 @@ TEST(ZookeeperDeadlines, EndTheServiceOfWhoHasLostItsOffice) {  // Z-TM-2, Z-TM-
   EXPECT_EQ(stopped("a", 5s), Clauses{});
   EXPECT_EQ(stopped("a", 20s), Clauses{"Z-TM-2"});
   EXPECT_EQ(stopped("b", 20s), Clauses{"Z-TM-5"});
+}
+
+TEST(ZookeeperDeadlines, LetAFollowerThatIsStillJoiningCountForInitLimit) {  // Z-TM-3
+  const auto stopped = [](bool has_joined, Duration after) {
+    auto witness = deadlines_witness();
+    witness.on("a", zookeeper::ElectionDecided{"leading", 1, 1})
+        .on("a", zookeeper::ServingStarted{"leader", 1, z(1, 0), 0})
+        .on("b", zookeeper::ElectionDecided{"following", 1, 1});
+    if (has_joined) witness.on("b", zookeeper::ServingStarted{"follower", 1, z(1, 0), 0});
+    return witness.on("b", zookeeper::ServingStopped{})
+        .on("c", successor)
+        .later(after)
+        .on("a", zookeeper::ServingStopped{})
+        .broken();
+  };
+
+  EXPECT_EQ(stopped(false, 20s), Clauses{});
+  EXPECT_EQ(stopped(false, 40s), Clauses{"Z-TM-2"});
+  EXPECT_EQ(stopped(true, 20s), Clauses{"Z-TM-2"});
 }
 
 TEST(ZookeeperDeadlines, WaitForWhoIsFrozen) {  // Z-PT-11
