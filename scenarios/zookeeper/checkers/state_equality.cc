@@ -27,15 +27,17 @@ class StateEquality : public Checker {
       server.applied = delivered->zxid;
       if (delivered->zxid >= server.in_snapshot)
         take(delivered->zxid, delivered->digest, event, findings);
-    } else if (event.as<zookeeper::SnapshotTaken>() != nullptr) {
-      auto& server = servers_[event.node];
-      server.in_snapshot = server.applied;
+    } else if (const auto* taken = event.as<zookeeper::SnapshotTaken>()) {
+      servers_[event.node].note_snapshot(taken->zxid);
     } else if (const auto* serving = event.as<zookeeper::ServingStarted>()) {
       take(serving->zxid, serving->digest, event, findings);
     } else if (const auto* replaced = event.as<zookeeper::HistoryReplaced>()) {
       take(replaced->zxid, replaced->digest, event, findings);
     } else if (const auto* recovered = event.as<zookeeper::ServerRecovered>()) {
-      if (recovered->zxid >= servers_[event.node].in_snapshot)
+      auto& server = servers_[event.node];
+      // It may have ended between writing a snapshot and telling of it.
+      if (recovered->snapshot > server.snapshot) server.note_snapshot(recovered->snapshot);
+      if (recovered->zxid >= server.in_snapshot)
         take(recovered->zxid, recovered->digest, event, findings);
     } else if (const auto* replayed = event.as<zookeeper::HistoryReplayed>()) {
       judge_replay(*replayed, findings);
@@ -88,7 +90,13 @@ class StateEquality : public Checker {
   /// after a restart the state is that of no zxid until the server is so far again.
   struct Server {
     Zxid applied;
+    Zxid snapshot;     // the name of the latest
     Zxid in_snapshot;  // at most
+
+    void note_snapshot(Zxid name) {
+      snapshot = name;
+      in_snapshot = applied;
+    }
   };
   std::map<sim::NodeId, Server> servers_;
   sim::SharedView<Horizon> horizon_;
