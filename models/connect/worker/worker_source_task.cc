@@ -103,6 +103,8 @@ Status WorkerSourceTask::execute(SourceTask& task) {
     auto records = task.poll();
     if (!records.ok()) return records.error();
     if (records->empty()) continue;
+    // What it gets so late goes nowhere, and must not be taken for what its successor has read.
+    if (control_.cancelled) return Error{ErrorCode::connect, "the task was cancelled"};
     const auto asked = node_.cause();  // the answer of the query, not the record before
     for (SourceRecord& record : *records) {
       RecordRead fact;
