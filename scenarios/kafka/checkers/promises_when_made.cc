@@ -70,9 +70,12 @@ class PromisesHoldWhenMade : public Checker {
       return format("{}: leader {} acknowledges offset {} under acks=all", fact.partition,
                     fact.leader, fact.last_offset);
     };
-    if (fact.last_offset >= leader.high_watermark) {
-      findings.violation("K-REP-26",
-                         format("{}, but its high watermark is {}", what(), leader.high_watermark));
+    // An answer waits for the slowest partition of its request: this one may have moved by then.
+    const auto watermark = fact.last_offset < leader.deleted_end
+                               ? std::max(leader.high_watermark, partition.highest_watermark)
+                               : leader.high_watermark;
+    if (fact.last_offset >= watermark) {
+      findings.violation("K-REP-26", format("{}, but its high watermark is {}", what(), watermark));
       return;
     }
     int holders = 0;
