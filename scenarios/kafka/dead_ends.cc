@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "models/client/config.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/held_groups.h"
 #include "sim/base/format.h"
@@ -25,6 +26,7 @@ class DeadEnds : PlatformAtEnd {
     of_held_groups();
     if (!orphaned_.empty()) of_orphaned_rows();
     of_followers();
+    of_producers();
     of_compacted_ends();
     return std::move(found_);
   }
@@ -36,6 +38,7 @@ class DeadEnds : PlatformAtEnd {
       for (const auto broker : isr)
         members += format("{}{}", members.empty() ? "" : ", ", broker_node(broker));
       const auto why = format("its replicas in sync, {}, are gone", members);
+      closed_.try_emplace(topic_of(partition), "K-REP-40", format("of {} {}", partition, why));
       if (const auto line = unsettled_.find(partition); line != unsettled_.end())
         found_.push_back({line->second, "K-REP-40", why});
       for (const auto& each : behind) {
@@ -153,8 +156,31 @@ class DeadEnds : PlatformAtEnd {
         if (each.partition == partition || view.coordinates(partition, each.group))
           found_.push_back({each.line, excuse->clause, excuse->why});
       }
+      for (const auto& [read, sink_line] : view.sinks_behind(plan.folded_topics)) {
+        if (read == partition) found_.push_back({sink_line, excuse->clause, excuse->why});
+      }
       of_refused_rows(partition, *excuse);
+      closed_.try_emplace(topic_of(partition), excuse->clause,
+                          format("{} takes no records: {}", partition, excuse->why));
     }
+  }
+
+  // Those that were told not to give up, on a partition that never takes a record again. One that
+  // waits for anything else leaves the line standing.
+  void of_producers() {
+    const std::pair<std::string, std::string>* reason = nullptr;
+    for (std::size_t each = 0; each < producers.size(); ++each) {
+      if (producers[each]->is_finished) continue;
+      const auto& workload = plan.produce.at(each);
+      const auto closed = closed_.find(workload.topic);
+      const auto config = kafka::parse_producer_config(workload.config);
+      if (closed == closed_.end() || !config ||
+          config->delivery_timeout <= kafka::ProducerConfig{}.delivery_timeout)
+        return;
+      reason = &closed->second;
+    }
+    if (reason != nullptr)
+      found_.push_back({std::string(unfinished_producer), reason->first, reason->second});
   }
 
   // Rows that wait for a partition whose followers have stopped for good.
@@ -202,6 +228,8 @@ class DeadEnds : PlatformAtEnd {
 
   std::map<std::string, std::vector<kafka::BrokerId>> orphaned_;
   std::map<std::string, std::string> unsettled_;
+  // Topics with a partition that takes no records for good: by which clause, and why.
+  std::map<std::string, std::pair<std::string, std::string>> closed_;
   std::vector<Hopeless> found_;
 };
 

@@ -36,6 +36,7 @@ struct PlatformAtEnd {
   const StuckFollowers& stuck_followers;
   const InheritedShares& inherited_shares;
   const std::vector<std::shared_ptr<const RowTracker>>& rows;
+  const std::vector<std::shared_ptr<Progress>>& producers;  // as in the plan
   const std::vector<std::shared_ptr<Progress>>& consumers;  // group after group
   std::vector<std::string> consumer_nodes;                  // likewise
   std::vector<GroupBehind> behind;
@@ -47,6 +48,8 @@ std::vector<Hopeless> dead_ends(const PlatformAtEnd& platform);
 
 /// The pending lines that are made in two places.
 std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count);
+inline constexpr std::string_view unfinished_producer =
+    "a producer waits for its last records to be acknowledged";
 inline constexpr std::string_view unfinished_final_read =
     "a fresh consumer has not read everything";
 

@@ -237,6 +237,7 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
                     .stuck_followers = *stuck_followers_,
                     .inherited_shares = *inherited_shares_,
                     .rows = rows_,
+                    .producers = clients("produce"),
                     .consumers = clients("consume"),
                     .consumer_nodes = consumer_nodes(plan_),
                     .behind = groups_behind(),
@@ -269,8 +270,7 @@ std::vector<Pending> KafkaWorld::pending() const {
   else if (!operator_->is_ready)
     pending.push_back({"the operator " + operator_->task, {}, operator_->trouble});
   if (!all_finished(clients("produce")))
-    pending.push_back({"a producer waits for its last records to be acknowledged", "K-INV-81",
-                       why_producers_wait()});
+    pending.push_back({std::string(unfinished_producer), "K-INV-81", why_producers_wait()});
   for (auto& [partition, line] : view_->unsettled_partitions(gone_))
     pending.push_back({std::move(line), "K-INV-80", stuck_followers_->why(partition)});
   for (auto& line : view_->unheard_settings()) pending.push_back({std::move(line), "K-OPS-41"});
