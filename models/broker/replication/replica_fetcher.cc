@@ -85,7 +85,10 @@ void ReplicaFetcher::take(const FetchResponse& response) {
   for (const auto& topic : response.responses) {
     for (const auto& result : topic.partitions) {
       const auto found = followed_.find({topic.topic, result.partition_index});
-      if (found == followed_.end() || !found->second.asked) continue;
+      if (found == followed_.end() || !found->second.asked) {
+        drop(result);
+        continue;
+      }
       node_.set_cause(answered);
       const FetchPosition asked = *found->second.asked;
       handle(found->second.partition->id(), asked, result);
@@ -242,7 +245,7 @@ void ReplicaFetcher::handle(const TopicPartition& id, const FetchPosition& asked
   node_.yield(before_fetched_data);
   Followed* followed = current(id, asked);
   if (followed == nullptr || followed->partition->position(asked.epoch) != asked)
-    return;  // K-REP-16
+    return drop(result);
   switch (result.error_code) {
     case ErrorCode::none:
       handle_data(*followed, asked, result);
@@ -257,6 +260,12 @@ void ReplicaFetcher::handle(const TopicPartition& id, const FetchPosition& asked
       back_off(*followed);
       return;
   }
+}
+
+// K-REP-16. Records are asked for again, but a session tells a high watermark once: without it those
+// who read here would wait until the next record.
+void ReplicaFetcher::drop(const FetchPartitionResult& result) {
+  if (result.error_code == ErrorCode::none && result.records.empty()) session_.fail();
 }
 
 void ReplicaFetcher::handle_data(Followed& followed, const FetchPosition& asked,

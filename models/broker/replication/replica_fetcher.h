@@ -79,6 +79,7 @@ class ReplicaFetcher {
   void stop_comparing(const FetchResponse& response);
   void handle(const TopicPartition& id, const FetchPosition& asked,
               const FetchPartitionResult& result);
+  void drop(const FetchPartitionResult& result);
   void handle_data(Followed& followed, const FetchPosition& asked,
                    const FetchPartitionResult& result);
   void handle_out_of_range(const TopicPartition& id, const FetchPosition& asked);
