@@ -38,6 +38,12 @@ Channel* ClusterClient::channel(BrokerId broker, std::string_view purpose) {
   return address ? &channel(*address, purpose) : nullptr;
 }
 
+void ClusterClient::hear_of(const TopicPartition& partition, LeaderEpoch epoch) {
+  const auto before = metadata_.leader_epoch(partition);
+  metadata_.hear_of(partition, epoch);
+  if (metadata_.leader_epoch(partition) != before) request_refresh();
+}
+
 void ClusterClient::request_refresh() {
   is_requested_ = true;
   wanted_signal_.notify_all();

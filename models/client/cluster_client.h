@@ -27,6 +27,8 @@ class ClusterClient {
   ClusterClient(sim::Node& node, const ClientConfig& config);
 
   const MetadataCache& metadata() const { return metadata_; }
+  /// As MetadataCache::hear_of(); asks anew where that is news.
+  void hear_of(const TopicPartition& partition, LeaderEpoch epoch);
   const ClientConfig& config() const { return config_; }
   sim::Node& node() const { return node_; }
 

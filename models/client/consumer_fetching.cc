@@ -99,6 +99,7 @@ void ConsumerCore::keep_offsets() {
     }
     for (const auto& partition : waiting) {
       const auto found = committed->find(partition);
+      if (found != committed->end()) cluster_.hear_of(partition, found->second.leader_epoch);
       positions_.on_committed(
           partition, found == committed->end() ? std::nullopt : std::optional(found->second));
     }

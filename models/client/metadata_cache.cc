@@ -39,6 +39,12 @@ void MetadataCache::update(const MetadataResponse& response) {
   }
 }
 
+void MetadataCache::hear_of(const TopicPartition& partition, LeaderEpoch epoch) {
+  const auto known = leader_epoch(partition);
+  if (known == no_leader_epoch || known >= epoch) return;
+  topics_.at(partition.topic).partitions.at(partition.partition) = {no_broker, epoch};
+}
+
 void MetadataCache::forget_missing(const MetadataResponse& response) {
   if (response.brokers.empty()) return;
   std::set<std::string> named;

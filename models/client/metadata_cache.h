@@ -20,6 +20,9 @@ class MetadataCache {
   /// Takes an answer in. A partition whose leader epoch is lower than one already seen for the same
   /// topic id keeps what is known (K-API-3e). Topics the answer calls unknown are forgotten.
   void update(const MetadataResponse& response);
+  /// Somebody else tells of an epoch, a committed offset for one. The leader of an older one is not
+  /// asked any more: there is none until an answer is as new (K-CON-7).
+  void hear_of(const TopicPartition& partition, LeaderEpoch epoch);
   /// Of an answer about all topics: forgets what is not in it.
   void forget_missing(const MetadataResponse& response);
 

@@ -22,6 +22,20 @@ TEST(MetadataCache, IgnoresLowerLeaderEpochsOfTheSameTopic) {
   EXPECT_EQ(cache.leader({"t", 0}), (LeaderIdAndEpoch{BrokerId{2}, LeaderEpoch{5}}));
 }
 
+TEST(MetadataCache, KnowsNoLeaderOlderThanAnEpochThatItHasHeardOf) {  // K-CON-7
+  MetadataCache cache;
+  cache.update(answer(BrokerId{2}, LeaderEpoch{4}));
+  cache.hear_of({"t", 0}, LeaderEpoch{4});
+  EXPECT_TRUE(cache.leader({"t", 0}));
+
+  cache.hear_of({"t", 0}, LeaderEpoch{5});
+  cache.update(answer(BrokerId{2}, LeaderEpoch{4}));
+  EXPECT_FALSE(cache.leader({"t", 0}));
+
+  cache.update(answer(BrokerId{1}, LeaderEpoch{5}));
+  EXPECT_EQ(cache.leader({"t", 0}), (LeaderIdAndEpoch{BrokerId{1}, LeaderEpoch{5}}));
+}
+
 TEST(MetadataCache, BelievesARecreatedTopicWithALowerEpoch) {
   MetadataCache cache;
   cache.update(answer(BrokerId{2}, LeaderEpoch{5}));
