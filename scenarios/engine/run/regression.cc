@@ -64,8 +64,10 @@ Regression read_one(TableReader& table, const std::string& folder, std::set<std:
     read_parts(table, regression);
   }
   regression.scenario = beside(folder, regression.scenario);
-  const bool violated = table.choice("expect", {"passed", "violated"}, "passed") == "violated";
-  regression.expected = violated ? report::Verdict::violated : report::Verdict::passed;
+  const auto expected = table.choice("expect", {"passed", "violated", "unknown"}, "passed");
+  const bool violated = expected == "violated";
+  if (violated) regression.expected = report::Verdict::violated;
+  if (expected == "unknown") regression.expected = report::Verdict::unknown;
   regression.checker = violated ? table.required_text("checker") : std::string();
   return regression;
 }
@@ -110,13 +112,14 @@ RegressionResult judge(const Regression& regression, report::RunReport report) {
   if (report.verdict != report::Verdict::violated && report.verdict != report::Verdict::passed)
     result.found += format(": {}", report.stop);
   result.as_expected = report.verdict == regression.expected &&
-                       (regression.expected == report::Verdict::passed || found_by_it);
+                       (regression.expected != report::Verdict::violated || found_by_it);
   result.report = std::move(report);
   return result;
 }
 
 std::string expectation_of(const Regression& regression) {
-  if (regression.expected == report::Verdict::passed) return "passed";
+  if (regression.expected != report::Verdict::violated)
+    return std::string(report::name_of(regression.expected));
   return format("violated by {}", regression.checker);
 }
 

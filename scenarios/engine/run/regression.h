@@ -22,7 +22,7 @@ namespace logquake::scenario {
 ///     strategy = "fifo"                         # default: what a run of the seed has
 ///     defects  = "replica.skip-truncation"      # default: none
 ///     sets     = ["length=30s"]                 # as --set; default: none
-///     expect   = "violated"                     # or "passed", the default
+///     expect   = "violated"                     # or "unknown", or "passed", the default
 ///     checker  = "acked-records-survive"        # of "violated": who must find it
 ///
 /// Instead of scenario, seed, strategy, defects and sets a run's name: run = "lq1:...".
