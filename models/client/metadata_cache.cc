@@ -3,6 +3,11 @@
 #include <utility>
 
 namespace logquake::kafka {
+namespace {
+
+constexpr int most_older_answers = 600;  // chosen: a minute at the usual retry.backoff.ms
+
+}  // namespace
 
 void MetadataCache::update(const MetadataResponse& response) {
   // An answer without brokers comes from one that knows nothing yet; what is known serves better.
@@ -26,12 +31,15 @@ void MetadataCache::update(const MetadataResponse& response) {
     const auto known = topics_.find(topic.name);
     const bool is_same = known != topics_.end() && known->second.id == topic.topic_id;
     Topic fresh{topic.topic_id, {}};
+    fresh.had_another_id = known != topics_.end() && (!is_same || known->second.had_another_id);
     for (const auto& partition : topic.partitions) {
       Partition value{partition.leader_id, partition.leader_epoch};
       if (is_same) {
         const auto before = known->second.partitions.find(partition.partition_index);
-        if (before != known->second.partitions.end() && before->second.epoch > value.epoch)
-          value = before->second;
+        if (before != known->second.partitions.end() && before->second.epoch > value.epoch) {
+          auto& answers = before->second.older_answers;
+          if (!answers || ++*answers < most_older_answers) value = before->second;
+        }
       }
       fresh.partitions[partition.partition_index] = value;
     }
@@ -42,7 +50,8 @@ void MetadataCache::update(const MetadataResponse& response) {
 void MetadataCache::hear_of(const TopicPartition& partition, LeaderEpoch epoch) {
   const auto known = leader_epoch(partition);
   if (known == no_leader_epoch || known >= epoch) return;
-  topics_.at(partition.topic).partitions.at(partition.partition) = {no_broker, epoch};
+  auto& topic = topics_.at(partition.topic);
+  if (!topic.had_another_id) topic.partitions.at(partition.partition) = {no_broker, epoch, 0};
 }
 
 void MetadataCache::forget_missing(const MetadataResponse& response) {

@@ -21,7 +21,8 @@ class MetadataCache {
   /// topic id keeps what is known (K-API-3e). Topics the answer calls unknown are forgotten.
   void update(const MetadataResponse& response);
   /// Somebody else tells of an epoch, a committed offset for one. The leader of an older one is not
-  /// asked any more: there is none until an answer is as new (K-CON-7).
+  /// asked any more: there is none until an answer is as new (K-CON-7). The epoch may be of a deleted
+  /// topic of that name: it is not heeded where that is known, and not for ever (docs/deviations.md).
   void hear_of(const TopicPartition& partition, LeaderEpoch epoch);
   /// Of an answer about all topics: forgets what is not in it.
   void forget_missing(const MetadataResponse& response);
@@ -46,10 +47,12 @@ class MetadataCache {
   struct Partition {
     BrokerId leader = no_broker;
     LeaderEpoch epoch = no_leader_epoch;
+    std::optional<int> older_answers{};  // since the epoch was only heard of
   };
   struct Topic {
     Uuid id{};
     std::map<std::int32_t, Partition> partitions{};
+    bool had_another_id = false;
   };
 
   std::map<BrokerId, sim::Address> brokers_;

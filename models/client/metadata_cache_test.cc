@@ -36,6 +36,23 @@ TEST(MetadataCache, KnowsNoLeaderOlderThanAnEpochThatItHasHeardOf) {  // K-CON-7
   EXPECT_EQ(cache.leader({"t", 0}), (LeaderIdAndEpoch{BrokerId{1}, LeaderEpoch{5}}));
 }
 
+TEST(MetadataCache, DoesNotWaitForEverForAnEpochOfADeletedTopic) {
+  MetadataCache witness;
+  witness.update(answer(BrokerId{2}, LeaderEpoch{5}));
+  witness.update(answer(BrokerId{1}, LeaderEpoch{0}, {0, 8}));
+  witness.hear_of({"t", 0}, LeaderEpoch{5});
+  EXPECT_TRUE(witness.leader({"t", 0}));
+
+  MetadataCache newcomer;
+  newcomer.update(answer(BrokerId{1}, LeaderEpoch{0}));
+  newcomer.hear_of({"t", 0}, LeaderEpoch{5});
+  for (int i = 0; i < 600; ++i) {
+    ASSERT_FALSE(newcomer.leader({"t", 0}));
+    newcomer.update(answer(BrokerId{1}, LeaderEpoch{0}));
+  }
+  EXPECT_TRUE(newcomer.leader({"t", 0}));
+}
+
 TEST(MetadataCache, BelievesARecreatedTopicWithALowerEpoch) {
   MetadataCache cache;
   cache.update(answer(BrokerId{2}, LeaderEpoch{5}));
