@@ -104,6 +104,7 @@ inline constexpr std::array api_ranges{
     ApiRange{ApiKey::list_partition_reassignments, 0, 0, 0},
     ApiRange{ApiKey::offset_delete, 0, 0, 1},
     ApiRange{ApiKey::alter_partition, 3, 3, 0, false},
+    ApiRange{ApiKey::describe_cluster, 0, 1, 0},
 };
 
 /// Null for a key that nobody here speaks.

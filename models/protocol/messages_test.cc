@@ -11,6 +11,7 @@
 #include "models/protocol/control.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/delete_records.h"
+#include "models/protocol/describe_cluster.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/envelope.h"
 #include "models/protocol/fetch.h"
@@ -92,7 +93,8 @@ TEST(Messages, AreAllDescribed) {
                                      printed<AlterPartitionReassignmentsRequest>(),
                                      printed<ListPartitionReassignmentsRequest>(),
                                      printed<OffsetDeleteRequest>(),
-                                     printed<AlterPartitionRequest>()};
+                                     printed<AlterPartitionRequest>(),
+                                     printed<DescribeClusterRequest>()};
 
   EXPECT_EQ(all.size(), api_ranges.size());
 }

@@ -282,6 +282,7 @@ class BrokerProcess {
     serve_with<ListOffsetsRequest>(offsets_);
     serve_with<OffsetForLeaderEpochRequest>(offsets_);
     serve_with<MetadataRequest>(*metadata_handler_);
+    serve_with<DescribeClusterRequest>(*metadata_handler_);
     serve_with<LeaderAndIsrRequest>(control_);
     serve_with<StopReplicaRequest>(control_);
     serve_with<UpdateMetadataRequest>(control_);

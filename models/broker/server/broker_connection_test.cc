@@ -1,11 +1,14 @@
 // What a connection to a broker is like, and what stands in answers that have little to say.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "models/broker/server/broker_testing.h"
 #include "models/protocol/api_versions.h"
+#include "models/protocol/describe_cluster.h"
 #include "models/protocol/group_membership.h"
 #include "models/protocol/group_offsets.h"
 #include "models/protocol/internal_topics.h"
@@ -149,6 +152,82 @@ TEST(BrokerAnswers, ThatTimeOutLeaveTheRecordInTheLog) {  // K-REP-27
     simulation.network().heal_all();
     client.node().sleep_for(2s);
     EXPECT_EQ(client.read_all(t0), std::vector<std::string>{"a"});
+  });
+}
+
+TEST(BrokerAnswers, DescribeTheClusterAsMetadataDoes) {  // K-API-60
+  with_topic([](RawClient& client, BrokerId leader) {
+    const auto metadata = client.call(leader, MetadataRequest{});
+    const auto described = client.call(leader, DescribeClusterRequest{});
+    EXPECT_EQ(described->cluster_id, metadata->cluster_id);
+    EXPECT_EQ(described->controller_id, metadata->controller_id);
+    ASSERT_EQ(described->brokers.size(), 3U);
+    EXPECT_EQ(described->brokers[1], (DescribeClusterBroker{BrokerId(2), "broker-2", 9092}));
+
+    const auto error_of = [&](EndpointType type) {
+      return client.call(leader, DescribeClusterRequest{.endpoint_type = type})->error_code;
+    };
+    EXPECT_EQ(error_of(EndpointType::controllers), ErrorCode::mismatched_endpoint_type);
+    EXPECT_EQ(error_of(EndpointType{3}), ErrorCode::unsupported_endpoint_type);
+  });
+}
+
+TEST(BrokerAnswers, AdvertiseTheVersionsByWhichLibrdkafkaTellsFeatures) {  // K-API-0a, K-API-18b
+  with_topic([](RawClient& client, BrokerId leader) {
+    const auto answer = client.call(leader, ApiVersionsRequest{});
+    const std::vector<std::pair<ApiKey, int>> needed{
+        {ApiKey::produce, 3},          {ApiKey::fetch, 4},
+        {ApiKey::produce, 7},          {ApiKey::fetch, 10},
+        {ApiKey::init_producer_id, 0}, {ApiKey::find_coordinator, 0},
+        {ApiKey::offset_commit, 2},    {ApiKey::offset_fetch, 1},
+        {ApiKey::join_group, 0},       {ApiKey::sync_group, 0},
+        {ApiKey::heartbeat, 0}};
+    for (const auto& [key, version] : needed) {
+      const auto range = std::ranges::find(answer->api_keys, key, &ApiVersionRange::api_key);
+      ASSERT_NE(range, answer->api_keys.end());
+      EXPECT_LE(range->min_version, version) << static_cast<int>(key);
+      EXPECT_GE(range->max_version, version) << static_cast<int>(key);
+    }
+    EXPECT_TRUE(answer->finalized_features.empty());
+    EXPECT_FALSE(answer->zk_migration_ready);
+  });
+}
+
+TEST(BrokerAnswers, ListAbortedTransactionsForThoseAloneWhoReadCommitted) {  // K-API-1g, K-LOG-8
+  with_topic([](RawClient& client, BrokerId leader) {
+    client.produce(t0, {"a"});
+    FetchRequest request;
+    request.isolation_level = IsolationLevel::read_committed;
+    request.topics.push_back(
+        {.topic = "t", .partitions = {{.fetch_offset = Offset(0), .partition_max_bytes = 100}}});
+
+    const auto committed = client.call(leader, request)->responses.at(0).partitions.at(0);
+
+    EXPECT_EQ(committed.high_watermark, Offset(1));
+    EXPECT_EQ(committed.last_stable_offset, Offset(1));
+    EXPECT_EQ(committed.log_start_offset, Offset(0));
+    EXPECT_EQ(committed.aborted_transactions, std::vector<AbortedTransaction>{});
+    EXPECT_FALSE(client.fetch_at(leader, t0, Offset(0)).aborted_transactions);
+    const auto batch = wire::read_header(committed.records.view());
+    EXPECT_EQ(batch->producer_id, ProducerId(-1));
+    EXPECT_EQ(batch->producer_epoch, ProducerEpoch(-1));
+    EXPECT_EQ(batch->base_sequence, -1);
+  });
+}
+
+TEST(BrokerAnswers, RefuseAFetchPartitionByPartition) {  // K-API-1i
+  with_topic([](RawClient& client, BrokerId leader) {
+    FetchRequest request;
+    request.topics.push_back({.topic = "t",
+                              .partitions = {{.partition = 0, .fetch_offset = Offset(5)},
+                                             {.partition = 1, .fetch_offset = Offset(0)}}});
+
+    const auto answer = client.call(leader, request);
+
+    EXPECT_EQ(answer->error_code, ErrorCode::none);
+    const auto& results = answer->responses.at(0).partitions;
+    EXPECT_EQ(results.at(0).error_code, ErrorCode::offset_out_of_range);
+    EXPECT_EQ(results.at(1).error_code, ErrorCode::unknown_topic_or_partition);
   });
 }
 

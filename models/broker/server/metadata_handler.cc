@@ -82,4 +82,18 @@ MetadataResponse MetadataHandler::handle(const MetadataRequest& request) {
   return response;
 }
 
+DescribeClusterResponse MetadataHandler::handle(const DescribeClusterRequest& request) {
+  if (request.endpoint_type == EndpointType::controllers)
+    return {.error_code = ErrorCode::mismatched_endpoint_type};
+  if (request.endpoint_type != EndpointType::brokers)
+    return {.error_code = ErrorCode::unsupported_endpoint_type};
+  MetadataRequest no_topics;
+  no_topics.topics.emplace();
+  const auto known = handle(no_topics);
+  DescribeClusterResponse response{.cluster_id = cluster_id_, .controller_id = known.controller_id};
+  for (const auto& broker : known.brokers)
+    response.brokers.push_back({broker.node_id, broker.host, broker.port, broker.rack});
+  return response;
+}
+
 }  // namespace logquake::kafka

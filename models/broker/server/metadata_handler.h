@@ -6,6 +6,7 @@
 #include "models/broker/config.h"
 #include "models/broker/controller/metadata_image.h"
 #include "models/broker/controller/topic_creation.h"
+#include "models/protocol/describe_cluster.h"
 #include "models/protocol/metadata.h"
 
 namespace logquake::kafka {
@@ -17,6 +18,8 @@ class MetadataHandler {
 
   /// Answers from the broker's picture. Blocks while a missing topic is created.
   MetadataResponse handle(const MetadataRequest& request);
+  /// K-API-60.
+  DescribeClusterResponse handle(const DescribeClusterRequest& request);
 
  private:
   MetadataTopic known(const std::string& name, const MetadataImage::Topic& topic) const;
