@@ -1,6 +1,7 @@
 // What applications go through while administrators work on a cluster. Source: K-OPS.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <functional>
 #include <set>
 #include <string>
@@ -304,6 +305,62 @@ TEST_F(Operations, IdempotenceKnowsNothingOfWhatTheApplicationSendsAgain) {  // 
     partition_of(application, "a");
 
     EXPECT_EQ(client.read_all(t0), (Values{"a", "a"}));
+  });
+}
+
+// ---- assignors ----
+
+TEST_F(Operations, AGroupOfDefaultsTakesInAMemberThatIsCooperativeOnly) {  // K-ASG-8
+  run({}, [&](RawClient&, Admin& admin) {
+    ASSERT_TRUE(admin.create_partitions("t", 2));
+    auto old = member();
+    EXPECT_EQ(admin.describe_group("g")->protocol_data, "range");
+    auto upgraded =
+        Consumer::create(*node_, {{"bootstrap.servers", "broker-1:9092"},
+                                  {"group.id", "g"},
+                                  {"partition.assignment.strategy", "cooperative-sticky"}});
+    ASSERT_TRUE(upgraded->subscribe({"t"}));
+
+    for (int round = 0; round < 100; ++round) ASSERT_TRUE(old.poll(100ms) && upgraded->poll(100ms));
+
+    EXPECT_EQ(admin.describe_group("g")->protocol_data, "cooperative-sticky");
+    EXPECT_EQ(old.assignment().size(), 1U);
+    EXPECT_EQ(upgraded->assignment().size(), 1U);
+  });
+}
+
+// ---- moves and disks ----
+
+TEST_F(Operations, AReplicaThatIsMovedAwayAndBackWhileItsBrokerIsDownCatchesUp) {  // K-REP-45
+  run({}, [&](RawClient& client, Admin& admin) {
+    client.produce(t0, {"a"});
+    crash(b3);
+    node_->sleep_for(60s);
+    ASSERT_TRUE(admin.reassign(t0, Brokers{b1, b2}));
+    client.produce(t0, {"b"});
+    cluster_->simulation.restart(machine(b3));
+    while (!admin.reassign(t0, Brokers{b1, b2, b3})) node_->sleep_for(10ms);
+    node_->sleep_for(60s);
+
+    EXPECT_EQ(client.describe("t")->partitions.at(0).isr_nodes.size(), 3U);
+    EXPECT_EQ(testing::values_of(client.fetch_at(b3, t0, Offset(0)).records), (Values{"a", "b"}));
+  });
+}
+
+TEST_F(Operations, DeletedRecordsGiveTheirRoomBackSegmentBySegment) {  // K-OPS-63
+  run({{"log.segment.bytes", "1024"}}, [&](RawClient& client, Admin& admin) {
+    const auto segments = [&] {
+      const auto names = cluster_->simulation.node("broker-1").disk().list("kafka-logs/t-0");
+      return std::ranges::count_if(names,
+                                   [](const std::string& name) { return name.ends_with(".log"); });
+    };
+    for (int i = 0; i < 6; ++i) client.produce(t0, {std::string(400, 'x')});  // two in a segment
+    ASSERT_TRUE(admin.delete_records(t0, Offset(3)));
+    EXPECT_EQ(segments(), 3);
+
+    node_->sleep_for(7min);
+
+    EXPECT_EQ(segments(), 2);
   });
 }
 

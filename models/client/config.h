@@ -87,9 +87,10 @@ struct ConsumerConfig {
   Duration auto_commit_interval = 5s;
   OffsetReset auto_offset_reset = OffsetReset::latest;
   bool allow_auto_create_topics = true;
-  bool exclude_internal_topics = true;          // from subscriptions by pattern
-  std::vector<std::string> assignors{"range"};  // as members offer them, the first liked best
-  std::string rack{};                           // empty: it reads from leaders
+  bool exclude_internal_topics = true;  // from subscriptions by pattern
+  /// As members offer them, the first liked best.
+  std::vector<std::string> assignors{"range", "cooperative-sticky"};
+  std::string rack{};  // empty: it reads from leaders
   bool operator==(const ConsumerConfig&) const = default;
 };
 
