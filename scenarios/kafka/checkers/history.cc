@@ -86,7 +86,7 @@ class ClientHistory : public Checker {
     } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
       orders_[moved->partition].begin_at(moved->log_start);
     } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
-      orders_[cleaned->partition].is_compacted = true;
+      orders_[cleaned->partition].compact_below(cleaned->end);
     } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
       std::erase_if(orders_,
                     [&](const auto& each) { return topic_of(each.first) == deleted->topic; });

@@ -142,7 +142,7 @@ TEST_F(History, FindsAPollThatSkipsWhatIsThere) {
   EXPECT_EQ(witness.broken(), Clauses{"K-ANO-7"});
 }
 
-TEST_F(History, FindsAPollThatGoesBackByItself) {
+TEST_F(History, FindsAPollThatGoesBackByItself) {  // K-CON-12
   read("consumer-1", 4, 14);
   place("consumer-1", 3, "seek");
   read("consumer-1", 3, 13);

@@ -31,6 +31,7 @@ struct VersionOrder {
   struct Batch {
     kafka::Offset base;
     kafka::LeaderEpoch epoch;
+    bool is_told = false;  // to its producer, whose answer may be long on its way
   };
   /// Offsets that a consumer passed over.
   struct Skip {
@@ -59,6 +60,22 @@ struct VersionOrder {
     acknowledged.erase(acknowledged.begin(), acknowledged.lower_bound(start));
     batches.erase(batches.begin(), batches.lower_bound(start));
     std::erase_if(skips, [this](const auto& skip) { return skip.second.to <= start; });
+  }
+  /// Likewise: what later records have replaced is promised no more.
+  void compact_below(kafka::Offset offset) {
+    is_compacted = true;
+    for (auto& [last, batch] : batches)
+      batch.is_told = batch.is_told || has_write_in(batch.base, last);
+    std::erase_if(acknowledged, [&](const auto& write) {
+      return write.first < offset && is_outdated(write.second.version, write.first);
+    });
+    std::erase_if(batches, [&](const auto& batch) {
+      return batch.first < offset && batch.second.is_told &&
+             !has_write_in(batch.second.base, batch.first);
+    });
+  }
+  bool has_write_in(kafka::Offset first, kafka::Offset last) const {
+    return acknowledged.lower_bound(first) != acknowledged.upper_bound(last);
   }
   void note(const Version& version, kafka::Offset offset) {
     auto& known = newest[version.key];
