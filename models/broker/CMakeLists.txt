@@ -141,6 +141,7 @@ logquake_test(broker_cluster
     server/partition_handler_test.cc
     server/protocol_levels_test.cc
     server/records_handler_test.cc
+    server/replication_test.cc
   LIBRARIES logquake::broker logquake::sim_testing)
 
 logquake_test(broker_faults

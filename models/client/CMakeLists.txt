@@ -55,6 +55,7 @@ logquake_test(client
     metadata_cache_test.cc
     partitioner_test.cc
     producer_test.cc
+    read_replicas_test.cc
     tools/typed_commands_test.cc
     topic_pattern_test.cc
   LIBRARIES logquake::client logquake::sim_testing)

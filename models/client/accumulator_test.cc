@@ -174,7 +174,7 @@ TEST(Accumulator, FailsWhatIsNot) {
 }
 
 // K-PRD-16.
-TEST(Accumulator, CallsAFailureIndeterminateAfterALostAnswer) {
+TEST(Accumulator, CallsAFailureIndeterminateAfterALostAnswer) {  // K-ANO-21
   auto settings = config();
   settings.enable_idempotence = false;
   settings.retries = 1;
@@ -346,6 +346,23 @@ TEST(IdempotentProducer, OutOfOrderAtTheNextSequenceBumpsTheEpoch) {
   (void)f.fail(second, ErrorCode::out_of_order_sequence_number);
 
   EXPECT_EQ(f.numbers(second), "1:0") << "K-PRD-25: a new epoch starts at 0";
+}
+
+TEST(IdempotentProducer, ThatIsUnknownBumpsItsEpochOnceItHearsWhereTheLogBegins) {  // K-PRD-26
+  Fixture f;
+  f.append(t0, 20);
+  const auto first = f.drain()[0];
+  const auto second = f.drain()[0];
+  (void)f.accumulator.on_success(first, Offset{0}, no_timestamp);
+  const auto before = f.numbers(second);
+
+  (void)f.fail(second, ErrorCode::unknown_producer_id);
+  EXPECT_EQ(f.numbers(second), before);
+  f.now += 1s;
+  ASSERT_EQ(f.drain().at(0), second);
+  (void)f.accumulator.on_error(second, ErrorCode::unknown_producer_id, Offset{50}, f.now);
+
+  EXPECT_EQ(f.numbers(second), "1:0");
 }
 
 TEST(IdempotentProducer, OtherPartitionsKeepTheOldEpochUntilTheyAreDone) {

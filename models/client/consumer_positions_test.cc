@@ -231,7 +231,7 @@ TEST(ConsumerPositions, ATopicThatIsCreatedAnewIsReadAnew) {
   EXPECT_EQ(f.positions.in_phase(Phase::needs_reset), std::vector<TopicPartition>{t0});
 }
 
-TEST(ConsumerPositions, TruncationSeeksToTheDivergingOffset) {
+TEST(ConsumerPositions, TruncationSeeksToTheDivergingOffset) {  // K-ANO-8
   Fixture f;
   f.positions.on_leader_epoch(t0, LeaderEpoch{1});
   f.place(0);

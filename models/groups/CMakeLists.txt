@@ -17,6 +17,7 @@ logquake_test(groups
     assignors_test.cc
     group_test.cc
     join_phase_test.cc
+    member_memory_test.cc
     rebalance_test.cc
     recorded_assignments_test.cc
     static_members_test.cc

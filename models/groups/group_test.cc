@@ -94,6 +94,21 @@ TEST(Group, ASilentMemberLosesItsSession) {
   EXPECT_EQ(story.group.state(), GroupState::preparing_rebalance);
 }
 
+TEST(Group, ACommitKeepsTheSessionAsAHeartbeatDoes) {  // K-GRP-13
+  Story story;
+  story.settle({"a"});
+  for (int i = 0; i < 5; ++i) {
+    story.wait(8s);
+    EXPECT_EQ(story.group.check_commit("a", story.group.generation(), story.now), ErrorCode::none);
+  }
+
+  story.wait(8s);
+  EXPECT_EQ(story.group.check_commit("a", Generation{9}, story.now), ErrorCode::illegal_generation);
+  story.wait(8s);
+
+  EXPECT_FALSE(story.group.has("a")) << "one that is refused does not";
+}
+
 // K-GRP-11.
 TEST(Group, MembersThatDoNotSyncAreRemoved) {
   Story story;
