@@ -175,7 +175,9 @@ class Deadlines : public Checker {
       findings.violation(
           server.is_leader ? "Z-TM-2" : "Z-TM-5",
           format("{} still serves in epoch {}, {} after the leader of epoch {} was established",
-                 name, server.epoch, to_text(now - established_), epoch_),
+                 name, server.epoch,
+                 to_text(std::chrono::round<std::chrono::milliseconds>(now - established_)),
+                 epoch_),
           {server.fact});
       return;
     }
@@ -198,11 +200,13 @@ class Deadlines : public Checker {
       if (!session.servers.empty() || session.may_be_over) continue;
       const auto since = std::max(session.silent_since, server.since);
       if (now - since <= session.timeout + end_of_session_) continue;
-      findings.violation("Z-INV-13",
-                         format("{} has led for {} and not let session {} expire, which nobody has "
-                                "heard from since and whose timeout is {}",
-                                leader, to_text(now - since), hex_of(id), to_text(session.timeout)),
-                         {session.fact});
+      findings.violation(
+          "Z-INV-13",
+          format("{} has led for {} and not let session {} expire, which nobody has "
+                 "heard from since and whose timeout is {}",
+                 leader, to_text(std::chrono::round<std::chrono::milliseconds>(now - since)),
+                 hex_of(id), to_text(session.timeout)),
+          {session.fact});
       return;
     }
   }
