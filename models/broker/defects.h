@@ -100,9 +100,25 @@ inline constexpr sim::Defect loads_nothing{
     .source = "logquake",
     .breaks = "K-INV-62, K-OFS-6, K-GRP-17",
     .needs = "a coordinator that dies while its group has members"};
+inline constexpr sim::Defect no_expiry_taken_for_one{
+    .name = "offsets.default-expire-as-value",
+    .about = "A new coordinator takes an offset without a time of expiry for one that is long due.",
+    .source = "KAFKA-8069 (D-K81)",
+    .breaks = "K-INV-62, K-OFS-7",
+    .needs = "a coordinator that dies, and a group without members at the next expiry check"};
+inline constexpr sim::Defect replacement_unstored{
+    .name = "group.unstored-replacement",
+    .about = "That a static member has come back under a new id is kept in memory only.",
+    .source = "KAFKA-10284 (D-K84)",
+    .breaks = "K-INV-64, K-GRP-15",
+    .needs = "a static member restarts, and its coordinator dies before the next rebalance"};
 
-inline constexpr std::array group_defects{offsets_acknowledged_early, stale_generation_accepted,
-                                          offsets_expire_when_unstable, instance_forgotten,
-                                          loads_nothing};
+inline constexpr std::array group_defects{offsets_acknowledged_early,
+                                          stale_generation_accepted,
+                                          offsets_expire_when_unstable,
+                                          instance_forgotten,
+                                          loads_nothing,
+                                          no_expiry_taken_for_one,
+                                          replacement_unstored};
 
 }  // namespace logquake::kafka

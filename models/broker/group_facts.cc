@@ -17,6 +17,10 @@ std::string GroupMemberJoined::sentence() const {
   return logquake::format("{} joins group {} as {}", client_id, group, member);
 }
 
+std::string GroupMemberReplaced::sentence() const {
+  return logquake::format("in group {} member {} takes the place of {}", group, member, before);
+}
+
 std::string GroupMemberRemoved::sentence() const {
   return logquake::format("group {} loses member {}: it {}", group, member, why);
 }

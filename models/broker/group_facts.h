@@ -66,6 +66,19 @@ struct GroupMemberRemoved {
   std::string sentence() const;
 };
 
+/// A static member goes by another id: it has come back, or that could not be stored and is taken
+/// back (K-GRP-15).
+struct GroupMemberReplaced {
+  static constexpr std::string_view kind = "group.member-replaced";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string group;
+  BrokerId coordinator;
+  std::string before;
+  std::string member;
+  LOGQUAKE_FIELDS(group, coordinator, before, member);
+  std::string sentence() const;
+};
+
 /// One member's share.
 struct AssignedShare {
   std::string member;
@@ -167,6 +180,6 @@ struct OffsetDeleted {
 using GroupFacts =
     sim::FactList<OffsetCommitted, GroupStateChanged, GroupMemberJoined, GroupMemberRemoved,
                   GroupAssigned, GroupsLoaded, GroupsUnloaded, OffsetCommitAdmitted,
-                  OffsetCommitRefused, OffsetExpired, OffsetDeleted>;
+                  OffsetCommitRefused, OffsetExpired, OffsetDeleted, GroupMemberReplaced>;
 
 }  // namespace logquake::kafka

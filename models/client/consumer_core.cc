@@ -28,7 +28,8 @@ ConsumerCore::ConsumerCore(sim::Node& node, const ConsumerConfig& config)
                 .never_polls = node.has(never_polls),
                 .keeps_revoked = node.has(keep_revoked_partitions),
                 .assigns_at_once = node.has(assign_before_revocation),
-                .resets_at_new_leader = node.has(reset_at_new_leader)},
+                .resets_at_new_leader = node.has(reset_at_new_leader),
+                .sticks_at_any_price = node.has(stick_at_any_price)},
       changed_(node, "records or the group"),
       commit_wanted_(node, "offsets to commit"),
       offsets_wanted_(node, "partitions without a position") {

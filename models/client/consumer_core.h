@@ -63,6 +63,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
     bool keeps_revoked = false;
     bool assigns_at_once = false;
     bool resets_at_new_leader = false;
+    bool sticks_at_any_price = false;
     std::vector<TopicPartition> still_read{};  // of what it says it has given up
   };
   struct AsyncCommit {

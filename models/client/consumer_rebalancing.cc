@@ -12,6 +12,25 @@
 #include "sim/base/check.h"
 
 namespace logquake::kafka {
+namespace {
+
+// Only for the defect consumer.stick-at-any-price.
+Assignments assign_without_moving(const std::map<std::string, std::int32_t>& partition_counts,
+                                  std::vector<GroupMember> members) {
+  std::map<TopicPartition, std::string> owners;
+  for (const auto& member : members) {
+    for (const auto& partition : member.owned) owners.try_emplace(partition, member.member_id);
+  }
+  Assignments kept;
+  for (const auto& [member, partitions] : assign_stickily(partition_counts, std::move(members))) {
+    kept.try_emplace(member);
+    for (const auto& partition : partitions)
+      kept[owners.try_emplace(partition, member).first->second].push_back(partition);
+  }
+  return kept;
+}
+
+}  // namespace
 
 // Source: K-CON-3.
 Outcome<> ConsumerCore::keep_group() {
@@ -169,9 +188,11 @@ std::map<std::string, Bytes> ConsumerCore::assign_members(
   (void)cluster_.refresh();  // what is known serves where nobody answers
   assigned_counts_ = partition_counts(group_topics_);
   if (assigned_counts_.size() < group_topics_.size()) cluster_.request_refresh();
-  const auto assign = mistakes_.assigns_at_once && assignor->name == cooperative_sticky_assignor
-                          ? assign_stickily
-                          : assignor->assign;
+  auto assign = assignor->assign;
+  const bool is_cooperative = assignor->name == cooperative_sticky_assignor;
+  if (mistakes_.assigns_at_once && is_cooperative) assign = assign_stickily;
+  if (mistakes_.sticks_at_any_price && (is_cooperative || assignor->name == sticky_assignor))
+    assign = assign_without_moving;
   std::map<std::string, Bytes> assignments;
   for (const auto& [member, partitions] : assign(assigned_counts_, std::move(subscribed)))
     assignments[member] = encode(ConsumerAssignment{partitions});

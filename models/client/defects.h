@@ -55,9 +55,17 @@ inline constexpr sim::Defect reset_at_new_leader{
     .source = "logquake, after KIP-320",
     .breaks = "K-INV-69, K-CON-7",
     .needs = "a partition that is being read gets another leader"};
+inline constexpr sim::Defect stick_at_any_price{
+    .name = "consumer.stick-at-any-price",
+    .about =
+        "The leader of a sticky group leaves every member all that it had: a newcomer gets "
+        "nothing.",
+    .source = "logquake",
+    .breaks = "K-INV-68, K-ASG-5",
+    .needs = "a member joins a group with a sticky assignor"};
 
 inline constexpr std::array client_defects{
-    renumber_after_lost_answer, commit_before_delivery,   never_sends,        never_polls,
-    keep_revoked_partitions,    assign_before_revocation, reset_at_new_leader};
+    renumber_after_lost_answer, commit_before_delivery,   never_sends,         never_polls,
+    keep_revoked_partitions,    assign_before_revocation, reset_at_new_leader, stick_at_any_price};
 
 }  // namespace logquake::kafka

@@ -40,7 +40,8 @@ struct GroupRules {
   Duration min_session_timeout = 6s;
   Duration max_session_timeout = 30min;
   std::int32_t max_size = 2147483647;
-  bool knows_instances = true;  // false: a defect
+  bool knows_instances = true;      // false: a defect
+  bool stores_replacements = true;  // likewise
 };
 
 /// One member, as it is stored, too (K-GRP-2, K-OFS-4).
@@ -90,6 +91,12 @@ struct MemberGone {
   std::string why;  // "left", "let its session expire", "did not rejoin", "did not sync"
 };
 
+/// A static member goes by another id from now on.
+struct MemberRenamed {
+  std::string before;
+  std::string after;
+};
+
 struct GroupChange {
   GroupState state{};
   Generation generation{};
@@ -104,6 +111,7 @@ struct GroupEffects {
   std::vector<JoinReply> joins;
   std::vector<SyncReply> syncs;
   std::optional<StoreGroup> store;
+  std::vector<MemberRenamed> renamed{};
 };
 
 /// What a JoinGroup brings along besides its fields.
@@ -189,7 +197,7 @@ class Group {
   ErrorCode check_member(std::string_view member, const InstanceId& instance);
   GroupEffects replace(const JoinGroupRequest& request, const JoinContext& context,
                        Members::iterator old, Instant now);
-  Member& rename(Members::iterator member, const std::string& id);
+  Member& rename(Members::iterator member, const std::string& id, GroupEffects& effects);
   bool accepts(std::string_view member) const;
   bool supports(const JoinGroupRequest& request) const;
   GroupEffects add(const JoinGroupRequest& request, const JoinContext& context, std::string id,

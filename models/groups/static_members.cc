@@ -22,7 +22,9 @@ ErrorCode Group::check_member(std::string_view member, const InstanceId& instanc
   return has(member) ? ErrorCode::none : ErrorCode::unknown_member_id;
 }
 
-Group::Member& Group::rename(Members::iterator member, const std::string& id) {
+Group::Member& Group::rename(Members::iterator member, const std::string& id,
+                             GroupEffects& effects) {
+  effects.renamed.push_back({member->first, id});
   auto node = members_.extract(member);
   if (leader_ == node.key()) leader_ = id;
   node.key() = id;
@@ -45,7 +47,7 @@ GroupEffects Group::replace(const JoinGroupRequest& request, const JoinContext& 
     effects.syncs.push_back(
         {*old->second.syncing, SyncGroupResponse{.error_code = ErrorCode::fenced_instance_id}});
   }
-  Member& member = rename(old, context.new_member_id);
+  Member& member = rename(old, context.new_member_id, effects);
   member.joining = context.tag;
   member.syncing.reset();
   member.about.protocols = request.protocols;
@@ -56,8 +58,12 @@ GroupEffects Group::replace(const JoinGroupRequest& request, const JoinContext& 
     maybe_complete_join(now, effects);
   } else if (state_ == GroupState::stable && protocol_ == choose_protocol()) {
     swaps_[context.new_member_id] = swap;
-    effects.store = StoreGroup{
-        .snapshot = snapshot(), .awaits_answer = true, .swapped_in = context.new_member_id};
+    if (rules_.stores_replacements) {
+      effects.store = StoreGroup{
+          .snapshot = snapshot(), .awaits_answer = true, .swapped_in = context.new_member_id};
+    } else {
+      effects.joins.push_back(swap_stored(context.new_member_id, ErrorCode::none, now).joins.at(0));
+    }
   } else {
     prepare_rebalance("a static member came back", now, effects);
   }
@@ -71,7 +77,7 @@ GroupEffects Group::swap_stored(const std::string& id, ErrorCode error, Instant 
   if (swap.empty() || found == members_.end()) return effects;
   const auto waiting = std::exchange(found->second.joining, std::nullopt);
   if (error != ErrorCode::none) {
-    Member& member = rename(found, swap.mapped().before.id);
+    Member& member = rename(found, swap.mapped().before.id, effects);
     member.about = swap.mapped().before;
     renew_session(member, now);
     if (waiting) effects.joins.push_back({*waiting, {.error_code = error}});

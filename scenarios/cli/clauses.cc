@@ -96,6 +96,8 @@ constexpr std::array all_clauses{
     Clause{"K-INV-66", "A consumer is given rising offsets until its position is set anew."},
     Clause{"K-INV-67",
            "Once its members stay, a group settles soon, and each partition has an owner."},
+    Clause{"K-INV-68",
+           "Members that read the same topics get shares that differ by one partition at most."},
     Clause{"K-INV-69",
            "auto.offset.reset moves only a consumer that has no position, or one that the log has "
            "lost."},

@@ -15,6 +15,7 @@ add_library(logquake_kafka_scenarios
   checkers/copy_work.cc
   checkers/disk_damage.cc
   checkers/epochs_match.cc
+  checkers/even_shares.cc
   checkers/failures_are_explained.cc
   checkers/follower_terms.cc
   checkers/group_offsets.cc
@@ -29,6 +30,7 @@ add_library(logquake_kafka_scenarios
   checkers/order_per_key.cc
   checkers/orders_fit_lives.cc
   checkers/promises_when_made.cc
+  checkers/replaced_members.cc
   checkers/replica_ends.cc
   checkers/replica_logs.cc
   checkers/replicas_agree.cc
@@ -160,6 +162,7 @@ logquake_test(kafka_checkers
     checkers/controllers_take_turns_test.cc
     checkers/copy_work_test.cc
     checkers/epochs_match_test.cc
+    checkers/even_shares_test.cc
     checkers/failures_are_explained_test.cc
     checkers/follower_terms_test.cc
     checkers/group_offsets_test.cc
@@ -175,6 +178,7 @@ logquake_test(kafka_checkers
     checkers/order_per_key_test.cc
     checkers/orders_fit_lives_test.cc
     checkers/promises_when_made_test.cc
+    checkers/replaced_members_test.cc
     checkers/replicas_agree_test.cc
     checkers/row_copies_test.cc
     checkers/row_route_test.cc

@@ -53,6 +53,10 @@ INSTANTIATE_TEST_SUITE_P(
         BrokerStory{"defects/torn-batch.toml", kafka::high_watermark_unclamped, "K-INV-8"},
         BrokerStory{"defects/forgotten-overrides.toml", kafka::overrides_forgotten, "K-REP-26"},
         BrokerStory{"defects/early-answer.toml", kafka::loads_nothing, "K-INV-62"},
+        BrokerStory{"defects/coordinator-after-a-comeback.toml", kafka::replacement_unstored,
+                    "K-INV-64"},
+        BrokerStory{"defects/coordinator-after-a-comeback.toml", kafka::no_expiry_taken_for_one,
+                    "K-INV-62"},
         BrokerStory{"regressions/static-members.toml", kafka::instance_forgotten, "K-INV-81"}));
 
 }  // namespace

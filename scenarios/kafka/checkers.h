@@ -153,8 +153,23 @@ CheckerFactory every_send_ends(const std::vector<ProduceWorkload>& applications)
 CheckerFactory committed_offsets_exist();
 
 /// K-INV-64: a position is stored only for a member of the group's own generation. K-INV-62,
-/// K-OFS-7: no position expires while its group rebalances.
-CheckerFactory group_offsets_are_kept();
+/// K-OFS-7: no position expires while its group rebalances, nor, as long as no clock is touched, within
+/// `least_age` of its commit.
+CheckerFactory group_offsets_are_kept(Duration least_age = {});
+
+/// A group all of whose members read the same topics by the same assignor.
+struct EvenGroup {
+  std::string group;
+  std::string assignor;
+  std::vector<std::string> topics;
+};
+/// K-INV-68: once all is handed out, no member has two partitions more than another; with `range`, of
+/// each topic.
+CheckerFactory shares_are_even(std::vector<EvenGroup> groups);
+
+/// K-INV-64, K-GRP-15: a static member whose successor has been given its partitions is never a member
+/// again, whoever coordinates.
+CheckerFactory replaced_members_stay_gone();
 
 /// K-INV-62: who is assigned a partition begins no lower than what was acknowledged before. That
 /// the position had expired (K-OFS-7), or that a power loss or an unclean election took it from the

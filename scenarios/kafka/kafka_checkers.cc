@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "models/broker/config.h"
+#include "models/client/config.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/kafka_keys.h"
 #include "scenarios/kafka/key_choices.h"
@@ -60,12 +61,40 @@ CheckerFactory read_answers(TableReader& parameters, KafkaPlan&) {
   return answers_come_in_time(times);
 }
 
-CheckerFactory read_sequences(TableReader&, KafkaPlan& plan) {
+kafka::BrokerConfig brokers_of(const KafkaPlan& plan) {
   const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
   const auto broker = kafka::BrokerConfig::from(properties ? *properties : kafka::Properties{});
-  const auto expiration = (broker ? *broker : kafka::BrokerConfig{}).producer_id_expiration;
+  return broker ? *broker : kafka::BrokerConfig{};
+}
+
+CheckerFactory read_sequences(TableReader&, KafkaPlan& plan) {
   // Brokers count from the records' timestamps, and the clocks of producers may be behind.
-  return sequences_go_on(expiration / 2);
+  return sequences_go_on(brokers_of(plan).producer_id_expiration / 2);
+}
+
+CheckerFactory watch_group_offsets(const KafkaPlan& plan) {
+  // One broker may have its own retention, and their clocks are not quite the same.
+  const bool are_alike = std::ranges::none_of(
+      plan.cluster.own_broker_properties,
+      [](const auto& own) { return own.second.find("offsets.retention") != std::string::npos; });
+  return group_offsets_are_kept(are_alike ? brokers_of(plan).offsets_retention / 2 : Duration{});
+}
+
+CheckerFactory read_shares(TableReader&, KafkaPlan& plan) {
+  std::map<std::string, std::optional<EvenGroup>> alike;
+  for (const auto& each : plan.consume) {
+    const auto config = kafka::parse_consumer_config(each.workload.config);
+    if (!config) continue;
+    const EvenGroup group{config->group_id, config->assignors.front(), each.workload.topics};
+    auto& known = alike.try_emplace(group.group, group).first->second;
+    if (known && (known->assignor != group.assignor || known->topics != group.topics))
+      known.reset();
+  }
+  std::vector<EvenGroup> groups;
+  for (const auto& [name, group] : alike) {
+    if (group) groups.push_back(*group);
+  }
+  return shares_are_even(std::move(groups));
 }
 
 std::vector<KeyChoice> route_keys() {
@@ -129,8 +158,8 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
      Watches::brokers, [](const KafkaPlan& plan) { return every_send_ends(plan.produce); }},
     {"group-offsets-are-kept",
      "K-INV-62, 64: offsets are stored for current generations only, and none expires in a "
-     "rebalance",
-     Watches::brokers, plain<group_offsets_are_kept>},
+     "rebalance or too soon",
+     Watches::brokers, watch_group_offsets},
     {.name = "commits-survive",
      .about = "K-INV-62: a member begins no lower than its group has committed",
      .watches = Watches::brokers,
@@ -174,6 +203,12 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {.name = "sequences-go-on",
      .about = "K-INV-19, 42: a leader takes the sequence that comes next by its log, and no other",
      .read = read_sequences},
+    {.name = "shares-are-even",
+     .about = "K-INV-68: of members that read alike none has two partitions more than another",
+     .read = read_shares},
+    {.name = "replaced-members-stay-gone",
+     .about = "K-INV-64: a static member that has been replaced is never a member again",
+     .read = asked<replaced_members_stay_gone>},
     {.name = "order-per-key",
      .about = "K-INV-18, 40, 41: read once, in the order of sending, unchanged",
      .read =

@@ -50,6 +50,15 @@ std::set<std::string> broken_by(const report::RunReport& report) {
   return clauses;
 }
 
+// K-INV-68, K-ASG-5.
+TEST_F(PipelineDefects, ANewMemberGetsNothingOnlyIfTheOthersStickToAllTheyHave) {
+  const auto right = run_seed(stories + "second-member.toml", nullptr, 1);
+  const auto wrong = run_seed(stories + "second-member.toml", &kafka::stick_at_any_price, 1);
+
+  EXPECT_EQ(right.verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(wrong), std::set<std::string>{"K-INV-68"});
+}
+
 // K-INV-69, K-CON-7.
 TEST_F(PipelineDefects, AConsumerSkipsRecordsOnlyIfItForgetsItsPlaceAtANewLeader) {
   const auto right = run_seed(stories + "new-leader.toml", nullptr, 1);

@@ -185,6 +185,10 @@ void GroupCoordinator::state_facts(GroupEntry& entry, const GroupEffects& effect
                                    .client_id = member->client_id,
                                    .client_host = member->client_host});
   }
+  for (const auto& [before, after] : effects.renamed) {
+    node_.record(GroupMemberReplaced{
+        .group = group.id(), .coordinator = config_.broker_id, .before = before, .member = after});
+  }
   for (const auto& gone : effects.removed) {
     if (gone.why.ends_with("expire")) node_.probe(session_expired);
     node_.record(GroupMemberRemoved{.group = group.id(),

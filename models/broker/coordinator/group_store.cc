@@ -47,7 +47,9 @@ GroupStore::GroupStore(sim::Node& node, const BrokerConfig& config, LogManager& 
       logs_(logs),
       give_up_(std::move(give_up)),
       mistakes_{.forgets_instances = node.has(instance_forgotten),
-                .loads_nothing = node.has(loads_nothing)},
+                .loads_nothing = node.has(loads_nothing),
+                .loads_as_expired = node.has(no_expiry_taken_for_one),
+                .forgets_replacements = node.has(replacement_unstored)},
       partition_count_(config.offsets_topic_num_partitions),
       topic_(node, std::string(offsets_topic),
              {.append = std::move(append),
@@ -71,7 +73,8 @@ void GroupStore::start() {
 GroupRules GroupStore::rules() const {
   return {.initial_rebalance_delay = config_.group_initial_rebalance_delay,
           .max_size = config_.group_max_size,
-          .knows_instances = !mistakes_.forgets_instances};
+          .knows_instances = !mistakes_.forgets_instances,
+          .stores_replacements = !mistakes_.forgets_replacements};
 }
 
 // ---- finding ----
@@ -138,6 +141,9 @@ std::optional<GroupShard> GroupStore::load(const TopicPartition& partition,
     entry.state_timestamp = stored.state_timestamp;
   }
   for (auto& [group, offsets] : loaded.offsets) {
+    if (mistakes_.loads_as_expired) {
+      for (auto& [name, stored] : offsets) stored.value.expire_timestamp = 0;
+    }
     if (!offsets.empty()) entry_of(group).offsets = std::move(offsets);
   }
   return shard;

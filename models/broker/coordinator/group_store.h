@@ -80,6 +80,8 @@ class GroupStore {
   struct Mistakes {
     bool forgets_instances = false;
     bool loads_nothing = false;
+    bool loads_as_expired = false;
+    bool forgets_replacements = false;
   };
   std::optional<GroupShard> load(const TopicPartition& partition, const IsWanted& is_wanted);
   void on_loaded(const TopicPartition& partition, LeaderEpoch epoch, const GroupShard& shard);

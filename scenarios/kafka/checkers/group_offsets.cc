@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <map>
 #include <memory>
@@ -18,6 +19,8 @@
 #include "scenarios/kafka/checkers/doomed_topics.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "sim/base/format.h"
+#include "sim/faults/clock_faults.h"
+#include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -27,9 +30,12 @@ using GroupPartition = std::pair<std::string, std::string>;
 
 class GroupOffsetsAreKept : public Checker {
  public:
+  explicit GroupOffsetsAreKept(Duration least_age) : least_age_(least_age) {}
+
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
       ++commits_;
+      first_commits_.try_emplace(admitted->group, event.at);
       if (admitted->generation == admitted->group_generation ||
           admitted->generation < kafka::Generation{0})
         return;
@@ -39,10 +45,11 @@ class GroupOffsetsAreKept : public Checker {
                                 admitted->group, admitted->group_generation, admitted->member,
                                 admitted->generation));
     } else if (const auto* expired = event.as<kafka::OffsetExpired>()) {
-      if (!expired->group_state.ends_with("Rebalance")) return;
-      findings.violation(
-          "K-INV-62", format("offset {} of {} expires while its group {} is in {}", expired->offset,
-                             expired->partition, expired->group, expired->group_state));
+      judge(*expired, event.at, findings);
+    } else if (const auto* struck = event.as<sim::FaultStruck>()) {
+      constexpr std::array of_clocks{sim::ClockStep::key, sim::ClockDrift::key,
+                                     sim::ClockOffset::key, sim::ClockSmear::key};
+      if (std::ranges::find(of_clocks, struck->fault) != of_clocks.end()) least_age_ = {};
     }
   }
   void at_end(const Ending&, Findings& findings) override {
@@ -50,6 +57,24 @@ class GroupOffsetsAreKept : public Checker {
   }
 
  private:
+  void judge(const kafka::OffsetExpired& fact, Instant now, Findings& findings) const {
+    if (fact.group_state.ends_with("Rebalance")) {
+      return findings.violation(
+          "K-INV-62", format("offset {} of {} expires while its group {} is in {}", fact.offset,
+                             fact.partition, fact.group, fact.group_state));
+    }
+    // Later commits may have been lost, so the first one counts.
+    const auto first = first_commits_.find(fact.group);
+    if (first == first_commits_.end() || now - first->second >= least_age_) return;
+    findings.violation(
+        "K-INV-62", format("offset {} of {} expires although its group {} first committed {} ago, "
+                           "within offsets.retention.minutes",
+                           fact.offset, fact.partition, fact.group,
+                           to_text(std::chrono::round<std::chrono::seconds>(now - first->second))));
+  }
+
+  Duration least_age_;
+  std::map<std::string, Instant> first_commits_;  // by group
   std::int64_t commits_ = 0;
 };
 
@@ -242,8 +267,9 @@ class CommitsFollowProcessing : public Checker {
 
 }  // namespace
 
-CheckerFactory group_offsets_are_kept() {
-  return {"group-offsets-are-kept", [] { return std::make_unique<GroupOffsetsAreKept>(); }};
+CheckerFactory group_offsets_are_kept(Duration least_age) {
+  return {"group-offsets-are-kept",
+          [least_age] { return std::make_unique<GroupOffsetsAreKept>(least_age); }};
 }
 CheckerFactory commits_survive(bool must_judge) {
   return {"commits-survive", [must_judge] { return std::make_unique<CommitsSurvive>(must_judge); }};

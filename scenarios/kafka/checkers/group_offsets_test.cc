@@ -49,6 +49,22 @@ TEST(GroupOffsetsAreKept, BreaksWhereAPositionExpiresInARebalance) {
   EXPECT_EQ(broken_in("PreparingRebalance"), Clauses{"K-INV-62"});
 }
 
+TEST(GroupOffsetsAreKept,
+     BreaksWhereAPositionExpiresTooSoonByClocksThatNobodyHasTouched) {  // K-OFS-7
+  const auto broken_with = [](Duration least_age, std::string fault) {
+    return Witness(group_offsets_are_kept(least_age))
+        .state(kafka::OffsetCommitAdmitted{.group = "g"})
+        .state(sim::FaultStruck{.fault = std::move(fault)})
+        .state(kafka::OffsetExpired{.group = "g", .partition = "t-0", .group_state = "Empty"})
+        .end()
+        .broken();
+  };
+
+  EXPECT_EQ(broken_with(2ms, "pause"), Clauses{});
+  EXPECT_EQ(broken_with(1min, "pause"), Clauses{"K-INV-62"});
+  EXPECT_EQ(broken_with(1min, "clock_step"), Clauses{});
+}
+
 TEST(CommitsSurvive, BreaksWhereAMemberBeginsBelowWhatWasStoredBefore) {
   const auto broken_at = [](std::int64_t offset, std::string why) {
     kafka::client::PartitionsAssigned assigned{

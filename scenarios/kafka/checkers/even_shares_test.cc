@@ -1,0 +1,49 @@
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "models/broker/facts.h"
+#include "models/broker/group_facts.h"
+#include "scenarios/engine/scenario/checker_testing.h"
+#include "scenarios/kafka/checkers.h"
+
+namespace logquake::scenario {
+namespace {
+
+using testing::Clauses;
+using testing::Witness;
+
+/// Two members of a group over two topics of two partitions.
+Witness shared_by(const std::string& assignor, std::vector<std::string> one,
+                  std::vector<std::string> other) {
+  Witness witness(shares_are_even({{"g", assignor, {"a", "b"}}}));
+  for (const auto* partition : {"a-0", "a-1", "b-0", "b-1"})
+    witness.state(kafka::LeaderElected{.partition = partition});
+  witness.state(kafka::GroupAssigned{
+      .group = "g", .shares = {{"1", "one", std::move(one)}, {"2", "other", std::move(other)}}});
+  witness.end();
+  return witness;
+}
+
+TEST(SharesAreEven, OverAllTopicsWhereTheAssignorIsSticky) {  // K-INV-68
+  EXPECT_EQ(shared_by("sticky", {"a-0", "a-1"}, {"b-0", "b-1"}).broken(), Clauses{});
+  EXPECT_EQ(shared_by("sticky", {"a-0", "a-1", "b-0"}, {"b-1"}).told(),
+            "K-INV-68: group g, generation 0: one gets 3 partitions and other gets 1\n");
+}
+
+TEST(SharesAreEven, InEachTopicWhereItIsRange) {
+  EXPECT_EQ(shared_by("range", {"a-0", "b-0"}, {"a-1", "b-1"}).broken(), Clauses{});
+  EXPECT_EQ(shared_by("range", {"a-0", "a-1"}, {"b-0", "b-1"}).broken(), Clauses{"K-INV-68"});
+}
+
+TEST(SharesAreEven, OnlyOnceACooperativeGroupHasHandedEverythingOut) {
+  const auto halfway = shared_by("cooperative-sticky", {"a-0", "a-1"}, {});
+  EXPECT_EQ(halfway.broken(), Clauses{});
+  EXPECT_EQ(halfway.unknowns().size(), 1U) << "nothing was judged";
+  EXPECT_EQ(shared_by("cooperative-sticky", {"a-0", "a-1", "b-0", "b-1"}, {}).broken(),
+            Clauses{"K-INV-68"});
+}
+
+}  // namespace
+}  // namespace logquake::scenario

@@ -1,0 +1,74 @@
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+
+#include "models/broker/facts.h"
+#include "models/broker/group_facts.h"
+#include "models/client/facts.h"
+#include "models/protocol/internal_topics.h"
+#include "scenarios/kafka/checkers.h"
+#include "scenarios/kafka/checkers/clean_history.h"
+#include "scenarios/kafka/checkers/replica_logs.h"
+#include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario {
+namespace {
+
+// A replacement counts once the newcomer is given partitions: it is stored by then, which a deposed
+// coordinator cannot do.
+class ReplacedMembersStayGone : public Checker {
+ public:
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    history_.on_fact(event);
+    if (const auto* elected = event.as<kafka::LeaderElected>()) {
+      if (topic_of(elected->partition) == kafka::offsets_topic) places_.insert(elected->partition);
+    } else if (const auto* replaced = event.as<kafka::GroupMemberReplaced>()) {
+      // Where the old id comes back, the replacement could not be stored.
+      gone_.erase(replaced->member);
+      predecessors_.erase(replaced->before);
+      predecessors_[replaced->member] = replaced->before;
+    } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
+      judge(*assigned, event.id, findings);
+    }
+  }
+
+  void at_end(const Ending&, Findings& findings) override {
+    findings.promise("K-INV-64",
+                     format("{} static members were replaced, each once", gone_.size()));
+  }
+
+ private:
+  void judge(const kafka::client::PartitionsAssigned& fact, sim::EventId id, Findings& findings) {
+    const auto predecessor = predecessors_.extract(fact.member);
+    if (predecessor.empty()) return;
+    const auto [earlier, is_first] = gone_.try_emplace(predecessor.mapped(), id);
+    if (is_first) return;
+    const auto what = format("group {} had its member {} again, which another had replaced",
+                             fact.group, earlier->first);
+    if (const auto* excuse = excuse_of(fact.group))
+      return findings.anomaly(excuse->clause, format("{}: {}", what, excuse->why), 1,
+                              {earlier->second});
+    findings.violation("K-INV-64", what, {earlier->second});
+  }
+
+  const CleanHistory::Excuse* excuse_of(const std::string& group) const {
+    if (places_.empty()) return nullptr;
+    const auto place = kafka::partition_of_group(group, static_cast<std::int32_t>(places_.size()));
+    return history_->excuse(format("{}-{}", kafka::offsets_topic, place));
+  }
+
+  sim::SharedView<CleanHistory> history_;
+  std::set<std::string> places_;                     // partitions of __consumer_offsets
+  std::map<std::string, std::string> predecessors_;  // of members that have nothing yet
+  std::map<std::string, sim::EventId> gone_;
+};
+
+}  // namespace
+
+CheckerFactory replaced_members_stay_gone() {
+  return {"replaced-members-stay-gone", [] { return std::make_unique<ReplacedMembersStayGone>(); }};
+}
+
+}  // namespace logquake::scenario
