@@ -1,10 +1,18 @@
-// A whole platform: how many seconds of a Kafka cluster one second of a processor simulates.
+// A whole platform: how many seconds of a Kafka cluster, and how many records, one second of a
+// processor simulates.
 #include <benchmark/benchmark.h>
 
+#include <cstdint>
+#include <string>
+
+#include "models/client/admin.h"
+#include "models/client/producer.h"
+#include "models/cluster.h"
 #include "scenarios/engine/document/problems.h"
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/engine/scenario/scenario.h"
 #include "scenarios/kafka/kafka_kit.h"
+#include "sim/simulation.h"
 
 namespace logquake::benchmarks {
 namespace {
@@ -30,6 +38,49 @@ void standard_cluster(benchmark::State& state) {
 }
 // Ten seeds, so that every measurement is of the same runs.
 BENCHMARK(standard_cluster)->Iterations(10)->Unit(benchmark::kMillisecond);
+
+constexpr int batches = 2000;
+constexpr int records_in_a_batch = 100;
+
+/// How many were acknowledged.
+std::int64_t send_batches(sim::Node& node) {
+  node.sleep_for(10s);
+  const kafka::Config reaching{{"bootstrap.servers", "broker-1:9092"}};
+  if (!kafka::Admin::create(node, reaching)
+           ->create_topic({.name = "t", .partitions = 1, .replication = 3}))
+    return 0;
+  auto config = reaching;
+  config.insert({{"acks", "all"}, {"linger.ms", "1000"}});
+  auto producer = kafka::Producer::create(node, config);
+  const auto value = to_bytes(std::string(100, 'x'));
+  std::int64_t acknowledged = 0;
+  for (int batch = 0; batch < batches; ++batch) {
+    for (int record = 0; record < records_in_a_batch; ++record) {
+      producer->send({.topic = "t", .value = value},
+                     [&acknowledged](const auto& outcome) { acknowledged += outcome ? 1 : 0; });
+    }
+    producer->flush();
+  }
+  return acknowledged;
+}
+
+// One item is one record of 100 bytes, from send() to three replicas and back. Each iteration begins
+// with an empty world; no checker listens.
+void replicated_records(benchmark::State& state) {
+  for (auto _ : state) {
+    sim::Simulation simulation;
+    Cluster cluster({.brokers = 3});
+    cluster.place(simulation);
+    std::int64_t acknowledged = -1;
+    simulation.add_node("producer", [&](sim::Node& node) { acknowledged = send_batches(node); },
+                        {.restarts_itself = false});
+    (void)simulation.run_until([&] { return acknowledged >= 0; }, 1h);
+    if (acknowledged != std::int64_t{batches} * records_in_a_batch)
+      return state.SkipWithError("not every record was acknowledged");
+  }
+  state.SetItemsProcessed(state.iterations() * batches * records_in_a_batch);
+}
+BENCHMARK(replicated_records)->Iterations(3)->Unit(benchmark::kMillisecond);
 
 }  // namespace
 }  // namespace logquake::benchmarks
