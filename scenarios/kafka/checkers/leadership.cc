@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -82,6 +83,7 @@ class InSyncMeansCaughtUp : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
       ++changes_;
+      if (has_restarted_member(*expanded)) return;
       if (expanded->follower_end < expanded->high_watermark ||
           expanded->follower_end < expanded->epoch_start) {
         findings.violation(
@@ -91,6 +93,10 @@ class InSyncMeansCaughtUp : public Checker {
                                expanded->partition, expanded->follower_end,
                                expanded->high_watermark, expanded->epoch, expanded->epoch_start));
       }
+    } else if (const auto* loaded = event.as<kafka::LogLoaded>()) {
+      restarted_[loaded->partition].insert(loaded->broker);
+    } else if (const auto* became = event.as<kafka::BecameLeader>()) {
+      restarted_.erase(became->partition);
     } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
       ++changes_;
       const bool leads = elected->leader >= kafka::BrokerId{0};
@@ -109,6 +115,16 @@ class InSyncMeansCaughtUp : public Checker {
   }
 
  private:
+  // It may have lost what it had while its leader's request was on the way, which Kafka with ZooKeeper
+  // does not notice (KAFKA-14139). promises-hold-when-made knows what it had, and judges that.
+  bool has_restarted_member(const kafka::IsrExpanded& fact) const {
+    const auto found = restarted_.find(fact.partition);
+    return found != restarted_.end() &&
+           std::any_of(fact.added.begin(), fact.added.end(),
+                       [&](kafka::BrokerId member) { return found->second.contains(member); });
+  }
+
+  std::map<std::string, std::set<kafka::BrokerId>> restarted_;  // since the last leader took over
   std::int64_t changes_ = 0;
 };
 

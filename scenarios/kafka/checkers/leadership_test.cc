@@ -73,6 +73,20 @@ TEST(InSyncMeansCaughtUp, BreaksWhereALaggardJoins) {
   EXPECT_EQ(Witness(factory).state(joined(4, 5, 0)).broken(), Clauses{"K-INV-16"});
 }
 
+TEST(InSyncMeansCaughtUp, LetsAMemberLoseItsLogWhileTheRequestIsOnItsWay) {
+  const auto broken_after_restart_of = [](int broker) {
+    auto late = joined(0, 5, 5);
+    late.added = {BrokerId(2)};
+    return Witness(in_sync_means_caught_up())
+        .state(kafka::LogLoaded{.broker = BrokerId(broker), .partition = "t-0"})
+        .state(late)
+        .broken();
+  };
+
+  EXPECT_EQ(broken_after_restart_of(2), Clauses{});
+  EXPECT_EQ(broken_after_restart_of(3), Clauses{"K-INV-16"});
+}
+
 TEST(InSyncMeansCaughtUp, BreaksWhereALeaderIsNotInSyncOrNobodyIs) {
   const auto broken_by = [](int leader, std::vector<BrokerId> isr) {
     return Witness(in_sync_means_caught_up())
