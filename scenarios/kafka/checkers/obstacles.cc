@@ -36,7 +36,8 @@ void Obstacles::end_silence(const sim::TraceEvent& event) {
   } else if (const auto* retried = event.as<connect::SinkPutRetried>()) {
     heard(retried->connector);
   } else if (const auto* unreachable = event.as<connect::DatabaseUnreachable>()) {
-    heard(unreachable->connector);
+    // A source's table monitor has a connection of its own, and says nothing of the task.
+    if (connectors_[unreachable->connector].type != "source") heard(unreachable->connector);
   } else if (const auto* failed = event.as<connect::TaskFailed>()) {
     heard(failed->connector);
   } else if (const auto* started = event.as<connect::TaskStarted>()) {
