@@ -97,6 +97,17 @@ CheckerFactory read_shares(TableReader&, KafkaPlan& plan) {
   return shares_are_even(std::move(groups));
 }
 
+CheckerFactory read_replacements(TableReader& parameters, KafkaPlan& plan) {
+  const auto is_static = [](const KafkaPlan::Group& group) {
+    return group.workload.config.contains("group.instance.id");
+  };
+  if (std::none_of(plan.consume.begin(), plan.consume.end(), is_static)) {
+    parameters.fail("checker",
+                    "\"replaced-members-stay-gone\" needs a consumer with a group.instance.id");
+  }
+  return replaced_members_stay_gone();
+}
+
 std::vector<KeyChoice> route_keys() {
   return {text_key("from", needed_key, "where the rows are written, `database.table`"),
           text_key("to", needed_key, "where they must arrive, `database.table`"),
@@ -208,7 +219,7 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
      .read = read_shares},
     {.name = "replaced-members-stay-gone",
      .about = "K-INV-64: a static member that has been replaced is never a member again",
-     .read = asked<replaced_members_stay_gone>},
+     .read = read_replacements},
     {.name = "order-per-key",
      .about = "K-INV-18, 40, 41: read once, in the order of sending, unchanged",
      .read =
