@@ -153,9 +153,11 @@ CheckerFactory every_send_ends(const std::vector<ProduceWorkload>& applications)
 CheckerFactory committed_offsets_exist();
 
 /// K-INV-64: a position is stored only for a member of the group's own generation. K-INV-62,
-/// K-OFS-7: no position expires while its group rebalances, nor, as long as no clock is touched, within
-/// `least_age` of its commit.
-CheckerFactory group_offsets_are_kept(Duration least_age = {});
+/// K-OFS-7: no position expires while its group rebalances.
+CheckerFactory group_offsets_are_kept();
+/// The same, and as long as no clock is touched none expires within `least_age` of its group's first
+/// commit.
+CheckerFactory group_offsets_are_kept_for(Duration least_age);
 
 /// A group all of whose members read the same topics by the same assignor.
 struct EvenGroup {

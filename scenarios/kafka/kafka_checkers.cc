@@ -77,7 +77,8 @@ CheckerFactory watch_group_offsets(const KafkaPlan& plan) {
   const bool are_alike = std::ranges::none_of(
       plan.cluster.own_broker_properties,
       [](const auto& own) { return own.second.find("offsets.retention") != std::string::npos; });
-  return group_offsets_are_kept(are_alike ? brokers_of(plan).offsets_retention / 2 : Duration{});
+  return group_offsets_are_kept_for(are_alike ? brokers_of(plan).offsets_retention / 2
+                                              : Duration{});
 }
 
 CheckerFactory read_shares(TableReader&, KafkaPlan& plan) {

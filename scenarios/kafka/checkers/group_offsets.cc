@@ -267,7 +267,8 @@ class CommitsFollowProcessing : public Checker {
 
 }  // namespace
 
-CheckerFactory group_offsets_are_kept(Duration least_age) {
+CheckerFactory group_offsets_are_kept() { return group_offsets_are_kept_for({}); }
+CheckerFactory group_offsets_are_kept_for(Duration least_age) {
   return {"group-offsets-are-kept",
           [least_age] { return std::make_unique<GroupOffsetsAreKept>(least_age); }};
 }

@@ -52,7 +52,7 @@ TEST(GroupOffsetsAreKept, BreaksWhereAPositionExpiresInARebalance) {
 TEST(GroupOffsetsAreKept,
      BreaksWhereAPositionExpiresTooSoonByClocksThatNobodyHasTouched) {  // K-OFS-7
   const auto broken_with = [](Duration least_age, std::string fault) {
-    return Witness(group_offsets_are_kept(least_age))
+    return Witness(group_offsets_are_kept_for(least_age))
         .state(kafka::OffsetCommitAdmitted{.group = "g"})
         .state(sim::FaultStruck{.fault = std::move(fault)})
         .state(kafka::OffsetExpired{.group = "g", .partition = "t-0", .group_state = "Empty"})
