@@ -17,12 +17,16 @@ target_compile_options(logquake_warnings INTERFACE
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Release>>:-Wno-stringop-overflow>
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Release>>:-Wno-stringop-overread>
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Release>>:-Wno-array-bounds>
+  # GCC collects its garbage less often: a tenth of its time.
+  "$<$<CXX_COMPILER_ID:GNU>:SHELL:--param ggc-min-heapsize=786432>"
   # Runs must agree bit for bit whatever the compiler: no fused multiply-add.
   -ffp-contract=off
   $<$<BOOL:${LOGQUAKE_WERROR}>:-Werror>)
 
-# The presets compile a dozen files at a time (CMAKE_UNITY_BUILD): a third of the work, for most of it is reading
-# headers. Files whose own helpers are called like a neighbour's stand apart.
+# The presets compile many files as one (CMAKE_UNITY_BUILD), for most of the work is to read the same headers and to
+# make the same templates again: `release` and `sanitize` a whole target, the others a dozen files. So the helpers of
+# two files of a library have different names, and a test whose helpers are called like a neighbour's keeps them in a
+# namespace named after its file. What would change its neighbours, as `using enum` does, stands apart.
 function(logquake_apart)
   set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()

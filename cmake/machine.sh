@@ -3,6 +3,9 @@
 
 started=$(date +%s)
 
+# Compilers touch gigabytes: in large pages that costs fewer faults, which virtual machines pay dearly for.
+with_large_pages() { GLIBC_TUNABLES=glibc.malloc.hugetlb=1 "$@"; }
+
 as_minutes() { printf '%d:%02d' $(($1 / 60)) $(($1 % 60)); }
 elapsed() { as_minutes $(($(date +%s) - started)); }
 
@@ -71,12 +74,21 @@ install_packages() {
     give_up "apt-get could not install:$missing"
 }
 
-# How many compilers fit: one a core, and 1.5 GB of memory each.
+# bare_debian FOLDER [debootstrap's options]: the least that is a Debian 12, with this machine's way to its packages.
+bare_debian() {
+  local mirror
+  # shellcheck disable=SC2016  # apt-get's own words
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Codename: bookworm' | head -n 1)
+  as_root debootstrap --variant=minbase "${@:2}" bookworm "$1" "$mirror" &&
+    as_root cp -r /etc/apt/apt.conf.d "$1/etc/apt/"
+}
+
+# How many compilers fit: one a core, and 2.5 GB of memory each.
 jobs() {
   local cores memory fitting
   cores=$(nproc 2>/dev/null || echo 1)
   memory=$(awk '/^MemAvailable:/ {print $2}' /proc/meminfo 2>/dev/null || true)
-  fitting=$((${memory:-3000000} / 1500000))
+  fitting=$((${memory:-5000000} / 2500000))
   [ "$fitting" -ge 1 ] || fitting=1
   if [ "$cores" -lt "$fitting" ]; then echo "$cores"; else echo "$fitting"; fi
 }
@@ -94,5 +106,5 @@ configure() {
 build() {
   local preset=$1
   shift
-  NINJA_STATUS='    [%f/%t] ' cmake --build --preset "$preset" --parallel "$(jobs)" ${1:+--target "$@"}
+  NINJA_STATUS='    [%f/%t] ' with_large_pages cmake --build --preset "$preset" --parallel "$(jobs)" ${1:+--target "$@"}
 }

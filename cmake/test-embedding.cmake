@@ -18,7 +18,7 @@ else()
   set(source -D LOGQUAKE_REPOSITORY=file://${SOURCE_DIR} -D LOGQUAKE_REVISION=${revision})
 endif()
 run(${CMAKE_COMMAND} -G Ninja -S ${SOURCE_DIR}/examples/embedded -B ${work} ${source}
-  -D CMAKE_CXX_COMPILER=${CXX_COMPILER} -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=12)
+  -D CMAKE_CXX_COMPILER=${CXX_COMPILER} -D CMAKE_UNITY_BUILD=ON -D CMAKE_UNITY_BUILD_BATCH_SIZE=0)
 run(${CMAKE_COMMAND} --build ${work} --parallel 2)
 run(${work}/lost-answer)
 

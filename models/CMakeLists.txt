@@ -6,7 +6,6 @@ target_link_libraries(logquake_cluster
   PUBLIC logquake::sim logquake::quorum logquake::broker logquake::client logquake::database logquake::connect
   PRIVATE logquake::warnings)
 
-logquake_apart(operations_test.cc)
 logquake_test(client_tools
   SOURCES client_tools_test.cc clients_and_brokers_test.cc operations_test.cc
   LIBRARIES logquake::cluster logquake::sim_testing)

@@ -19,7 +19,7 @@
 #include "models/protocol/internal_topics.h"
 #include "sim/network/network.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::operations_test {
 namespace {
 
 using testing::RawClient;
@@ -365,4 +365,4 @@ TEST_F(Operations, DeletedRecordsGiveTheirRoomBackSegmentBySegment) {  // K-OPS-
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::operations_test

@@ -13,7 +13,6 @@ logquake_test(damage
     logquake::sim_testing logquake::zookeeper_scenarios)
 
 # The kernel against oracles in memory.
-logquake_apart(scheduler_test.cc unrelated_nodes_test.cc)
 logquake_test(kernel_property
   SOURCES
     fibers_test.cc
@@ -24,7 +23,6 @@ logquake_test(kernel_property
   LIBRARIES logquake::scenario_testing logquake::sim_testing
   LABEL property)
 
-logquake_apart(disk_overlay_test.cc disk_test.cc)
 logquake_test(machine_property
   SOURCES
     clock_test.cc
@@ -34,7 +32,6 @@ logquake_test(machine_property
   LIBRARIES logquake::scenario_testing logquake::sim_testing
   LABEL property)
 
-logquake_apart(network_history.cc network_test.cc)
 logquake_test(network_property
   SOURCES
     datagram_history.cc

@@ -11,7 +11,7 @@
 #include "sim/schedule/sync.h"
 #include "sim/simulation.h"
 
-namespace logquake::sim {
+namespace logquake::sim::clock_test {
 namespace {
 
 __extension__ using Wide = __int128;
@@ -191,4 +191,4 @@ TEST(ClockProperty, FindsPlantedMutationsAndShrinksThem) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::clock_test

@@ -16,7 +16,7 @@
 #include "sim/injector.h"
 #include "sim/simulation.h"
 
-namespace logquake::sim {
+namespace logquake::sim::datagrams_test {
 namespace {
 
 constexpr int machines = 3;
@@ -392,4 +392,4 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& plant) { return plant.param.name; });
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::datagrams_test

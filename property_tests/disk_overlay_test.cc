@@ -15,7 +15,7 @@
 #include "property_tests/planted.h"
 #include "sim/disk/page_cache.h"
 
-namespace logquake::sim {
+namespace logquake::sim::disk_overlay_test {
 namespace {
 
 constexpr std::size_t page_bytes = 4096;
@@ -216,4 +216,4 @@ TEST(DiskOverlayProperty, FindsPlantedMutationsAndShrinksThem) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::disk_overlay_test

@@ -14,7 +14,7 @@
 #include "property_tests/planted.h"
 #include "sim/simulation.h"
 
-namespace logquake::sim {
+namespace logquake::sim::disk_test {
 namespace {
 
 using namespace disk_operations;
@@ -448,4 +448,4 @@ TEST(DiskProperty, FindsPlantedMutationsAndShrinksThem) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::disk_test

@@ -14,7 +14,7 @@
 
 #include "sim/schedule/fiber.h"
 
-namespace logquake::sim {
+namespace logquake::sim::fibers_test {
 namespace {
 
 // What a fiber does at one of its turns: climbs a rung, by a call or inside a handler of an
@@ -189,4 +189,4 @@ RC_GTEST_PROP(StackPool, GivesEachStackItsOwnMemoryAndItsGuard, ()) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::fibers_test

@@ -7,11 +7,12 @@
 namespace logquake::sim {
 namespace {
 
-using Kind = Stretch::Kind;
+using StretchKind = Stretch::Kind;
 
-class Judge {
+class StreamJudge {
  public:
-  Judge(const History& history, const NetworkOptions& usual) : history_(history), usual_(usual) {}
+  StreamJudge(const History& history, const NetworkOptions& usual)
+      : history_(history), usual_(usual) {}
 
   std::map<std::string, std::string> judge() {
     for (const auto& stream : history_.streams) judge(stream);
@@ -52,9 +53,9 @@ class Judge {
     bool waits_for_wire = false;
     for (const auto& episode : history_.episodes) {
       if (episode.where != stream.where || sent < episode.from || sent >= episode.to) continue;
-      if (episode.kind == Kind::delay) delay += episode.low;
-      if (episode.kind == Kind::wire) waits_for_wire = true;
-      if (episode.kind == Kind::latency) {
+      if (episode.kind == StretchKind::delay) delay += episode.low;
+      if (episode.kind == StretchKind::wire) waits_for_wire = true;
+      if (episode.kind == StretchKind::latency) {
         low = episode.low;
         high = episode.high;
       }
@@ -80,7 +81,7 @@ class Judge {
   bool is_cut(Direction where, Instant at) const {
     return std::any_of(history_.episodes.begin(), history_.episodes.end(),
                        [&](const auto& episode) {
-                         return episode.where == where && episode.kind == Kind::cut &&
+                         return episode.where == where && episode.kind == StretchKind::cut &&
                                 episode.from <= at && at < episode.to;
                        });
   }
@@ -90,7 +91,8 @@ class Judge {
     for (bool moved = true; moved;) {
       moved = false;
       for (const auto& episode : history_.episodes) {
-        if (episode.where != where || (episode.kind != Kind::cut && episode.kind != Kind::clog))
+        if (episode.where != where ||
+            (episode.kind != StretchKind::cut && episode.kind != StretchKind::clog))
           continue;
         if (at < episode.from || at >= episode.to) continue;
         at = episode.to;
@@ -123,7 +125,7 @@ class Judge {
 
 std::map<std::string, std::string> broken_promises(const History& history,
                                                    const NetworkOptions& usual) {
-  return Judge(history, usual).judge();
+  return StreamJudge(history, usual).judge();
 }
 
 }  // namespace logquake::sim

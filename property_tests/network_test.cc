@@ -14,7 +14,7 @@
 #include "sim/injector.h"
 #include "sim/simulation.h"
 
-namespace logquake::sim {
+namespace logquake::sim::network_test {
 namespace {
 
 constexpr int machines = 3;
@@ -312,4 +312,4 @@ TEST(PlantedInAHistory, EveryBrokenPromiseIsFound) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::network_test

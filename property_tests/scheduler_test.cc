@@ -14,7 +14,7 @@
 #include "sim/schedule/sync.h"
 #include "sim/simulation.h"
 
-namespace logquake::sim {
+namespace logquake::sim::scheduler_test {
 namespace {
 
 using property::Case;
@@ -176,4 +176,4 @@ INSTANTIATE_TEST_SUITE_P(Table, Mutated,
                                          property::Mutation::resumes_in_reverse));
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::scheduler_test

@@ -15,7 +15,7 @@
 #include "sim/random.h"
 #include "sim/simulation.h"
 
-namespace logquake::property {
+namespace logquake::property::unrelated_nodes_test {
 namespace {
 
 enum class Deed { draw, sleep, yield, buggify, write, visit };
@@ -152,4 +152,4 @@ TEST(ChanceProperty, FindsNodesThatDrawFromOneStream) {
 }
 
 }  // namespace
-}  // namespace logquake::property
+}  // namespace logquake::property::unrelated_nodes_test

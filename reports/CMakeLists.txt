@@ -29,7 +29,6 @@ add_library(logquake_reports
   timeline.cc
   way_story.cc
   ways.cc)
-logquake_apart(deflate.cc page_data.cc story.cc text_report.cc)
 logquake_embeds(page_files.cc LOGQUAKE_PAGE_JS page/page.js)
 logquake_embeds(page_files.cc LOGQUAKE_PAGE_CSS page/page.css)
 add_library(logquake::reports ALIAS logquake_reports)
@@ -39,7 +38,6 @@ target_link_libraries(logquake_reports
   PUBLIC logquake::sim
   PRIVATE nlohmann_json::nlohmann_json ZLIB::ZLIB logquake::warnings)
 
-logquake_apart(text_report_test.cc)
 logquake_test(reports
   SOURCES
     field_values_test.cc

@@ -9,7 +9,7 @@
 #include "reports/schema.h"
 #include "sim/testing/golden_file.h"
 
-namespace logquake::report {
+namespace logquake::report::json_report_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -89,4 +89,4 @@ TEST(Schemas, AreJsonAndNamed) {
 }
 
 }  // namespace
-}  // namespace logquake::report
+}  // namespace logquake::report::json_report_test

@@ -33,7 +33,7 @@ std::int64_t microseconds(Instant at) {
 bool is_digest(std::string_view field) { return field.find("digest") != std::string_view::npos; }
 
 /// The facts of one kind, field by field.
-struct Kind {
+struct FactKind {
   struct Field {
     std::string name;
     std::vector<std::string_view> values;  // as JSON; empty where a fact has no such field
@@ -158,7 +158,7 @@ class Packer {
   }
 
   /// In the order of the kind's fields.
-  static std::vector<PrintedField> printed_fields(const Kind& kind,
+  static std::vector<PrintedField> printed_fields(const FactKind& kind,
                                                   const std::vector<FieldValue>& values) {
     std::vector<PrintedField> fields(kind.fields.size());
     for (const auto& value : values) {
@@ -448,7 +448,7 @@ class Packer {
   std::vector<NodeLane> lanes_;
   std::map<std::string, std::int64_t, std::less<>> machines_;
   std::map<std::string, std::size_t, std::less<>> kind_numbers_;
-  std::vector<Kind> kinds_;
+  std::vector<FactKind> kinds_;
   std::deque<std::string> shown_digests_;              // what some fields' values are borrowed from
   std::vector<std::vector<std::string>> field_types_;  // by kind and field
   std::vector<std::int64_t> way_numbers_;              // by their place in Ways; -1: left out

@@ -83,7 +83,7 @@ class StatedFaults {
   std::map<sim::EventId, const StruckFault*> by_fact_;
 };
 
-std::vector<StruckFault> faults_of(const RunReport& report) {
+std::vector<StruckFault> struck_faults(const RunReport& report) {
   std::vector<StruckFault> faults;
   for (const auto& fault : report.faults) faults.push_back(with_values(report, fault));
   return faults;
@@ -94,7 +94,7 @@ class Candidates {
  public:
   explicit Candidates(const RunReport& report)
       : report_(report),
-        faults_(faults_of(report)),
+        faults_(struck_faults(report)),
         interest_(report),
         gap_(burst_gap(report)),
         stated_(faults_) {
@@ -402,7 +402,7 @@ std::vector<Moment> tell(const RunReport& report, std::size_t limit) {
 std::vector<Moment> tell_violation(const RunReport& report, const Violation& violation,
                                    std::size_t limit) {
   const Interest interest(report, violation);
-  const auto faults = faults_of(report);
+  const auto faults = struck_faults(report);
   const StatedFaults stated(faults);
   const std::set<sim::EventId> proofs(violation.facts.begin(), violation.facts.end());
   std::set<sim::EventId> way;

@@ -16,8 +16,8 @@ namespace {
 
 // What each section may take, so that the whole stays on a screen or two.
 constexpr std::size_t promise_lines = 4;
-constexpr std::size_t violation_limit = 2;
-constexpr std::size_t chain_limit = 7;
+constexpr std::size_t text_violation_limit = 2;
+constexpr std::size_t text_chain_limit = 7;
 constexpr std::size_t anomaly_lines = 3;
 constexpr std::size_t anomaly_chain_limit = 4;
 constexpr std::size_t pending_lines = 3;
@@ -253,7 +253,7 @@ class TextWriter {
     if (report_.violations.empty()) return;
     section("What broke");
     for (std::size_t index = 0;
-         index < std::min(report_.violations.size(), limited(violation_limit)); ++index) {
+         index < std::min(report_.violations.size(), limited(text_violation_limit)); ++index) {
       const auto& violation = report_.violations[index];
       out_ += options_.colour ? "\033[1;31m" : "";
       paragraph("  X ", format("{}{}: {}", violation.checker, clause_suffix(violation.clause),
@@ -261,9 +261,9 @@ class TextWriter {
       out_ += options_.colour ? "\033[0m" : "";
       explain(violation.clause);
       out_ += readable_lines(violation.detail, "    ");
-      chain(violation.facts, chain_limit);
+      chain(violation.facts, text_chain_limit);
     }
-    rest(report_.violations.size(), limited(violation_limit), "violation");
+    rest(report_.violations.size(), limited(text_violation_limit), "violation");
   }
 
   // What the clause says, once.

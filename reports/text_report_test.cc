@@ -8,7 +8,7 @@
 #include "reports/sample_report.h"
 #include "sim/testing/golden_file.h"
 
-namespace logquake::report {
+namespace logquake::report::text_report_test {
 namespace {
 
 const std::string testdata = LOGQUAKE_SOURCE_DIR "/reports/testdata/";
@@ -72,4 +72,4 @@ TEST(TextReport, PaintsOnlyWhenAskedTo) {
 }
 
 }  // namespace
-}  // namespace logquake::report
+}  // namespace logquake::report::text_report_test

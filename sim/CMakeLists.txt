@@ -60,11 +60,6 @@ set_target_properties(logquake_sim_testing PROPERTIES EXPORT_NAME sim_testing)
 target_link_libraries(logquake_sim_testing INTERFACE logquake::sim)
 set_property(GLOBAL APPEND PROPERTY LOGQUAKE_INSTALLED_TARGETS logquake_sim_testing)
 
-logquake_apart(injector_test.cc simulation_test.cc faults/clock_faults_test.cc faults/disk_faults_test.cc
-  faults/node_faults_test.cc
-  schedule/site_holds_test.cc
-  schedule/strategy_test.cc
-  trace/trace_test.cc)
 logquake_test(sim
   SOURCES
     atlas_test.cc

@@ -6,7 +6,7 @@
 #include "sim/simulation.h"
 #include "sim/trace/recorder.h"
 
-namespace logquake::sim {
+namespace logquake::sim::atlas_test {
 namespace {
 
 // Holds a page of cold data.
@@ -139,4 +139,4 @@ TEST(Atlas, RefusesNothingWhenUnrestricted) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::atlas_test

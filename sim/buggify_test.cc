@@ -10,7 +10,7 @@
 #include "sim/simulation.h"
 #include "sim/trace/recorder.h"
 
-namespace logquake::sim {
+namespace logquake::sim::buggify_test {
 namespace {
 
 constexpr BuggifySite site{
@@ -156,4 +156,4 @@ TEST(Buggify, TheKernelSleepsLateAndConnectsSlowlyInSomeRuns) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::buggify_test

@@ -11,7 +11,7 @@
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/recorder.h"
 
-namespace logquake::sim {
+namespace logquake::sim::injector_test {
 namespace {
 
 struct Ticked {
@@ -270,4 +270,4 @@ TEST(Trigger, ReadsAsASentence) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::injector_test

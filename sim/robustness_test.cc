@@ -9,7 +9,7 @@
 #include "sim/schedule/sync.h"
 #include "sim/simulation.h"
 
-namespace logquake::sim {
+namespace logquake::sim::robustness_test {
 namespace {
 
 // Blocks in its destructor, as a model does that says goodbye to its peers.
@@ -190,4 +190,4 @@ TEST(Robustness, TheRunningTaskCanBeNamed) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::robustness_test

@@ -15,7 +15,7 @@
 #include "sim/testing/run_program.h"
 #include "sim/trace/recorder.h"
 
-namespace logquake::sim {
+namespace logquake::sim::simulation_test {
 namespace {
 
 using testing::run_program;
@@ -477,4 +477,4 @@ TEST(Simulation, TheFingerprintIsTheSameOnEveryMachine) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::simulation_test

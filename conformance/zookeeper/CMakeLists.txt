@@ -1,7 +1,6 @@
 # Real servers are spoken to by zookeeper_conformance only, which nothing else needs; the recordings are compared in
 # the tests.
 if(LOGQUAKE_BUILD_TESTS)
-  logquake_apart(transcript.cc)
   add_library(logquake_zookeeper_conformance EXCLUDE_FROM_ALL
     drawn_operations.cc
     player.cc

@@ -10,7 +10,7 @@
 namespace logquake::zookeeper::conformance {
 namespace {
 
-std::string text_of_data(const Data& data) { return data ? quoted(*data) : "null"; }
+std::string text_of_data(const Data& data) { return data ? in_quotes(*data) : "null"; }
 
 std::string version_of(const Operation& operation) {
   return operation.version == any_version ? "" : format(" v{}", operation.version);
@@ -28,7 +28,7 @@ std::string text_of_acl(const Acl& acl) {
 std::string text_of_paths(std::string_view name, const std::vector<std::string>& paths) {
   if (paths.empty()) return "";
   std::string text = format(" {}", name);
-  for (const auto& path : paths) text += " " + quoted(path);
+  for (const auto& path : paths) text += " " + in_quotes(path);
   return text;
 }
 
@@ -48,7 +48,7 @@ std::string text_of_operation(const Operation& operation) {
     case OpCode::set_watches2:
       return text;
     default:
-      text += " " + quoted(operation.path);
+      text += " " + in_quotes(operation.path);
   }
   switch (operation.op) {
     case OpCode::create:
@@ -86,7 +86,7 @@ bool has_names(OpCode op) {
 
 }  // namespace
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
   std::string out = "\"";
   for (const char c : text) {
     if (c < ' ' || c > '~' || c == '"' || c == '\\') {
@@ -102,7 +102,7 @@ std::string text_of(const Request& request) {
   if (request.undecodable) return std::string(name_of(request.op())) + " cut short";
   auto text = text_of_operation(request.operation);
   if (request.op() == OpCode::auth)
-    return text + " " + request.credentials.scheme + " " + quoted(request.credentials.token);
+    return text + " " + request.credentials.scheme + " " + in_quotes(request.credentials.token);
   if (request.op() == OpCode::multi || request.op() == OpCode::multi_read) {
     for (std::size_t i = 0; i < request.members.size(); ++i)
       text += (i == 0 ? " " : "; ") + text_of_operation(request.members[i]);
@@ -133,7 +133,7 @@ std::string text_of(const WatchEvent& event) {
         return format("event{}", static_cast<int>(event.type));
     }
   }();
-  auto text = kind + " " + quoted(event.path);
+  auto text = kind + " " + in_quotes(event.path);
   if (event.state != SessionState::connected)
     text += format(" state={}", static_cast<int>(event.state));
   return text;
@@ -186,7 +186,7 @@ std::string Transcript::text_of(const Acl& acl) const {
 
 std::string Transcript::body_of(const OperationResult& result) {
   std::string text;
-  if (has_path(result.op)) text += " " + quoted(result.path);
+  if (has_path(result.op)) text += " " + in_quotes(result.path);
   if (result.op == OpCode::get_data) text += " " + text_of_data(result.data);
   if (result.op == OpCode::get_acl) text += " " + text_of(result.acl);
   if (result.op == OpCode::who_am_i) {  // a set, in an order of the server's own
@@ -202,7 +202,8 @@ std::string Transcript::body_of(const OperationResult& result) {
     auto names = result.names;
     std::sort(names.begin(), names.end());
     text += " [";
-    for (std::size_t i = 0; i < names.size(); ++i) text += (i == 0 ? "" : " ") + quoted(names[i]);
+    for (std::size_t i = 0; i < names.size(); ++i)
+      text += (i == 0 ? "" : " ") + in_quotes(names[i]);
     text += "]";
   }
   if (result.stat) text += " " + text_of(*result.stat);

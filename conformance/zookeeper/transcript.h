@@ -13,7 +13,7 @@
 namespace logquake::zookeeper::conformance {
 
 /// Text in quotes, with what cannot be printed as \xNN.
-std::string quoted(std::string_view text);
+std::string in_quotes(std::string_view text);
 std::string text_of(const Request& request);
 std::string text_of(ErrorCode code);
 std::string text_of(const WatchEvent& event);

@@ -77,7 +77,7 @@ add_library(logquake_broker
   replication_facts.cc
   storage_facts.cc
   topic_facts.cc)
-logquake_apart(config_table.cc controller/metadata_image.cc log/leader_epochs.cc log/segment.cc)
+logquake_apart(config_table.cc)
 add_library(logquake::broker ALIAS logquake_broker)
 set_target_properties(logquake_broker PROPERTIES EXPORT_NAME broker)
 logquake_public_headers(logquake_broker)
@@ -85,7 +85,6 @@ target_link_libraries(logquake_broker
   PUBLIC logquake::groups logquake::quorum logquake::protocol logquake::sim
   PRIVATE logquake::warnings nlohmann_json::nlohmann_json)
 
-logquake_apart(coordinator/internal_topic_test.cc log/log_manager_test.cc log/log_recovery_test.cc log/log_test.cc log/producer_states_test.cc)
 logquake_test(broker
   SOURCES
     coordinator/group_coordinator_test.cc
@@ -104,11 +103,6 @@ logquake_test(broker
     protocol_level_test.cc
   LIBRARIES logquake::broker logquake::sim_testing rapidcheck rapidcheck_gtest)
 
-logquake_apart(
-  controller/zookeeper_store_test.cc
-  replication/partition_test.cc
-  server/fetch_session_test.cc
-  server/fetch_sessions_test.cc)
 logquake_test(broker_rules
   SOURCES
     controller/controller_test.cc
@@ -126,8 +120,6 @@ logquake_test(broker_rules
     server/request_dispatcher_test.cc
   LIBRARIES logquake::broker logquake::sim_testing)
 
-logquake_apart(server/broker_test.cc)
-logquake_apart(server/broker_connection_test.cc)
 logquake_test(broker_cluster
   SOURCES
     controller/zookeeper_controller_test.cc

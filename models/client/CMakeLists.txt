@@ -43,7 +43,6 @@ target_link_libraries(logquake_client
   PUBLIC logquake::groups logquake::protocol logquake::sim
   PRIVATE logquake::warnings)
 
-logquake_apart(consumer_positions_test.cc consumer_rebalancing_test.cc consumer_test.cc producer_test.cc)
 logquake_test(client
   SOURCES
     accumulator_test.cc

@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace logquake::kafka {
+namespace logquake::kafka::accumulator_test {
 namespace {
 
 const TopicPartition t0{"t", 0};
@@ -450,4 +450,4 @@ TEST(IdempotentProducer, AnExhaustedEpochAsksForANewId) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::accumulator_test

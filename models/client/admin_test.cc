@@ -10,7 +10,7 @@
 #include "models/protocol/group_membership.h"
 #include "models/protocol/partition_reassignments.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::admin_test {
 namespace {
 
 const Config settings{{"bootstrap.servers", "broker-1:9092"}};
@@ -167,4 +167,4 @@ TEST(Admin, AsksTheCoordinatorToDeleteGroupsAndTheirOffsets) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::admin_test

@@ -5,7 +5,7 @@
 #include "models/protocol/wire/primitives.h"
 #include "models/protocol/wire/record_batch.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::consumer_positions_test {
 namespace {
 
 const TopicPartition t0{"t", 0};
@@ -282,4 +282,4 @@ TEST(ConsumerPositions, NoPartitionStarves) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::consumer_positions_test

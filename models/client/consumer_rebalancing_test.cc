@@ -12,7 +12,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/format.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::consumer_rebalancing_test {
 namespace {
 
 const TopicPartition first{"t", 0};
@@ -221,4 +221,4 @@ TEST(Consumer, FollowsAPatternToTopicsThatComeLater) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::consumer_rebalancing_test

@@ -10,7 +10,7 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/wire/record_batch.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::consumer_test {
 namespace {
 
 const TopicPartition t0{"t", 0};
@@ -457,4 +457,4 @@ TEST(Consumer, AwaitsAJoinLongerThanAnyOtherRequest) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::consumer_test

@@ -10,7 +10,7 @@
 #include "models/protocol/produce.h"
 #include "models/protocol/wire/record_batch.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::producer_test {
 namespace {
 
 const LeaderIdAndEpoch first_leader{BrokerId{1}, LeaderEpoch{0}};
@@ -306,4 +306,4 @@ TEST(Producer, RoundRobinPassesOverPartitionsThatWouldBeginABatch) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::producer_test

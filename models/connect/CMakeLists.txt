@@ -63,8 +63,7 @@ add_library(logquake_connect
   worker/worker_config_table.cc
   worker/worker_sink_task.cc
   worker/worker_source_task.cc)
-logquake_apart(data/json.cc worker/worker_config_table.cc)
-logquake_apart(worker/message_title.cc)
+logquake_apart(worker/worker_config_table.cc)
 add_library(logquake::connect ALIAS logquake_connect)
 set_target_properties(logquake_connect PROPERTIES EXPORT_NAME connect)
 logquake_public_headers(logquake_connect)
@@ -72,12 +71,6 @@ target_link_libraries(logquake_connect
   PUBLIC logquake::client logquake::database logquake::sim
   PRIVATE nlohmann_json::nlohmann_json logquake::warnings)
 
-logquake_apart(
-  jdbc/columns_test.cc
-  jdbc/jdbc_source_modes_test.cc
-  jdbc/jdbc_source_query_test.cc
-  plugins/connector_request_test.cc
-  plugins/connector_text_test.cc)
 logquake_test(connect
   SOURCES
     data/json_converter_test.cc

@@ -67,7 +67,6 @@ add_library(logquake_database
   server/server.cc
   client/database_client.cc
   wire/message_title.cc)
-logquake_apart(wire/message_title.cc sql/parser.cc sql/system_variables.cc values/date_time.cc)
 add_library(logquake::database ALIAS logquake_database)
 set_target_properties(logquake_database PROPERTIES EXPORT_NAME database)
 logquake_public_headers(logquake_database)

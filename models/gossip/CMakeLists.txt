@@ -1,5 +1,4 @@
 add_library(logquake_gossip gossip_node.cc teller.cc)
-logquake_apart(teller.cc)
 add_library(logquake::gossip ALIAS logquake_gossip)
 set_target_properties(logquake_gossip PROPERTIES EXPORT_NAME gossip)
 logquake_public_headers(logquake_gossip)

@@ -6,13 +6,13 @@
 namespace logquake::gossip {
 namespace {
 
-constexpr Duration patience = 1s;
+constexpr Duration teller_patience = 1s;
 
 bool tell(sim::Node& node, const std::string& to, RumourId rumour) {
-  auto connection = node.connect({to, gossip_port}, patience);
+  auto connection = node.connect({to, gossip_port}, teller_patience);
   if (!connection) return false;
   if (!connection->send(Tell{rumour})) return false;
-  const auto answer = connection->receive(patience);
+  const auto answer = connection->receive(teller_patience);
   return answer && answer->as<Told>() != nullptr;
 }
 

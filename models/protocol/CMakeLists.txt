@@ -18,7 +18,6 @@ add_library(logquake_protocol
   wire/old_message.cc
   wire/primitives.cc
   wire/record_batch.cc)
-logquake_apart(message_title.cc)
 # Tables of some ninety messages: optimising them takes longer than they ever run.
 set_source_files_properties(wire/api.cc
   PROPERTIES COMPILE_OPTIONS $<IF:$<CONFIG:Debug>,-O0,-O1> SKIP_PRECOMPILE_HEADERS ON)

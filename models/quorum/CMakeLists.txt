@@ -68,14 +68,12 @@ add_library(logquake_quorum
   client/recipes/group_membership.cc
   client/recipes/place_in_line.cc
   client/recipes/shared_counter.cc)
-logquake_apart(server/learner_role.cc server/member_election.cc service/sequencer.cc wire/identity.cc zab/quorum_verifier.cc zoo_cfg.cc)
-logquake_apart(message_title.cc)
+logquake_apart(zoo_cfg.cc)
 add_library(logquake::quorum ALIAS logquake_quorum)
 set_target_properties(logquake_quorum PROPERTIES EXPORT_NAME quorum)
 logquake_public_headers(logquake_quorum)
 target_link_libraries(logquake_quorum PUBLIC logquake::sim PRIVATE logquake::warnings)
 
-logquake_apart(tree/session_tracker_test.cc)
 logquake_test(quorum
   SOURCES
     client/recipes/recipes_test.cc
@@ -102,7 +100,6 @@ logquake_test(quorum
     wire/wire_test.cc
   LIBRARIES logquake::quorum logquake::sim_testing)
 
-logquake_apart(server/ensemble_test.cc)
 logquake_test(ensemble
   SOURCES
     server/ensemble_reads_test.cc
@@ -117,7 +114,6 @@ logquake_test(ensemble
   LIBRARIES logquake::quorum logquake::sim_testing)
 
 # The ensemble's rules, each without a node.
-logquake_apart(zab/election_test.cc zab/quorum_verifier_test.cc)
 logquake_test(quorum_zab
   SOURCES
     zab/election_property_test.cc
@@ -127,7 +123,6 @@ logquake_test(quorum_zab
     zab/vote_test.cc
   LIBRARIES logquake::quorum logquake::sim_testing)
 
-logquake_apart(zab/leadership_broadcast_test.cc zab/leadership_test.cc zab/sync_plan_test.cc)
 logquake_test(zab
   SOURCES
     zab/committed_window_test.cc

@@ -14,7 +14,6 @@ add_library(logquake_campaign
   merge.cc
   shard.cc
   stories.cc)
-logquake_apart(hunt_text.cc)
 add_library(logquake::campaign ALIAS logquake_campaign)
 set_target_properties(logquake_campaign PROPERTIES EXPORT_NAME campaign)
 logquake_public_headers(logquake_campaign)

@@ -17,7 +17,7 @@ double seconds(Duration duration) {
          1000;
 }
 
-std::string names_of(const Campaign& campaign) {
+std::string scenario_names(const Campaign& campaign) {
   std::string names;
   for (const auto& scenario : campaign.scenarios) {
     names += (names.empty() ? "" : ", ") + scenario.name;
@@ -204,7 +204,7 @@ std::string to_json(const HuntReport& report) {
   const Json out = {{"schema_version", 1},
                     {"logquake", campaign.version},
                     {"binary", campaign.binary},
-                    {"scenario", names_of(campaign)},
+                    {"scenario", scenario_names(campaign)},
                     {"about", one ? campaign.scenarios.front().about : std::string()},
                     {"content_hash", one ? campaign.scenarios.front().content_hash : std::string()},
                     {"defects", campaign.defects},
@@ -238,9 +238,9 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
   const auto& campaign = report.campaign;
   const auto milliseconds = std::max<std::int64_t>(1, report.wall / 1ms);
   const auto& counts = report.counts;
-  auto text =
-      format("{}: {} runs, seeds {} to {}{}{}\n", names_of(campaign), counts.runs, campaign.first,
-             report.last, shard_text(campaign), report.interrupted ? ", interrupted" : "");
+  auto text = format("{}: {} runs, seeds {} to {}{}{}\n", scenario_names(campaign), counts.runs,
+                     campaign.first, report.last, shard_text(campaign),
+                     report.interrupted ? ", interrupted" : "");
   for (std::size_t at = 0; campaign.scenarios.size() > 1 && at < campaign.scenarios.size(); ++at) {
     text += format("    {}: {} runs, {}\n", campaign.scenarios[at].name, report.scenarios[at].runs,
                    counts_text(report.scenarios[at]));

@@ -52,11 +52,11 @@ std::string trouble_of(const Shard& shard) {
   return {};
 }
 
-using Candidates = std::vector<ChosenShard>;
+using ShardCandidates = std::vector<ChosenShard>;
 
 /// A pair of variables, both or neither.
 void add_pair(Variables& variables, const std::string& index_name, const std::string& count_name,
-              Candidates& found) {
+              ShardCandidates& found) {
   if (!variables.has(index_name) && !variables.has(count_name)) return;
   const auto index = variables.number(index_name);
   const auto count = variables.number(count_name);
@@ -72,7 +72,7 @@ void add_pair(Variables& variables, const std::string& index_name, const std::st
   found.push_back({shard, index_name});
 }
 
-void add_slurm(Variables& variables, Candidates& found) {
+void add_slurm(Variables& variables, ShardCandidates& found) {
   if (!variables.has("SLURM_ARRAY_TASK_ID")) return;
   const auto id = variables.number("SLURM_ARRAY_TASK_ID");
   const auto least = variables.number("SLURM_ARRAY_TASK_MIN");
@@ -96,7 +96,7 @@ void add_slurm(Variables& variables, Candidates& found) {
   found.push_back({shard, "SLURM_ARRAY_TASK_ID"});
 }
 
-void add_own(Variables& variables, Candidates& found) {
+void add_own(Variables& variables, ShardCandidates& found) {
   const bool completes = variables.has("JOB_COMPLETION_INDEX");
   if (variables.has("LOGQUAKE_SHARD_INDEX") || !completes) {
     add_pair(variables, "LOGQUAKE_SHARD_INDEX", "LOGQUAKE_SHARD_COUNT", found);
@@ -144,7 +144,7 @@ Result<ChosenShard> choose_shard(const std::string& flag, const Environment& env
     return ChosenShard{*shard, "--shard"};
   }
   Variables variables(environment);
-  Candidates found;
+  ShardCandidates found;
   add_own(variables, found);
   add_pair(variables, "GTEST_SHARD_INDEX", "GTEST_TOTAL_SHARDS", found);
   add_slurm(variables, found);

@@ -24,7 +24,6 @@ add_library(logquake_cli
   shrink_command.cc
   status_line.cc
   why_command.cc)
-logquake_apart(diff_command.cc run_command.cc shrink_command.cc)
 add_library(logquake::cli ALIAS logquake_cli)
 set_target_properties(logquake_cli PROPERTIES EXPORT_NAME cli)
 logquake_public_headers(logquake_cli)
@@ -44,7 +43,6 @@ if(LOGQUAKE_JEMALLOC AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_libraries(logquake PRIVATE ${LOGQUAKE_JEMALLOC})
 endif()
 
-logquake_apart(hunt_command_test.cc misbehaving_model_test.cc shrink_command_test.cc)
 logquake_test(cli
   SOURCES
     clauses_test.cc

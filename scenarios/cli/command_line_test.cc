@@ -13,7 +13,7 @@
 #include "scenarios/cli/command_line_testing.h"
 #include "scenarios/cli/settings.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::command_line_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -438,4 +438,4 @@ TEST(Settings, WarnOfVariablesThatNobodyReads) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::command_line_test

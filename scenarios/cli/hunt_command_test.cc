@@ -15,7 +15,7 @@
 #include "scenarios/cli/settings.h"
 #include "scenarios/engine/scenario/trial_kit.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::hunt_command_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -271,4 +271,4 @@ TEST(Settings, ReadSizes) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::hunt_command_test

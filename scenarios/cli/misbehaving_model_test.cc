@@ -12,7 +12,7 @@
 #include "scenarios/engine/scenario/trial_kit.h"
 #include "sim/testing/scratch_folder.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::misbehaving_model_test {
 namespace {
 
 struct Misdeed {
@@ -67,4 +67,4 @@ INSTANTIATE_TEST_SUITE_P(
         Misdeed{"hidden-drift", 3, "/drifter goes on"}));
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::misbehaving_model_test

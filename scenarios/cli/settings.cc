@@ -7,15 +7,6 @@
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
-namespace {
-
-bool read_number(std::string_view text, std::uint64_t& value) {
-  const auto number = parse_number<std::uint64_t>(text);
-  value = number.value_or(0);
-  return number.has_value();
-}
-
-}  // namespace
 
 Result<std::uint64_t> parse_seed(std::string_view text) {
   std::uint64_t seed = 0;

@@ -18,7 +18,7 @@
 namespace logquake::scenario {
 namespace {
 
-using Json = nlohmann::ordered_json;
+using OrderedJson = nlohmann::ordered_json;
 
 constexpr int exit_did_not_fail = 2;
 
@@ -48,27 +48,27 @@ std::string_view name_of(ShrinkEnd end) {
 
 std::string to_json(const Shrunk& shrunk, const std::string& directory) {
   const auto size = [](const ScenarioSize& of) {
-    return Json{{"steps", of.steps},
-                {"operations", of.operations},
-                {"length_seconds", static_cast<double>(of.length / 1ms) / 1000}};
+    return OrderedJson{{"steps", of.steps},
+                       {"operations", of.operations},
+                       {"length_seconds", static_cast<double>(of.length / 1ms) / 1000}};
   };
-  const Json out = {{"directory", directory},
-                    {"name", shrunk.report.name},
-                    {"scenario", shrunk.scenario.name},
-                    {"seed", shrunk.seed},
-                    {"checker", shrunk.failure.checker},
-                    {"clause", shrunk.failure.clause},
-                    {"message", shrunk.failure.message},
-                    {"before", size(shrunk.before)},
-                    {"after", size(shrunk.after)},
-                    {"minimal", shrunk.end == ShrinkEnd::minimal},
-                    {"interrupted", shrunk.end == ShrinkEnd::interrupted},
-                    {"end", name_of(shrunk.end)},
-                    {"runs", shrunk.runs},
-                    {"cpu_seconds", static_cast<double>(shrunk.cpu / 1ms) / 1000},
-                    {"seconds", static_cast<double>(shrunk.wall / 1ms) / 1000},
-                    {"taken", shrunk.taken}};
-  return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  const OrderedJson out = {{"directory", directory},
+                           {"name", shrunk.report.name},
+                           {"scenario", shrunk.scenario.name},
+                           {"seed", shrunk.seed},
+                           {"checker", shrunk.failure.checker},
+                           {"clause", shrunk.failure.clause},
+                           {"message", shrunk.failure.message},
+                           {"before", size(shrunk.before)},
+                           {"after", size(shrunk.after)},
+                           {"minimal", shrunk.end == ShrinkEnd::minimal},
+                           {"interrupted", shrunk.end == ShrinkEnd::interrupted},
+                           {"end", name_of(shrunk.end)},
+                           {"runs", shrunk.runs},
+                           {"cpu_seconds", static_cast<double>(shrunk.cpu / 1ms) / 1000},
+                           {"seconds", static_cast<double>(shrunk.wall / 1ms) / 1000},
+                           {"taken", shrunk.taken}};
+  return out.dump(2, ' ', false, OrderedJson::error_handler_t::replace) + "\n";
 }
 
 ShrinkRequest request_for(const Arguments& arguments) {

@@ -9,7 +9,7 @@
 
 #include "scenarios/cli/command_line_testing.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::shrink_command_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -123,4 +123,4 @@ TEST_F(ShrinkCommand, FollowsAHuntThatAsksForIt) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::shrink_command_test

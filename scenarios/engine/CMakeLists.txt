@@ -57,13 +57,6 @@ add_library(logquake_engine
   scenario/scenario_reader.cc
   scenario/swarm.cc
   scenario/thread_reader.cc)
-logquake_apart(
-  document/toml_bounds.cc
-  inspect/event_story.cc
-  inspect/page_views.cc
-  run/runner.cc
-  run/seed_choices.cc
-  scenario/scenario.cc)
 add_library(logquake::engine ALIAS logquake_engine)
 set_target_properties(logquake_engine PROPERTIES EXPORT_NAME engine)
 logquake_public_headers(logquake_engine)
@@ -72,12 +65,6 @@ target_link_libraries(logquake_engine
   PUBLIC logquake::reports logquake::sim
   PRIVATE logquake::warnings tomlplusplus::tomlplusplus nlohmann_json::nlohmann_json)
 
-logquake_apart(
-  document/value_test.cc
-  run/determinism_test.cc
-  run/robustness_test.cc
-  run/runner_test.cc
-  scenario/scenario_test.cc)
 logquake_test(engine
   SOURCES
     document/document_test.cc

@@ -89,7 +89,6 @@ add_library(logquake_kafka_scenarios
   workloads/sql_workload.cc)
 logquake_embed(logquake_kafka_scenarios threads.toml kafka_threads_toml)
 logquake_embed(logquake_kafka_scenarios views.toml kafka_views_toml)
-logquake_apart(checkers/row_copies.cc held_start.cc operator.cc swarm_targets.cc)
 add_library(logquake::kafka_scenarios ALIAS logquake_kafka_scenarios)
 set_target_properties(logquake_kafka_scenarios PROPERTIES EXPORT_NAME kafka_scenarios)
 logquake_public_headers(logquake_kafka_scenarios)
@@ -121,7 +120,6 @@ logquake_test(kafka_kit
     workloads/sql_workload_test.cc
   LIBRARIES logquake::kafka_scenarios)
 
-logquake_apart(replication_defects_test.cc)
 logquake_test(kafka_defects
   SOURCES
     broker_defects_test.cc
@@ -139,17 +137,6 @@ logquake_test(kafka_verdicts
   LIBRARIES logquake::kafka_scenarios logquake::zookeeper_scenarios
   LABEL exam)
 
-logquake_apart(checkers/history_test.cc checkers/controllers_take_turns_test.cc checkers/groups_go_forward_test.cc
-  checkers/handovers_test.cc
-  checkers/leadership_test.cc
-  checkers/offsets_are_stored_test.cc
-  checkers/promises_when_made_test.cc
-  checkers/replicas_agree_test.cc
-  checkers/row_copies_test.cc
-  checkers/row_versions_test.cc
-  checkers/sends_end_test.cc
-  checkers/table_is_fold_test.cc
-  kafka_world_test.cc)
 logquake_test(kafka_checkers
   SOURCES
     checkers/acked_records_survive_test.cc

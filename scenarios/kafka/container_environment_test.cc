@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace logquake::scenario {
+namespace logquake::scenario::container_environment_test {
 namespace {
 
 PlacedText text_of(std::string text) { return {std::move(text), {10, 1}}; }
@@ -78,4 +78,4 @@ TEST(ContainerEnvironment, LeavesOtherTextsAlone) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::container_environment_test

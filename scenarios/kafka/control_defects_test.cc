@@ -13,7 +13,7 @@
 #include "sim/fault.h"
 #include "sim/injector.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::control_defects_test {
 namespace {
 
 using kafka::BrokerId;
@@ -347,4 +347,4 @@ TEST(ControlDefects, ABrokerNeverRegistersAgainOnlyWithoutTheCheckOfTheOwner) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::control_defects_test

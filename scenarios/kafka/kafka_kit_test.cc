@@ -9,7 +9,7 @@
 #include <set>
 #include <string>
 
-namespace logquake::scenario {
+namespace logquake::scenario::kafka_kit_test {
 namespace {
 
 std::string text_of(const std::filesystem::path& file) {
@@ -46,4 +46,4 @@ TEST(KafkaKit, HasABarForEveryClauseByWhichACheckerExcuses) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::kafka_kit_test

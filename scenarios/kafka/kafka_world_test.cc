@@ -8,7 +8,7 @@
 #include "scenarios/kafka/kafka_kit.h"
 #include "sim/base/format.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::kafka_world_test {
 namespace {
 
 report::RunReport run_with(std::string_view broker_setting) {
@@ -55,4 +55,4 @@ TEST(KafkaWorld, ProvesNothingWhereSettingsKeepTheClusterFromGettingReady) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::kafka_world_test

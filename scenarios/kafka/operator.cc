@@ -13,7 +13,8 @@ namespace {
 
 constexpr Duration look_again = 1s;  // chosen: a person at the keyboard
 constexpr Duration restart_round = 5s;
-constexpr Duration patience = 90s;  // for one REST call: Connect itself answers within 90 s (C-RST)
+constexpr Duration call_patience =
+    90s;  // for one REST call: Connect itself answers within 90 s (C-RST)
 constexpr int most_idle_rounds = 6;  // chosen: a rebalance takes less
 constexpr int server_error = 500;
 constexpr int found = 200;
@@ -90,7 +91,8 @@ class Operator {
     begin(format("posts connector {}", name));
     for (;;) {
       const auto answer = connect::call_rest(
-          node_, plan_.connect, {.method = "POST", .path = "/connectors", .body = json}, patience);
+          node_, plan_.connect, {.method = "POST", .path = "/connectors", .body = json},
+          call_patience);
       if (answer && answer->status < 300) return;
       if (answer && answer->status == conflict && look_at(name) == found) return;
       progress_.trouble = answer ? format("{} {}", answer->status, answer->body)
@@ -106,7 +108,7 @@ class Operator {
   /// The status of the answer; zero where there is none.
   int look_at(const std::string& name) {
     const auto answer = connect::call_rest(
-        node_, plan_.connect, {.method = "GET", .path = "/connectors/" + name}, patience);
+        node_, plan_.connect, {.method = "GET", .path = "/connectors/" + name}, call_patience);
     return answer ? answer->status : 0;
   }
 
@@ -114,9 +116,9 @@ class Operator {
   // status is in another topic, and may still say that all is well.
   void look_after(const std::string& json, const std::string& name) {
     if (look_at(name) == not_found) return post(json, name);
-    const auto status =
-        connect::call_rest(node_, plan_.connect,
-                           {.method = "GET", .path = "/connectors/" + name + "/status"}, patience);
+    const auto status = connect::call_rest(
+        node_, plan_.connect, {.method = "GET", .path = "/connectors/" + name + "/status"},
+        call_patience);
     if (!status || status->status != found) return;
     if (status->body.find("\"FAILED\"") == std::string::npos)
       return look_for_tasks(name, status->body);
@@ -124,7 +126,7 @@ class Operator {
         node_, plan_.connect,
         {.method = "POST",
          .path = "/connectors/" + name + "/restart?includeTasks=true&onlyFailed=true"},
-        patience);
+        call_patience);
   }
 
   // It says RUNNING, and nothing comes: whoever sees that for a while restarts it with its tasks.
@@ -137,7 +139,7 @@ class Operator {
       (void)connect::call_rest(
           node_, plan_.connect,
           {.method = "POST", .path = "/connectors/" + name + "/restart?includeTasks=true"},
-          patience);
+          call_patience);
     }
     silent_rounds_ = std::move(rounds);
   }
@@ -160,7 +162,7 @@ class Operator {
     if (rounds <= most_idle_rounds) return;
     rounds = 0;
     (void)connect::call_rest(node_, plan_.connect,
-                             {.method = "DELETE", .path = "/connectors/" + name}, patience);
+                             {.method = "DELETE", .path = "/connectors/" + name}, call_patience);
   }
 
   sim::Node& node_;

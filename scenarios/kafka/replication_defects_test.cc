@@ -10,7 +10,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/injector.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::replication_defects_test {
 namespace {
 
 using kafka::BrokerId;
@@ -242,4 +242,4 @@ TEST(ReplicationDefects, AReadPastAStaleBoundMixesTwoTerms) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::replication_defects_test

@@ -16,7 +16,6 @@ target_link_libraries(logquake_shrink
   PUBLIC logquake::engine
   PRIVATE logquake::warnings nlohmann_json::nlohmann_json)
 
-logquake_apart(shrink_test.cc)
 logquake_test(shrink
   SOURCES
     document_path_test.cc

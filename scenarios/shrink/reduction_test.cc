@@ -10,7 +10,7 @@
 #include "scenarios/engine/scenario/trial_testing.h"
 #include "scenarios/shrink/setting_reductions.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::reduction_test {
 namespace {
 
 const Catalog catalog = trial_catalog();
@@ -143,4 +143,4 @@ TEST(Reduction, CountsOperationsByCountAndPace) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::reduction_test

@@ -12,7 +12,7 @@
 #include "scenarios/shrink/reduction.h"
 #include "scenarios/shrink/shrunk_story.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::shrink_test {
 namespace {
 
 const Catalog catalog = trial_catalog();
@@ -205,4 +205,4 @@ TEST(Shrink, TheStoryTellsWhatIsLeftWhatBreaksAndTheNearestRunThatPasses) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::shrink_test

@@ -46,7 +46,6 @@ set_target_properties(logquake_zookeeper_scenarios PROPERTIES EXPORT_NAME zookee
 logquake_public_headers(logquake_zookeeper_scenarios)
 target_link_libraries(logquake_zookeeper_scenarios PUBLIC logquake::engine logquake::quorum PRIVATE logquake::warnings)
 
-logquake_apart(checkers/session_order_test.cc checkers/syncs_test.cc checkers/tree_test.cc)
 logquake_test(zookeeper_checkers
   SOURCES
     checkers/answers_test.cc

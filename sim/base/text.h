@@ -22,6 +22,14 @@ std::optional<Number> parse_number(std::string_view text) {
   return number;
 }
 
+/// The same into a variable, which stays as it is where the text is no such number.
+template <class Number>
+bool read_number(std::string_view text, Number& value) {
+  const auto number = parse_number<Number>(text);
+  if (number) value = *number;
+  return number.has_value();
+}
+
 /// "a, b, c".
 std::string joined(const std::vector<std::string>& parts, std::string_view between = ", ");
 

@@ -7,7 +7,7 @@
 #include "sim/simulation.h"
 #include "sim/testing/run_program.h"
 
-namespace logquake::sim {
+namespace logquake::sim::disk_test {
 namespace {
 
 using testing::run_program;
@@ -184,4 +184,4 @@ TEST(Disk, ASyncThatIsCutShortMakesNothingDurableButBlocksNobodyAfterwards) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::disk_test

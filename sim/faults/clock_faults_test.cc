@@ -5,7 +5,7 @@
 #include "sim/injector.h"
 #include "sim/simulation.h"
 
-namespace logquake::sim {
+namespace logquake::sim::clock_faults_test {
 namespace {
 
 struct World {
@@ -153,4 +153,4 @@ TEST(ClockDrift, TimersFeelNeitherStepsNorShifts) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::clock_faults_test

@@ -12,7 +12,7 @@
 #include "sim/injector.h"
 #include "sim/simulation.h"
 
-namespace logquake::sim {
+namespace logquake::sim::disk_faults_test {
 namespace {
 
 constexpr std::size_t page = 4096;
@@ -403,4 +403,4 @@ TEST(PathPattern, ItsStarsStandForAnything) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::disk_faults_test

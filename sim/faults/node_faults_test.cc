@@ -9,7 +9,7 @@
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/recorder.h"
 
-namespace logquake::sim {
+namespace logquake::sim::node_faults_test {
 namespace {
 
 std::string content(Node& node, std::string_view path) {
@@ -253,4 +253,4 @@ TEST(RestoreDisk, MissesWithoutASnapshot) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::node_faults_test

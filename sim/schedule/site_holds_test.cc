@@ -11,7 +11,7 @@
 #include "sim/simulation.h"
 #include "sim/trace/recorder.h"
 
-namespace logquake::sim {
+namespace logquake::sim::site_holds_test {
 namespace {
 
 constexpr YieldSite site{"test.before-step"};
@@ -170,4 +170,4 @@ TEST(Hold, ReadsAsASentence) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::site_holds_test

@@ -12,7 +12,7 @@
 #include "sim/simulation.h"
 #include "sim/trace/recorder.h"
 
-namespace logquake::sim {
+namespace logquake::sim::strategy_test {
 namespace {
 
 TEST(Strategy, ReadsWhatItPrints) {
@@ -218,4 +218,4 @@ TEST(Strategy, AnUnrelatedNodeLeavesTheOrderAndTheDrawsOfAllOthersAlone) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::strategy_test

@@ -13,7 +13,7 @@
 #include "sim/testing/run_program.h"
 #include "sim/trace/recorder.h"
 
-namespace logquake::sim {
+namespace logquake::sim::trace_test {
 namespace {
 
 using testing::run_program;
@@ -127,4 +127,4 @@ TEST(Recorder, KeepsTheLastOfMoreFactsThanItMay) {
 }
 
 }  // namespace
-}  // namespace logquake::sim
+}  // namespace logquake::sim::trace_test

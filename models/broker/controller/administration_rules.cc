@@ -14,7 +14,7 @@ Error no_such_partition() {
   return {ErrorCode::unknown_topic_or_partition, "The partition does not exist."};
 }
 
-std::string text_of(const std::vector<BrokerId>& brokers) {
+std::string bracketed(const std::vector<BrokerId>& brokers) {
   std::string text;
   for (const BrokerId id : brokers) text += format("{}{}", text.empty() ? "" : ", ", id);
   return text;
@@ -95,17 +95,17 @@ Outcome<ReplicaAssignment> Controller::reassigned(const TopicPartition& partitio
       return misplaced("Empty replica list specified in partition reassignment.");
     if (distinct.size() != target->size()) {
       return misplaced(format("Duplicate replica ids in partition reassignment replica list: {}",
-                              text_of(*target)));
+                              bracketed(*target)));
     }
     if (*distinct.begin() < BrokerId(0))
-      return misplaced(format("Invalid broker id in replica list: {}", text_of(*target)));
+      return misplaced(format("Invalid broker id in replica list: {}", bracketed(*target)));
     const auto alive = staying();
     const auto strangers = replicas_without(current.moved_to(*target).adding, alive);
     if (!strangers.empty()) {
       return misplaced(
           format("Replica assignment has brokers that are not alive. Replica list: {}, live broker "
                  "list: {}",
-                 text_of(*target), text_of(alive)));
+                 bracketed(*target), bracketed(alive)));
     }
   } else if (!current.is_moving()) {
     return Error{ErrorCode::no_reassignment_in_progress, {}};

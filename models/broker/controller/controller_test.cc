@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace logquake::kafka {
+namespace logquake::kafka::controller_test {
 namespace {
 
 std::vector<BrokerId> ids(std::initializer_list<int> values) {
@@ -276,4 +276,4 @@ TEST_F(ControlledShutdown, GivesNothingToABrokerThatIsAboutToStop) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::controller_test

@@ -4,7 +4,7 @@
 
 #include <initializer_list>
 
-namespace logquake::kafka {
+namespace logquake::kafka::reassignment_test {
 namespace {
 
 Replicas on(std::initializer_list<int> ids) {
@@ -66,4 +66,4 @@ TEST(Reassignment, LeavesSomebodyInSync) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::reassignment_test

@@ -16,7 +16,7 @@
 #include "sim/injector.h"
 #include "sim/network/network.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::zookeeper_store_test {
 namespace {
 
 using Code = zookeeper::ErrorCode;
@@ -389,4 +389,4 @@ TEST(Reads, AreFreshForWhoeverHasJustBeenElected) {  // Z-KZ-12
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::zookeeper_store_test

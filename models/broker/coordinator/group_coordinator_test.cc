@@ -10,7 +10,7 @@
 #include "models/broker/log/log_testing.h"
 #include "models/protocol/consumer_protocol.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::group_coordinator_test {
 namespace {
 
 using sim::testing::run_program;
@@ -415,4 +415,4 @@ TEST(GroupCoordinator, TheDefectOfGenerationsStoresTheCommitsOfStrangers) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::group_coordinator_test

@@ -4,7 +4,7 @@
 
 #include "sim/simulation.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::internal_topic_test {
 namespace {
 
 const TopicPartition p0{"__memory", 0};
@@ -102,4 +102,4 @@ TEST(InternalTopic, WritesNothingForATermThatIsOver) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::internal_topic_test

@@ -1,12 +1,12 @@
 #include "models/broker/log/checkpoints.h"
 
 #include <array>
-#include <charconv>
 #include <mutex>
 #include <vector>
 
 #include "models/broker/probes.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::kafka {
 namespace {
@@ -30,12 +30,6 @@ void append_number(std::string& text, std::int64_t number) {
   std::array<char, 24> digits{};
   const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), number).ptr;
   text.append(digits.data(), end);
-}
-
-template <class Number>
-bool read_number(std::string_view text, Number& value) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc{} && end == text.data() + text.size();
 }
 
 }  // namespace

@@ -12,7 +12,7 @@
 #include "models/broker/defects.h"
 #include "models/broker/log/log_testing.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::cleaner_test {
 namespace {
 
 using namespace testing;  // NOLINT(google-build-using-namespace): the fixture's own words
@@ -322,4 +322,4 @@ RC_GTEST_PROP(LogCleaning, NeverLosesTheNewestOfAKey, ()) {  // K-INV-21
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::cleaner_test

@@ -1,9 +1,9 @@
 #include "models/broker/log/leader_epochs.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::kafka {
 namespace {
@@ -14,12 +14,6 @@ std::string_view take_line(std::string_view& rest) {
   const auto line = rest.substr(0, end);
   rest = end == std::string_view::npos ? std::string_view{} : rest.substr(end + 1);
   return line;
-}
-
-template <class Number>
-bool read_number(std::string_view text, Number& value) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc{} && end == text.data() + text.size();
 }
 
 }  // namespace

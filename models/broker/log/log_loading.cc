@@ -17,11 +17,11 @@ bool is_leftover(std::string_view name) {
   return name.ends_with(".deleted") || name.ends_with(".tmp");
 }
 
-std::string_view name_in(std::string_view path) { return path.substr(path.rfind('/') + 1); }
+std::string_view last_name_in(std::string_view path) { return path.substr(path.rfind('/') + 1); }
 
 /// The base offset of "00000000000000000042.log.swap", or nothing.
 std::optional<Offset> base_before(std::string_view path, std::string_view suffix) {
-  auto name = name_in(path);
+  auto name = last_name_in(path);
   if (!name.ends_with(suffix)) return std::nullopt;
   name.remove_suffix(suffix.size());
   return Segment::parse_file_name(name);
@@ -93,7 +93,7 @@ Outcome<> Log::finish_swaps() {
     if (const auto views = wire::split(*bytes); views && !views->batches.empty())
       end = views->batches.back().header.last_offset() + 1;
     for (const auto& other : files) {
-      const auto covered = Segment::parse_file_name(name_in(other));
+      const auto covered = Segment::parse_file_name(last_name_in(other));
       if (!covered || *covered < *base || *covered >= end) continue;
       if (auto removed = disk.remove(other); !removed) return failed("clean up", removed.error());
     }
@@ -106,7 +106,7 @@ Outcome<> Log::finish_swaps() {
 Outcome<> Log::open_segments(Offset first_base) {
   sim::Disk& disk = node().disk();
   for (const auto& path : disk.list(folder_)) {
-    const auto name = name_in(path);
+    const auto name = last_name_in(path);
     if (const auto end = parse_snapshot_name(name)) {
       snapshots_.insert(*end);
     } else if (is_leftover(name)) {

@@ -5,7 +5,7 @@
 #include "models/broker/defects.h"
 #include "models/broker/log/log_testing.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::log_manager_test {
 namespace {
 
 using namespace testing;  // NOLINT(google-build-using-namespace): the fixture's own words
@@ -248,4 +248,4 @@ TEST(LogManager, AFailedSyncTakesTheBrokersLogsOffline) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::log_manager_test

@@ -11,10 +11,11 @@
 #include "models/broker/defects.h"
 #include "models/broker/log/log_testing.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::log_recovery_test {
 namespace {
 
 using namespace testing;  // NOLINT(google-build-using-namespace): the fixture's own words
+using testing::batch_of;
 
 struct Step {
   enum class Kind { append, flush, flush_rolled, new_epoch, pause };
@@ -261,4 +262,4 @@ TEST(LogRecovery, ChecksumsKeepTornBatchesOut) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::log_recovery_test

@@ -10,11 +10,12 @@
 #include "models/broker/log/log_testing.h"
 #include "models/broker/storage_facts.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::log_test {
 namespace {
 
 using namespace testing;  // NOLINT(google-build-using-namespace): the fixture's own words
 using sim::testing::run_program;
+using testing::batch_of;
 
 constexpr LeaderEpoch first_epoch{1};
 
@@ -464,4 +465,4 @@ TEST(Log, AFullDiskTakesTheDirectoryOffline) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::log_test

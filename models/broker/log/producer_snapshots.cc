@@ -10,8 +10,8 @@
 namespace logquake::kafka {
 namespace {
 
-constexpr std::size_t digits = 20;  // K-LOG-20
-constexpr std::string_view suffix = ".snapshot";
+constexpr std::size_t snapshot_digits = 20;  // K-LOG-20
+constexpr std::string_view snapshot_suffix = ".snapshot";
 constexpr std::int16_t version = 1;
 constexpr std::int32_t no_coordinator = -1;
 constexpr std::int64_t no_transaction = -1;
@@ -24,13 +24,16 @@ std::int32_t sequence_before(std::int32_t sequence, std::int32_t count) {
 
 }  // namespace
 
-std::string snapshot_name(Offset end) { return logquake::format("{:020}{}", end.value(), suffix); }
+std::string snapshot_name(Offset end) {
+  return logquake::format("{:020}{}", end.value(), snapshot_suffix);
+}
 
 std::optional<Offset> parse_snapshot_name(std::string_view name) {
-  if (name.size() != digits + suffix.size() || !name.ends_with(suffix)) return std::nullopt;
+  if (name.size() != snapshot_digits + snapshot_suffix.size() || !name.ends_with(snapshot_suffix))
+    return std::nullopt;
   std::int64_t end = 0;
-  const auto [stopped, error] = std::from_chars(name.data(), name.data() + digits, end);
-  if (error != std::errc{} || stopped != name.data() + digits) return std::nullopt;
+  const auto [stopped, error] = std::from_chars(name.data(), name.data() + snapshot_digits, end);
+  if (error != std::errc{} || stopped != name.data() + snapshot_digits) return std::nullopt;
   return Offset{end};
 }
 

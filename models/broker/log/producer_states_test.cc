@@ -4,7 +4,7 @@
 
 #include <limits>
 
-namespace logquake::kafka {
+namespace logquake::kafka::producer_states_test {
 namespace {
 
 struct Sent {
@@ -99,4 +99,4 @@ TEST(ProducerStates, ExpireByTheirRecordsTimestamps) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::producer_states_test

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace logquake::kafka {
+namespace logquake::kafka::partition_replica_test {
 namespace {
 
 constexpr BrokerId b1{1};
@@ -337,4 +337,4 @@ TEST(Truncation, CutsWhereTheLogsPart) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::partition_replica_test

@@ -9,7 +9,7 @@
 #include "models/broker/replication_probes.h"
 #include "sim/injector.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::partition_test {
 namespace {
 
 using testing::replicated;
@@ -254,4 +254,4 @@ TEST(Partition, GoesBackBelowItsOwnStartWhereItsLeadersLogParts) {  // K-REP-31
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::partition_test

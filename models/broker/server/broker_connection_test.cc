@@ -14,7 +14,7 @@
 #include "models/protocol/internal_topics.h"
 #include "sim/network/network.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::broker_connection_test {
 namespace {
 
 using testing::RawClient;
@@ -232,4 +232,4 @@ TEST(BrokerAnswers, RefuseAFetchPartitionByPartition) {  // K-API-1i
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::broker_connection_test

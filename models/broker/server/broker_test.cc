@@ -9,7 +9,7 @@
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::broker_test {
 namespace {
 
 using testing::RawClient;
@@ -229,4 +229,4 @@ INSTANTIATE_TEST_SUITE_P(Each, DamagedBroker, ::testing::Bool(),
                          [](const auto& is_wiped) { return is_wiped.param ? "Wiped" : "SetBack"; });
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::broker_test

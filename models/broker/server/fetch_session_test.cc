@@ -5,7 +5,7 @@
 
 #include "models/broker/log/log_testing.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::fetch_session_test {
 namespace {
 
 constexpr BrokerId b1{1};
@@ -117,4 +117,4 @@ TEST(FetchSession, TakesUpWhatARequestNamesAnew) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::fetch_session_test

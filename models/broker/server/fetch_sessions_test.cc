@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace logquake::kafka {
+namespace logquake::kafka::fetch_sessions_test {
 namespace {
 
 FetchRequest request_of(std::int32_t id, std::int32_t epoch, std::vector<std::int32_t> partitions,
@@ -151,4 +151,4 @@ TEST(FetchSession, TellsNewsOnlyAndMovesWhatHadRecordsToTheEnd) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::fetch_sessions_test

@@ -25,7 +25,7 @@ auto& entry_for(Topics& topics, const std::string& name, std::string Topics::val
   return topics.back();
 }
 
-std::optional<std::string> text_of(const Error& error) {
+std::optional<std::string> message_of(const Error& error) {
   if (error.message.empty()) return std::nullopt;
   return error.message;
 }
@@ -54,7 +54,7 @@ CreatePartitionsResponse PartitionHandler::handle(const CreatePartitionsRequest&
       grown[topic.name] = *count;
     } else {
       result.error_code = count.error().code;
-      result.error_message = text_of(count.error());
+      result.error_message = message_of(count.error());
     }
     response.results.push_back(std::move(result));
   }
@@ -107,7 +107,7 @@ ElectLeadersResponse PartitionHandler::handle(const ElectLeadersRequest& request
     result.partition_id = partition.partition;
     if (!leader) {
       result.error_code = leader.error().code;
-      result.error_message = text_of(leader.error());
+      result.error_message = message_of(leader.error());
     } else if (!is_heard(election)) {
       result.error_code = ErrorCode::request_timed_out;
     }
@@ -134,7 +134,7 @@ AlterPartitionReassignmentsResponse PartitionHandler::handle(
     result.partition_index = partition.partition;
     if (!outcome) {
       result.error_code = outcome.error().code;
-      result.error_message = text_of(outcome.error());
+      result.error_message = message_of(outcome.error());
     }
     entry_for(response.responses, partition.topic, &ReassignableTopicResponse::name)
         .partitions.push_back(std::move(result));

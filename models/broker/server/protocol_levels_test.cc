@@ -8,7 +8,7 @@
 #include "models/protocol/partition_reassignments.h"
 #include "sim/network/network.h"
 
-namespace logquake::kafka::testing {
+namespace logquake::kafka::testing::protocol_levels_test {
 namespace {
 
 sim::NodeId machine_of(TestCluster& cluster, BrokerId broker) {
@@ -105,4 +105,4 @@ TEST_P(AtLevel, ANewReplicaCopiesALogThatBeginsInsideABatch) {  // K-LOG-33, K-R
 INSTANTIATE_TEST_SUITE_P(Brokers, AtLevel, ::testing::Values("2.6", "3.7"));
 
 }  // namespace
-}  // namespace logquake::kafka::testing
+}  // namespace logquake::kafka::testing::protocol_levels_test

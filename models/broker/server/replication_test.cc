@@ -9,7 +9,7 @@
 #include "models/broker/server/broker_testing.h"
 #include "sim/network/network.h"
 
-namespace logquake::kafka {
+namespace logquake::kafka::replication_test {
 namespace {
 
 using testing::other_than;
@@ -121,4 +121,4 @@ TEST(Replication,
 }
 
 }  // namespace
-}  // namespace logquake::kafka
+}  // namespace logquake::kafka::replication_test

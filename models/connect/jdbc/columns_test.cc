@@ -11,7 +11,7 @@
 #include "models/connect/jdbc/jdbc_testing.h"
 #include "sim/testing/run_program.h"
 
-namespace logquake::connect {
+namespace logquake::connect::columns_test {
 namespace {
 
 using namespace testing;  // NOLINT(google-build-using-namespace): of this folder
@@ -174,4 +174,4 @@ TEST(Columns, ArriveAsThroughTheRealConnectors) {
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::columns_test

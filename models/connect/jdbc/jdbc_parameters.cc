@@ -14,13 +14,13 @@ namespace {
 constexpr std::string_view any = "*";
 
 /// Parameters that share their fate.
-struct Family {
+struct ParameterFamily {
   std::string_view names;     // between blanks
   std::string_view harmless;  // values that change nothing, in lower case between blanks; or `any`
   std::string_view reason;    // why they change nothing; or what another value would do
 };
 
-constexpr std::array<Family, 22> families{{
+constexpr std::array<ParameterFamily, 22> families{{
     {"useSSL useSsl requireSSL verifyServerCertificate trustServerCertificate sslMode "
      "serverSslCert "
      "disableSslHostnameVerification allowPublicKeyRetrieval serverRsaPublicKeyFile trustStore "
@@ -135,7 +135,7 @@ void append_names(std::string_view list, std::vector<std::string>& names) {
 std::vector<std::string> known_names() {
   std::vector<std::string> names = {"url", "attempts", "backoff.ms"};
   append_names(obeyed, names);
-  for (const Family& family : families) append_names(family.names, names);
+  for (const ParameterFamily& family : families) append_names(family.names, names);
   return names;
 }
 
@@ -145,7 +145,7 @@ DriverParameter judge(const std::string& name, const std::string& value) {
     judged.effect = DriverParameter::Effect::obeyed;
     return judged;
   }
-  for (const Family& family : families) {
+  for (const ParameterFamily& family : families) {
     if (!is_among(family.names, name)) continue;
     const auto boolean = is_among(booleans, name) ? driver_boolean(value) : std::string_view();
     const std::string meant = boolean.empty() ? lower_case(value) : std::string(boolean);
@@ -197,7 +197,7 @@ Properties parameters_of(std::string_view text, Properties beside) {
 
 std::vector<std::string> refused_parameters() {
   std::vector<std::string> names;
-  for (const Family& family : families) {
+  for (const ParameterFamily& family : families) {
     if (family.harmless != any) append_names(family.names, names);
   }
   return names;

@@ -112,7 +112,7 @@ Result<Keys> keys_of(const std::string& table, const JdbcSinkSettings& settings,
 
 std::string column_list(const std::vector<std::string>& names) {
   std::string out;
-  for (const auto& name : names) out += (out.empty() ? "" : ",") + quoted(name);
+  for (const auto& name : names) out += (out.empty() ? "" : ",") + connect::quoted(name);
   return out;
 }
 
@@ -130,7 +130,8 @@ std::string placeholders(std::size_t count) {
 
 std::string conditions(const std::vector<std::string>& names) {
   std::string out;
-  for (const auto& name : names) out += (out.empty() ? " WHERE " : " AND ") + quoted(name) + " = ?";
+  for (const auto& name : names)
+    out += (out.empty() ? " WHERE " : " AND ") + connect::quoted(name) + " = ?";
   return out;
 }
 
@@ -158,7 +159,7 @@ std::string default_text(const Schema& schema) {
 Result<std::string> column_spec(const SinkField& field) {
   const auto type = column_type_text(*field.schema);
   if (!type.ok()) return type;
-  std::string out = quoted(field.name) + " " + type.value();
+  std::string out = connect::quoted(field.name) + " " + type.value();
   if (field.schema->default_value) return out + " DEFAULT " + default_text(*field.schema);
   return out + (field.is_optional() ? " NULL" : " NOT NULL");
 }
@@ -320,7 +321,8 @@ std::string upsert_text(const TableId& table, const SinkFields& fields) {
   const auto names = keys_first(fields);
   std::string updates;
   for (const auto& name : fields.others.empty() ? fields.keys : fields.others) {
-    updates += format("{}{}=values({})", updates.empty() ? "" : ",", quoted(name), quoted(name));
+    updates += format("{}{}=values({})", updates.empty() ? "" : ",", connect::quoted(name),
+                      connect::quoted(name));
   }
   return format("insert into {}({}) values({}) on duplicate key update {}", quoted(table),
                 column_list(names), placeholders(names.size()), updates);
@@ -329,7 +331,7 @@ std::string upsert_text(const TableId& table, const SinkFields& fields) {
 std::string update_text(const TableId& table, const SinkFields& fields) {
   std::string changes;
   for (const auto& name : fields.others)
-    changes += (changes.empty() ? "" : ", ") + quoted(name) + " = ?";
+    changes += (changes.empty() ? "" : ", ") + connect::quoted(name) + " = ?";
   return format("UPDATE {} SET {}{}", quoted(table), changes, conditions(fields.keys));
 }
 

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace logquake::connect {
+namespace logquake::connect::jdbc_sink_fields_test {
 namespace {
 
 SchemaRef struct_of(std::vector<Field> fields) {
@@ -223,4 +223,4 @@ TEST(TableIds, PrintTheirPartsInThreeWays) {
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::jdbc_sink_fields_test

@@ -5,7 +5,7 @@
 #include "models/connect/jdbc/jdbc_testing.h"
 #include "sim/testing/run_program.h"
 
-namespace logquake::connect {
+namespace logquake::connect::jdbc_source_modes_test {
 namespace {
 
 using namespace testing;  // NOLINT(google-build-using-namespace): of this folder
@@ -170,4 +170,4 @@ TEST(JdbcSourceModes, RefuseColumnsThatMayBeNull) {
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::jdbc_source_modes_test

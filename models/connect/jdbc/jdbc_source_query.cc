@@ -79,7 +79,7 @@ std::string tables_text(const std::vector<TableId>& tables) {
 std::string incremental_query_text(const TableId& table, const QueryBounds& bounds,
                                    std::string_view suffix) {
   const auto qualified = [&table](const std::string& column) {
-    return quoted(table) + "." + quoted(column);
+    return quoted(table) + "." + connect::quoted(column);
   };
   std::string stamp;
   for (const std::string& column : bounds.timestamps)

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace logquake::connect {
+namespace logquake::connect::jdbc_source_query_test {
 namespace {
 
 const TableId users{"memberdb", "", "users"};
@@ -70,4 +70,4 @@ TEST(JdbcSourceTables, WithOneBareNameInTwoDatabasesAreRefused) {
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::jdbc_source_query_test

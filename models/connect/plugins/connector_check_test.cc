@@ -3,7 +3,7 @@
 #include "models/connect/jdbc/jdbc_login.h"
 #include "models/connect/plugins/connector_request.h"
 
-namespace logquake::connect {
+namespace logquake::connect::connector_check_test {
 namespace {
 
 constexpr std::string_view as_put = R"({
@@ -92,4 +92,4 @@ TEST(ConnectorLogins, AreThoseOfTheUrlFirst) {
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::connector_check_test

@@ -7,7 +7,7 @@
 #include "sim/base/format.h"
 #include "sim/testing/golden_file.h"
 
-namespace logquake::connect {
+namespace logquake::connect::connector_inputs_test {
 namespace {
 
 logquake::Result<sim::Address> resolve(std::string_view host) {
@@ -60,4 +60,4 @@ TEST(ConnectorInputs, AreReadAndAnswered) {
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::connector_inputs_test

@@ -5,7 +5,7 @@
 #include "models/connect/plugins/connector_validation.h"
 #include "models/connect/plugins/plugin_registry.h"
 
-namespace logquake::connect {
+namespace logquake::connect::connector_request_test {
 namespace {
 
 constexpr std::string_view source_json = R"({"name": "my-source-connect", "config": {
@@ -175,4 +175,4 @@ TEST(CreateConnectorRequest, PutsTheNameIntoTheConfigurationAndTakesScalarsAsTex
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::connector_request_test

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace logquake::connect {
+namespace logquake::connect::connector_text_test {
 namespace {
 
 using Form = ConnectorText::Form;
@@ -125,4 +125,4 @@ TEST(ConnectorText, SaysWhichOfTwoEqualKeysCounts) {
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::connector_text_test

@@ -9,7 +9,7 @@
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/plugins/plugin_registry.h"
 
-namespace logquake::connect {
+namespace logquake::connect::connector_validation_test {
 namespace {
 
 constexpr std::string_view list_begin = "error(s):\n";
@@ -152,4 +152,4 @@ TEST(ConnectorValidation, NamesWhatHasNoEffect) {
 }
 
 }  // namespace
-}  // namespace logquake::connect
+}  // namespace logquake::connect::connector_validation_test

@@ -17,7 +17,7 @@ constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view older_kafka = "only older versions of Kafka read it";
 constexpr std::string_view one_worker = "there is one worker";
 constexpr std::string_view overrides = "policies for clients of connectors are not modelled";
-constexpr std::string_view placeholders = "nobody fills in placeholders here";
+constexpr std::string_view no_placeholders = "nobody fills in placeholders here";
 constexpr std::string_view plug_ins = "only classes that are not modelled read it";
 constexpr std::string_view plain = "all connections are plain";
 constexpr std::string_view rest = "the worker's REST interface has no such part";
@@ -33,7 +33,7 @@ constexpr SettingRow worker_rows[] = {
     {"client.dns.lookup", text, "use_all_dns_ips",
      "[use_all_dns_ips, resolve_canonical_bootstrap_servers_only]", without_effect, the_scenario},
     {"client.id", text, "", "", without_effect, one_worker},
-    {"config.providers", list, "", "", without_effect, placeholders},
+    {"config.providers", list, "", "", without_effect, no_placeholders},
     {"config.storage.replication.factor", int16, "3", "-1 or a positive number"},
     {"config.storage.topic", text, "required"},
     {"connect.protocol", text, "sessioned", "[eager, compatible, sessioned]", without_effect,
@@ -110,7 +110,7 @@ constexpr SettingRow worker_rows[] = {
 
 // What is no setting of 3.7.0 itself, and stands in people's files.
 constexpr SettingRow other_rows[] = {
-    {"config.providers.*", text, "", "", without_effect, placeholders},
+    {"config.providers.*", text, "", "", without_effect, no_placeholders},
     {"confluent.*", text, "", "", without_effect, plug_ins},
     {"internal.key.converter", klass, "", "", without_effect, older_kafka},
     {"internal.key.converter.*", text, "", "", without_effect, older_kafka},

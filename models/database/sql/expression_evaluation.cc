@@ -26,7 +26,7 @@ std::optional<Wide> whole_number(const Value& value) {
   return std::nullopt;
 }
 
-std::optional<Decimal> exact_number(const Value& value) {
+std::optional<Decimal> exact_operand(const Value& value) {
   if (const auto* integer = value.as<std::int64_t>()) return Decimal::of(*integer);
   if (const auto* integer = value.as<std::uint64_t>()) return Decimal::of_unsigned(*integer);
   if (const auto* decimal = value.as<Decimal>()) return *decimal;
@@ -263,8 +263,8 @@ class Evaluation {
           return store_whole(2, *x % *y, a.kind() == Kind::unsigned_integer);
       }
     }
-    const auto exact_a = exact_number(a);
-    const auto exact_b = exact_number(b);
+    const auto exact_a = exact_operand(a);
+    const auto exact_b = exact_operand(b);
     if (exact_a && exact_b) return exact_arithmetic(op, *exact_a, *exact_b);
     return floating_arithmetic(op, number_of(a), number_of(b));
   }

@@ -235,7 +235,7 @@ Value whole_beside(const Value& value, bool upper) {
   return is_exact ? Value(static_cast<std::int64_t>(number)) : Value(number);
 }
 
-Value place_in(Arguments arguments) {
+Value located(Arguments arguments) {
   for (std::size_t i = 1; i < arguments.size(); ++i) {
     if (compare(arguments[0], arguments[i]) == 0)
       return Value::integer(static_cast<std::int64_t>(i));
@@ -311,7 +311,7 @@ SqlResult<Value> call_function(const ExpressionNode& call, Arguments arguments,
     case Function::concat_ws:
       return arguments[0].is_null() ? Value::null() : joined_with(arguments);
     case Function::field:
-      return place_in(arguments);
+      return located(arguments);
     case Function::rand:
       // 53 bits, as many as a floating number holds.
       return Value(std::ldexp(static_cast<double>(session.random() >> 11), -53));

@@ -10,7 +10,7 @@ namespace logquake::database {
 namespace {
 
 using Scope = SystemVariable::Scope;
-using Kind = SystemVariable::Kind;
+using VariableKind = SystemVariable::Kind;
 
 // name, ':', a letter for the scope (h harmless, s session, g global, r read only), one for the
 // kind (b ON or OFF, n number, t text), and the value. Source: information_schema.system_variables
@@ -257,23 +257,23 @@ wsrep_trx_fragment_unit:stbytes
 )";
 // Values with blanks, or too long for the table; in the order of their names, as above.
 constexpr std::array others{
-    SystemVariable{"datetime_format", "%Y-%m-%d %H:%i:%s", Scope::read_only, Kind::text},
-    SystemVariable{"ft_boolean_syntax", "+ -><()~*:\"\"&|", Scope::global, Kind::text},
+    SystemVariable{"datetime_format", "%Y-%m-%d %H:%i:%s", Scope::read_only, VariableKind::text},
+    SystemVariable{"ft_boolean_syntax", "+ -><()~*:\"\"&|", Scope::global, VariableKind::text},
     SystemVariable{"log_slow_filter",
                    "admin,filesort,filesort_on_disk,filesort_priority_queue,full_join,full_scan,"
                    "query_cache,query_cache_miss,tmp_table,tmp_table_on_disk",
-                   Scope::session, Kind::text},
+                   Scope::session, VariableKind::text},
     SystemVariable{"session_track_system_variables",
                    "autocommit,character_set_client,character_set_connection,"
                    "character_set_results,time_zone",
-                   Scope::harmless, Kind::text},
+                   Scope::harmless, VariableKind::text},
     SystemVariable{"sql_mode",
                    "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_AUTO_CREATE_USER,"
                    "NO_ENGINE_SUBSTITUTION",
-                   Scope::session, Kind::text},
-    SystemVariable{"version_comment", "Debian 12", Scope::read_only, Kind::text},
+                   Scope::session, VariableKind::text},
+    SystemVariable{"version_comment", "Debian 12", Scope::read_only, VariableKind::text},
     SystemVariable{"version_ssl_library", "OpenSSL 3.0.19 27 Jan 2026", Scope::read_only,
-                   Kind::text},
+                   VariableKind::text},
 };
 constexpr std::array<std::string_view, 17> private_names{
     "error_count",      "general_log_file", "hostname",
@@ -298,18 +298,18 @@ SystemVariable next_of(std::string_view& rest) {
                    : scope == 's' ? Scope::session
                    : scope == 'g' ? Scope::global
                                   : Scope::read_only,
-          .kind = kind == 'b'   ? Kind::on_or_off
-                  : kind == 'n' ? Kind::number
-                                : Kind::text};
+          .kind = kind == 'b'   ? VariableKind::on_or_off
+                  : kind == 'n' ? VariableKind::number
+                                : VariableKind::text};
 }
 
 }  // namespace
 
 Value SystemVariable::value() const {
-  if (kind == Kind::on_or_off) return Value::boolean(text == "ON");
+  if (kind == VariableKind::on_or_off) return Value::boolean(text == "ON");
   std::uint64_t number = 0;
   const char* end = text.data() + text.size();
-  if (kind == Kind::number && std::from_chars(text.data(), end, number).ptr == end) {
+  if (kind == VariableKind::number && std::from_chars(text.data(), end, number).ptr == end) {
     return number <= INT64_MAX ? Value(static_cast<std::int64_t>(number)) : Value(number);
   }
   return Value::text(text);

@@ -9,7 +9,7 @@
 namespace logquake::database {
 namespace {
 
-enum class Kind : std::uint8_t { definition = 1, counter = 2, commit = 3, initialised = 4 };
+enum class RecordKind : std::uint8_t { definition = 1, counter = 2, commit = 3, initialised = 4 };
 constexpr std::size_t frame_header = 8;  // length and CRC
 
 class Writer {
@@ -74,9 +74,9 @@ class Writer {
   Bytes out_;
 };
 
-class Reader {
+class RecordReader {
  public:
-  explicit Reader(ByteView bytes) : bytes_(bytes) {}
+  explicit RecordReader(ByteView bytes) : bytes_(bytes) {}
   bool ok() const { return ok_; }
   bool at_end() const { return bytes_.empty(); }
   std::uint64_t number(std::size_t size = 8) {
@@ -142,7 +142,7 @@ class Reader {
 };
 
 void write(Writer& out, const RedoDefinition& record) {
-  out.number(static_cast<std::uint64_t>(Kind::definition), 1);
+  out.number(static_cast<std::uint64_t>(RecordKind::definition), 1);
   out.text(record.database);
   out.text(record.sql);
   out.number(static_cast<std::uint64_t>(record.statement_start.time_since_epoch().count()));
@@ -151,12 +151,12 @@ void write(Writer& out, const RedoDefinition& record) {
   out.text(record.sql_mode);
 }
 void write(Writer& out, const RedoCounter& record) {
-  out.number(static_cast<std::uint64_t>(Kind::counter), 1);
+  out.number(static_cast<std::uint64_t>(RecordKind::counter), 1);
   out.number(static_cast<std::uint32_t>(record.table.value()), 4);
   out.number(record.next_id);
 }
 void write(Writer& out, const RedoCommit& record) {
-  out.number(static_cast<std::uint64_t>(Kind::commit), 1);
+  out.number(static_cast<std::uint64_t>(RecordKind::commit), 1);
   out.number(static_cast<std::uint64_t>(record.number.value()));
   out.number(static_cast<std::uint64_t>(record.stated_up_to.value()));
   out.number(record.rows.size(), 4);
@@ -169,10 +169,10 @@ void write(Writer& out, const RedoCommit& record) {
   }
 }
 void write(Writer& out, const RedoInitialised&) {
-  out.number(static_cast<std::uint64_t>(Kind::initialised), 1);
+  out.number(static_cast<std::uint64_t>(RecordKind::initialised), 1);
 }
 
-RedoDefinition read_definition(Reader& in) {
+RedoDefinition read_definition(RecordReader& in) {
   RedoDefinition record;
   record.database = in.text();
   record.sql = in.text();
@@ -182,13 +182,13 @@ RedoDefinition read_definition(Reader& in) {
   record.sql_mode = in.text();
   return record;
 }
-RedoCounter read_counter(Reader& in) {
+RedoCounter read_counter(RecordReader& in) {
   RedoCounter record;
   record.table = in.table();
   record.next_id = in.number();
   return record;
 }
-RedoCommit read_commit(Reader& in) {
+RedoCommit read_commit(RecordReader& in) {
   RedoCommit record;
   record.number = CommitNumber(static_cast<std::int64_t>(in.number()));
   record.stated_up_to = CommitNumber(static_cast<std::int64_t>(in.number()));
@@ -216,25 +216,25 @@ Bytes frame_of(const RedoRecord& record) {
 std::optional<RedoRecord> RedoReader::next() {
   const ByteView rest = bytes_.subspan(static_cast<std::size_t>(position_));
   if (rest.size() < frame_header) return std::nullopt;
-  Reader header(rest);
+  RecordReader header(rest);
   const std::size_t size = header.number(4);
   const auto crc = static_cast<std::uint32_t>(header.number(4));
   if (size == 0 || rest.size() - frame_header < size) return std::nullopt;
   const ByteView payload = rest.subspan(frame_header, size);
   if (crc32c(payload) != crc) return std::nullopt;
-  Reader in(payload);
+  RecordReader in(payload);
   std::optional<RedoRecord> record;
-  switch (static_cast<Kind>(in.number(1))) {
-    case Kind::definition:
+  switch (static_cast<RecordKind>(in.number(1))) {
+    case RecordKind::definition:
       record = read_definition(in);
       break;
-    case Kind::counter:
+    case RecordKind::counter:
       record = read_counter(in);
       break;
-    case Kind::commit:
+    case RecordKind::commit:
       record = read_commit(in);
       break;
-    case Kind::initialised:
+    case RecordKind::initialised:
       record = RedoInitialised{};
       break;
   }

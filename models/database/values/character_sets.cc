@@ -11,7 +11,7 @@ namespace {
 
 // Texts are Unicode throughout: these are the sets whose limits the model keeps.
 constexpr std::array<std::string_view, 3> modelled{"utf8mb4", "utf8mb3", "latin1"};
-constexpr std::array<std::string_view, 37> left_out{
+constexpr std::array<std::string_view, 37> sets_left_out{
     "armscii8", "ascii",   "big5",   "binary",  "cp1250",   "cp1251",  "cp1256", "cp1257",
     "cp850",    "cp852",   "cp866",  "cp932",   "dec8",     "eucjpms", "euckr",  "gb2312",
     "gbk",      "geostd8", "greek",  "hebrew",  "hp8",      "keybcs2", "koi8r",  "koi8u",
@@ -84,7 +84,7 @@ std::string_view found_in(const std::array<std::string_view, N>& names, std::str
 SqlResult<std::string> character_set_named(std::string_view name) {
   if (same_name(name, "utf8")) name = "utf8mb3";  // old_mode has UTF8_IS_UTF8MB3
   if (const auto known = found_in(modelled, name); !known.empty()) return std::string(known);
-  if (!found_in(left_out, name).empty()) return not_modelled(format("character set {}", name));
+  if (!found_in(sets_left_out, name).empty()) return not_modelled(format("character set {}", name));
   return SqlError::of(SqlErrorCode::unknown_character_set,
                       format("Unknown character set: '{}'", name));
 }

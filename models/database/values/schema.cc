@@ -58,7 +58,7 @@ std::string names_in_brackets(const std::vector<std::string>& names) {
   return "(" + text + ")";
 }
 
-std::string_view text_of(ForeignKey::Action action) {
+std::string_view words_of(ForeignKey::Action action) {
   switch (action) {
     case ForeignKey::Action::restrict:
       return {};
@@ -135,9 +135,9 @@ std::string foreign_key_text(const ForeignKey& key, std::string_view database) {
   std::string text = format("CONSTRAINT {} FOREIGN KEY {} REFERENCES {}{} {}",
                             quoted_name(key.name), names_in_brackets(key.columns), elsewhere,
                             quoted_name(key.parent), names_in_brackets(key.parent_columns));
-  if (const auto action = text_of(key.on_delete); !action.empty())
+  if (const auto action = words_of(key.on_delete); !action.empty())
     text += format(" ON DELETE {}", action);
-  if (const auto action = text_of(key.on_update); !action.empty())
+  if (const auto action = words_of(key.on_update); !action.empty())
     text += format(" ON UPDATE {}", action);
   return text;
 }

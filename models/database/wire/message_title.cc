@@ -13,7 +13,7 @@ constexpr std::size_t longest = 300;  // chosen: two lines of a page
 
 char upper(char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; }
 
-std::string in_capitals(std::string_view text) {
+std::string upper_case(std::string_view text) {
   std::string capitals(text);
   std::transform(capitals.begin(), capitals.end(), capitals.begin(), upper);
   return capitals;
@@ -49,7 +49,7 @@ std::string_view name_of_query(MetadataQuery::What what) {
 std::string shown_statement(std::string_view sql, const std::vector<Value>& parameters) {
   // CREATE USER x IDENTIFIED BY 'secret', SET PASSWORD = 'secret', ... USING PASSWORD('secret').
   constexpr std::array<std::string_view, 2> before_secrets{"IDENTIFIED", "PASSWORD"};
-  const auto capitals = in_capitals(sql);
+  const auto capitals = upper_case(sql);
   auto end = sql.size();
   // A column may be called so; statements that change or read rows hold no one's password.
   constexpr std::array<std::string_view, 5> of_accounts{"CREATE USER", "ALTER USER", "GRANT",
@@ -90,7 +90,7 @@ std::optional<sim::MessageTitle> title_of(const sim::Payload& message) {
     auto line = shown_statement(query->sql, query->parameters);
     const auto begin = std::min(line.find_first_not_of(" ("), line.size());
     const auto end = std::min(line.find_first_of(" (;", begin), line.size());
-    auto name = in_capitals(std::string_view(line).substr(begin, end - begin));
+    auto name = upper_case(std::string_view(line).substr(begin, end - begin));
     return sim::MessageTitle{.name = name.empty() ? "SQL" : std::move(name),
                              .text = std::move(line)};
   }

@@ -6,7 +6,7 @@
 
 #include "sim/random.h"
 
-namespace logquake::kafka::wire {
+namespace logquake::kafka::wire::compression_test {
 namespace {
 
 constexpr Compression codecs[] = {Compression::none, Compression::gzip, Compression::snappy,
@@ -62,4 +62,4 @@ TEST(Crc32, HasTheCheckValueOfGzip) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka::wire
+}  // namespace logquake::kafka::wire::compression_test

@@ -8,7 +8,7 @@
 #include "models/protocol/wire/primitives.h"
 #include "sim/random.h"
 
-namespace logquake::kafka::wire {
+namespace logquake::kafka::wire::record_batch_test {
 namespace {
 
 Record record(std::string_view key, std::string_view value, Timestamp timestamp) {
@@ -231,4 +231,4 @@ TEST(RecordBatches, ARecordTakesTheBytesItSays) {
 }
 
 }  // namespace
-}  // namespace logquake::kafka::wire
+}  // namespace logquake::kafka::wire::record_batch_test

@@ -27,8 +27,6 @@ ErrorCode failure_of(SessionState state) {
   }
 }
 
-Duration milliseconds(std::int64_t count) { return std::chrono::milliseconds(count); }
-
 }  // namespace
 
 ClientCore::ClientCore(sim::Node& node, ClientSettings settings, Watcher watcher)
@@ -118,7 +116,7 @@ bool ClientCore::shake_hands(std::int64_t life, const sim::Address& server) {
   }
   session_ = response->session;
   password_ = response->password;
-  timeout_ = milliseconds(response->timeout);
+  timeout_ = std::chrono::milliseconds(response->timeout);
   stream_ = std::move(stream);
   last_sent_ = last_received_ = node_.now();
   node_.record(ClientConnected{session_, sim::to_string(server), timeout_});

@@ -6,15 +6,6 @@
 #include "sim/base/hash.h"
 
 namespace logquake::zookeeper {
-namespace {
-
-constexpr std::size_t fact_data_bytes = 200;  // as the servers' own facts keep
-
-std::string shortened(const Data& data) {
-  return data ? data->substr(0, fact_data_bytes) : std::string();
-}
-
-}  // namespace
 
 RequestSent sent_fact(SessionId session, const Request& request) {
   const auto& operation = request.operation;

@@ -34,7 +34,7 @@ Bytes content_of(sim::Node& node, const std::string& path) {
   return file->read_all().value();
 }
 
-std::string text_of(sim::Node& node, const std::string& path) {
+std::string text_in_file(sim::Node& node, const std::string& path) {
   std::string text;
   for (const auto byte : content_of(node, path)) text += static_cast<char>(byte);
   return text;
@@ -67,8 +67,8 @@ TEST(EnsembleStorage, HasTheFilesOfARunningVoter) {  // Z-ST-1, Z-DI-1, Z-OBS-60
     node.sleep_for(1s);
     for (int id = 1; id <= 3; ++id) {
       auto& server = world.node(id);
-      EXPECT_EQ(text_of(server, folder + "acceptedEpoch"), "1");
-      EXPECT_EQ(text_of(server, folder + "currentEpoch"), "1");
+      EXPECT_EQ(text_in_file(server, folder + "acceptedEpoch"), "1");
+      EXPECT_EQ(text_in_file(server, folder + "currentEpoch"), "1");
       EXPECT_EQ(zxids_of(server, "log"), std::vector{make_zxid(1, 1)});
       EXPECT_EQ(zxids_of(server, "snapshot"), std::vector{Zxid(0)});
 

@@ -14,7 +14,7 @@
 #include "sim/faults/network_faults.h"
 #include "sim/injector.h"
 
-namespace logquake::zookeeper::testing {
+namespace logquake::zookeeper::testing::ensemble_test {
 namespace {
 
 int some_follower(const EnsembleWorld& world) {
@@ -380,4 +380,4 @@ TEST(Ensemble, KeepsEveryAcknowledgedWriteWhenAllLosePower) {  // Z-PT-13, Z-BC-
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper::testing
+}  // namespace logquake::zookeeper::testing::ensemble_test

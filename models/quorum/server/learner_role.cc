@@ -25,7 +25,7 @@ FollowingMistakes mistakes_of(const sim::Node& node) {
   return mistakes;
 }
 
-LearnerHistory history_of(const MemberHistory& history) {
+LearnerHistory learner_history(const MemberHistory& history) {
   return {history.accepted_epoch(), history.current_epoch(), history.last_zxid()};
 }
 
@@ -35,7 +35,7 @@ LearnerRole::LearnerRole(Member& member, ServerId leader, bool is_observer)
     : MemberRole(member),
       leader_(leader),
       is_observer_(is_observer),
-      rules_(member.id, is_observer, history_of(member.history), mistakes_of(member.node)),
+      rules_(member.id, is_observer, learner_history(member.history), mistakes_of(member.node)),
       answered_(member.node, "the leader's word on a session") {}
 
 // ---- the link ----

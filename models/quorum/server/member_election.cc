@@ -6,7 +6,7 @@
 namespace logquake::zookeeper {
 namespace {
 
-ElectionSettings settings_of(const sim::Node& node, const ServerSettings& settings) {
+ElectionSettings election_settings(const sim::Node& node, const ServerSettings& settings) {
   ElectionSettings election;
   election.max_wait = settings.max_notification_interval;
   election.min_wait = std::min(election.min_wait, election.max_wait);
@@ -32,7 +32,7 @@ MemberElection::MemberElection(sim::Node& node, const ServerSettings& settings, 
                                const QuorumVerifier& verifier)
     : node_(node),
       self_(self),
-      rules_(self, verifier, settings_of(node, settings)),
+      rules_(self, verifier, election_settings(node, settings)),
       links_(node, settings, self,
              [this](const Notification& heard) { perform(rules_.receive(heard, node_.now())); }),
       deadline_moved_(node, "the next wait of an election"),

@@ -20,7 +20,6 @@ namespace {
 
 constexpr Duration idle_bucket = 10s;  // Z-SE-16
 
-Duration milliseconds(std::int64_t count) { return std::chrono::milliseconds(count); }
 std::int32_t whole_milliseconds(Duration duration) {
   return static_cast<std::int32_t>(
       std::chrono::duration_cast<std::chrono::milliseconds>(duration).count());
@@ -157,7 +156,7 @@ bool ClientService::greet(ClientConnection& connection) {
     node_.record(ConnectionRefused{request->session, connection.host, "ahead-of-server"});
     return false;
   }
-  connection.timeout = settings_.negotiated(milliseconds(request->timeout));
+  connection.timeout = settings_.negotiated(std::chrono::milliseconds(request->timeout));
   if (request->session != SessionId()) return resume_session(connection, *request);
   open_session(connection);
   return true;
@@ -290,7 +289,7 @@ void ClientService::settle_session(const Transaction& transaction, const Work& w
   const auto session = transaction.session;
   if (transaction.op == OpCode::create_session) {
     auto* connection = find(work.origin);
-    const auto timeout = milliseconds(transaction.changes.front().timeout);
+    const auto timeout = std::chrono::milliseconds(transaction.changes.front().timeout);
     node_.record(SessionCreated{session, connection == nullptr ? std::string() : connection->host,
                                 timeout, transaction.zxid});
     if (connection == nullptr || !connection->stream.is_open()) return;  // Z-SE-25

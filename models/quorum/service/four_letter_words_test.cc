@@ -8,7 +8,7 @@
 
 #include "sim/base/format.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::four_letter_words_test {
 namespace {
 
 // With every word allowed.
@@ -359,4 +359,4 @@ TEST(FourLetterWords, TellTheTraceMaskAndTheDigests) {  // Z-4L-14
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::four_letter_words_test

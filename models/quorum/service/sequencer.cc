@@ -11,8 +11,6 @@
 namespace logquake::zookeeper {
 namespace {
 
-Duration milliseconds(std::int64_t count) { return std::chrono::milliseconds(count); }
-
 PreparerSettings rules_of(const sim::Node& node, const ServerSettings& settings) {
   PreparerSettings rules;
   rules.extended_types = settings.extended_types;
@@ -36,7 +34,7 @@ Sequencer::Sequencer(sim::Node& node, const ServerSettings& settings, const Znod
       tracker_(settings.tick_time) {
   const auto now = session_clock();
   for (const auto& [session, timeout] : tree_.sessions()) {
-    tracker_.add(session, milliseconds(timeout), now);
+    tracker_.add(session, std::chrono::milliseconds(timeout), now);
     last_heard_[session] = node_.now();
   }
   for (const auto& [path, znode] : tree_.nodes()) {

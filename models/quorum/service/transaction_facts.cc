@@ -9,12 +9,6 @@
 namespace logquake::zookeeper {
 namespace {
 
-constexpr std::size_t fact_data_bytes = 200;  // chosen: enough for Kafka's JSON, not for a flood
-
-std::string shortened(const Data& data) {
-  return data ? data->substr(0, fact_data_bytes) : std::string();
-}
-
 void tell_refusal(sim::Node& node, const Transaction& transaction, const Request* request,
                   std::size_t member) {
   const auto& change = transaction.changes[member];

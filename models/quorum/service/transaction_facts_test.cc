@@ -8,7 +8,7 @@
 #include "models/quorum/facts.h"
 #include "models/quorum/server/server_harness.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::transaction_facts_test {
 namespace {
 
 using testing::World;
@@ -62,4 +62,4 @@ TEST(TransactionFacts, TellTheMemberThatWasRefusedAndNothingElse) {
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::transaction_facts_test

@@ -4,7 +4,7 @@
 
 #include "models/quorum/server_settings.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::session_tracker_test {
 namespace {
 
 const SessionId alice{0x100000000000001};
@@ -163,4 +163,4 @@ TEST(ServerSettings, NamesTheLineThatIsWrong) {
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::session_tracker_test

@@ -5,9 +5,6 @@
 namespace logquake::zookeeper {
 namespace {
 
-std::int64_t text_bytes(const std::string& text) {
-  return 4 + static_cast<std::int64_t>(text.size());
-}
 std::int64_t data_bytes(const Data& data) { return data ? text_bytes(*data) : 4; }
 std::int64_t acl_bytes(const Acl& acl) {
   std::int64_t bytes = 4;

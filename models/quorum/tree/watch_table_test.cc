@@ -9,7 +9,7 @@
 #include "models/quorum/tree/rules_harness.h"
 #include "sim/base/format.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::watch_table_test {
 namespace {
 
 using testing::Rules;
@@ -330,4 +330,4 @@ TEST(ClientWatches, SplitsLongLists) {  // Z-WT-12
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::watch_table_test

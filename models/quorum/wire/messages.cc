@@ -6,10 +6,6 @@
 namespace logquake::zookeeper {
 namespace {
 
-std::int64_t text_bytes(const std::string& text) {
-  return 4 + static_cast<std::int64_t>(text.size());
-}
-
 std::int64_t body_bytes(const Operation& operation) {
   const auto path = text_bytes(operation.path);
   const auto data = operation.data ? text_bytes(*operation.data) : 4;

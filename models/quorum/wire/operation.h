@@ -88,6 +88,16 @@ inline constexpr std::int32_t any_version = -1;
 /// A znode's content; absent is not the same as empty (Z-DM-3, Z-OBS-14).
 using Data = std::optional<std::string>;
 
+/// What a fact keeps of it: enough for Kafka's JSON, not for a flood.
+inline std::string shortened(const Data& data) {
+  return data ? data->substr(0, 200) : std::string();
+}
+
+/// What a text takes on the wire and in a log.
+inline std::int64_t text_bytes(const std::string& text) {
+  return 4 + static_cast<std::int64_t>(text.size());
+}
+
 /// Whether a read leaves a one-shot watch behind. Source: Z-WT-1.
 enum class Watch : std::uint8_t { none, once };
 

@@ -4,7 +4,7 @@
 
 #include "models/quorum/zab/zab_testing.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::committed_window_test {
 namespace {
 
 using testing::transaction;
@@ -45,4 +45,4 @@ TEST(CommittedWindow, MayBeTruncatedToNothing) {
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::committed_window_test

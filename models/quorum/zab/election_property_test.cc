@@ -4,7 +4,7 @@
 #include "models/quorum/zab/election_harness.h"
 #include "sim/random.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::election_property_test {
 namespace {
 
 using testing::ElectionNetwork;
@@ -182,4 +182,4 @@ TEST(ElectionProperties, NobodyDecidesWithoutAQuorumThatItHasHeard) {  // Z-EL-1
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::election_property_test

@@ -6,7 +6,7 @@
 
 #include "models/quorum/defects.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::election_test {
 namespace {
 
 Instant at(Duration since_start) { return Instant(since_start); }
@@ -466,4 +466,4 @@ TEST_F(ObserverElection, JoinsNoRound) {  // Z-EL-2, Z-EL-10
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::election_test

@@ -3,7 +3,7 @@
 
 #include "models/quorum/zab/leadership_harness.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::leadership_broadcast_test {
 namespace {
 
 using testing::ack;
@@ -258,4 +258,4 @@ TEST_F(LeadershipTest, TakesOneStepAfterAFreeze) {
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::leadership_broadcast_test

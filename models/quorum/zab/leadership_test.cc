@@ -4,7 +4,7 @@
 
 #include "models/quorum/zab/leadership_harness.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::leadership_test {
 namespace {
 
 using testing::ack;
@@ -300,4 +300,4 @@ TEST_F(LeadershipTest, SendsNewleaderBeforeTheHistoryOnlyByMistake) {
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::leadership_test

@@ -5,7 +5,7 @@
 #include "sim/base/format.h"
 #include "sim/random.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::quorum_verifier_test {
 namespace {
 
 std::set<ServerId> servers(std::initializer_list<std::int32_t> ids) {
@@ -134,4 +134,4 @@ TEST(QuorumVerifier, AcceptsOnlyWhatAlwaysMeets) {  // Z-QV-3
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::quorum_verifier_test

@@ -5,7 +5,7 @@
 #include "models/quorum/zab/zab_testing.h"
 #include "sim/base/format.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::sync_plan_test {
 namespace {
 
 using testing::transaction;
@@ -174,4 +174,4 @@ TEST(SyncPlan, StartsAWindowAtZeroOnlyByMistake) {
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::sync_plan_test

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::vote_test {
 namespace {
 
 const auto three = QuorumVerifier::majority_of({ServerId(1), ServerId(2), ServerId(3)});
@@ -84,4 +84,4 @@ TEST(PeerState, HasTheNumbersOfTheWire) {  // Z-EL-1
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::vote_test

@@ -15,7 +15,7 @@
 #include "sim/base/format.h"
 #include "sim/random.h"
 
-namespace logquake::zookeeper {
+namespace logquake::zookeeper::zab_property_test {
 namespace {
 
 using sim::Random;
@@ -265,4 +265,4 @@ TEST(ZabProperty, FindsDiffFromZeroWindow) {
 }
 
 }  // namespace
-}  // namespace logquake::zookeeper
+}  // namespace logquake::zookeeper::zab_property_test

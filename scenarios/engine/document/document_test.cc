@@ -10,7 +10,7 @@
 #include "sim/random.h"
 #include "sim/testing/scratch_folder.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::document_test {
 namespace {
 
 std::string problems_of(std::string_view text) {
@@ -222,4 +222,4 @@ TEST(Document, SurvivesAnyMixtureOfItsOwnPieces) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::document_test

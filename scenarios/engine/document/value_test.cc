@@ -4,7 +4,7 @@
 
 #include "scenarios/engine/document/document.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::value_test {
 namespace {
 
 Value parsed(std::string_view text) {
@@ -86,4 +86,4 @@ TEST(Value, TakesNoSecondKeyFromAnAssignedText) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::value_test

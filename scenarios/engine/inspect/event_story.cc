@@ -16,7 +16,7 @@ using Line = EventStory::Line;
 constexpr std::size_t most_causes = 16;  // chosen: longer chains repeat themselves
 constexpr std::size_t most_led_to = 6;
 
-Line line_of(const sim::RecordedFact& fact) {
+Line story_line(const sim::RecordedFact& fact) {
   return {fact.id, fact.cause, fact.at, fact.node, fact.kind, fact.sentence};
 }
 
@@ -116,9 +116,9 @@ Result<EventStory> EventWitness::story(const RunResult& result) const {
   const auto here = std::find_if(near_.begin(), near_.end(),
                                  [this](const Line& line) { return line.id == event_; });
   if (const auto* fact = report::find_fact(report, event_)) {
-    story.event = line_of(*fact);
+    story.event = story_line(*fact);
     for (const auto& link : report::causes_of(report, event_, most_causes)) {
-      auto line = line_of(*link.fact);
+      auto line = story_line(*link.fact);
       line.skipped = link.skipped;
       if (link.fact->id == event_) {
         story.event = std::move(line);
@@ -137,12 +137,12 @@ Result<EventStory> EventWitness::story(const RunResult& result) const {
                        [](const sim::RecordedFact& fact, sim::EventId id) { return fact.id < id; });
   for (auto at = next - std::min(next - report.facts.begin(), std::ptrdiff_t{facts}); at != next;
        ++at)
-    story.before.push_back(line_of(*at));
+    story.before.push_back(story_line(*at));
   for (auto at = next; at != report.facts.end() && story.after.size() < facts; ++at) {
-    if (at->id != event_) story.after.push_back(line_of(*at));
+    if (at->id != event_) story.after.push_back(story_line(*at));
   }
   for (auto at = next; at != report.facts.end() && story.led_to.size() < most_led_to; ++at) {
-    if (at->cause == event_) story.led_to.push_back(line_of(*at));
+    if (at->cause == event_) story.led_to.push_back(story_line(*at));
   }
   for (const auto& line : near_) {
     if (line.id < event_) story.before.push_back(line);

@@ -15,7 +15,7 @@
 namespace logquake::scenario {
 namespace {
 
-using Json = nlohmann::ordered_json;
+using OrderedJson = nlohmann::ordered_json;
 
 /// "shares[].partitions[]": the lists that are gone through, and the field at the end; empty for an
 /// element itself.
@@ -43,23 +43,23 @@ class ViewReader {
  public:
   ViewReader(TableReader& table, std::set<std::string>& kinds) : table_(table), kinds_(kinds) {}
 
-  Json read() {
+  OrderedJson read() {
     columns_ = table_.texts("columns");
-    Json view{{"name", table_.required_text("name")},
-              {"tab", table_.text("tab")},
-              {"command", table_.text("command")},
-              {"by_machine", table_.boolean("by_machine", false)},
-              {"newest", table_.text("newest")},
-              {"columns", columns_},
-              {"key", numbers_of("key")},
-              {"rules", rules()},
-              {"computed", computed()},
-              {"words", words()},
-              {"before", before()},
-              {"sort", numbers_of("sort")},
-              {"print", print()},
-              {"open", open()},
-              {"figure", figure()}};
+    OrderedJson view{{"name", table_.required_text("name")},
+                     {"tab", table_.text("tab")},
+                     {"command", table_.text("command")},
+                     {"by_machine", table_.boolean("by_machine", false)},
+                     {"newest", table_.text("newest")},
+                     {"columns", columns_},
+                     {"key", numbers_of("key")},
+                     {"rules", rules()},
+                     {"computed", computed()},
+                     {"words", words()},
+                     {"before", before()},
+                     {"sort", numbers_of("sort")},
+                     {"print", print()},
+                     {"open", open()},
+                     {"figure", figure()}};
     return view;
   }
 
@@ -72,23 +72,23 @@ class ViewReader {
     }
     return static_cast<std::size_t>(at - columns_.begin());
   }
-  Json numbers_of(const std::string& key) { return numbers_of(table_.texts(key)); }
-  Json numbers_of(const std::vector<std::string>& columns) {
-    Json numbers = Json::array();
+  OrderedJson numbers_of(const std::string& key) { return numbers_of(table_.texts(key)); }
+  OrderedJson numbers_of(const std::vector<std::string>& columns) {
+    OrderedJson numbers = OrderedJson::array();
     for (const auto& column : columns) numbers.push_back(number_of(column));
     return numbers;
   }
 
   /// In the order of the file: what a fact does first may matter for what it does next.
-  Json rules() {
-    Json rules = Json::array();
+  OrderedJson rules() {
+    OrderedJson rules = OrderedJson::array();
     for (const auto& section : table_.keys()) {
       if (section != "last" && section != "gone" && section != "clear" && section != "copy")
         continue;
       const auto* by_kind = table_.value(section);
       for (const auto& [kind, place, rule] : by_kind->entries()) {
         kinds_.insert(kind);
-        Json written{{"kind", kind}, {"do", section == "last" ? "set" : section}};
+        OrderedJson written{{"kind", kind}, {"do", section == "last" ? "set" : section}};
         written["where"] = where(rule);
         if (section == "last") {
           set(rule, written);
@@ -101,18 +101,18 @@ class ViewReader {
     return rules;
   }
 
-  static Json where(const Value& rule) {
-    Json conditions = Json::array();
+  static OrderedJson where(const Value& rule) {
+    OrderedJson conditions = OrderedJson::array();
     if (const auto* fields = rule.find("where")) {
       for (const auto& entry : fields->entries())
-        conditions.push_back(Json::array({entry.key, entry.value.text()}));
+        conditions.push_back(OrderedJson::array({entry.key, entry.value.text()}));
     }
     return conditions;
   }
 
-  void set(const Value& rule, Json& written) {
+  void set(const Value& rule, OrderedJson& written) {
     std::vector<std::string> each;
-    Json columns = Json::array();
+    OrderedJson columns = OrderedJson::array();
     for (const auto& entry : rule.entries()) {
       if (entry.key == "where") continue;
       const auto path = path_of(entry.value.text());
@@ -120,18 +120,19 @@ class ViewReader {
       if (!std::equal(path.lists.begin(), path.lists.end(), each.begin()))
         table_.fail("last", format("{}: a fact is gone through by one path of lists", entry.key));
       const bool is_any = entry.key == "*";
-      columns.push_back(Json::array(
-          {is_any ? Json("*") : Json(number_of(entry.key)), path.lists.size(), path.field}));
+      columns.push_back(
+          OrderedJson::array({is_any ? OrderedJson("*") : OrderedJson(number_of(entry.key)),
+                              path.lists.size(), path.field}));
     }
     written["each"] = each;
     written["set"] = std::move(columns);
   }
 
   /// Rows whose columns equal the fact's fields, or with "> field" are beyond them.
-  void match(const Value& rule, Json& written) {
+  void match(const Value& rule, OrderedJson& written) {
     constexpr std::string_view beyond = "> ";
-    written["match"] = Json::array();
-    written["beyond"] = Json::array();
+    written["match"] = OrderedJson::array();
+    written["beyond"] = OrderedJson::array();
     for (const auto& entry : rule.entries()) {
       if (entry.key == "where") continue;
       if (entry.key == "columns") {
@@ -142,29 +143,29 @@ class ViewReader {
       }
       const auto& field = entry.value.text();
       const bool is_beyond = field.starts_with(beyond);
-      written[is_beyond ? "beyond" : "match"].push_back(
-          Json::array({number_of(entry.key), is_beyond ? field.substr(beyond.size()) : field}));
+      written[is_beyond ? "beyond" : "match"].push_back(OrderedJson::array(
+          {number_of(entry.key), is_beyond ? field.substr(beyond.size()) : field}));
     }
   }
 
   /// Leader = { "-1" = "none" }
-  Json words() {
-    Json all = Json::array();
+  OrderedJson words() {
+    OrderedJson all = OrderedJson::array();
     if (const auto* columns = table_.value("words")) {
       for (const auto& column : columns->entries()) {
         for (const auto& word : column.value.entries())
-          all.push_back(Json::array({number_of(column.key), word.key, word.value.text()}));
+          all.push_back(OrderedJson::array({number_of(column.key), word.key, word.value.text()}));
       }
     }
     return all;
   }
 
   /// HOST = "/"
-  Json before() {
-    Json all = Json::array();
+  OrderedJson before() {
+    OrderedJson all = OrderedJson::array();
     if (const auto* columns = table_.value("before")) {
       for (const auto& column : columns->entries())
-        all.push_back(Json::array({number_of(column.key), column.value.text()}));
+        all.push_back(OrderedJson::array({number_of(column.key), column.value.text()}));
     }
     return all;
   }
@@ -190,9 +191,9 @@ class ViewReader {
     }
   }
 
-  Json computed() {
+  OrderedJson computed() {
     using Words = std::vector<std::string>;
-    Json all = Json::array();
+    OrderedJson all = OrderedJson::array();
     each_of("cut", 3, [&](std::size_t column, const Words& said) {  // partition before -
       all.push_back(
           {{"column", column}, {"cut", number_of(said[0])}, {"at", said[2]}, {"side", said[1]}});
@@ -205,16 +206,16 @@ class ViewReader {
                              {"by", number_of(said[3])}});
             });
     each_of("minus", 3, [&](std::size_t column, const Words& said) {  // END - CURRENT
-      all.push_back(
-          {{"column", column}, {"minus", Json::array({number_of(said[0]), number_of(said[2])})}});
+      all.push_back({{"column", column},
+                     {"minus", OrderedJson::array({number_of(said[0]), number_of(said[2])})}});
     });
     return all;
   }
 
   /// "Topic: <Topic>" as parts; `<before|column!>` has something before the value, and the value as
   /// JSON. Columns of another view stay names.
-  Json parts_of(std::string_view text, bool is_of_other_view = false) {
-    Json parts = Json::array();
+  OrderedJson parts_of(std::string_view text, bool is_of_other_view = false) {
+    OrderedJson parts = OrderedJson::array();
     while (!text.empty()) {
       const auto begin = std::min(text.find('<'), text.size());
       if (begin > 0) parts.push_back(text.substr(0, begin));
@@ -230,18 +231,19 @@ class ViewReader {
       const bool is_json = column.ends_with('!');
       if (is_json) column.remove_suffix(1);
       const std::string name(column);
-      parts.push_back({{"column", is_of_other_view ? Json(name) : Json(number_of(name))},
-                       {"before", before},
-                       {"json", is_json}});
+      parts.push_back(
+          {{"column", is_of_other_view ? OrderedJson(name) : OrderedJson(number_of(name))},
+           {"before", before},
+           {"json", is_json}});
     }
     return parts;
   }
 
-  Json print() {
+  OrderedJson print() {
     auto print = table_.table("print");
     if (!print) return nullptr;
     const auto as = print->choice("as", {"lines", "columns", "box"}, "columns");
-    Json written{{"as", as}};
+    OrderedJson written{{"as", as}};
     if (as == "lines") {
       written["line"] = parts_of(print->text("line"));
       written["between"] = print->text("between", "\n");
@@ -255,10 +257,11 @@ class ViewReader {
       return written;
     }
     const auto shown = print->texts("shown");
-    written["shown"] = shown == std::vector<std::string>{"*"} ? Json(shown) : numbers_of(shown);
+    written["shown"] =
+        shown == std::vector<std::string>{"*"} ? OrderedJson(shown) : numbers_of(shown);
     const auto split = print->text("split");
-    written["split"] = split.empty() ? Json(-1) : Json(number_of(split));
-    Json widths = Json::array();
+    written["split"] = split.empty() ? OrderedJson(-1) : OrderedJson(number_of(split));
+    OrderedJson widths = OrderedJson::array();
     if (const auto* list = print->value("widths")) {
       for (const auto& width : list->elements()) widths.push_back(width.integer());
     }
@@ -266,13 +269,13 @@ class ViewReader {
     return written;
   }
 
-  Json open() {
+  OrderedJson open() {
     auto open = table_.table("open");
     if (!open) return nullptr;
     return {{"command", parts_of(open->text("command"))}, {"text", parts_of(open->text("text"))}};
   }
 
-  Json figure() {
+  OrderedJson figure() {
     auto figure = table_.table("figure");
     if (!figure) return nullptr;
     return {{"name", figure->required_text("name")},
@@ -288,15 +291,15 @@ class ViewReader {
 };
 
 /// Names of other views' columns become their numbers, now that all are known.
-void settle_names(Json& views, Problems& problems) {
-  const auto columns_of = [&views, &problems](const std::string& name) -> Json {
+void settle_names(OrderedJson& views, Problems& problems) {
+  const auto columns_of = [&views, &problems](const std::string& name) -> OrderedJson {
     for (const auto& view : views) {
       if (view.at("name") == name) return view.at("columns");
     }
     problems.add({}, format("there is no view \"{}\"", name));
-    return Json::array();
+    return OrderedJson::array();
   };
-  const auto settle = [&problems](Json& column, const Json& columns) {
+  const auto settle = [&problems](OrderedJson& column, const OrderedJson& columns) {
     const auto at = std::find(columns.begin(), columns.end(), column);
     if (at == columns.end()) problems.add({}, format("no view has a column {}", column.dump()));
     column = at - columns.begin();
@@ -323,7 +326,7 @@ void settle_names(Json& views, Problems& problems) {
 Result<report::PageViews> read_views(std::string_view toml) {
   report::PageViews views;
   Problems problems("views.toml");
-  Json all = Json::array();
+  OrderedJson all = OrderedJson::array();
   const auto document = parse_document(toml, problems);
   if (document) {
     TableReader root(*document, "", problems);

@@ -12,7 +12,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
+bool is_numeral(char c) { return c >= '0' && c <= '9'; }
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
 /// "- K-INV-2 If ...", "| Z-OBS-1 | srvr | ...", "Z-INV-3 ...": what follows the name, if it is the
@@ -21,7 +21,7 @@ std::optional<RuleBookEntry> entry_in(std::string_view line, std::string_view cl
   if (line.starts_with("- ") || line.starts_with("| ")) line.remove_prefix(2);
   if (!line.starts_with(clause)) return std::nullopt;
   auto end = clause.size();
-  if (end < line.size() && is_digit(clause.back()) && is_letter(line[end])) ++end;
+  if (end < line.size() && is_numeral(clause.back()) && is_letter(line[end])) ++end;
   if (end < line.size() && line[end] != ' ' && line[end] != '/') return std::nullopt;
   RuleBookEntry entry;
   entry.clause = line.substr(0, end);

@@ -119,12 +119,12 @@ OneSidedStory story_of(const report::RunReport& report, const Facts& only, sim::
   return story;
 }
 
-std::string line_of(const sim::RecordedFact& fact) {
+std::string moment_line(const sim::RecordedFact& fact) {
   return format("{} {}: {}", to_text(fact.at), fact.node.empty() ? "the world" : fact.node,
                 report::said(fact));
 }
 
-std::string line_of(const report::Moment& moment) {
+std::string moment_line(const report::Moment& moment) {
   const auto who = moment.node.empty() ? "the world: " : moment.node + ": ";
   const bool names_node = !moment.node.empty() && moment.sentence.starts_with(moment.node + " ");
   return format("{} {}{}{}", to_text(moment.at), names_node ? "" : who, moment.sentence,
@@ -134,8 +134,8 @@ std::string line_of(const report::Moment& moment) {
 std::string text_of(const OneSidedStory& story, std::string_view name) {
   if (!story.parting) return format("only in {}: nothing\n", name);
   auto text = format("only in {}, from {} on:\n", name, to_text(story.parting->at));
-  for (const auto& cause : story.causes) text += format("    (after {})\n", line_of(cause));
-  for (const auto& moment : story.moments) text += format("  {}\n", line_of(moment));
+  for (const auto& cause : story.causes) text += format("    (after {})\n", moment_line(cause));
+  for (const auto& moment : story.moments) text += format("  {}\n", moment_line(moment));
   return text;
 }
 
@@ -171,12 +171,13 @@ std::string to_text(const RunDifference& difference, std::string_view first,
                     std::string_view second) {
   if (difference.is_none()) return format("{} and {} tell the same\n", first, second);
   std::string text;
-  if (difference.last_common) text += format("both until {}\n", line_of(*difference.last_common));
+  if (difference.last_common)
+    text += format("both until {}\n", moment_line(*difference.last_common));
   if (!difference.changed.empty()) {
     text += "the same facts, with other values:\n";
     for (const auto& changed : difference.changed) {
-      text += format("  {}: {}\n  {}: {}\n", first, line_of(changed.first), second,
-                     line_of(changed.second));
+      text += format("  {}: {}\n  {}: {}\n", first, moment_line(changed.first), second,
+                     moment_line(changed.second));
     }
     return text;
   }

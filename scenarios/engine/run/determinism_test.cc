@@ -10,7 +10,7 @@
 #include "scenarios/engine/scenario/trial_testing.h"
 #include "sim/base/format.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::determinism_test {
 namespace {
 
 class Canary : public testing::TestWithParam<std::string> {};
@@ -104,4 +104,4 @@ TEST(Parting, OfEventsIsTheFirstThatDiffers) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::determinism_test

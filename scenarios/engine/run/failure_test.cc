@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace logquake::scenario {
+namespace logquake::scenario::failure_test {
 namespace {
 
 report::RunReport violated(std::vector<report::Violation> violations) {
@@ -122,4 +122,4 @@ TEST(Failure, APassedRunHasNone) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::failure_test

@@ -14,7 +14,7 @@ bool is_path(const std::string& scenario) {
   return scenario.find('/') != std::string::npos || scenario.ends_with(".toml");
 }
 
-std::string beside(const std::string& folder, const std::string& scenario) {
+std::string path_beside(const std::string& folder, const std::string& scenario) {
   if (!is_path(scenario) || scenario.starts_with('/')) return scenario;
   const auto plain = scenario.starts_with("./") ? scenario.substr(2) : scenario;
   return format("{}/{}", folder, plain);
@@ -63,7 +63,7 @@ Regression read_one(TableReader& table, const std::string& folder, std::set<std:
   } else {
     read_parts(table, regression);
   }
-  regression.scenario = beside(folder, regression.scenario);
+  regression.scenario = path_beside(folder, regression.scenario);
   const auto expected = table.choice("expect", {"passed", "violated", "unknown"}, "passed");
   const bool violated = expected == "violated";
   if (violated) regression.expected = report::Verdict::violated;

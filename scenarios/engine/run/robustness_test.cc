@@ -13,7 +13,7 @@
 #include "scenarios/engine/scenario/trial_testing.h"
 #include "sim/base/format.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::robustness_test {
 namespace {
 
 constexpr Duration patience = 2s;
@@ -104,4 +104,4 @@ TEST(RealTimeLimit, IsOverWithItsScope) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::robustness_test

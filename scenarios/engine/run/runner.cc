@@ -21,6 +21,8 @@
 namespace logquake::scenario {
 namespace {
 
+using logquake::to_text;
+
 using RealClock = std::chrono::steady_clock;
 using Reason = sim::Stop::Reason;
 

@@ -13,7 +13,7 @@
 #include "sim/base/format.h"
 #include "sim/testing/scratch_folder.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::runner_test {
 namespace {
 
 report::RunReport report_of(std::string_view text, std::uint64_t seed = 1) {
@@ -272,4 +272,4 @@ TEST(RunDirectory, LeavesOtherPeoplesFilesAlone) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::runner_test

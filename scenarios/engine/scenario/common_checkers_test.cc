@@ -6,7 +6,7 @@
 #include "scenarios/engine/scenario/trial_testing.h"
 #include "sim/base/format.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::common_checkers_test {
 namespace {
 
 /// A trial: two nodes tick twenty times each, every 10 ms, unless `defects` hold them back.
@@ -113,4 +113,4 @@ TEST(CommonCheckers, SayWhatIsWrongWithThem) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::common_checkers_test

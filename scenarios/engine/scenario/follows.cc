@@ -7,6 +7,8 @@
 namespace logquake::scenario {
 namespace {
 
+using logquake::to_text;
+
 class Follows : public Checker {
  public:
   explicit Follows(FollowsPromise promise)

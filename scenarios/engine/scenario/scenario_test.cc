@@ -9,7 +9,7 @@
 #include "scenarios/engine/scenario/fault_reader.h"
 #include "scenarios/engine/scenario/trial_kit.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::scenario_test {
 namespace {
 
 struct Read {
@@ -368,4 +368,4 @@ TEST(Scenario, IsFoundByItsNameOrNot) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::scenario_test

@@ -9,7 +9,7 @@
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/engine/scenario/trial_kit.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::swarm_test {
 namespace {
 
 constexpr std::string_view two_settings = R"(
@@ -136,4 +136,4 @@ INSTANTIATE_TEST_SUITE_P(
                  "one of \"deed\", \"nodes\", \"note\", \"only-seed\"\n"}));
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::swarm_test

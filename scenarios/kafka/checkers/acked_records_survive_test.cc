@@ -8,7 +8,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::acked_records_survive_test {
 namespace {
 
 using kafka::BrokerId;
@@ -323,4 +323,4 @@ TEST(AckedRecordsSurvive, ExcusesALossByPowerOnlyWhereTheLoserLeads) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::acked_records_survive_test

@@ -7,7 +7,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario::testing {
+namespace logquake::scenario::testing::answers_in_time_test {
 namespace {
 
 using kafka::BrokerId;
@@ -189,4 +189,4 @@ TEST(AnswersInTime, AGroupMayWaitForASilentMember) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario::testing
+}  // namespace logquake::scenario::testing::answers_in_time_test

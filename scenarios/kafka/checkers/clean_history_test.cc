@@ -6,7 +6,7 @@
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::clean_history_test {
 namespace {
 
 using kafka::BrokerId;
@@ -196,4 +196,4 @@ TEST(CleanHistory, ExcusesAWholeBatchInWhosePlaceAShorterOneHasCome) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::clean_history_test

@@ -5,7 +5,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::connect_offsets_test {
 namespace {
 
 using testing::Clauses;
@@ -91,4 +91,4 @@ TEST(SinkOffsetsAreCovered, PassesUpToTheLastPutAndNoFurther) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::connect_offsets_test

@@ -8,7 +8,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/base/format.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::controller_epochs_test {
 namespace {
 
 using kafka::BrokerId;
@@ -156,4 +156,4 @@ TEST(ControllerEpochs, TakeAnElectionThatNobodyLivedToTellFromItsFirstWrite) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::controller_epochs_test

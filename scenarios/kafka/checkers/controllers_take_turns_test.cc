@@ -5,7 +5,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::controllers_take_turns_test {
 namespace {
 
 using testing::Clauses;
@@ -148,4 +148,4 @@ TEST(ControllersTakeTurns, BeginAnewWhereTheServerHasLostWhatItWasTold) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::controllers_take_turns_test

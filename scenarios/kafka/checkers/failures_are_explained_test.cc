@@ -5,7 +5,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::failures_are_explained_test {
 namespace {
 
 using testing::Clauses;
@@ -74,4 +74,4 @@ TEST(FailuresAreExplained, TellsOfAConnectorThatRunsWithoutTasks) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::failures_are_explained_test

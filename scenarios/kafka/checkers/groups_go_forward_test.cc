@@ -6,7 +6,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 
-namespace logquake::scenario::testing {
+namespace logquake::scenario::testing::groups_go_forward_test {
 namespace {
 
 namespace client = kafka::client;
@@ -140,4 +140,4 @@ TEST(GroupsGoForward, APartitionHasOneOwner) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario::testing
+}  // namespace logquake::scenario::testing::groups_go_forward_test

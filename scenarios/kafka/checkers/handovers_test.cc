@@ -6,7 +6,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 
-namespace logquake::scenario::testing {
+namespace logquake::scenario::testing::handovers_test {
 namespace {
 
 namespace client = kafka::client;
@@ -67,4 +67,4 @@ TEST(Handovers, WhoeverHasLostItsMembershipMayLearnThatLate) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario::testing
+}  // namespace logquake::scenario::testing::handovers_test

@@ -9,7 +9,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/workloads/final_read.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::history_test {
 namespace {
 
 /// Records are their values, under the key 1 unless told otherwise.
@@ -163,4 +163,4 @@ TEST_F(History, FindsAResetOfAPositionThatTheLogStillHas) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::history_test

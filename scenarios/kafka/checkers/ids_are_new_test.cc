@@ -4,7 +4,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::ids_are_new_test {
 namespace {
 
 using testing::Clauses;
@@ -50,4 +50,4 @@ TEST(IdsAreNew, LooksAtItsTableOnly) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::ids_are_new_test

@@ -4,7 +4,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::leadership_test {
 namespace {
 
 using kafka::BrokerId;
@@ -102,4 +102,4 @@ TEST(InSyncMeansCaughtUp, BreaksWhereALeaderIsNotInSyncOrNobodyIs) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::leadership_test

@@ -4,7 +4,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::offsets_are_stored_test {
 namespace {
 
 using testing::Clauses;
@@ -41,4 +41,4 @@ TEST(SourceOffsetsAreStored, ForgetsWhatATaskThatStartsAnewReadsAgain) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::offsets_are_stored_test

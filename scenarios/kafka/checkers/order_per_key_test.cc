@@ -8,7 +8,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::order_per_key_test {
 namespace {
 
 namespace client = kafka::client;
@@ -226,4 +226,4 @@ TEST(OrderPerKey, JudgesTheOrderOfTheLogThatGoesOn) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::order_per_key_test

@@ -9,7 +9,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::orders_fit_lives_test {
 namespace {
 
 using kafka::BrokerId;
@@ -100,4 +100,4 @@ TEST(OrdersFitLives, PassesWhereTheControllerSeesTheRegistrationBeforeTheBroker)
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::orders_fit_lives_test

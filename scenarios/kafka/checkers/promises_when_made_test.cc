@@ -6,7 +6,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario::testing {
+namespace logquake::scenario::testing::promises_when_made_test {
 namespace {
 
 using kafka::BrokerId;
@@ -351,4 +351,4 @@ TEST(PromisesHoldWhenMade, LetsALogThatWasEmptiedComeBackAtZero) {  // K-REP-35
 }
 
 }  // namespace
-}  // namespace logquake::scenario::testing
+}  // namespace logquake::scenario::testing::promises_when_made_test

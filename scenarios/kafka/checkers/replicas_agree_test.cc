@@ -6,7 +6,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::replicas_agree_test {
 namespace {
 
 using kafka::BrokerId;
@@ -320,4 +320,4 @@ TEST(ReplicasAgree, LetsAFollowerCutOffWhatItsLeaderHasRetired) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::replicas_agree_test

@@ -11,7 +11,7 @@
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "sim/base/format.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::row_copies_test {
 namespace {
 
 /// A row that stands in the target twice, as the checker hears of it.
@@ -116,4 +116,4 @@ TEST(RowCopies, AreTheSinksWhereKafkaHasOneRecord) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::row_copies_test

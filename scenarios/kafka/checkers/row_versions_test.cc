@@ -4,7 +4,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 
-namespace logquake::scenario::testing {
+namespace logquake::scenario::testing::row_versions_test {
 namespace {
 
 using database::CommitNumber;
@@ -72,4 +72,4 @@ TEST(RowVersions, ColumnsMayBeAdded) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario::testing
+}  // namespace logquake::scenario::testing::row_versions_test

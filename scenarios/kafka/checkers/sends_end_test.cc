@@ -6,7 +6,7 @@
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario::testing {
+namespace logquake::scenario::testing::sends_end_test {
 namespace {
 
 namespace client = kafka::client;
@@ -97,4 +97,4 @@ TEST(SendsEnd, OthersTroublesAreNoExcuse) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario::testing
+}  // namespace logquake::scenario::testing::sends_end_test

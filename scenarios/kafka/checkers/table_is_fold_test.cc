@@ -9,7 +9,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::table_is_fold_test {
 namespace {
 
 using testing::Clauses;
@@ -117,4 +117,4 @@ TEST(TableIsFold, SaysWhyTheSinkHasNotWritten) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::table_is_fold_test

@@ -4,7 +4,7 @@
 
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::vanished_clients_test {
 namespace {
 
 /// db-1 and its clients, as they tell of themselves.
@@ -68,4 +68,4 @@ TEST(VanishedClients, GoWithTheirServer) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::vanished_clients_test

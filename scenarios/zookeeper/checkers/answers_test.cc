@@ -5,7 +5,7 @@
 #include "scenarios/zookeeper/checkers/client_story_testing.h"
 #include "sim/trace/kernel_facts.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::answers_test {
 namespace {
 
 using testing::Clauses;
@@ -93,4 +93,4 @@ TEST(ZookeeperAnswers, AreGivenToSessionsThatLiveWhileTheyAreConnected) {  // Z-
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::answers_test

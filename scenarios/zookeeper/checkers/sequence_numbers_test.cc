@@ -3,7 +3,7 @@
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::sequence_numbers_test {
 namespace {
 
 using testing::Clauses;
@@ -42,4 +42,4 @@ TEST(ZookeeperSequenceNumbers, BeginAgainWithTheParent) {  // Z-INV-15
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::sequence_numbers_test

@@ -5,7 +5,7 @@
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::session_order_test {
 namespace {
 
 using testing::Clauses;
@@ -58,4 +58,4 @@ TEST(ZookeeperSessionOrder, LeavesWritesOfAMovedSessionWithoutAnswer) {  // Z-SE
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::session_order_test

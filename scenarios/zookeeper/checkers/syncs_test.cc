@@ -3,7 +3,7 @@
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::syncs_test {
 namespace {
 
 using testing::Clauses;
@@ -41,4 +41,4 @@ TEST(ZookeeperSyncs, AreExcusedAtADeposedLeader) {  // Z-SN-3
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::syncs_test

@@ -3,7 +3,7 @@
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::tree_test {
 namespace {
 
 using testing::Clauses;
@@ -72,4 +72,4 @@ TEST(ZookeeperTree, HasStatsThatFit) {  // Z-INV-14
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::tree_test
