@@ -195,10 +195,10 @@ TEST(AckedRecordsSurvive, LetsGoOfWhatWasCompactedWhateverAnOldLeaderWrites) {  
   auto current = appended(2, 11);
   current.as_leader = true;
   current.epoch = LeaderEpoch(1);
-  const auto survives = [&](int epoch_of_the_other) {
+  const auto survives = [&](int epoch_of_the_other, int next) {
     auto other = appended(1, 12);
     other.epoch = LeaderEpoch(epoch_of_the_other);
-    auto leads_next = becomes_leader(3);
+    auto leads_next = becomes_leader(next);
     leads_next.epoch = LeaderEpoch(3);
     Witness witness(acked_records_survive(safe));
     witness.state(becomes_leader(2)).state(current);
@@ -214,8 +214,9 @@ TEST(AckedRecordsSurvive, LetsGoOfWhatWasCompactedWhateverAnOldLeaderWrites) {  
     return witness.state(other).state(leads_next).broken().empty();
   };
 
-  EXPECT_TRUE(survives(0));
-  EXPECT_FALSE(survives(2)) << "what a later leader writes there is another record";
+  EXPECT_TRUE(survives(0, 3));
+  EXPECT_TRUE(survives(2, 3)) << "who wrote there was deposed before anybody copied it";
+  EXPECT_FALSE(survives(2, 1)) << "what a later leader has there is another record";
 }
 
 TEST(AckedRecordsSurvive, NamesTheClauseThatExcusesALoss) {

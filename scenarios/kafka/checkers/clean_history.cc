@@ -68,7 +68,15 @@ const CleanHistory::Excuse* CleanHistory::excuse_of_hole(const std::string& part
   const auto found = partitions_.find(partition);
   if (found == partitions_.end()) return nullptr;
   for (const auto& [broker, replica] : found->second.replicas) {
-    if (replica.hollow && replica.hollow_from <= from && to <= replica.hollow_to)
+    if (!replica.hollow) continue;
+    if (replica.hollow_from <= from && to <= replica.hollow_to) return replica.hollow.get();
+    // Or compaction has taken the rest: no cleaner tells of batches that it did not find.
+    const auto* log = logs_.find(partition, broker);
+    if (log == nullptr || log->end <= to) continue;
+    const auto first = log->batches.lower_bound(from);
+    const auto end = log->batches.lower_bound(to);
+    if (first != end && replica.hollow_from <= first->first &&
+        std::prev(end)->second.last_offset < replica.hollow_to)
       return replica.hollow.get();
   }
   return nullptr;
@@ -175,7 +183,8 @@ void CleanHistory::lead_uncleanly(Partition& partition, const kafka::BecameLeade
   const auto* own = logs_.find(fact.partition, fact.leader);
   const auto is_missing = [&](const auto& entry) {
     if (entry.second.epoch >= fact.epoch) return false;
-    if (logs_.is_compacted(fact.partition, entry.first)) return false;  // lost to nobody's mistake
+    // Lost to nobody's mistake.
+    if (logs_.is_compacted(fact.partition, entry.first, entry.second.epoch)) return false;
     if (own == nullptr) return true;
     const auto same = own->batches.find(entry.first);
     return same == own->batches.end() || same->second.digest != entry.second.digest;

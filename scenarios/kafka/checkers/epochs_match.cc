@@ -78,7 +78,7 @@ class EpochsMatch : public Checker {
     const CleanHistory::Excuse* excuse = nullptr;
     std::string what;
     if (copy.digest != written.digest &&
-        !history_->logs().is_compacted(copy.partition, copy.base_offset)) {
+        !history_->logs().is_compacted(copy.partition, copy.base_offset, copy.epoch)) {
       what = format("is another than broker {} wrote", written.leader);
     } else if (before && written.before && *before != *written.before && !is_retired_before(copy)) {
       what = format("follows one of epoch {}, and on broker {} one of epoch {}", *before,

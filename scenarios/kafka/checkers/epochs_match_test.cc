@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "models/broker/facts.h"
+#include "models/broker/storage_facts.h"
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 #include "sim/trace/kernel_facts.h"
@@ -30,6 +31,20 @@ TEST(EpochsMatch, BreaksWhereACopyIsAnotherBatch) {  // K-INV-3
 
   EXPECT_EQ(broken(7), Clauses{});
   EXPECT_EQ(broken(8), Clauses{"K-INV-3"});
+}
+
+TEST(EpochsMatch, KnowsWhichEpochsBatchCompactionWroteAnew) {
+  const auto broken = [](int epoch_of_copy) {
+    Witness witness(epochs_match());
+    witness.state(batch_of_epoch(1, 0, 0));
+    witness.state(kafka::LogCleaned{
+        .broker = kafka::BrokerId(1), .partition = "t-0", .rewritten = {{kafka::Offset(0), 8}}});
+    witness.state(batch_of_epoch(1, 0, 1));
+    return witness.state(batch_of_epoch(2, 0, epoch_of_copy, 8)).broken();
+  };
+
+  EXPECT_EQ(broken(0), Clauses{});
+  EXPECT_EQ(broken(1), Clauses{"K-INV-3"});
 }
 
 TEST(EpochsMatch, BreaksWhereACopyStandsBehindATailThatItsLeaderNeverHad) {  // K-INV-3

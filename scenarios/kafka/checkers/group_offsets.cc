@@ -81,10 +81,12 @@ class GroupOffsetsAreKept : public Checker {
 struct Stored {
   kafka::Offset offset;
   sim::EventId fact;
-  std::string place;                    // the partition of __consumer_offsets that has it
-  kafka::Offset written_below;          // there
-  kafka::LeaderEpoch epoch;             // in which its coordinator led that partition
-  std::optional<sim::EventId> expired;  // unused for offsets.retention.minutes (K-OFS-7)
+  std::string place;                     // the partition of __consumer_offsets that has it
+  kafka::Offset written_below;           // there
+  kafka::LeaderEpoch epoch;              // in which its coordinator led that partition
+  std::optional<sim::EventId> expired;   // unused for offsets.retention.minutes (K-OFS-7)
+  std::optional<kafka::Offset> rewound;  // to where a member has gone back below it
+  bool may_be_replaced = false;          // a commit was admitted since, and may have been written
 };
 
 class CommitsSurvive : public Checker {
@@ -125,6 +127,14 @@ class CommitsSurvive : public Checker {
       for (const auto& partition : revoked->partitions) kept_[revoked->member].erase(partition);
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
       judge(*set, std::string(event.node_name), findings);
+      const auto stored = stored_.find({set->group, to_string(set->partition)});
+      if (stored != stored_.end() && set->offset < stored->second.offset)
+        stored->second.rewound =
+            std::min(set->offset, stored->second.rewound.value_or(set->offset));
+    } else if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
+      auto stored = stored_.lower_bound({admitted->group, ""});
+      for (; stored != stored_.end() && stored->first.first == admitted->group; ++stored)
+        stored->second.may_be_replaced = stored->second.rewound.has_value();
     }
   }
   void at_end(const Ending&, Findings& findings) override {
@@ -167,7 +177,13 @@ class CommitsSurvive : public Checker {
         stored.epoch = batch.epoch;
       }
     }
-    stored_[{fact.group, fact.partition}] = std::move(stored);
+    auto& latest = stored_[{fact.group, fact.partition}];
+    // A commit from before the way back may be confirmed after it.
+    if (fact.offset >= latest.offset) {
+      stored.rewound = latest.rewound;
+      stored.may_be_replaced = latest.may_be_replaced;
+    }
+    latest = std::move(stored);
   }
 
   void judge(const kafka::client::PositionSet& set, const std::string& machine,
@@ -178,6 +194,8 @@ class CommitsSurvive : public Checker {
     awaited_.erase(awaited);
     ++positions_;
     if (set.why == "committed" && set.offset >= stored.offset) return;
+    // A commit that nobody has confirmed may still appear.
+    if (set.why == "committed" && stored.may_be_replaced && set.offset >= *stored.rewound) return;
     if (stored.expired) {
       findings.anomaly("K-OFS-7",
                        format("group {} begins {} anew ({}): its position had expired, unused for "

@@ -88,6 +88,26 @@ TEST(CommitsSurvive, BreaksWhereAMemberBeginsBelowWhatWasStoredBefore) {
   EXPECT_EQ(broken_at(0, "earliest"), Clauses{"K-INV-62"});
 }
 
+TEST(CommitsSurvive, LetsAnUnconfirmedCommitAppearAfterAMemberWentBack) {  // K-INV-62
+  const auto position = [](int offset, const char* why) {
+    return kafka::client::PositionSet{
+        .group = "g", .partition = {"t", 0}, .offset = kafka::Offset(offset), .why = why};
+  };
+  const auto broken = [&](bool goes_back, bool commits, int begins) {
+    Witness witness(commits_survive(true));
+    witness.state(commit_of(9));
+    if (goes_back) witness.state(position(3, "earliest"));
+    if (commits) witness.state(kafka::OffsetCommitAdmitted{.group = "g"});
+    witness.state(kafka::client::PartitionsAssigned{.group = "g", .partitions = {{"t", 0}}});
+    return witness.state(position(begins, "committed")).broken();
+  };
+
+  EXPECT_EQ(broken(true, true, 5), Clauses{});
+  EXPECT_EQ(broken(true, true, 2), Clauses{"K-INV-62"});
+  EXPECT_EQ(broken(true, false, 5), Clauses{"K-INV-62"});
+  EXPECT_EQ(broken(false, true, 5), Clauses{"K-INV-62"});
+}
+
 // Two sinks of one worker, which read the same topic.
 TEST(CommitsSurvive, TellsGroupsOfOneMachineApart) {
   Witness witness(commits_survive(true));

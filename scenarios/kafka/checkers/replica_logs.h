@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -43,8 +42,9 @@ struct ReplicaLog {
 struct PartitionLogs {
   std::map<kafka::BrokerId, ReplicaLog> replicas;
   /// Base offsets of batches that compaction has removed or written anew on some replica: others
-  /// may have copied them so, and may still have them whole (K-INV-2, K-INV-21).
-  std::set<kafka::Offset> compacted;
+  /// may have copied them so, and may still have them whole (K-INV-2, K-INV-21). Each with the
+  /// latest epoch of such a batch: what a later leader writes there is another one.
+  std::map<kafka::Offset, kafka::LeaderEpoch> compacted;
   kafka::LeaderEpoch led_in{-1};  // the latest in which a leader has written
   /// Whether some replica's log goes on beyond `to` and has nothing between: who copies it has the
   /// same gap.
@@ -66,7 +66,8 @@ class ReplicaLogs {
   /// The broker's log of the partition, or null where no fact has told of one.
   const ReplicaLog* find(const std::string& partition, kafka::BrokerId broker) const;
   /// Whether compaction may have removed or changed the batch (PartitionLogs::compacted).
-  bool is_compacted(const std::string& partition, kafka::Offset base) const;
+  bool is_compacted(const std::string& partition, kafka::Offset base,
+                    kafka::LeaderEpoch epoch) const;
 
  private:
   void append(const kafka::BatchAppended& fact, sim::EventId id);

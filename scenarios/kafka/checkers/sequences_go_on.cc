@@ -35,7 +35,7 @@ class SequencesGoOn : public Checker {
       judge(*appended, batches.back(), findings);
     const auto records =
         static_cast<std::int32_t>(appended->last_offset - appended->base_offset + 1);
-    batches.push_back({appended->base_offset, appended->producer_epoch,
+    batches.push_back({appended->base_offset, appended->epoch, appended->producer_epoch,
                        kafka::wire::sequence_after(appended->base_sequence, records), event.at,
                        event.id});
     if (batches.size() > remembered_batches) batches.pop_front();
@@ -50,6 +50,7 @@ class SequencesGoOn : public Checker {
  private:
   struct Numbered {
     kafka::Offset base_offset;
+    kafka::LeaderEpoch leader_epoch;
     kafka::ProducerEpoch epoch;
     std::int32_t next_sequence = 0;
     Instant at;
@@ -62,7 +63,7 @@ class SequencesGoOn : public Checker {
     for (; !batches.empty(); batches.pop_back()) {
       const auto& last = batches.back();
       if (last.base_offset < log.start ||
-          history_->logs().is_compacted(fact.partition, last.base_offset))
+          history_->logs().is_compacted(fact.partition, last.base_offset, last.leader_epoch))
         return batches.clear();
       const auto logged = log.batches.find(last.base_offset);
       if (logged != log.batches.end() && logged->second.fact == last.fact) return;
