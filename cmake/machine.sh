@@ -3,8 +3,12 @@
 
 started=$(date +%s)
 
-# Compilers touch gigabytes: in large pages that costs fewer faults, which virtual machines pay dearly for.
-with_large_pages() { GLIBC_TUNABLES=glibc.malloc.hugetlb=1 "$@"; }
+# Compilers allocate gigabytes in small pieces: with jemalloc and large pages Clang takes an eighth less time.
+with_quick_memory() {
+  if ! PATH=$PATH:/sbin ldconfig -p 2>/dev/null | grep libjemalloc.so.2 >/dev/null; then "$@"; else
+    LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always "$@"
+  fi
+}
 
 as_minutes() { printf '%d:%02d' $(($1 / 60)) $(($1 % 60)); }
 elapsed() { as_minutes $(($(date +%s) - started)); }
@@ -106,5 +110,5 @@ configure() {
 build() {
   local preset=$1
   shift
-  NINJA_STATUS='    [%f/%t] ' with_large_pages cmake --build --preset "$preset" --parallel "$(jobs)" ${1:+--target "$@"}
+  NINJA_STATUS='    [%f/%t] ' with_quick_memory cmake --build --preset "$preset" --parallel "$(jobs)" ${1:+--target "$@"}
 }
