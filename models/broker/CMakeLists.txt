@@ -128,7 +128,9 @@ logquake_test(broker_cluster
     server/broker_api_test.cc
     server/broker_connection_test.cc
     server/broker_test.cc
+    server/broker_traffic_test.cc
     server/config_handler_test.cc
+    server/coordinator_finder_test.cc
     server/log_directories_test.cc
     server/partition_handler_test.cc
     server/protocol_levels_test.cc

@@ -110,7 +110,9 @@ class BrokerProcess {
         [this](const TopicPartition& partition, LeaderEpoch epoch, bool leads) {
           groups_.on_leadership(partition, epoch, leads);
         });
-    if (const auto count = offsets_partitions()) groups_.set_partition_count(*count);
+    const auto count = offsets_partitions().value_or(config_.offsets_topic_num_partitions);
+    groups_.set_partition_count(count);
+    finder_.set_partition_count(count);
     control_.listen_to_deletions(
         [this](const std::vector<TopicPartition>& partitions) { groups_.on_deleted(partitions); });
     auto listener = node_.listen(static_cast<std::uint16_t>(config_.port));

@@ -24,7 +24,7 @@ FindCoordinatorResponse CoordinatorFinder::handle(const FindCoordinatorRequest& 
     (void)creation_.create_by_default(name);
     return response;
   }
-  const auto count = static_cast<std::int32_t>(topic->partitions.size());
+  const auto count = partition_count_.value_or(static_cast<std::int32_t>(topic->partitions.size()));
   const auto* partition = metadata_.partition({name, partition_of_group(request.key, count)});
   if (partition == nullptr) return response;
   const auto broker = metadata_.brokers().find(partition->leader);

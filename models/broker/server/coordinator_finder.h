@@ -2,6 +2,9 @@
 // K-API-10.
 #pragma once
 
+#include <cstdint>
+#include <optional>
+
 #include "models/broker/controller/metadata_image.h"
 #include "models/broker/controller/topic_creation.h"
 #include "models/protocol/group_membership.h"
@@ -13,6 +16,10 @@ class CoordinatorFinder {
   CoordinatorFinder(const MetadataImage& metadata, TopicCreation& creation)
       : metadata_(metadata), creation_(creation) {}
 
+  /// The number that the broker's coordinator hashes with, which stays when the topic grows
+  /// (K-OPS-16). Without it, the topic's present one.
+  void set_partition_count(std::int32_t count) { partition_count_ = count; }
+
   /// Blocks while __consumer_offsets is created. Coordinators of transactions are refused as to a
   /// client without permission: there are none.
   FindCoordinatorResponse handle(const FindCoordinatorRequest& request);
@@ -20,6 +27,7 @@ class CoordinatorFinder {
  private:
   const MetadataImage& metadata_;
   TopicCreation& creation_;
+  std::optional<std::int32_t> partition_count_;
 };
 
 }  // namespace logquake::kafka
