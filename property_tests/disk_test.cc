@@ -420,6 +420,7 @@ std::optional<std::string> healing(const Ops& ops, Mutation mutation) {
   return std::nullopt;
 }
 
+// K-SIM-6.
 RC_GTEST_PROP(Disk, WhatWasSyncedSurvivesAndTheRestFaresPageByPage, ()) {
   const auto wrong = survival(*operations(Op::Kind::heal), Mutation::none);
   if (wrong) RC_FAIL(*wrong);

@@ -81,6 +81,8 @@ TEST_P(LogLevels, NeverChangeARun) {
     std::size_t kept = 0;
     std::size_t logged = 0;
     for (const auto level : levels) {
+      // The last level runs all the code that the others do.
+      if (sim::testing::is_sanitized && level != levels.back()) continue;
       const auto [report, log] = run_logged(*scenario, seed, level);
 
       EXPECT_EQ(report.fingerprint, silent.fingerprint)

@@ -135,6 +135,7 @@ std::optional<std::string> stranger_matters(const Crowd& crowd, bool draws_are_s
   return "the others did something else without the stranger";
 }
 
+// K-SIM-2.
 RC_GTEST_PROP(Chance, IsTheSameForAllOthersWhenAnUnrelatedNodeIsRemoved, ()) {
   const auto crowd = *crowds();
   if (const auto wrong = stranger_matters(crowd, false)) RC_FAIL(*wrong);

@@ -140,6 +140,7 @@ TEST_F(Exam, SaysWhereAnotherClauseThanTheExpectedOneWasNamed) {
   EXPECT_NE(to_markdown(report, "here").find("T-1; expected T-9"), std::string::npos);
 }
 
+// K-SIM-9.
 TEST_F(Exam, LooksForTheAnomaliesThatAScenarioShouldShow) {
   ExamPaper paper;
   const ExamScenario ticks{"ticks", "ticks", {"expect.0.below=1000"}};

@@ -38,6 +38,7 @@ Shrunk shrunk_with(const std::string& text, ShrinkRequest request,
   return std::move(*shrunk);
 }
 
+// K-SIM-12.
 TEST(Shrink, FindsTheSmallestThatBreaksTheSamePromise) {
   const auto shrunk = shrunk_with(busy, {.jobs = 2});
 

@@ -142,6 +142,7 @@ TEST(ClockDrift, TimersThatRunAlreadyFollowTheClock) {
   EXPECT_EQ(fast.end.time_since_epoch() / 1s, 900);
 }
 
+// K-SIM-1.
 TEST(ClockDrift, TimersFeelNeitherStepsNorShifts) {
   const auto slept = sleep_while([](World& world) {
     world.strike(ClockStep{"a-1", 1h});

@@ -72,6 +72,7 @@ struct World {
   Recorder recorder;
 };
 
+// K-SIM-4.
 TEST(Hold, KeepsOneTaskOfOneNodeForItsDuration) {
   World world;
   world.arm({.site = "test.before-step", .node = "a-1", .task = "left", .duration = 5s});

@@ -1,5 +1,5 @@
 // What brokers do in ZooKeeper, call by call, with the answers that only an ensemble under trouble
-// gives. Source: Z-KZ-1 to Z-KZ-12.
+// gives. Source: Z-KZ-1 to Z-KZ-12, K-CTL-2.
 #include "models/broker/controller/zookeeper_store.h"
 
 #include <gtest/gtest.h>

@@ -194,6 +194,30 @@ TEST(LogRecovery, EpochsLearntFromBatchesAreKept) {
   });
 }
 
+TEST(LogRecovery, AnEpochIsOnTheDiskOnceItsFirstBatchCanBeRead) {  // K-LOG-64
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    sim::Simulation simulation({.seed = seed});
+    std::vector<std::string> found;  // at each start
+    const auto program = [&](sim::Node& self) {
+      const auto file =
+          self.disk().open("logs/orders-0/leader-epoch-checkpoint", sim::Open::existing);
+      found.emplace_back(file ? text_of(*file->read_all()) : "");
+      Bench bench(self);
+      if (found.size() == 1) {
+        EXPECT_TRUE(bench.open().append_as_follower(replicated({"a"}, 0, 7)).ok());
+      }
+      simulation.after(Duration::zero(), [&] { simulation.lose_power(self.id()); });
+      self.sleep_for(1h);
+    };
+    auto& node = simulation.add_node("broker-1", program, {.restarts_itself = false});
+    static_cast<void>(simulation.run_for(1s));
+    simulation.restart(node.id());
+    static_cast<void>(simulation.run_for(1s));
+
+    EXPECT_EQ(found, (std::vector<std::string>{"", "0\n1\n7 0\n"})) << "seed " << seed;
+  }
+}
+
 // Closed in order, a log is trusted without a look at its batches (K-REC-3): so what was cut off must
 // not come back with the next power loss.
 TEST(LogRecovery, AnOrderlyCloseMakesACutLast) {

@@ -66,6 +66,15 @@ TEST(PartitionReplica, HoldsTheHighWatermarkUntilEveryMemberHasFetched) {
   EXPECT_EQ(bench.fetch(b3, 10).high_watermark, Offset(10));
 }
 
+TEST(PartitionReplica, TakesAMemberThatIsNoReplicaAndPromisesNothingForIt) {  // K-REP-44
+  auto bench = leader(10, {b1, b2, BrokerId(4)});
+
+  EXPECT_EQ(bench.fetch(b2, 10).high_watermark, std::nullopt);
+  bench.lead(6, {b1, b2}, 8);
+  bench.fetch(b2, 10);
+  EXPECT_EQ(bench.high_watermark, Offset(10));
+}
+
 // K-REP-25.
 TEST(PartitionReplica, NeverLowersTheLeadersHighWatermark) {
   auto bench = leader(10);
