@@ -17,7 +17,7 @@ using testing::Witness;
 /// Two members of a group over two topics of two partitions.
 Witness shared_by(const std::string& assignor, std::vector<std::string> one,
                   std::vector<std::string> other) {
-  Witness witness(shares_are_even({{"g", assignor, {"a", "b"}}}));
+  Witness witness(shares_are_even({{"g", assignor, {"a", "b"}, {"one", "other"}}}));
   for (const auto* partition : {"a-0", "a-1", "b-0", "b-1"})
     witness.state(kafka::LeaderElected{.partition = partition});
   witness.state(kafka::GroupAssigned{
@@ -35,6 +35,18 @@ TEST(SharesAreEven, OverAllTopicsWhereTheAssignorIsSticky) {  // K-INV-68
 TEST(SharesAreEven, InEachTopicWhereItIsRange) {
   EXPECT_EQ(shared_by("range", {"a-0", "b-0"}, {"a-1", "b-1"}).broken(), Clauses{});
   EXPECT_EQ(shared_by("range", {"a-0", "a-1"}, {"b-0", "b-1"}).broken(), Clauses{"K-INV-68"});
+}
+
+TEST(SharesAreEven, OnlyAmongTheMembersOfTheLoad) {
+  const auto broken_beside = [](const std::string& client_id) {
+    return Witness(shares_are_even({{"g", "range", {"a"}}}))
+        .state(kafka::GroupAssigned{
+            .group = "g", .shares = {{"1", "consumer-1", {"a-0", "a-1"}}, {"2", client_id, {}}}})
+        .broken();
+  };
+
+  EXPECT_EQ(broken_beside("consumer-2-3"), Clauses{"K-INV-68"});
+  EXPECT_EQ(broken_beside("console-consumer"), Clauses{});
 }
 
 TEST(SharesAreEven, OnlyOnceACooperativeGroupHasHandedEverythingOut) {
