@@ -65,6 +65,19 @@ kafka::BatchAppended appended(std::int32_t sequence, std::int64_t offset) {
           .base_sequence = sequence};
 }
 
+TEST(OrderPerKey, JudgesWhatRetentionTookLongAgoBeforeItForgets) {  // K-INV-41
+  const kafka::LogStartMoved moved{
+      .partition = "t-0", .broker = kafka::BrokerId(1), .log_start = kafka::Offset(5000)};
+
+  EXPECT_EQ(TwoSent().read(2, 0).read(1, 1).state(moved).broken(), Clauses{"K-INV-41"});
+  TwoSent read_again;
+  read_again.read(1, 0).read(2, 1).state(moved);
+  EXPECT_EQ(read_again.read(1, 0).end().broken(), Clauses{});
+  TwoSent copied;
+  copied.read(1, 0).read(2, 1).state(moved);
+  EXPECT_EQ(copied.read(2, 5000).end().broken(), Clauses{"K-INV-40"});
+}
+
 TEST(OrderPerKey, PassesWhatIsReadOnceAndInOrder) {
   EXPECT_EQ(TwoSent().read(1, 0).read(2, 1).end().broken(), Clauses{});
   EXPECT_EQ(TwoSent().read(1, 0).read(2, 1).read(1, 0).end().broken(), Clauses{})
