@@ -149,7 +149,8 @@ void Node::set_cause(EventId cause) {
 
 bool Node::is_current_task_dead() const { return scheduler_.is_current_task_dead(); }
 
-EventId Node::state_fact(const FactType& type, const void* fact, const EventId* cause) {
+[[gnu::flatten]] EventId Node::state_fact(const FactType& type, const void* fact,
+                                          const EventId* cause) {
   Task* task = scheduler_.current();
   if (task != nullptr && task->killed) return {};
   const EventId led_here = cause != nullptr ? *cause : task != nullptr ? task->cause : EventId{};

@@ -58,14 +58,14 @@ void Datagrams::add_node(Node& node) {
   return datagram;
 }
 
-InFlightDatagram& Datagrams::make_another() { return all_.emplace_back(); }
+[[gnu::noinline]] InFlightDatagram& Datagrams::make_another() { return all_.emplace_back(); }
 
 void Datagrams::free(InFlightDatagram& datagram) {
   datagram.payload.clear();
   datagram.next = std::exchange(free_, &datagram);
 }
 
-void Datagrams::send(Node& from, NodeId to, Payload&& message) {
+[[gnu::flatten]] void Datagrams::send(Node& from, NodeId to, Payload&& message) {
   if (scheduler_.is_current_task_dead()) return;
   LOGQUAKE_CHECK(static_cast<std::size_t>(to.value()) < by_node_.size(),
                  format("there is no node {}", to));
@@ -82,8 +82,8 @@ void Datagrams::send(Node& from, NodeId to, Payload&& message) {
   put(from, receiver, std::move(message), scheduler_.now() + latency);
 }
 
-void Datagrams::send_through_faults(Link& way, Node& from, Inbox& to, Payload message,
-                                    std::int64_t usual) {
+[[gnu::noinline]] void Datagrams::send_through_faults(Link& way, Node& from, Inbox& to,
+                                                      Payload message, std::int64_t usual) {
   using affliction::Mishap;
   LinkFaults& faults = *way.faults;
   const std::uint64_t seed = from.simulation().options().seed;

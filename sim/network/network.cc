@@ -217,7 +217,8 @@ void Network::reset(Socket& socket) {
   socket.writable.wake_all();
 }
 
-Status Network::send(Socket& socket, Payload&& message) {
+// All that a healthy link needs in one piece, as far as the compiler sees it.
+[[gnu::flatten]] Status Network::send(Socket& socket, Payload&& message) {
   if (scheduler_.is_current_task_dead()) return ErrorCode::killed;
   if (!socket.is_live) return ErrorCode::closed;
   if (socket.was_reset) return ErrorCode::connection_reset;
@@ -232,7 +233,7 @@ Status Network::send(Socket& socket, Payload&& message) {
   return {};
 }
 
-Status Network::send_through_faults(Socket& socket, Message& message) {
+[[gnu::noinline]] Status Network::send_through_faults(Socket& socket, Message& message) {
   Link& link = *socket.out->link;
   const bool is_reply = &socket == &socket.pair->ends[1] && socket.has_received;
   bool is_taken = false;

@@ -38,7 +38,7 @@ void Pipes::drop_in_flight(Pipe& pipe) {
   pipe.is_held = false;
 }
 
-void Pipes::enqueue_through_faults(Pipe& pipe, Message& message) {
+[[gnu::noinline]] void Pipes::enqueue_through_faults(Pipe& pipe, Message& message) {
   message.sent_at = scheduler_.now();
   plan(pipe, message);
   if (pipe.in_flight.empty() && message.arrives_at < 0) pipe.is_held = true;
@@ -88,6 +88,6 @@ void Pipes::plan_again(Pipe& pipe) {
   arm(pipe);
 }
 
-Message& Pipes::make_another() { return all_.emplace_back(); }
+[[gnu::noinline]] Message& Pipes::make_another() { return all_.emplace_back(); }
 
 }  // namespace logquake::sim::detail
