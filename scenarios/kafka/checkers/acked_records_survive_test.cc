@@ -52,6 +52,26 @@ TEST(AckedRecordsSurvive, PassesALeaderThatHasTheRecord) {
   EXPECT_EQ(witness.excused(), Clauses{});
 }
 
+TEST(AckedRecordsSurvive, HoldsTheHeirToAnAnswerThatLeftAfterTheReplicaHadMoved) {  // K-INV-1
+  const auto broken = [](bool is_copied) {
+    Witness witness(acked_records_survive(safe));
+    witness.state(becomes_leader(1)).state(appended(1, 11));
+    if (is_copied) witness.state(appended(2, 11));
+    witness.state(kafka::HighWatermarkAdvanced{
+        .partition = "t-0", .leader = BrokerId(1), .offset = Offset(1)});
+    witness.state(becomes_leader(2));
+    witness.state(kafka::ReplicaDeleted{.broker = BrokerId(1), .partition = "t-0"});
+    witness.state(
+        kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(1), .acks = -1});
+    witness.state(
+        kafka::client::RecordAcknowledged{.partition = {"t", 0}, .offset = Offset(0), .acks = -1});
+    return witness.state(becomes_leader(2)).broken();
+  };
+
+  EXPECT_EQ(broken(true), Clauses{});
+  EXPECT_EQ(broken(false), Clauses{"K-INV-1"});
+}
+
 TEST(AckedRecordsSurvive, BreaksWhereALaterLeaderLacksTheRecord) {
   Acknowledged witness;
 
