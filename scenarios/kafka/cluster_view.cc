@@ -1,6 +1,7 @@
 #include "scenarios/kafka/cluster_view.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "models/broker/controller/control_plane.h"
 #include "models/broker/controller/zookeeper_schema.h"
@@ -154,8 +155,19 @@ bool ClusterView::on_administration(const sim::TraceEvent& event) {
       announced_ = created->zxid;
       unannounced_.erase(kafka::znode::read_config_change(created->data).value_or(""));
     }
+    if (const auto old = written_.find(created->path);
+        old != written_.end() && old->second.first < created->zxid)
+      written_.erase(old);
+  } else if (const auto* set = event.as<zookeeper::ZnodeChanged>();
+             set != nullptr && set->path.starts_with("/config/")) {
+    auto& [zxid, data] = written_[set->path];
+    if (set->zxid > zxid) std::tie(zxid, data) = std::tie(set->zxid, set->data);
   } else if (const auto* obeyed = event.as<kafka::SettingsObeyed>()) {
-    if (settings_[obeyed->entity] == obeyed->settings)
+    // Two writers may hear of their writes in the other order: what ZooKeeper has is right, too.
+    const auto stored =
+        kafka::znode::read_config(written_[kafka::znode::config(obeyed->entity)].second);
+    if (settings_[obeyed->entity] == obeyed->settings ||
+        (stored && kafka::text_of_settings(*stored) == obeyed->settings))
       unheard_.erase({obeyed->broker, obeyed->entity});
   } else {
     return false;

@@ -98,7 +98,8 @@ class ClusterView {
   };
   std::map<std::string, Assigned> assigned_;
   std::map<std::string, std::string> settings_;  // that were changed last, by whose they are
-  std::set<std::pair<kafka::BrokerId, std::string>> unheard_;  // of which changes
+  std::set<std::pair<kafka::BrokerId, std::string>> unheard_;               // of which changes
+  std::map<std::string, std::pair<zookeeper::Zxid, std::string>> written_;  // last, by their znode
   std::set<std::string> unannounced_;  // stored, and no notification has followed (K-OPS-41)
   zookeeper::Zxid announced_;          // of the last notification
   std::map<std::pair<std::string, std::string>, kafka::Offset> delivered_;
