@@ -9,6 +9,7 @@
 #include "reports/plain_text.h"
 #include "reports/story.h"
 #include "reports/way_story.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::report {
@@ -42,12 +43,6 @@ std::string_view code_of(Colour colour) {
       return "33";
   }
   return "0";
-}
-
-std::string upper(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  return out;
 }
 
 std::string clause_suffix(const std::string& clause) {
@@ -145,7 +140,7 @@ class TextWriter {
     const auto why = reason();
     const auto what = format("  {}  seed {}{}{}", readable(report_.scenario), report_.seed,
                              defects(), why.empty() ? "" : ": ");
-    const auto verdict = upper(name_of(report_.verdict));
+    const auto verdict = upper_case(name_of(report_.verdict));
     line(painted(verdict_colour(), verdict) + beside(what, length_of(verdict), why, "  "));
     if (!report_.about.empty()) paragraph("  ", report_.about);
     const auto figures = format(

@@ -8,6 +8,7 @@
 #include "sim/injector.h"
 #include "sim/probes.h"
 #include "sim/schedule/blocking.h"
+#include "sim/schedule/never.h"
 #include "sim/schedule/scheduler.h"
 #include "sim/simulation.h"
 #include "sim/trace/kernel_facts.h"
@@ -52,7 +53,6 @@ Instant Node::now() const { return clock_.monotonic(scheduler_.instant()); }
 WallTime Node::wall_clock() const { return clock_.wall(scheduler_.instant()); }
 
 std::int64_t Node::deadline(Duration timeout) const {
-  constexpr auto never = std::numeric_limits<std::int64_t>::max();
   // Beyond 146 years is for ever, and would overflow on a clock that drifts.
   if (timeout > Duration::max() / 2) return never;
   if (timeout <= Duration::zero()) return scheduler_.now();

@@ -1,11 +1,11 @@
 #include "sim/simulation.h"
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
 #include "sim/base/format.h"
 #include "sim/injector.h"
+#include "sim/schedule/never.h"
 #include "sim/schedule/scheduler.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -126,7 +126,6 @@ void Simulation::tally_probe(const Probe& probe, bool holds, std::int64_t value)
 Stop Simulation::run_until(const std::function<bool()>& done, Duration limit) {
   if (!state_->crash.empty()) return {state_->crash_reason, state_->crash};
   const std::int64_t now = state_->scheduler.now();
-  constexpr auto never = std::numeric_limits<std::int64_t>::max();
   const std::int64_t until = limit.count() > never - now ? never : now + limit.count();
   Stop stop = state_->scheduler.run(until, done ? &done : nullptr);
   // After a crash of our own code nothing can be trusted to go on.

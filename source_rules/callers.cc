@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "source_rules/rules.h"
 
@@ -30,11 +31,6 @@ constexpr auto offered = std::to_array<std::string_view>({
 constexpr std::array<std::string_view, 16> keywords{
     "alignas", "auto", "bool",     "char",     "const",    "decltype",      "double",   "explicit",
     "float",   "int",  "noexcept", "operator", "requires", "static_assert", "unsigned", "void"};
-
-template <std::size_t Size>
-bool contains(const std::array<std::string_view, Size>& words, std::string_view word) {
-  return std::find(words.begin(), words.end(), word) != words.end();
-}
 
 bool is_lower_name(std::string_view word) {
   return !word.empty() && ((word[0] >= 'a' && word[0] <= 'z') || word[0] == '_');

@@ -5,15 +5,12 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "source_rules/rules.h"
 
 namespace logquake::source_rules {
 namespace {
-
-bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-bool is_letter(char c) { return is_upper(c) || (c >= 'a' && c <= 'z'); }
 
 /// The clause that begins at `at`, as "K-API-3e"; empty where none does.
 std::string_view clause_at(std::string_view text, std::size_t at) {

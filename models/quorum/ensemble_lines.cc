@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -39,7 +40,7 @@ std::optional<EnsembleServer> server_of(std::string_view text) {
   server.quorum_port = static_cast<std::uint16_t>(*quorum);
   server.election_port = static_cast<std::uint16_t>(*election);
   if (parts.size() == 4) {
-    const auto type = lower_case_value(parts[3]);
+    const auto type = lower_case(parts[3]);
     if (type != "observer" && type != "participant") return std::nullopt;
     server.is_observer = type == "observer";
   }

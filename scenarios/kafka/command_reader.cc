@@ -6,6 +6,7 @@
 
 #include "models/client/tools/tool.h"
 #include "scenarios/kafka/admin_deeds.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -38,7 +39,7 @@ std::optional<std::pair<std::string, AdminOrder>> order_of(const TypedCommand& c
     return std::pair{std::string(set_topic_action), order};
   }
   if (command.tool == "kafka-leader-election") {
-    for (const auto& type : values_of(command, "--election-type")) add(lower_case_value(type));
+    for (const auto& type : values_of(command, "--election-type")) add(lower_case(type));
     return std::pair{std::string("elect-leader"), order};
   }
   return std::nullopt;

@@ -7,6 +7,7 @@
 #include "models/database/sql/parser.h"
 #include "models/database/storage/engine.h"
 #include "scenarios/kafka/workloads/sql_workload.h"
+#include "sim/base/ascii.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/time.h"
 
@@ -21,11 +22,9 @@ bool is_word(char c) {
          c == '$' || (static_cast<unsigned char>(c) & 0x80U) != 0;
 }
 
-char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
-
 /// Where `name` stands as a word of its own, in any case; npos where it does not.
 std::size_t find_word(std::string_view text, std::string_view name) {
-  const auto same = [](char a, char b) { return lower(a) == lower(b); };
+  const auto same = [](char a, char b) { return to_lower(a) == to_lower(b); };
   for (auto at = text.begin(); !name.empty();) {
     at = std::search(at, text.end(), name.begin(), name.end(), same);
     if (at == text.end()) break;
@@ -211,7 +210,7 @@ bool DatabaseTrial::is_nullable(const std::string& database, const std::string& 
   if (found == nullptr) return false;
   const auto& columns = found->schema().columns;
   return std::any_of(columns.begin(), columns.end(), [&column](const auto& each) {
-    return each.is_nullable && lower_case_value(each.name) == lower_case_value(column);
+    return each.is_nullable && lower_case(each.name) == lower_case(column);
   });
 }
 

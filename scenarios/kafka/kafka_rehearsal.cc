@@ -16,6 +16,7 @@
 #include "scenarios/kafka/load_rehearsal.h"
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/topic_forecast.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -187,7 +188,7 @@ class Rehearsal {
     const auto columns = databases_.columns(database, table);
     const auto is_there = [&columns](const std::string& name) {
       return std::any_of(columns.begin(), columns.end(), [&name](const auto& column) {
-        return lower_case_value(column) == lower_case_value(name);
+        return lower_case(column) == lower_case(name);
       });
     };
     if (wanted.empty()) return;
@@ -230,13 +231,13 @@ class Rehearsal {
   void try_columns(const PlacedConnector& sink, const std::string& topic, const std::string& table,
                    const std::vector<std::string>& found) {
     std::set<std::string> there;
-    for (const auto& column : found) there.insert(lower_case_value(column));
+    for (const auto& column : found) there.insert(lower_case(column));
     for (const auto& source : connectors_) {
       if (!source.is_source() || !source.value("transforms").empty()) continue;
       for (const auto& from : source.tables_read(databases_)) {
         if (source.value("topic.prefix") + from != topic) continue;
         for (const auto& column : databases_.columns(source.database(), from)) {
-          if (there.contains(lower_case_value(column))) continue;
+          if (there.contains(lower_case(column))) continue;
           sink.fail(problems_, "topics",
                     format("the table {} lacks the column \"{}\" of {}.{}; add it, or write "
                            "\"auto.evolve\": \"true\"",

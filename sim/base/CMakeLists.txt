@@ -21,6 +21,7 @@ target_link_libraries(logquake_base PUBLIC fmt::fmt PRIVATE isal logquake::warni
 
 logquake_test(base
   SOURCES
+    ascii_test.cc
     base64_test.cc
     bytes_test.cc
     describe_test.cc

@@ -5,6 +5,7 @@
 #include <limits>
 #include <vector>
 
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -79,7 +80,7 @@ std::optional<std::string> word_complaint(const Range& range, const std::string&
   if (range.not_empty && value.empty()) return "String must be non-empty";
   if (range.words.empty()) return std::nullopt;
   const auto is_meant = [&](const std::string& word) {
-    return range.any_case ? lower_case_value(word) == lower_case_value(value) : word == value;
+    return range.any_case ? lower_case(word) == lower_case(value) : word == value;
   };
   if (std::any_of(range.words.begin(), range.words.end(), is_meant)) return std::nullopt;
   return format("String must be one of{}: {}", range.any_case ? " (case insensitive)" : "",

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/suggestion.h"
@@ -33,7 +34,7 @@ std::vector<std::string_view> alternatives(std::string_view text) {
 /// One spelling for values that mean the same: "True" and "true", "a, b" and "a,b". Values whose
 /// case matters were judged by their range before.
 std::string normal(const SettingRow& row, std::string_view value) {
-  if (row.type != SettingType::list) return lower_case_value(trimmed_value(value));
+  if (row.type != SettingType::list) return lower_case(trimmed_value(value));
   std::string joined;
   for (const auto& part : list_value(value)) joined += part + ",";
   return joined;
@@ -64,7 +65,7 @@ bool has_placeholder(const PropertiesText& text, std::string_view value) {
 /// The setting that a name from elsewhere stands for: KAFKA_LOG_RETENTION_HOURS of a container,
 /// spring.kafka.consumer.auto-offset-reset.
 const SettingRow* meant_elsewhere(SettingTable table, std::string_view name) {
-  std::string plain = lower_case_value(name);
+  std::string plain = lower_case(name);
   std::replace(plain.begin(), plain.end(), '_', '.');
   std::replace(plain.begin(), plain.end(), '-', '.');
   for (std::size_t begin = 0; begin != std::string::npos;) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "sim/base/ascii.h"
+
 namespace logquake {
 
 std::string_view trimmed_value(std::string_view text) {
@@ -12,16 +14,8 @@ std::string_view trimmed_value(std::string_view text) {
   return text;
 }
 
-std::string lower_case_value(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  }
-  return lower;
-}
-
 std::optional<bool> boolean_value(std::string_view text) {
-  const auto value = lower_case_value(trimmed_value(text));
+  const auto value = lower_case(trimmed_value(text));
   if (value == "true") return true;
   if (value == "false") return false;
   return std::nullopt;

@@ -33,7 +33,4 @@ std::optional<Number> number_value(std::string_view text) {
 /// LIST: "a, b ,c" as its parts without blanks; none for blank text. "a,,b" has an empty part.
 std::vector<std::string> list_value(std::string_view text);
 
-/// In small letters; only those of ASCII change.
-std::string lower_case_value(std::string_view text);
-
 }  // namespace logquake

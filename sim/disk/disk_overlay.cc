@@ -7,15 +7,13 @@ namespace {
 
 using Masks = std::map<std::int64_t, Bytes>;
 
-std::size_t index(std::int64_t value) { return static_cast<std::size_t>(value); }
-
 bool is_blank(const Bytes& mask) {
   return std::all_of(mask.begin(), mask.end(), [](std::byte byte) { return byte == std::byte{}; });
 }
 
 Bytes& mask_of(Masks& masks, std::int64_t page) {
   auto& mask = masks[page];
-  mask.resize(index(DiskOverlay::page_bytes));
+  mask.resize(as_size(DiskOverlay::page_bytes));
   return mask;
 }
 
@@ -26,7 +24,7 @@ void apply(const Masks& masks, std::int64_t offset, std::span<std::byte> bytes) 
     if (start >= end) return;
     const auto last = std::min(end, start + DiskOverlay::page_bytes);
     for (auto byte = std::max(offset, start); byte < last; ++byte)
-      bytes[index(byte - offset)] ^= at->second[index(byte - start)];
+      bytes[as_size(byte - offset)] ^= at->second[as_size(byte - start)];
   }
 }
 
@@ -62,7 +60,7 @@ void DiskOverlay::flip(Episode episode, std::int64_t offset, int bit) {
   auto& struck = layer(episode);
   for (Masks* masks : {&struck.seen, &struck.stored}) {
     auto& mask = mask_of(*masks, offset / page_bytes);
-    mask[index(offset % page_bytes)] ^= std::byte{1} << bit;
+    mask[as_size(offset % page_bytes)] ^= std::byte{1} << bit;
     if (is_blank(mask)) masks->erase(offset / page_bytes);
   }
   drop_repaired();

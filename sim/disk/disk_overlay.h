@@ -12,6 +12,9 @@
 
 namespace logquake::sim {
 
+/// Places in files are signed, those in containers are not.
+constexpr std::size_t as_size(std::int64_t place) { return static_cast<std::size_t>(place); }
+
 /// Each fault is a layer of masks, to be added bit by bit (exclusive or) to the pristine bytes: one
 /// for what programs see through the page cache, one for what the platter holds. Masks commute, so
 /// that layers heal in any order. Offsets and pages as in PageCache, whose moves of bytes between

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
@@ -13,10 +14,6 @@
 
 namespace logquake::sim {
 namespace {
-
-bool contains(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
 
 void cut_direction(const FaultContext& context, NodeId from, NodeId to, Duration duration) {
   context.afflict(from, to, affliction::Silence{}, duration);

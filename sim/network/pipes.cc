@@ -1,13 +1,12 @@
 #include "sim/network/pipes.h"
 
-#include <limits>
+#include "sim/schedule/never.h"
 
 namespace logquake::sim::detail {
 namespace {
 
 constexpr std::int64_t first_retransmission = 200'000'000;  // Linux: the smallest RTO
 constexpr std::int64_t longest_backoff = 120'000'000'000;   // Linux: TCP_RTO_MAX
-constexpr std::int64_t not_yet = std::numeric_limits<std::int64_t>::max();
 
 // When TCP sends a segment again that was first sent at `sent`, at or after `now`.
 std::int64_t retransmission(std::int64_t sent, std::int64_t now) {
@@ -54,9 +53,9 @@ void Pipes::plan(Pipe& pipe, Message& message) {
   const std::int64_t now = scheduler_.now();
   if (faults != nullptr && faults->gate().is_silent) message.was_lost = true;
   if (faults != nullptr && faults->gate().is_blocked()) {
-    message.leaves_at = not_yet;
+    message.leaves_at = never;
     message.arrives_at = -1;
-    link.leaving_until = not_yet;
+    link.leaving_until = never;
     if (faults->gate().has_wire()) faults->hold(bytes_of(message));
     return;
   }

@@ -2,19 +2,17 @@
 
 #include <cstring>
 #include <exception>
-#include <limits>
 #include <memory>
 
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/schedule/blocking.h"
+#include "sim/schedule/never.h"
 #include "sim/schedule/sync.h"
 
 namespace logquake::sim {
 namespace {
-
-constexpr std::int64_t never = std::numeric_limits<std::int64_t>::max();
 
 std::string label_of(const Task& task) { return format("{}/{}", task.node->name(), task.name); }
 

@@ -2,13 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/base/contains.h"
+
 namespace logquake::kafka {
 
 namespace {
-
-bool contains(std::span<const BrokerId> brokers, BrokerId broker) {
-  return std::ranges::find(brokers, broker) != brokers.end();
-}
 
 Replicas those_in(const Replicas& replicas, std::span<const BrokerId> wanted) {
   Replicas kept;

@@ -4,16 +4,13 @@
 #include <tuple>
 
 #include "sim/base/check.h"
+#include "sim/base/contains.h"
 
 namespace logquake::kafka {
 
 namespace {
 
 constexpr Offset unknown_end{-1};
-
-bool includes(std::span<const BrokerId> brokers, BrokerId broker) {
-  return std::ranges::find(brokers, broker) != brokers.end();
-}
 
 }  // namespace
 
@@ -48,14 +45,14 @@ ReplicaEffects PartitionReplica::become_leader(const PartitionState& state,
   if (!led_before) leading_since_ = leader_epoch_;
 
   std::erase_if(followers_,
-                [this](const auto& entry) { return !includes(replicas_, entry.first); });
+                [this](const auto& entry) { return !contains(replicas_, entry.first); });
   for (const BrokerId replica : replicas_) {
     if (replica != self_) followers_.try_emplace(replica);
   }
   if (is_new_epoch) {
     epoch_start_ = view.log_end;
     for (auto& [follower, progress] : followers_) {
-      const bool in_sync = includes(isr_, follower);
+      const bool in_sync = contains(isr_, follower);
       if (!led_before) progress = Progress{};
       progress.last_caught_up = in_sync ? std::optional(view.now) : std::nullopt;
       progress.last_fetch = led_before && in_sync ? std::optional(view.now) : std::nullopt;
@@ -124,11 +121,11 @@ void PartitionReplica::on_idle_fetches(BrokerId follower, Instant last) {
   if (progress.last_fetch) progress.last_fetch = std::max(*progress.last_fetch, last);
 }
 
-bool PartitionReplica::is_in_sync(BrokerId broker) const { return includes(isr_, broker); }
+bool PartitionReplica::is_in_sync(BrokerId broker) const { return contains(isr_, broker); }
 
 bool PartitionReplica::may_join(BrokerId follower, const Progress& progress,
                                 const ReplicaView& view) const {
-  if (pending_ || includes(isr_, follower) || !includes(view.live, follower)) return false;
+  if (pending_ || contains(isr_, follower) || !contains(view.live, follower)) return false;
   if (progress.log_end < view.high_watermark) return false;
   return !rules_.expand_needs_epoch_start || progress.log_end >= epoch_start_;
 }
@@ -174,7 +171,7 @@ std::vector<BrokerId> PartitionReplica::maximal_isr() const {
   auto isr = isr_;
   if (pending_) {
     for (const BrokerId member : pending_->isr) {
-      if (!includes(isr, member)) isr.push_back(member);
+      if (!contains(isr, member)) isr.push_back(member);
     }
   }
   return isr;
@@ -199,7 +196,7 @@ Offset PartitionReplica::follower_start(BrokerId follower) const {
 Offset PartitionReplica::low_watermark(Offset own_start, std::span<const BrokerId> live) const {
   Offset low = own_start;
   for (const auto& [follower, progress] : followers_) {
-    if (includes(live, follower)) low = std::min(low, progress.log_start);
+    if (contains(live, follower)) low = std::min(low, progress.log_start);
   }
   return low;
 }
@@ -228,8 +225,8 @@ std::optional<Offset> PartitionReplica::advance_high_watermark(const ReplicaView
 
   Offset candidate = view.log_end;
   for (const auto& [follower, progress] : followers_) {
-    const bool is_joining = (pending_ && includes(pending_->isr, follower)) ||
-                            (includes(view.live, follower) && is_caught_up(progress, view));
+    const bool is_joining = (pending_ && contains(pending_->isr, follower)) ||
+                            (contains(view.live, follower) && is_caught_up(progress, view));
     if (is_in_sync(follower) || (is_joining && rules_.waits_for_joiners))
       candidate = std::min(candidate, progress.log_end);
   }

@@ -12,6 +12,7 @@
 #include "models/protocol/group_admin.h"
 #include "models/protocol/group_membership.h"
 #include "models/protocol/list_offsets.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -162,11 +163,10 @@ class ConsumerGroupsTool {
   void list() {
     const auto groups = admin_.list_groups();
     if (!groups) return fail(groups.error(), "listConsumerGroups");
-    const auto wanted = lower_case_value(arguments_.value_or("state", ""));
+    const auto wanted = lower_case(arguments_.value_or("state", ""));
     Rows rows{{"GROUP", "STATE"}};
     for (const auto& group : *groups) {
-      if (wanted.empty() ||
-          (wanted + ",").find(lower_case_value(group.group_state) + ",") != wanted.npos)
+      if (wanted.empty() || (wanted + ",").find(lower_case(group.group_state) + ",") != wanted.npos)
         rows.push_back({group.group_id, group.group_state});
     }
     if (arguments_.has("state")) {

@@ -245,12 +245,4 @@ std::string map_text(const Properties& properties) {
   return out + "}";
 }
 
-std::string upper_case(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  return out;
-}
-
-std::string lower_case(std::string_view text) { return lower_case_value(text); }
-
 }  // namespace logquake::connect

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "models/connect/data/error.h"
+#include "sim/base/ascii.h"
 
 namespace logquake::connect {
 
@@ -111,7 +112,6 @@ std::vector<std::string> split_list(std::string_view text);
 std::string list_text(const std::vector<std::string>& parts);
 /// "{a=1, b=2}", as Java prints a map.
 std::string map_text(const Properties& properties);
-std::string lower_case(std::string_view text);
-std::string upper_case(std::string_view text);
+using logquake::lower_case;
 
 }  // namespace logquake::connect

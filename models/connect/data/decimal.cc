@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <cstdlib>
 
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -12,8 +13,6 @@ namespace {
 
 constexpr std::size_t max_digits = 65;
 constexpr int max_exponent = 1'000;  // chosen: far above what 65 digits need
-
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
 /// Turns a big-endian number into its two's complement negative.
 void negate(std::vector<std::uint8_t>& bytes) {

@@ -8,6 +8,7 @@
 #include "models/connect/data/json.h"
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/jdbc/jdbc_settings.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -15,10 +16,6 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kafka_key_names = {
     "__connect_topic", "__connect_partition", "__connect_offset"};
-
-bool contains(const std::vector<std::string>& names, std::string_view name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 /// "RECORD_KEY", as Java's enum prints itself.
 std::string java_name(PrimaryKeyMode mode) {

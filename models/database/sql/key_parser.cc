@@ -2,6 +2,7 @@
 
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/statement_parts.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -73,7 +74,7 @@ bool parse_key_options(TokenStream& in, KeyDefinition& key) {
     if (in.take_word("USING") || in.take_word("TYPE")) {
       if (!in.peek_word("BTREE") && !in.peek_word("HASH") && !in.peek_word("RTREE"))
         return in.fail();
-      key.method = in_capitals(in.take().text);
+      key.method = upper_case(in.take().text);
     } else if (in.take_word("COMMENT")) {
       if (in.peek().kind != Token::Kind::text) return in.fail();
       key.comment = in.take().text;

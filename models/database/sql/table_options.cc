@@ -4,6 +4,7 @@
 #include <array>
 
 #include "models/database/sql/text_options.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -51,7 +52,7 @@ bool parse_table_option(TokenStream& in, TableOptions& options, TextOptions& tex
   if (in.take_word("ROW_FORMAT")) {
     in.take_symbol("=");
     if (in.peek().kind != Token::Kind::word) return in.fail();
-    options.row_format = in_capitals(in.take().text);
+    options.row_format = upper_case(in.take().text);
     return true;
   }
   for (const std::string_view word : without_effect) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -37,16 +38,8 @@ static_assert(std::is_sorted(reserved.begin(), reserved.end()));
 
 }  // namespace
 
-std::string in_capitals(std::string_view word) {
-  std::string text(word);
-  for (char& letter : text) {
-    if (letter >= 'a' && letter <= 'z') letter = static_cast<char>(letter - 'a' + 'A');
-  }
-  return text;
-}
-
 bool is_reserved(std::string_view word) {
-  const std::string capitals = in_capitals(word);
+  const std::string capitals = upper_case(word);
   return std::binary_search(reserved.begin(), reserved.end(), std::string_view(capitals));
 }
 

@@ -12,8 +12,6 @@
 
 namespace logquake::database {
 
-/// ASCII letters only.
-std::string in_capitals(std::string_view word);
 /// Whether the word may not stand for a name without back-ticks. Source: MariaDB 10.11, "Reserved
 /// Words".
 bool is_reserved(std::string_view word);

@@ -3,14 +3,11 @@
 #include <algorithm>
 
 #include "models/database/values/character_sets.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
 namespace {
-
-char lower(char letter) {
-  return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
-}
 
 std::string column_text(const Column& column) {
   std::string text = quoted_name(column.name) + " " + to_string(column.type);
@@ -76,7 +73,7 @@ std::string_view words_of(ForeignKey::Action action) {
 
 bool same_name(std::string_view a, std::string_view b) {
   return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                    [](char x, char y) { return lower(x) == lower(y); });
+                    [](char x, char y) { return to_lower(x) == to_lower(y); });
 }
 
 std::string quoted_name(std::string_view name) {

@@ -4,20 +4,13 @@
 #include <array>
 
 #include "models/database/wire/messages.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
 namespace {
 
 constexpr std::size_t longest = 300;  // chosen: two lines of a page
-
-char upper(char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; }
-
-std::string upper_case(std::string_view text) {
-  std::string capitals(text);
-  std::transform(capitals.begin(), capitals.end(), capitals.begin(), upper);
-  return capitals;
-}
 
 std::string error_line(const SqlError& error) { return format("ERROR {}", error.number()); }
 

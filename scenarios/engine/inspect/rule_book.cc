@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -12,16 +13,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool is_numeral(char c) { return c >= '0' && c <= '9'; }
-bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-
 /// "- K-INV-2 If ...", "| Z-OBS-1 | srvr | ...", "Z-INV-3 ...": what follows the name, if it is the
 /// clause or a part of it.
 std::optional<RuleBookEntry> entry_in(std::string_view line, std::string_view clause) {
   if (line.starts_with("- ") || line.starts_with("| ")) line.remove_prefix(2);
   if (!line.starts_with(clause)) return std::nullopt;
   auto end = clause.size();
-  if (end < line.size() && is_numeral(clause.back()) && is_letter(line[end])) ++end;
+  if (end < line.size() && is_digit(clause.back()) && is_letter(line[end])) ++end;
   if (end < line.size() && line[end] != ' ' && line[end] != '/') return std::nullopt;
   RuleBookEntry entry;
   entry.clause = line.substr(0, end);

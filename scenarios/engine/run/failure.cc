@@ -4,12 +4,11 @@
 #include <array>
 #include <utility>
 
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
-
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
 std::string first_line_signature(std::string_view message) {
   return signature_of(message.substr(0, message.find('\n')));

@@ -9,6 +9,7 @@
 #include "scenarios/engine/scenario/fault_reader.h"
 #include "scenarios/engine/scenario/kit_choice.h"
 #include "scenarios/engine/scenario/required_probes.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -18,10 +19,6 @@ std::vector<std::string> names_of(const std::vector<Choice>& choices) {
   std::vector<std::string> names;
   for (const auto& choice : choices) names.push_back(choice.name);
   return names;
-}
-
-bool contains(const std::vector<std::string>& names, std::string_view name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
 }
 
 class Reader {

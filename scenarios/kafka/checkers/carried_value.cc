@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <cstdlib>
 
+#include "sim/base/ascii.h"
+
 namespace logquake::scenario {
 namespace {
-
-bool is_digit(char letter) { return letter >= '0' && letter <= '9'; }
 
 // ---- numbers ----
 
