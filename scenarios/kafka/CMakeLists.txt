@@ -76,6 +76,7 @@ add_library(logquake_kafka_scenarios
   settings_text.cc
   swarm_targets.cc
   topic_forecast.cc
+  unheard_settings.cc
   unstated_routes.cc
   workloads/client_settings.cc
   workloads/command_load.cc
@@ -116,6 +117,7 @@ logquake_test(kafka_kit
     kafka_kit_test.cc
     message_titles_test.cc
     threads_test.cc
+    unheard_settings_test.cc
     views_test.cc
     workloads/sql_workload_test.cc
   LIBRARIES logquake::kafka_scenarios)

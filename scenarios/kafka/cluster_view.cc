@@ -1,10 +1,8 @@
 #include "scenarios/kafka/cluster_view.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "models/broker/controller/control_plane.h"
-#include "models/broker/controller/zookeeper_schema.h"
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
@@ -71,9 +69,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     replicas_[created->topic] = created->replicas;
   } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
     doomed_.on_fact(event);
-    std::erase_if(unheard_, [&](const auto& each) {
-      return each.second == kafka::topic_entity(ordered->topic);
-    });
+    settings_.forget(kafka::topic_entity(ordered->topic));
   } else if (event.as<kafka::TopicDeleted>() != nullptr) {
     doomed_.on_fact(event);
   } else if (const auto* controller = event.as<kafka::ControllerElected>()) {
@@ -100,7 +96,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     if (const auto broker = broker_of_node(event.node_name)) {
       serving_.erase(*broker);
       in_office_.erase(*broker);
-      std::erase_if(unheard_, [&](const auto& each) { return each.first == *broker; });
+      settings_.forget(*broker);
       if (controller_ == broker) controller_.reset();
     }
   } else if (!on_administration(event)) {
@@ -141,47 +137,9 @@ bool ClusterView::on_administration(const sim::TraceEvent& event) {
       return std::find(leaving.begin(), leaving.end(), id) != leaving.end();
     });
     partitions_[assigned->partition].replicas = replicas_of(assigned->partition);
-  } else if (const auto* changed = event.as<kafka::SettingsChanged>()) {
-    settings_[changed->entity] = changed->settings;
-    unannounced_.insert(changed->entity);
-    for (const auto broker : serving_) {
-      if (!changed->entity.starts_with("brokers/") || changed->entity == "brokers/<default>" ||
-          changed->entity == format("brokers/{}", broker))
-        unheard_.emplace(broker, changed->entity);
-    }
-  } else if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
-    // Each server of an ensemble tells of it, some of them late.
-    if (created->path.starts_with(kafka::znode::config_changes) && created->zxid > announced_) {
-      announced_ = created->zxid;
-      unannounced_.erase(kafka::znode::read_config_change(created->data).value_or(""));
-    }
-    if (const auto old = written_.find(created->path);
-        old != written_.end() && old->second.first < created->zxid)
-      written_.erase(old);
-  } else if (const auto* set = event.as<zookeeper::ZnodeChanged>();
-             set != nullptr && set->path.starts_with("/config/")) {
-    auto& [zxid, data] = written_[set->path];
-    if (set->zxid > zxid) std::tie(zxid, data) = std::tie(set->zxid, set->data);
-  } else if (const auto* obeyed = event.as<kafka::SettingsObeyed>()) {
-    // Two writers may hear of their writes in the other order: what ZooKeeper has is right, too.
-    const auto stored =
-        kafka::znode::read_config(written_[kafka::znode::config(obeyed->entity)].second);
-    if (settings_[obeyed->entity] == obeyed->settings ||
-        (stored && kafka::text_of_settings(*stored) == obeyed->settings))
-      unheard_.erase({obeyed->broker, obeyed->entity});
-  } else {
-    return false;
+    return true;
   }
-  return true;
-}
-
-std::vector<std::string> ClusterView::unheard_settings() const {
-  std::vector<std::string> lines;
-  for (const auto& [broker, entity] : unheard_) {
-    if (serving_.contains(broker) && !unannounced_.contains(entity))
-      lines.push_back(format("broker-{} has not heard of the settings of {}", broker, entity));
-  }
-  return lines;
+  return settings_.on_fact(event, serving_);
 }
 
 // One that is gone need not have it first.

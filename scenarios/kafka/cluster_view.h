@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "models/broker/facts.h"
-#include "models/quorum/wire/ids.h"
 #include "scenarios/kafka/checkers/doomed_topics.h"
+#include "scenarios/kafka/unheard_settings.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -52,7 +52,7 @@ class ClusterView {
   std::map<std::string, std::string> unsettled_partitions(
       const std::set<kafka::BrokerId>& gone = {}) const;
   /// K-OPS-41: brokers that serve and have not heard of settings that were changed meanwhile.
-  std::vector<std::string> unheard_settings() const;
+  std::vector<std::string> unheard_settings() const { return settings_.lines(); }
   /// Whether each partition could go on without the brokers of `gone`: one of the others is in
   /// sync and serves, and `min_insync` replicas are left (K-REP-40).
   bool can_spare(const std::set<kafka::BrokerId>& gone, int min_insync) const;
@@ -97,11 +97,7 @@ class ClusterView {
     bool has_arrived = false;  // all but the last write is done
   };
   std::map<std::string, Assigned> assigned_;
-  std::map<std::string, std::string> settings_;  // that were changed last, by whose they are
-  std::set<std::pair<kafka::BrokerId, std::string>> unheard_;               // of which changes
-  std::map<std::string, std::pair<zookeeper::Zxid, std::string>> written_;  // last, by their znode
-  std::set<std::string> unannounced_;  // stored, and no notification has followed (K-OPS-41)
-  zookeeper::Zxid announced_;          // of the last notification
+  UnheardSettings settings_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> delivered_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> read_before_loss_;
   std::map<std::pair<std::string, std::string>, std::string> readers_;  // by group and partition

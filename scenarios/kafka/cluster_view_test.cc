@@ -239,17 +239,16 @@ TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
   Fixture f;
   f.simulation.record(kafka::BrokerStarted{.broker = one});
   f.simulation.record(kafka::BrokerStarted{.broker = two});
-  f.simulation.record(kafka::SettingsChanged{"topics/t", "retention.ms=1"});
-  EXPECT_TRUE(f.view.unheard_settings().empty()) << "nobody has been told to look";
   f.simulation.record(
       zookeeper::ZnodeCreated{.path = kafka::znode::new_config_change(),
                               .zxid = zookeeper::Zxid(5),
                               .data = kafka::znode::write_config_change("topics/t")});
   f.simulation.record(kafka::SettingsObeyed{one, "topics/t", "retention.ms=1"});
-  f.simulation.record(kafka::SettingsObeyed{two, "topics/t", ""});
 
   EXPECT_EQ(f.view.unheard_settings(),
             std::vector<std::string>{"broker-2 has not heard of the settings of topics/t"});
+  f.simulation.record(kafka::DeletionOrdered{.topic = "t"});
+  EXPECT_TRUE(f.view.unheard_settings().empty());
 }
 
 }  // namespace
