@@ -35,6 +35,7 @@ add_library(logquake_kafka_scenarios
   checkers/replica_logs.cc
   checkers/replicas_agree.cc
   checkers/row_copies.cc
+  checkers/row_images.cc
   checkers/row_route.cc
   checkers/row_tracker.cc
   checkers/row_versions.cc

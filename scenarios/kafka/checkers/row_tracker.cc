@@ -4,42 +4,14 @@
 #include <iterator>
 
 #include "models/connect/jdbc/jdbc_facts.h"
+#include "models/database/values/schema.h"
+#include "scenarios/kafka/checkers/row_images.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 namespace {
-
-// Names of columns have no case in MariaDB.
-bool is_same_name(std::string_view one, std::string_view other) {
-  const auto lower = [](char letter) {
-    return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
-  };
-  return std::equal(one.begin(), one.end(), other.begin(), other.end(),
-                    [&](char a, char b) { return lower(a) == lower(b); });
-}
-
-const database::ColumnImage* find_column(const database::RowImage& row, std::string_view name) {
-  const auto found = std::find_if(row.begin(), row.end(), [&](const auto& column) {
-    return is_same_name(column.column, name);
-  });
-  return found == row.end() ? nullptr : &*found;
-}
-
-std::string text_of(const database::ColumnImage& column) { return column.value.value_or("NULL"); }
-
-RowTracker::Image image_of(const database::RowImage& row) {
-  std::vector<const database::ColumnImage*> columns;
-  columns.reserve(row.size());
-  for (const auto& column : row) columns.push_back(&column);
-  std::sort(columns.begin(), columns.end(),
-            [](const auto* one, const auto* other) { return one->column < other->column; });
-  std::string image;
-  for (const auto* column : columns)
-    image.append(column->column).append("=").append(text_of(*column)).append(";");
-  return image;
-}
 
 /// The field of a record's value as it prints itself: "Struct{id=17,name=a}".
 std::optional<std::string> field_in(std::string_view value, const std::string& name) {
@@ -243,7 +215,7 @@ std::string RowTracker::key_of(const database::RowImage& row, bool is_target) {
     name = other->second;
   const auto* column = find_column(row, name);
   if (column == nullptr) lacks_key_ = true;
-  return column == nullptr ? std::string() : text_of(*column);
+  return column == nullptr ? std::string() : column->value.value_or("NULL");
 }
 
 void RowTracker::commit_source(const database::RowImage& row, database::CommitNumber commit,
@@ -351,28 +323,8 @@ sim::EventId RowTracker::commit_of(const TargetRow& row) const {
 
 // ---- what was sent, and what was found ----
 
-std::optional<std::vector<Limit>> RowTracker::compare(const database::RowImage& sent,
-                                                      const database::RowImage& found,
-                                                      const std::string& except) const {
-  std::vector<Limit> limits;
-  for (const auto& column : sent) {
-    if (is_same_name(column.column, except) || route_.reshaped.contains(column.column)) continue;
-    const auto other = route_.renamed.find(column.column);
-    const auto* there =
-        find_column(found, other == route_.renamed.end() ? column.column : other->second);
-    if (there == nullptr) {
-      if (route_.drops_columns) continue;
-      return std::nullopt;
-    }
-    auto arrival = arrival_of(column.value, there->value, route_.shifts_times);
-    if (!arrival.is_own) return std::nullopt;
-    if (arrival.limit) limits.push_back(std::move(*arrival.limit));
-  }
-  return limits;
-}
-
 bool RowTracker::is_carried(const database::RowImage& sent, const database::RowImage& found) const {
-  return compare(sent, found).has_value();
+  return losses_on(route_, sent, found).has_value();
 }
 
 RowTracker::Origin RowTracker::origin_of(const TargetRow& row) const {
@@ -380,7 +332,7 @@ RowTracker::Origin RowTracker::origin_of(const TargetRow& row) const {
   if (source == source_.end()) return {};
   const auto& versions = source->second.rows;
   for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
-    if (auto limits = compare(*version, row.row)) return {true, std::move(*limits)};
+    if (auto limits = losses_on(route_, *version, row.row)) return {true, std::move(*limits)};
   }
   return {};
 }
@@ -388,12 +340,13 @@ RowTracker::Origin RowTracker::origin_of(const TargetRow& row) const {
 void RowTracker::note_conflict(const TargetRow& row) {
   for (const auto& key : unread_) {
     const auto& source = source_.at(key);
-    if (source.rows.empty() || !compare(source.rows.back(), row.row, route_.key)) continue;
+    if (source.rows.empty() || !losses_on(route_, source.rows.back(), row.row, route_.key))
+      continue;
     // What both rows have is what the unique key does not allow twice.
     std::string shared;
     const auto own = source_.find(row.key);
     for (const auto& column : source.rows.back()) {
-      if (own == source_.end() || !column.value || is_same_name(column.column, route_.key))
+      if (own == source_.end() || !column.value || database::same_name(column.column, route_.key))
         continue;
       const bool is_shared = std::any_of(own->second.rows.begin(), own->second.rows.end(),
                                          [&](const database::RowImage& version) {

@@ -131,9 +131,6 @@ class RowTracker {
   std::optional<Excuse> excused(const SourceRow& row) const;
   std::optional<Excuse> excuse_of(const Place& place) const;
   std::string key_of(const database::RowImage& row, bool is_target);
-  std::optional<std::vector<Limit>> compare(const database::RowImage& sent,
-                                            const database::RowImage& found,
-                                            const std::string& except = {}) const;
   /// Whether a query that saw the commit returned the row as it is now.
   bool is_latest(const SourceRow& row, std::int64_t seen_commit) const;
   void note_query(const connect::QueryStarted& query);
