@@ -96,7 +96,14 @@ struct GroupAssigned {
   BrokerId coordinator;
   Generation generation;
   std::vector<AssignedShare> shares;
+  std::string assignor{};
+  std::vector<std::string> topics{};  // that each member subscribes to; none where they differ
   LOGQUAKE_FIELDS(group, coordinator, generation, shares);
+  template <class Io>
+  void follows(Io& io) {
+    io("assignor", assignor);
+    io("topics", topics);
+  }
   std::string sentence() const;
 };
 

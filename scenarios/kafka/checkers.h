@@ -164,7 +164,6 @@ struct EvenGroup {
   std::string group;
   std::string assignor;
   std::vector<std::string> topics;
-  std::vector<std::string> client_ids{};  // of those that are not called after their machines
 };
 /// K-INV-68: once all is handed out, no member has two partitions more than another; with `range`, of
 /// each topic.

@@ -90,8 +90,6 @@ CheckerFactory read_shares(TableReader&, KafkaPlan& plan) {
     auto& known = alike.try_emplace(group.group, group).first->second;
     if (known && (known->assignor != group.assignor || known->topics != group.topics))
       known.reset();
-    if (known && each.workload.config.contains("client.id"))
-      known->client_ids.push_back(each.workload.config.at("client.id"));
   }
   std::vector<EvenGroup> groups;
   for (const auto& [name, group] : alike) {

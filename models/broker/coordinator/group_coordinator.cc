@@ -43,6 +43,18 @@ std::string uuid_text(std::uint64_t high, std::uint64_t low) {
                           high & 0xffff, low >> 48, low & 0xffff'ffff'ffff);
 }
 
+/// What each member subscribes to; nothing where they differ.
+std::vector<std::string> topics_of_all(const Group& group) {
+  if (group.protocol_type() != consumer_protocol_type) return {};
+  std::optional<std::vector<std::string>> topics;
+  for (const auto& metadata : group.subscriptions()) {
+    auto subscription = decode_subscription(metadata);
+    if (!subscription || (topics && *topics != subscription->topics)) return {};
+    topics = std::move(subscription->topics);
+  }
+  return topics.value_or(std::vector<std::string>());
+}
+
 }  // namespace
 
 GroupCoordinator::GroupCoordinator(sim::Node& node, const BrokerConfig& config, LogManager& logs,
@@ -214,7 +226,9 @@ void GroupCoordinator::state_assignment(const GroupEntry& entry) {
   GroupAssigned fact{.group = entry.group.id(),
                      .coordinator = config_.broker_id,
                      .generation = entry.group.generation(),
-                     .shares = {}};
+                     .shares = {},
+                     .assignor = entry.group.protocol().value_or(""),
+                     .topics = topics_of_all(entry.group)};
   for (const auto& member : entry.group.members()) {
     AssignedShare share{.member = member.id, .client_id = member.client_id, .partitions = {}};
     const auto assignment = decode_assignment(member.assignment);

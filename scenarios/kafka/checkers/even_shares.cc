@@ -3,7 +3,6 @@
 #include <memory>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -16,13 +15,6 @@
 
 namespace logquake::scenario {
 namespace {
-
-bool is_of_load(const EvenGroup& group, std::string_view client_id) {
-  constexpr std::string_view machine = "consumer-";
-  return std::ranges::find(group.client_ids, client_id) != group.client_ids.end() ||
-         (client_id.starts_with(machine) &&
-          client_id.find_first_not_of("0123456789-", machine.size()) == std::string_view::npos);
-}
 
 class SharesAreEven : public Checker {
  public:
@@ -48,8 +40,9 @@ class SharesAreEven : public Checker {
  private:
   void judge(const EvenGroup& group, const kafka::GroupAssigned& fact, Findings& findings) {
     // A tool that has joined may read other topics, or share them out otherwise.
-    const auto is_ours = [&group](const auto& share) { return is_of_load(group, share.client_id); };
-    if (fact.shares.empty() || !std::ranges::all_of(fact.shares, is_ours)) return;
+    const bool is_alike =
+        fact.assignor == group.assignor && std::ranges::is_permutation(fact.topics, group.topics);
+    if (fact.shares.empty() || !is_alike) return;
     // What is held back is for the rebalance that follows (K-ASG-7).
     if (group.assignor == kafka::cooperative_sticky_assignor && !is_whole(group, fact)) return;
     ++judged_;

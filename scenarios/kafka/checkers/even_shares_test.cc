@@ -17,11 +17,14 @@ using testing::Witness;
 /// Two members of a group over two topics of two partitions.
 Witness shared_by(const std::string& assignor, std::vector<std::string> one,
                   std::vector<std::string> other) {
-  Witness witness(shares_are_even({{"g", assignor, {"a", "b"}, {"one", "other"}}}));
+  Witness witness(shares_are_even({{"g", assignor, {"a", "b"}}}));
   for (const auto* partition : {"a-0", "a-1", "b-0", "b-1"})
     witness.state(kafka::LeaderElected{.partition = partition});
   witness.state(kafka::GroupAssigned{
-      .group = "g", .shares = {{"1", "one", std::move(one)}, {"2", "other", std::move(other)}}});
+      .group = "g",
+      .shares = {{"1", "one", std::move(one)}, {"2", "other", std::move(other)}},
+      .assignor = assignor,
+      .topics = {"a", "b"}});
   witness.end();
   return witness;
 }
@@ -37,16 +40,19 @@ TEST(SharesAreEven, InEachTopicWhereItIsRange) {
   EXPECT_EQ(shared_by("range", {"a-0", "a-1"}, {"b-0", "b-1"}).broken(), Clauses{"K-INV-68"});
 }
 
-TEST(SharesAreEven, OnlyAmongTheMembersOfTheLoad) {
-  const auto broken_beside = [](const std::string& client_id) {
+TEST(SharesAreEven, OnlyAmongMembersThatReadAlike) {
+  const auto broken_by = [](const std::string& assignor, std::vector<std::string> topics) {
     return Witness(shares_are_even({{"g", "range", {"a"}}}))
-        .state(kafka::GroupAssigned{
-            .group = "g", .shares = {{"1", "consumer-1", {"a-0", "a-1"}}, {"2", client_id, {}}}})
+        .state(kafka::GroupAssigned{.group = "g",
+                                    .shares = {{"1", "one", {"a-0", "a-1"}}, {"2", "other", {}}},
+                                    .assignor = assignor,
+                                    .topics = std::move(topics)})
         .broken();
   };
 
-  EXPECT_EQ(broken_beside("consumer-2-3"), Clauses{"K-INV-68"});
-  EXPECT_EQ(broken_beside("console-consumer"), Clauses{});
+  EXPECT_EQ(broken_by("range", {"a"}), Clauses{"K-INV-68"});
+  EXPECT_EQ(broken_by("range", {}), Clauses{}) << "one of them reads other topics";
+  EXPECT_EQ(broken_by("sticky", {"a"}), Clauses{});
 }
 
 TEST(SharesAreEven, OnlyOnceACooperativeGroupHasHandedEverythingOut) {
