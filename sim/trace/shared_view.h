@@ -3,9 +3,11 @@
 #pragma once
 
 #include <any>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "sim/trace/trace.h"
 
@@ -16,20 +18,29 @@ namespace logquake::sim {
 /// first fact that they are given. Facts that no trace has stated, as in tests, leave each its own.
 ///
 /// Give it every fact, and read it only afterwards: another listener may have given it that fact
-/// already. Who needs the state before a fact keeps a plain `View`.
+/// already. Who needs the state before a fact gives it a `Preview`.
 template <class View>
 class SharedView {
  public:
+  /// Sees each fact before the view takes it in, whichever listener brings it, from the second on.
+  using Preview = std::function<void(const TraceEvent&)>;
+
   SharedView() = default;
+  explicit SharedView(Preview preview) : preview_(std::make_shared<Preview>(std::move(preview))) {
+    common_->previews.push_back(preview_);
+  }
   /// `name` tells views of one type apart that begin differently.
   SharedView(std::string name, View view)
       : common_(std::make_shared<Common>(Common{std::move(name), std::move(view)})) {}
-  /// A copy goes on by itself from the same state.
+  /// A copy goes on by itself from the same state, without a preview.
   SharedView(const SharedView& other)
-      : common_(std::make_shared<Common>(*other.common_)), has_begun_(other.has_begun_) {}
+      : common_(std::make_shared<Common>(*other.common_)), has_begun_(other.has_begun_) {
+    common_->previews.clear();
+  }
   SharedView(SharedView&&) noexcept = default;
   SharedView& operator=(SharedView other) noexcept {
     common_ = std::move(other.common_);
+    preview_ = std::move(other.preview_);
     has_begun_ = other.has_begun_;
     return *this;
   }
@@ -39,6 +50,9 @@ class SharedView {
     if (event.trace != nullptr) {
       if (!has_begun_) join(*event.trace);
       if (std::exchange(common_->last, event.id) == event.id) return;
+    }
+    for (const auto& each : common_->previews) {
+      if (const auto preview = each.lock()) (*preview)(event);
     }
     common_->view.on_fact(event);
   }
@@ -59,7 +73,8 @@ class SharedView {
   struct Common {
     std::string name;
     View view;
-    EventId last{};  // the fact that it has taken in
+    EventId last{};                                  // the fact that it has taken in
+    std::vector<std::weak_ptr<Preview>> previews{};  // a listener may end before the others
   };
 
   void join(Trace& trace) {
@@ -68,12 +83,14 @@ class SharedView {
       const auto* same = std::any_cast<std::shared_ptr<Common>>(&each);
       if (same == nullptr || (*same)->name != common_->name) continue;
       common_ = *same;
+      if (preview_) common_->previews.push_back(preview_);
       return;
     }
     trace.views_.emplace_back(common_);
   }
 
   std::shared_ptr<Common> common_ = std::make_shared<Common>();
+  std::shared_ptr<Preview> preview_;
   bool has_begun_ = false;
 };
 

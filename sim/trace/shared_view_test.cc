@@ -55,6 +55,19 @@ TEST(SharedView, IsAnotherUnderAnotherNameOrInAnotherRun) {
   EXPECT_EQ(elsewhere->sum, 0);
 }
 
+TEST(SharedView, ShowsEachFactToAPreviewBeforeAnyListenerHasGivenIt) {
+  Simulation simulation;
+  const auto first = SharedView<Balance>().fed_by(simulation.trace());
+  std::vector<std::int64_t> seen;
+  SharedView<Balance> second([&](const TraceEvent&) { seen.push_back(first->sum); });
+  feed(simulation, second);
+
+  for (const int amount : {3, 4, 5}) simulation.record(Paid{amount});
+
+  EXPECT_EQ(seen, (std::vector<std::int64_t>{3, 7}));
+  EXPECT_EQ(second->sum, 12);
+}
+
 TEST(SharedView, LeavesACopyBehind) {
   SharedView<Balance> view;
   Simulation simulation;

@@ -68,6 +68,9 @@ class History {
     }
     return offsets;
   }
+  bool excuses_hole(std::int64_t from, std::int64_t to) const {
+    return history_.excuse_of_hole("t-0", Offset(from), Offset(to)) != nullptr;
+  }
 
  private:
   CleanHistory history_;
@@ -178,6 +181,22 @@ TEST(CleanHistory, ExcusesOffsetsThatWereCompactedAwayAmongWhatIsLost) {
 
   EXPECT_EQ(history.excused(1), (Offsets{9, 10, 11, 12, 13, 14}));
   EXPECT_EQ(history.excused(2), Offsets{});
+}
+
+TEST(CleanHistory, ExcusesAHoleOnlyAmongWhatWasNotSynced) {
+  History history;
+  history.append(2, 14, 16, 1)
+      .state(kafka::LogFlushed{
+          .broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(12)});
+  EXPECT_FALSE(history.excuses_hole(14, 15)) << "nobody has lost power";
+
+  history.lose_power(2).load(2, 16).append(2, 16, 20, 1);
+
+  EXPECT_TRUE(history.excuses_hole(14, 16));
+  EXPECT_TRUE(history.excuses_hole(10, 15)) << "10 to 13 were compacted away";
+  EXPECT_FALSE(history.excuses_hole(9, 15)) << "9 was synced";
+  EXPECT_FALSE(history.excuses_hole(14, 17)) << "16 came after the loss";
+  EXPECT_FALSE(history.excuses_hole(10, 12)) << "none of it was at stake";
 }
 
 TEST(CleanHistory, ExcusesAWholeBatchInWhosePlaceAShorterOneHasCome) {

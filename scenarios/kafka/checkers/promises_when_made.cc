@@ -6,9 +6,11 @@
 
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers.h"
+#include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/replica_ends.h"
 #include "scenarios/kafka/checkers/replica_logs.h"
 #include "sim/base/format.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -20,17 +22,18 @@ class PromisesHoldWhenMade : public Checker {
         own_least_(std::move(own_least)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    history_.on_fact(event);
     if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
       if (acknowledged->acks == -1) judge_answer(*acknowledged, findings);
     } else if (const auto* became = event.as<kafka::BecameLeader>()) {
       judge_heir(became->partition, became->leader, became->epoch, "K-INV-4", findings);
-      ends_.lead(*became);
+      ends_.lead(*became, history_->logs());
     } else if (const auto* altered = event.as<kafka::IsrAltered>()) {
       unheard_[altered->partition] = {*altered, event.id};
     } else if (const auto* loaded = event.as<kafka::LogLoaded>()) {
       judge_log(*loaded, findings);
     } else {
-      ends_.on_fact(event);
+      ends_.on_fact(event, history_->logs());
       if (const auto* deleted = event.as<kafka::ReplicaDeleted>()) {
         own_least_.erase(topic_of(deleted->partition));  // it may come back as any other
       } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
@@ -170,6 +173,7 @@ class PromisesHoldWhenMade : public Checker {
   std::map<std::string, int> own_least_;  // by topic
   // What the controller has stored, until the leader has heard of it.
   std::map<std::string, std::pair<kafka::IsrAltered, sim::EventId>> unheard_;
+  sim::SharedView<CleanHistory> history_;
   ReplicaEnds ends_;
   std::int64_t answers_ = 0;
 };

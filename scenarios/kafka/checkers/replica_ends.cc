@@ -8,6 +8,15 @@
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
+namespace {
+
+kafka::Offset uncut_end(const ReplicaLogs& logs, const std::string& partition,
+                        kafka::BrokerId broker) {
+  const auto* log = logs.find(partition, broker);
+  return log == nullptr ? kafka::Offset{} : log->end;
+}
+
+}  // namespace
 
 ReplicaEnds::Partition& ReplicaEnds::partition(const std::string& name) {
   if (last_name_ != nullptr && *last_name_ == name) return *last_;
@@ -17,7 +26,7 @@ ReplicaEnds::Partition& ReplicaEnds::partition(const std::string& name) {
   return *last_;
 }
 
-void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
+void ReplicaEnds::on_fact(const sim::TraceEvent& event, const ReplicaLogs& logs) {
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto& replica = partition(appended->partition).replicas[appended->broker];
     replica.reach(appended->last_offset + 1);
@@ -33,11 +42,10 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event) {
     auto& replica = partition(flushed->partition).replicas[flushed->broker];
     replica.flushed = std::max(replica.flushed, flushed->recovery_point);
   } else if (const auto* truncated = event.as<kafka::LogTruncated>()) {
-    partition(truncated->partition).cut(truncated->broker, truncated->to);
+    partition(truncated->partition).cut(*truncated, logs.partitions().at(truncated->partition));
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     // Who ended below where its leader's log begins, begins anew there.
     auto& replica = partition(moved->partition).replicas[moved->broker];
-    replica.start = moved->log_start;
     if (replica.end < moved->log_start) replica.reach(moved->log_start);
   } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
     auto& compacted = partition(cleaned->partition).compacted;
@@ -96,15 +104,13 @@ std::optional<ReplicaEnds::Loss> ReplicaEnds::load(const kafka::LogLoaded& fact)
     loss = {expected, lost_power};
   replica.lost_disk = false;
   if (fact.log_end < replica.end) replica.excused_end = std::max(replica.excused_end, replica.end);
-  replica.start = fact.log_start;
   replica.end = fact.log_end;
-  replica.uncut_end = fact.log_end;
   replica.flushed = std::min(replica.flushed, fact.log_end);
   replica.epoch = kafka::LeaderEpoch{-1};
   return loss;
 }
 
-void ReplicaEnds::lead(const kafka::BecameLeader& fact) {
+void ReplicaEnds::lead(const kafka::BecameLeader& fact, const ReplicaLogs& logs) {
   auto& known = partition(fact.partition);
   const bool leads_again = known.led_in == fact.epoch;
   const bool is_void = known.is_void || fact.epoch_start < known.highest_watermark;
@@ -117,10 +123,10 @@ void ReplicaEnds::lead(const kafka::BecameLeader& fact) {
     known.led_in = fact.epoch;
     // In an epoch of its own the others cut off what it has not got; in the same they cannot know.
     known.is_void = is_void && leads_again;
-    if (is_void) known.begin_anew(fact, !leads_again);
+    if (is_void) known.begin_anew(fact, !leads_again, logs);
   }
   if (std::exchange(replica.has_yet_to_cut, false) || fact.epoch_start > replica.end)
-    known.restore_uncut(fact);
+    known.restore_uncut(fact, logs);
   replica.epoch = fact.epoch;
   replica.high_watermark = fact.high_watermark;
   replica.isr = fact.isr;
@@ -128,24 +134,24 @@ void ReplicaEnds::lead(const kafka::BecameLeader& fact) {
 
 void ReplicaEnds::Replica::reach(kafka::Offset offset) {
   end = offset;
-  uncut_end = offset;
   if (end >= excused_end) excused_end = {};
 }
 
-void ReplicaEnds::Partition::cut(kafka::BrokerId broker, kafka::Offset to) {
-  auto& replica = replicas[broker];
-  replica.uncut_end = std::min(replica.uncut_end, to);
+void ReplicaEnds::Partition::cut(const kafka::LogTruncated& fact, const PartitionLogs& logs) {
+  const auto to = fact.to;
+  const auto& log = logs.replicas.at(fact.broker);
+  auto& replica = replicas[fact.broker];
   replica.has_yet_to_cut = false;
   // What it keeps of an older history counts for nothing where another log begins behind it.
-  const bool is_retired = std::any_of(replicas.begin(), replicas.end(),
+  const bool is_retired = std::any_of(logs.replicas.begin(), logs.replicas.end(),
                                       [to](const auto& each) { return to <= each.second.start; });
-  replica.end = is_retired ? replica.uncut_end : std::min(replica.end, to);
+  replica.end = is_retired ? log.end : std::min(replica.end, to);
   replica.flushed = std::min(replica.flushed, to);
-  replica.ends_in_nothing = to <= std::max(replica.start, compacted);
-  replica.start = std::min(replica.start, to);
+  replica.ends_in_nothing = to <= std::max(log.start, compacted);
 }
 
-void ReplicaEnds::Partition::begin_anew(const kafka::BecameLeader& fact, bool cuts_others) {
+void ReplicaEnds::Partition::begin_anew(const kafka::BecameLeader& fact, bool cuts_others,
+                                        const ReplicaLogs& logs) {
   valid_since = fact.epoch;
   highest_watermark = std::min(highest_watermark, fact.epoch_start);
   for (auto& [broker, replica] : replicas) {
@@ -154,16 +160,18 @@ void ReplicaEnds::Partition::begin_anew(const kafka::BecameLeader& fact, bool cu
       continue;
     }
     if (!cuts_others) continue;
-    replica.has_yet_to_cut = replica.uncut_end > fact.epoch_start;
+    replica.has_yet_to_cut = uncut_end(logs, fact.partition, broker) > fact.epoch_start;
     replica.end = std::min(replica.end, fact.epoch_start);
     replica.flushed = std::min(replica.flushed, fact.epoch_start);
     replica.excused_end = std::min(replica.excused_end, fact.epoch_start);
   }
 }
 
-void ReplicaEnds::Partition::restore_uncut(const kafka::BecameLeader& fact) {
+void ReplicaEnds::Partition::restore_uncut(const kafka::BecameLeader& fact,
+                                           const ReplicaLogs& logs) {
   for (auto& [broker, replica] : replicas)
-    replica.end = std::max(replica.end, std::min(replica.uncut_end, fact.epoch_start));
+    replica.end =
+        std::max(replica.end, std::min(uncut_end(logs, fact.partition, broker), fact.epoch_start));
 }
 
 kafka::Offset ReplicaEnds::Partition::kept_since(kafka::LeaderEpoch epoch,
@@ -175,9 +183,7 @@ kafka::Offset ReplicaEnds::Partition::kept_since(kafka::LeaderEpoch epoch,
 
 void ReplicaEnds::forget_topic(const std::string& topic) {
   last_name_ = nullptr;
-  std::erase_if(partitions_, [&](const auto& entry) {
-    return entry.first.substr(0, entry.first.rfind('-')) == topic;
-  });
+  std::erase_if(partitions_, [&](const auto& entry) { return topic_of(entry.first) == topic; });
 }
 
 }  // namespace logquake::scenario

@@ -1,5 +1,5 @@
-// How far each replica's log reaches, and what may legally be missing from it: the ground on which
-// promises are judged when they are made.
+// How much of its log each replica answers for, and what may legally be missing from it: the ground
+// on which promises are judged when they are made. What the logs hold, ReplicaLogs knows.
 #pragma once
 
 #include <map>
@@ -12,6 +12,7 @@
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers/disk_damage.h"
 #include "scenarios/kafka/checkers/doomed_topics.h"
+#include "scenarios/kafka/checkers/replica_logs.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -19,11 +20,9 @@ namespace logquake::scenario {
 class ReplicaEnds {
  public:
   struct Replica {
-    kafka::Offset start{};
+    /// Less than its log has where a leader began anew without the rest, until the replica hears of
+    /// that leader and cuts it off.
     kafka::Offset end{};
-    /// Where its log really ends: beyond `end` where a leader began anew without the rest, until
-    /// the replica hears of that leader and cuts it off.
-    kafka::Offset uncut_end{};
     bool has_yet_to_cut = false;  // that, also after a restart
     kafka::Offset flushed{};      // below it all was synced
     /// It reached up to here before it lost unsynced data with its power, or its disk was damaged,
@@ -62,13 +61,13 @@ class ReplicaEnds {
     std::map<kafka::LeaderEpoch, kafka::Offset> losses;
 
     bool counts(kafka::LeaderEpoch epoch) const { return !is_void && epoch >= valid_since; }
-    void cut(kafka::BrokerId broker, kafka::Offset to);
+    void cut(const kafka::LogTruncated& fact, const PartitionLogs& logs);
     /// What earlier leaders promised is void; the others lose what the new one has not got, if they
     /// can tell.
-    void begin_anew(const kafka::BecameLeader& fact, bool cuts_others);
+    void begin_anew(const kafka::BecameLeader& fact, bool cuts_others, const ReplicaLogs& logs);
     /// Who takes over with more than that has never followed the one who began anew: what it and
     /// others have not cut off counts again.
-    void restore_uncut(const kafka::BecameLeader& fact);
+    void restore_uncut(const kafka::BecameLeader& fact, const ReplicaLogs& logs);
     /// How much of what a leader of the epoch had below `end` those of later ones have not lost.
     kafka::Offset kept_since(kafka::LeaderEpoch epoch, kafka::Offset end) const;
   };
@@ -79,11 +78,12 @@ class ReplicaEnds {
   };
 
   /// Takes in what the fact tells. Not of BecameLeader: its promises are judged first, see lead().
-  void on_fact(const sim::TraceEvent& event);
+  /// `logs` have taken it in.
+  void on_fact(const sim::TraceEvent& event, const ReplicaLogs& logs);
   /// The same for a log that was read from the disk; what it lacks though nothing excuses it.
   std::optional<Loss> load(const kafka::LogLoaded& fact);
   /// The same for a new leader.
-  void lead(const kafka::BecameLeader& fact);
+  void lead(const kafka::BecameLeader& fact, const ReplicaLogs& logs);
 
   Partition& partition(const std::string& name);
 
