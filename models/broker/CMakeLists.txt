@@ -47,6 +47,7 @@ add_library(logquake_broker
   replication/partition.cc
   replication/partition_replica.cc
   replication/replica_fetcher.cc
+  replication/replica_keys.cc
   replication/replica_manager.cc
   server/admin_handler.cc
   server/broker.cc
@@ -115,6 +116,7 @@ logquake_test(broker_rules
     controller/zookeeper_store_test.cc
     replication/partition_replica_test.cc
     replication/partition_test.cc
+    replication/replica_keys_test.cc
     server/fetch_session_test.cc
     server/fetch_sessions_test.cc
     server/request_dispatcher_test.cc

@@ -72,6 +72,7 @@ PartitionWatch::~PartitionWatch() {
 Partition::Partition(const PartitionContext& context, TopicPartition id, Uuid topic_id, Log& log)
     : context_(context),
       id_(std::move(id)),
+      key_(context.keys->of(id_)),
       name_(to_string(id_)),
       topic_id_(topic_id),
       log_(log),

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "models/broker/controller/metadata_image.h"
 #include "models/broker/log/log.h"
 #include "models/broker/replication/partition_replica.h"
+#include "models/broker/replication/replica_keys.h"
 #include "models/protocol/fetch.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"
@@ -78,6 +80,7 @@ struct PartitionContext {
   /// Makes the recovery points durable once a log was cut: what a power loss brings back of it must
   /// be checked, and its epochs learnt again (K-REC-2).
   std::function<Outcome<>()> save_recovery_points{};
+  std::shared_ptr<ReplicaKeys> keys = std::make_shared<ReplicaKeys>();
 };
 
 /// Who asks for records, and from where on.
@@ -133,6 +136,7 @@ class Partition {
   ~Partition();
 
   const TopicPartition& id() const { return id_; }
+  ReplicaKey key() const { return key_; }
   const std::string& name() const { return name_; }  // "orders-0"
   const Uuid& topic_id() const { return topic_id_; }
   const Log& log() const { return log_; }
@@ -237,6 +241,7 @@ class Partition {
 
   const PartitionContext& context_;
   TopicPartition id_;
+  ReplicaKey key_;
   std::string name_;
   Uuid topic_id_;
   Log& log_;

@@ -38,6 +38,7 @@ void ReplicaFetcher::move_to(const BrokerEndpoint& leader) {
 void ReplicaFetcher::add(Partition& partition, LeaderEpoch epoch) {
   remove(partition.id());
   Followed& followed = followed_[partition.id()];
+  by_key_[partition.key().value()] = &followed;
   followed.partition = &partition;
   followed.epoch = epoch;
   followed.is_compared = settings_.truncates && settings_.truncates_by_fetch;
@@ -50,6 +51,7 @@ void ReplicaFetcher::remove(const TopicPartition& partition) {
   if (found != followed_.end()) {
     session_.want(partition, std::nullopt);
     std::erase(fresh_, &found->second);
+    by_key_.erase(found->second.partition->key().value());
     followed_.erase(found);
   }
   changed_.notify_all();
@@ -91,7 +93,7 @@ void ReplicaFetcher::take(const FetchResponse& response) {
       }
       node_.set_cause(answered);
       const FetchPosition asked = *found->second.asked;
-      handle(found->second.partition->id(), asked, result);
+      handle(*found->second.partition, asked, result);
     }
   }
 }
@@ -109,16 +111,16 @@ Duration ReplicaFetcher::until_next() const {
 
 bool ReplicaFetcher::ask_for_ends() {
   OffsetForLeaderEpochRequest request{.replica_id = settings_.self};
-  std::map<TopicPartition, FetchPosition> asked;
+  std::map<TopicPartition, std::pair<const Partition*, FetchPosition>> asked;
   for (const auto& [id, followed] : followed_) {
     if (!followed.has_to_ask || followed.stopped || followed.not_before > node_.now()) continue;
     const auto position = followed.partition->position(followed.epoch);
     if (!position) continue;
     if (position->last_epoch == no_leader_epoch) {
-      cut_as_told(TopicPartition(id), *position, {});  // there is nothing to ask about
+      cut_as_told(*followed.partition, *position, {});  // there is nothing to ask about
       return true;
     }
-    asked.emplace(id, *position);
+    asked.try_emplace(id, followed.partition, *position);
     if (request.topics.empty() || request.topics.back().topic != id.topic)
       request.topics.push_back({id.topic, {}});
     request.topics.back().partitions.push_back(
@@ -127,22 +129,24 @@ bool ReplicaFetcher::ask_for_ends() {
   if (asked.empty()) return false;
   const auto response = channel_->call(std::move(request), settings_.socket_timeout);
   if (!response) {
-    for (const auto& [id, position] : asked)
-      cut_as_told(id, position, {.error_code = ErrorCode::network_exception});
+    for (const auto& [id, each] : asked)
+      cut_as_told(*each.first, each.second, {.error_code = ErrorCode::network_exception});
     return true;
   }
   for (const auto& topic : response->topics) {
     for (const auto& told : topic.partitions) {
-      const auto position = asked.find({topic.topic, told.partition});
-      if (position != asked.end()) cut_as_told(position->first, position->second, told);
+      const auto found = asked.find({topic.topic, told.partition});
+      if (found == asked.end()) continue;
+      const auto& [partition, position] = found->second;
+      cut_as_told(*partition, position, told);
     }
   }
   return true;
 }
 
-void ReplicaFetcher::cut_as_told(const TopicPartition& id, const FetchPosition& asked,
+void ReplicaFetcher::cut_as_told(const Partition& known, const FetchPosition& asked,
                                  const OffsetForLeaderPartitionResult& told) {
-  Followed* followed = current(id, asked);
+  Followed* followed = current(known, asked);
   if (followed == nullptr || followed->partition->position(asked.epoch) != asked) return;
   if (told.error_code == ErrorCode::fenced_leader_epoch) return stop(*followed);
   if (told.error_code != ErrorCode::none) return back_off(*followed);
@@ -151,7 +155,7 @@ void ReplicaFetcher::cut_as_told(const TopicPartition& id, const FetchPosition& 
   const bool is_last = !is_told || partition.knows_epoch(told.leader_epoch);
   const auto cut = is_told ? partition.cut(asked, {told.leader_epoch, told.end_offset})
                            : partition.cut_to_high_watermark(asked);
-  followed = current(id, asked);
+  followed = current(known, asked);
   if (followed == nullptr) return;
   if (!cut) return stop(*followed);
   followed->has_to_ask = !is_last;
@@ -234,16 +238,16 @@ void ReplicaFetcher::stop_comparing(const FetchResponse& response) {
   }
 }
 
-ReplicaFetcher::Followed* ReplicaFetcher::current(const TopicPartition& id,
+ReplicaFetcher::Followed* ReplicaFetcher::current(const Partition& known,
                                                   const FetchPosition& asked) {
-  const auto found = followed_.find(id);
-  return found == followed_.end() || found->second.epoch != asked.epoch ? nullptr : &found->second;
+  Followed** found = by_key_.find(known.key().value());
+  return found == nullptr || (*found)->epoch != asked.epoch ? nullptr : *found;
 }
 
-void ReplicaFetcher::handle(const TopicPartition& id, const FetchPosition& asked,
+void ReplicaFetcher::handle(const Partition& known, const FetchPosition& asked,
                             const FetchPartitionResult& result) {
   node_.yield(before_fetched_data);
-  Followed* followed = current(id, asked);
+  Followed* followed = current(known, asked);
   if (followed == nullptr || followed->partition->position(asked.epoch) != asked)
     return drop(result);
   switch (result.error_code) {
@@ -251,7 +255,7 @@ void ReplicaFetcher::handle(const TopicPartition& id, const FetchPosition& asked
       handle_data(*followed, asked, result);
       return;
     case ErrorCode::offset_out_of_range:
-      handle_out_of_range(id, asked);
+      handle_out_of_range(known, asked);
       return;
     case ErrorCode::fenced_leader_epoch:
       stop(*followed);
@@ -275,7 +279,7 @@ void ReplicaFetcher::handle_data(Followed& followed, const FetchPosition& asked,
                                          : partition.apply(asked, result);
   if (done) return;
   // The call may have blocked: look the entry up again, it may be another one's by now.
-  Followed* still = current(partition.id(), asked);
+  Followed* still = current(partition, asked);
   if (still == nullptr) return;
   if (done.error().code == ErrorCode::offset_out_of_range)
     node_.record(PartitionFailed{partition.name(), settings_.self, settings_.leader, asked.offset});
@@ -286,17 +290,17 @@ void ReplicaFetcher::handle_data(Followed& followed, const FetchPosition& asked,
   }
 }
 
-void ReplicaFetcher::handle_out_of_range(const TopicPartition& id, const FetchPosition& asked) {
-  const auto end = ask_offset(id, asked.epoch, latest_timestamp);
-  const auto start = end ? ask_offset(id, asked.epoch, earliest_timestamp) : std::nullopt;
-  Followed* followed = current(id, asked);
+void ReplicaFetcher::handle_out_of_range(const Partition& known, const FetchPosition& asked) {
+  const auto end = ask_offset(known.id(), asked.epoch, latest_timestamp);
+  const auto start = end ? ask_offset(known.id(), asked.epoch, earliest_timestamp) : std::nullopt;
+  Followed* followed = current(known, asked);
   if (followed == nullptr) return;
   if (!end || !start) {
     back_off(*followed);
     return;
   }
   const auto adapted = followed->partition->adapt_to(asked, *start, *end);
-  followed = current(id, asked);
+  followed = current(known, asked);
   if (followed == nullptr) return;
   if (!adapted) {
     stop(*followed);

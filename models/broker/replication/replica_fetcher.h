@@ -15,6 +15,7 @@
 #include "models/protocol/fetch_session_handler.h"
 #include "models/protocol/java_hash.h"
 #include "models/protocol/offset_for_leader_epoch.h"
+#include "sim/base/index.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"
 
@@ -67,7 +68,7 @@ class ReplicaFetcher {
 
   /// Asks where the logs part, for all that have to, and cuts; whether there were any.
   bool ask_for_ends();
-  void cut_as_told(const TopicPartition& id, const FetchPosition& asked,
+  void cut_as_told(const Partition& known, const FetchPosition& asked,
                    const OffsetForLeaderPartitionResult& told);
   /// Looks at what may have to be asked otherwise than with the last request.
   void look_at_fresh();
@@ -77,14 +78,14 @@ class ReplicaFetcher {
   void take(const FetchResponse& response);
   void fail();
   void stop_comparing(const FetchResponse& response);
-  void handle(const TopicPartition& id, const FetchPosition& asked,
+  void handle(const Partition& known, const FetchPosition& asked,
               const FetchPartitionResult& result);
   void drop(const FetchPartitionResult& result);
   void handle_data(Followed& followed, const FetchPosition& asked,
                    const FetchPartitionResult& result);
-  void handle_out_of_range(const TopicPartition& id, const FetchPosition& asked);
+  void handle_out_of_range(const Partition& known, const FetchPosition& asked);
   std::optional<Offset> ask_offset(const TopicPartition& id, LeaderEpoch epoch, Timestamp which);
-  Followed* current(const TopicPartition& id, const FetchPosition& asked);
+  Followed* current(const Partition& known, const FetchPosition& asked);
   void back_off(Followed& followed);
   void stop(Followed& followed);
   Duration until_next() const;
@@ -94,6 +95,7 @@ class ReplicaFetcher {
   std::unique_ptr<Channel> channel_;
   FetchSessionHandler session_;
   std::map<TopicPartition, Followed> followed_;
+  Index<Followed*> by_key_;
   std::vector<Followed*> fresh_;  // changed since they were last looked at, or backing off
   sim::Signal changed_;
 };

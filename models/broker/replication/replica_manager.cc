@@ -59,17 +59,27 @@ void ReplicaManager::start() {
 void ReplicaManager::watch_lag() {
   while (true) {
     node_.sleep_for(config_.replica_lag_time_max / 2);
-    for (auto& [topic, partitions] : hosted_) {
-      for (auto& [number, partition] : partitions) partition->check_lag();  // does not block
-    }
+    for (Partition* partition : all_hosted()) partition->check_lag();  // does not block
   }
 }
 
+std::vector<Partition*> ReplicaManager::all_hosted() const {
+  std::vector<Partition*> partitions;
+  for (const auto key : context_.keys->all()) {
+    if (const auto& partition = hosted_[key.value()]) partitions.push_back(partition.get());
+  }
+  return partitions;
+}
+
 Partition* ReplicaManager::hosted(const std::string& topic, std::int32_t partition) const {
-  const auto partitions = hosted_.find(topic);
-  if (partitions == hosted_.end()) return nullptr;
-  const auto found = partitions->second.find(partition);
-  return found == partitions->second.end() ? nullptr : found->second.get();
+  const auto key = context_.keys->find(topic, partition);
+  return key ? hosted_[key->value()].get() : nullptr;
+}
+
+Outcome<Partition*> ReplicaManager::find_again(const Partition& known) {
+  Partition* present = hosted_[known.key().value()].get();
+  if (present != nullptr && !present->is_offline()) return present;
+  return find(known.id());
 }
 
 Outcome<Partition*> ReplicaManager::find(const std::string& topic, std::int32_t partition) {
@@ -154,7 +164,9 @@ Outcome<Partition*> ReplicaManager::get_or_create(const TopicPartition& partitio
   if (config_.protocol_level().stores_topic_ids()) {
     if (const auto belongs = (*log)->belong_to(topic_id); !belongs) return belongs.error();
   }
-  auto& entry = hosted_[partition.topic][partition.partition];
+  const std::size_t key = context_.keys->of(partition).value();
+  if (key >= hosted_.size()) hosted_.resize(key + 1);
+  auto& entry = hosted_[key];
   if (!entry) entry = std::make_unique<Partition>(context_, partition, topic_id, **log);
   return entry.get();
 }
@@ -221,19 +233,15 @@ ErrorCode ReplicaManager::apply_to(const LeaderAndIsrRequest& request,
 }
 
 void ReplicaManager::stop_fetching() {
-  for (const auto& [topic, partitions] : hosted_) {
-    for (const auto& [number, partition] : partitions) fetchers_.stop(partition->id());
-  }
+  for (const Partition* partition : all_hosted()) fetchers_.stop(partition->id());
 }
 
 void ReplicaManager::give_up_offline() {
   const Lock lock(changing_roles_);
-  for (const auto& [topic, partitions] : hosted_) {
-    for (const auto& [number, partition] : partitions) {
-      if (!partition->is_offline()) continue;
-      fetchers_.stop(partition->id());
-      partition->stop(false);
-    }
+  for (Partition* partition : all_hosted()) {
+    if (!partition->is_offline()) continue;
+    fetchers_.stop(partition->id());
+    partition->stop(false);
   }
 }
 
@@ -269,13 +277,7 @@ ErrorCode ReplicaManager::stop(const TopicPartition& id, const StopReplicaPartit
   }
   if (!order.delete_partition) return ErrorCode::none;
   // Looked up anew: stopping may have blocked.
-  if (const auto topic = hosted_.find(id.topic); topic != hosted_.end()) {
-    if (const auto found = topic->second.find(id.partition); found != topic->second.end()) {
-      gone_.push_back(std::move(found->second));
-      topic->second.erase(found);
-    }
-    if (topic->second.empty()) hosted_.erase(topic);
-  }
+  if (const Partition* left = hosted(id)) gone_.push_back(std::move(hosted_[left->key().value()]));
   const bool was_there = logs_.find(id) != nullptr;
   if (const auto removed = logs_.remove(id); !removed) return removed.error().code;
   if (was_there) node_.record(ReplicaDeleted{.broker = context_.self, .partition = to_string(id)});

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -51,6 +50,8 @@ class ReplicaManager {
   /// (K-API-0g).
   Outcome<Partition*> find(const std::string& topic, std::int32_t partition);
   Outcome<Partition*> find(const TopicPartition& id) { return find(id.topic, id.partition); }
+  /// The same for whoever has found it before: it may have gone since, or have come anew.
+  Outcome<Partition*> find_again(const Partition& known);
   /// Every log directory has failed: nothing can be read here any more.
   bool is_offline() const { return logs_.is_offline(); }
   /// Neither leads nor follows what is in a directory that has failed (K-LOG-17). Blocks.
@@ -95,6 +96,8 @@ class ReplicaManager {
                      const LeaderAndIsrPartition& state, std::optional<CurrentTopicConfig>& config);
   ErrorCode stop(const TopicPartition& id, const StopReplicaPartition& order);
   void watch_lag();
+  /// In the order of their names.
+  std::vector<Partition*> all_hosted() const;
 
   sim::Node& node_;
   const BrokerConfig& config_;
@@ -102,9 +105,8 @@ class ReplicaManager {
   const MetadataImage& metadata_;
   PartitionContext context_;
   ReplicaFetchers fetchers_;
-  // By topic, then by number: a fetch looks up every partition that it names.
-  std::map<std::string, std::map<std::int32_t, std::unique_ptr<Partition>>> hosted_;
-  std::vector<std::unique_ptr<Partition>> gone_;  // tasks may still hold on to them
+  std::vector<std::unique_ptr<Partition>> hosted_;  // by their keys; null: not any more
+  std::vector<std::unique_ptr<Partition>> gone_;    // tasks may still hold on to them
   LeadershipListener listener_;
   ControllerEpoch controller_epoch_{0};
   sim::Mutex changing_roles_;

@@ -52,7 +52,8 @@ void FetchHandler::read(FetchTarget& target, std::int64_t limit, bool whole_firs
     result.error_code = error;
     target.settled = true;
   };
-  const auto hosted = replicas_.find(target.id);
+  const auto hosted = target.partition == nullptr ? replicas_.find(target.id)
+                                                  : replicas_.find_again(*target.partition);
   target.partition = hosted ? *hosted : nullptr;
   if (!hosted) return settle(hosted.error().code);
   auto fetched = target.partition->fetch(target.ask, limit, whole_first_batch);
