@@ -21,7 +21,7 @@ TEST(TextReport, TellsAPassedRun) {
   sim::testing::expect_golden(testdata + "passed.txt", text_report(sample_passed_run()));
 }
 
-TEST(TextReport, SaysWhatABrokenClauseMeans) {
+TEST(TextReport, SaysWhatABrokenClauseMeans) {  // K-SIM-13
   const auto text = text_report(sample_violated_run(), {.clauses = sample_clauses()});
 
   EXPECT_NE(

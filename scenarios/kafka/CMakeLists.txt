@@ -135,6 +135,7 @@ logquake_test(kafka_defects
 # Hundreds of whole runs, which sanitizers slow down many times over: as the exam, in one build only.
 logquake_test(kafka_verdicts
   SOURCES
+    fault_points_test.cc
     idle_defects_test.cc
     setting_extremes_test.cc
   LIBRARIES logquake::kafka_scenarios logquake::zookeeper_scenarios

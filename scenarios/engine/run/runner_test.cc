@@ -46,7 +46,7 @@ TEST(Runner, GivesTimeToWhatStillGetsReady) {
   EXPECT_EQ(stuck.stop, "not ready for the load within 120s: nobody says what is missing");
 }
 
-TEST(Runner, EndsWithTheFactThatBreaksAPromise) {
+TEST(Runner, EndsWithTheFactThatBreaksAPromise) {  // K-SIM-7
   const auto report = report_of("[[expect]]\nchecker = \"few-ticks\"\nbelow = 7");
 
   EXPECT_EQ(report.verdict, report::Verdict::violated);
