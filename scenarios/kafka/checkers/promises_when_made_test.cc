@@ -263,6 +263,28 @@ TEST(PromisesWhenMade, WhoBeginsAnewWhereTheLogBeginsMayJoin) {
   EXPECT_TRUE(witness.broken().empty()) << witness.told();
 }
 
+TEST(PromisesWhenMade, OnlyAnEmptyLogKeepsItsEndBeforeALeaderThatBeginsAnew) {
+  const auto broken_after = [](const auto& last_of_second) {
+    auto witness = one_record();
+    witness.state(last_of_second)
+        .state(kafka::LeaderElected{.partition = "orders-0",
+                                    .leader = BrokerId(3),
+                                    .epoch = LeaderEpoch(1),
+                                    .unclean = true})
+        .state(leads(3, 1, 0, 0))
+        .state(kafka::IsrExpanded{.partition = "orders-0",
+                                  .leader = BrokerId(3),
+                                  .epoch = LeaderEpoch(1),
+                                  .added = {BrokerId(2)},
+                                  .high_watermark = Offset(1)});
+    return witness.broken();
+  };
+
+  EXPECT_EQ(broken_after(kafka::LogStartMoved{"orders-0", BrokerId(2), Offset(1), Offset(1)}),
+            Clauses{});
+  EXPECT_EQ(broken_after(appends(2, 1)), Clauses{"K-INV-16"});
+}
+
 // Its leader's log begins beyond the end of its own by then, and yet it is cut by its epochs first.
 TEST(PromisesWhenMade, ACutLogEndsWhereItWasCut) {
   auto witness = one_record();

@@ -8,15 +8,6 @@
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
-namespace {
-
-kafka::Offset uncut_end(const ReplicaLogs& logs, const std::string& partition,
-                        kafka::BrokerId broker) {
-  const auto* log = logs.find(partition, broker);
-  return log == nullptr ? kafka::Offset{} : log->end;
-}
-
-}  // namespace
 
 ReplicaEnds::Partition& ReplicaEnds::partition(const std::string& name) {
   if (last_name_ != nullptr && *last_name_ == name) return *last_;
@@ -160,8 +151,12 @@ void ReplicaEnds::Partition::begin_anew(const kafka::BecameLeader& fact, bool cu
       continue;
     }
     if (!cuts_others) continue;
-    replica.has_yet_to_cut = uncut_end(logs, fact.partition, broker) > fact.epoch_start;
-    replica.end = std::min(replica.end, fact.epoch_start);
+    // A log without a batch has no epoch by which to part from its leader's: it goes on from its
+    // end, wherever that is (K-REP-30).
+    const auto* log = logs.find(fact.partition, broker);
+    const bool is_cut = log != nullptr && !log->batches.empty();
+    replica.has_yet_to_cut = is_cut && log->end > fact.epoch_start;
+    if (is_cut) replica.end = std::min(replica.end, fact.epoch_start);
     replica.flushed = std::min(replica.flushed, fact.epoch_start);
     replica.excused_end = std::min(replica.excused_end, fact.epoch_start);
   }
@@ -169,9 +164,10 @@ void ReplicaEnds::Partition::begin_anew(const kafka::BecameLeader& fact, bool cu
 
 void ReplicaEnds::Partition::restore_uncut(const kafka::BecameLeader& fact,
                                            const ReplicaLogs& logs) {
-  for (auto& [broker, replica] : replicas)
-    replica.end =
-        std::max(replica.end, std::min(uncut_end(logs, fact.partition, broker), fact.epoch_start));
+  for (auto& [broker, replica] : replicas) {
+    if (const auto* log = logs.find(fact.partition, broker))
+      replica.end = std::max(replica.end, std::min(log->end, fact.epoch_start));
+  }
 }
 
 kafka::Offset ReplicaEnds::Partition::kept_since(kafka::LeaderEpoch epoch,
