@@ -49,6 +49,14 @@ ExaminedRun examine(const report::RunReport& report) {
   return run;
 }
 
+bool shows(const ExaminedRun& run, const ExamAnomaly& anomaly) {
+  if (anomaly.breaks) return run.failed && run.clause == anomaly.clause;
+  // A remark may follow the clause: "K-INV-1 (precondition: ...)".
+  return std::ranges::any_of(run.anomalies, [&anomaly](const std::string& clause) {
+    return clause.substr(0, clause.find(' ')) == anomaly.clause;
+  });
+}
+
 /// In a worker.
 std::string run_seed(const Scenario& scenario, std::uint64_t seed) {
   return json_line(examine(scenario::run(scenario, {.seed = seed}).report));
@@ -223,10 +231,7 @@ class Examination {
     const auto found = Search(scenario, request_, deadline())
                            .from(
                                first_seed_of(0),
-                               [&anomaly](const ExaminedRun& run) {
-                                 return std::find(run.anomalies.begin(), run.anomalies.end(),
-                                                  anomaly.clause) != run.anomalies.end();
-                               },
+                               [&anomaly](const ExaminedRun& run) { return shows(run, anomaly); },
                                [this] { return go_on(); });
     if (found.run) seed = first_seed_of(0) + static_cast<std::uint64_t>(found.seeds) - 1;
     tell(format("{} in {}: {}", anomaly.clause, anomaly.scenario.name,

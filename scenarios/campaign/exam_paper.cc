@@ -8,7 +8,9 @@
 #include "scenarios/engine/document/suggestion.h"
 #include "scenarios/engine/document/table_reader.h"
 #include "scenarios/engine/run/failure.h"
+#include "scenarios/engine/scenario/common_checkers.h"
 #include "scenarios/engine/scenario/scenario.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -36,6 +38,7 @@ class PaperReader {
     for (const auto& each : catalog.defects()) defects_.emplace_back(each.defect.name);
     // Those of the runner itself, see failures_of().
     checkers_ = {std::string(liveness_checker), "probes", "crash"};
+    for (const auto& checker : common_checkers()) checkers_.push_back(checker.name);
     for (const auto& kit : catalog.kits()) {
       for (const auto& checker : kit->checkers()) checkers_.push_back(checker.name);
     }
@@ -49,10 +52,11 @@ class PaperReader {
     for (auto& table : root.tables("anomaly")) {
       auto where = scenario(table);
       auto named = table.required_text("clause");
-      if (!named.empty() && !is_clause(named)) {
+      const bool breaks = table.boolean("breaks", false);
+      if (!named.empty() && !is_clause(named) && !(breaks && contains(checkers_, named))) {
         table.fail("clause", format("expected a clause such as \"K-REP-40\", found \"{}\"", named));
       }
-      paper.anomalies.push_back({std::move(where), std::move(named)});
+      paper.anomalies.push_back({std::move(where), std::move(named), breaks});
     }
     for (auto& table : root.tables("unanswered"))
       paper.excuses.push_back({defect(table), table.required_text("reason")});

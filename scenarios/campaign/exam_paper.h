@@ -30,6 +30,7 @@ struct ExamQuestion {
 struct ExamAnomaly {
   ExamScenario scenario;
   std::string clause;
+  bool breaks = false;  // a misuse: it has to break that clause, or that checker's promise
 };
 
 /// A defect that no hunt can find, and why.
@@ -59,6 +60,7 @@ std::optional<std::string> find_exam(const Catalog& catalog);
 ///     [[anomaly]]
 ///     scenario = "incrementing-misses-updates"
 ///     clause   = "C-JSO-70"
+///     breaks   = false             # true: a run has to fail by that clause, or checker
 ///
 ///     [[unanswered]]
 ///     defect = "zk.close-keeps-child-count"

@@ -157,6 +157,18 @@ TEST_F(Exam, LooksForTheAnomaliesThatAScenarioShouldShow) {
       << to_text(report);
 }
 
+TEST_F(Exam, TellsAMisuseThatBreaksAPromiseFromAnAnomaly) {
+  ExamPaper paper;
+  const ExamScenario ticks{"ticks", "ticks", {"workload.0.count=200"}};
+  paper.anomalies = {{ticks, "T-1", true}, {ticks, "T-1", false}, {ticks, "T-2", true}};
+
+  const auto report = sit(paper, {.campaigns = 1, .jobs = 1, .seeds = 3, .shrinks = false});
+
+  EXPECT_EQ(report.sights.at(0).seed, 1U);
+  EXPECT_EQ(report.sights.at(1).seed, 0U);
+  EXPECT_EQ(report.sights.at(2).seed, 0U);
+}
+
 TEST_F(Exam, TellsHowSmallTheFirstFailureBecomes) {
   auto paper = paper_about("ticks", "T-1");
   paper.questions.front().scenario.sets = {"workload.0.count=200"};
