@@ -25,8 +25,13 @@ class OrdersFitLives : public Checker {
       lives_[*broker] = event.id;
       unregistered_.insert(*broker);
     } else if (const auto* registered = event.as<kafka::BrokerRegistered>()) {
+      // Its epoch is the zxid of the registration, of which no server tells that only recovers it.
+      const auto found = found_alive_.find(registered->broker);
+      if (found != found_alive_.end() && registered->epoch.value() < found->second.value())
+        unregistered_.erase(registered->broker);
       note_registration(registered->broker);
     } else if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
+      latest_ = std::max(latest_, created->zxid);
       // A controller may see the registration before the broker has its answer.
       const auto broker = std::find_if(unregistered_.begin(), unregistered_.end(), [&](auto id) {
         return created->path == kafka::znode::broker(id);
@@ -36,8 +41,8 @@ class OrdersFitLives : public Checker {
       takes_over_.insert(controller->broker);
     } else if (const auto* changed = event.as<kafka::LiveBrokersChanged>()) {
       // The first that a new controller states: it has read everything, and orders all of it anew.
-      if (takes_over_.erase(changed->controller) > 0)
-        found_alive_.insert(changed->live.begin(), changed->live.end());
+      if (takes_over_.erase(changed->controller) == 0) return;
+      for (const auto broker : changed->live) found_alive_[broker] = latest_;
     } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
       auto& elections = elections_[elected->partition];
       elections[elected->epoch] = event.id;
@@ -77,7 +82,9 @@ class OrdersFitLives : public Checker {
   std::map<kafka::BrokerId, sim::EventId> lives_;
   std::set<kafka::BrokerId> unregistered_;  // in their present life
   std::set<kafka::BrokerId> takes_over_;    // elected, and still reading
-  std::set<kafka::BrokerId> found_alive_;   // by a new controller, in their present life
+  // By a new controller, in their present life; and how far ZooKeeper had come by then.
+  std::map<kafka::BrokerId, zookeeper::Zxid> found_alive_;
+  zookeeper::Zxid latest_;
   std::map<std::string, std::map<kafka::LeaderEpoch, sim::EventId>> elections_;
   std::int64_t orders_ = 0;
 };

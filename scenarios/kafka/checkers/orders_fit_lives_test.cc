@@ -99,5 +99,19 @@ TEST(OrdersFitLives, PassesWhereTheControllerSeesTheRegistrationBeforeTheBroker)
   EXPECT_EQ(witness.state(became(1, 0)).broken(), Clauses{});
 }
 
+TEST(OrdersFitLives, GoesByItsEpochWhereNoServerHasToldOfARegistration) {
+  const auto broken_by = [](std::int64_t epoch) {
+    Witness witness(orders_fit_lives());
+    witness.state(started()).state(registered(1)).state(elected(1, 0)).state(started());
+    witness.state(zookeeper::ZnodeCreated{.path = "/controller", .zxid = zookeeper::Zxid(20)});
+    witness.state(controller(2)).state(alive(2, {BrokerId(1), BrokerId(2)}));
+    witness.state(kafka::BrokerRegistered{BrokerId(1), kafka::BrokerEpoch(epoch)});
+    return witness.state(became(1, 0)).broken();
+  };
+
+  EXPECT_EQ(broken_by(19), Clauses{});
+  EXPECT_EQ(broken_by(21), Clauses{"K-CTL-9"}) << "the controller has found an earlier life";
+}
+
 }  // namespace
 }  // namespace logquake::scenario::orders_fit_lives_test
