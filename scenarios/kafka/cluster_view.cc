@@ -40,6 +40,9 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     partition.has_had_records = true;
   } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
     if (appended->as_leader) partitions_[appended->partition].log_end = appended->last_offset + 1;
+    note_rewritten(appended->partition, appended->broker);
+  } else if (const auto* truncated = event.as<kafka::LogTruncated>()) {
+    note_rewritten(truncated->partition, truncated->broker);
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     auto& partition = partitions_[moved->partition];
     if (partition.leader == moved->broker)
@@ -106,6 +109,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   const auto is_doomed = [this](const auto& entry) { return doomed_.has_partition(entry.first); };
   std::erase_if(partitions_, is_doomed);
   std::erase_if(assigned_, is_doomed);
+  std::erase_if(losses_, is_doomed);
 }
 
 // A leader may hear of its change when the controller has gone on to the next epoch.
@@ -235,19 +239,42 @@ void ClusterView::take_over(const kafka::BecameLeader& fact) {
   partition.has_lost_history =
       leads_again && (partition.has_lost_history || fact.epoch_start < partition.high_watermark);
   partition.led_in = fact.epoch;
+  take_back(fact);
   if (fact.epoch_start >= partition.high_watermark) return;
   // What it has not got nobody can be given any more: whether that is excused, checkers judge.
   // Others come in its place, and have yet to be read, unless nothing tells them from the lost: who
   // had read those goes on behind them.
   partition.high_watermark = fact.epoch_start;
   if (leads_again) return;
+  auto& loss = losses_.emplace(fact.partition, Loss{.rewritten = {fact.leader}})->second;
   for (auto& [reader, next] : delivered_) {
     if (reader.second != fact.partition || next <= fact.epoch_start) continue;
+    loss.read[reader.first] = next;
     auto& before = read_before_loss_[reader];
     before = std::max(before, std::exchange(next, fact.epoch_start));
   }
   if (const auto put = put_.find(fact.partition); put != put_.end())
-    put->second = std::min(put->second, fact.epoch_start);
+    loss.put = std::exchange(put->second, std::min(put->second, fact.epoch_start));
+}
+
+void ClusterView::note_rewritten(const std::string& partition, kafka::BrokerId broker) {
+  for (auto [loss, end] = losses_.equal_range(partition); loss != end; ++loss)
+    loss->second.rewritten.insert(broker);
+}
+
+// A leader that never followed the one who had lost them has the same records still: who had read
+// them need not do so again.
+void ClusterView::take_back(const kafka::BecameLeader& fact) {
+  const auto raise = [&fact](kafka::Offset& next, kafka::Offset before) {
+    next = std::max(next, std::min(before, fact.epoch_start));
+  };
+  for (auto [at, end] = losses_.equal_range(fact.partition); at != end; ++at) {
+    const auto& loss = at->second;
+    if (loss.rewritten.contains(fact.leader)) continue;
+    for (const auto& [reader, before] : loss.read)
+      raise(delivered_[{reader, fact.partition}], before);
+    raise(put_[fact.partition], loss.put);
+  }
 }
 
 std::int32_t ClusterView::replicas_of(const std::string& partition) const {

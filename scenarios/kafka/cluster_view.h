@@ -80,12 +80,21 @@ class ClusterView {
   std::map<kafka::TopicPartition, kafka::Offset> partitions_of_users() const;
 
  private:
+  /// A leader took over with less than was committed.
+  struct Loss {
+    std::set<kafka::BrokerId> rewritten;          // whose logs are not what they were before
+    std::map<std::string, kafka::Offset> read{};  // before, by reader
+    kafka::Offset put{};                          // before, by sinks
+  };
+
   void note_isr(const std::string& partition, kafka::LeaderEpoch epoch,
                 const std::vector<kafka::BrokerId>& isr);
   void on_client_fact(const sim::TraceEvent& event);
   bool on_administration(const sim::TraceEvent& event);
   bool is_under_way(const std::string& partition, const std::set<kafka::BrokerId>& gone) const;
   void take_over(const kafka::BecameLeader& fact);
+  void note_rewritten(const std::string& partition, kafka::BrokerId broker);
+  void take_back(const kafka::BecameLeader& fact);
   std::int32_t replicas_of(const std::string& partition) const;
 
   std::map<std::string, Partition> partitions_;
@@ -100,6 +109,7 @@ class ClusterView {
   UnheardSettings settings_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> delivered_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> read_before_loss_;
+  std::multimap<std::string, Loss> losses_;                             // by partition
   std::map<std::pair<std::string, std::string>, std::string> readers_;  // by group and partition
   std::map<std::string, kafka::Offset> put_;                            // by sinks
   struct Client {

@@ -235,6 +235,28 @@ TEST(ClusterView, WaitsForPartitionsThatMove) {  // K-REP-43
   EXPECT_TRUE(f.view.unsettled_partitions().empty()) << "one replica is all that it has now";
 }
 
+TEST(ClusterView, WaitsForNoReaderOfLostRecordsThatComeBack) {
+  const auto read_after = [](bool has_followed) {
+    Fixture f;
+    const auto lead = [&f](BrokerId leader, int epoch, int start) {
+      f.simulation.record(kafka::BecameLeader{.partition = "t-0",
+                                              .leader = leader,
+                                              .epoch = LeaderEpoch(epoch),
+                                              .epoch_start = Offset(start)});
+    };
+    f.simulation.record(kafka::HighWatermarkAdvanced{.partition = "t-0", .offset = Offset(15)});
+    f.simulation.record(
+        kafka::client::RecordDelivered{.group = "g", .partition = {"t", 0}, .offset = Offset(14)});
+    lead(one, 1, 2);
+    if (has_followed) f.simulation.record(kafka::LogTruncated{.partition = "t-0", .broker = two});
+    lead(two, 2, 15);
+    return f.view.delivered("g", "t-0");
+  };
+
+  EXPECT_EQ(read_after(false), Offset(15));
+  EXPECT_EQ(read_after(true), Offset(2)) << "others have come in their place";
+}
+
 TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
   Fixture f;
   f.simulation.record(kafka::BrokerStarted{.broker = one});

@@ -3,6 +3,7 @@
 // never strikes does not pass.
 #include <gtest/gtest.h>
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <utility>
@@ -58,18 +59,18 @@ TEST(FaultPoints, OfReplicationAreSurvived) {
 TEST(FaultPoints, OfGroupsAreSurvived) { expect_survives_death_at(kafka::group_yield_sites); }
 
 TEST(FaultPoints, OfTheUsualProbesAreSurvived) {  // K-SIM-11
-  for (
-      const auto* steps : {
-          R"({ on.fact = "broker.leader-elected", process_crash.node = "controller" })",
-          R"({ at = "5s", process_crash.node = "leader-of:events-0" })",
-          R"({ at = "5s", process_crash.node = "all broker" },
+  const std::array plans{
+      R"({ on.fact = "broker.leader-elected", process_crash.node = "controller" })",
+      R"({ at = "5s", process_crash.node = "leader-of:events-0" })",
+      R"({ at = "5s", process_crash.node = "all broker" },
               { at = "6s", restart.node = "all broker" })",
-          R"({ at = "5s", isolate = { node = "leader-of:events-0", for = "20s" } })",
-          R"({ at = "5s", one_way = { node = "leader-of:events-0", flow = "inbound", for = "20s" } })",
-          R"({ at = "5s", process_crash.node = "leader-of:events-0" },
+      R"({ at = "5s", isolate = { node = "leader-of:events-0", for = "20s" } })",
+      R"({ at = "5s", one_way = { node = "leader-of:events-0", flow = "inbound", for = "20s" } })",
+      R"({ at = "5s", process_crash.node = "leader-of:events-0" },
               { on = { fact = "broker.became-leader", where.partition = "events-0" }, process_crash.node = "teller" })",
-          R"({ at = "5s", wipe_disk.node = "leader-of:events-0" })",
-      }) {
+      R"({ at = "5s", wipe_disk.node = "leader-of:events-0" })",
+  };
+  for (const auto* steps : plans) {
     for (std::uint64_t seed = 1; seed <= 3; ++seed) expect_survives(steps, seed);
   }
 }
