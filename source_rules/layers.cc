@@ -65,10 +65,12 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/broker", "models/groups models/protocol sim sim/base"},
     {"models/connect/data", "sim sim/base"},
     {"models/connect/api", "models/connect/data sim sim/base"},
+    {"models/connect/transforms", "models/connect/data sim/base"},
     {"models/connect/jdbc",
      "models/connect models/connect/api models/connect/data models/database/* sim sim/base"},
     {"models/connect/plugins",
-     "models/connect models/connect/jdbc models/connect/api models/connect/data models/client sim "
+     "models/connect models/connect/jdbc models/connect/transforms models/connect/api "
+     "models/connect/data models/client sim "
      "sim/base"},
     {"models/connect/stores",
      "models/connect models/connect/data models/client models/protocol sim sim/base"},
@@ -152,12 +154,13 @@ struct Door {
   bool in_tests;
 };
 
-constexpr std::array<Door, 19> doors{{
+constexpr std::array<Door, 20> doors{{
     {"boost/context/", "sim/schedule/stack_jump.h", false},
     {"boost/container/", "scenarios/kafka/checkers/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},
     {"fmt/", "sim/base/format.h", false},
     {"isa-l/", "sim/base/hash.cc", false},
+    {"pcre2.h", "sim/base/regex.cc", false},
     {"xxhash.h", "sim/base/hash.cc", false},
     {"nlohmann/",
      "reports/json_report.cc reports/field_values.cc reports/page_data.cc "

@@ -57,10 +57,11 @@ struct Exception {
   std::string_view name;
   std::string_view why;
 };
-constexpr std::array<Exception, 3> exceptions{{
+constexpr std::array<Exception, 4> exceptions{{
     {"models/database/", "double", "FLOAT and DOUBLE are SQL's own types"},
     {"models/database/", "float", "FLOAT and DOUBLE are SQL's own types"},
     {"models/connect/", "double", "JSON's numbers and Connect's FLOAT64"},
+    {"models/connect/data/single_precision.cc", "float", "Connect's FLOAT32"},
 }};
 
 bool must_be_deterministic(std::string_view path) {

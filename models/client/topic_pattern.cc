@@ -7,17 +7,10 @@
 namespace logquake::kafka {
 
 Outcome<TopicPattern> TopicPattern::parse(const std::string& text) {
-  auto rules = std::regex_constants::ECMAScript;
-#ifdef __GLIBCXX__
-  // Its usual way of matching calls itself for each character, and a fiber's stack is small.
-  rules |= std::regex_constants::__polynomial;
-#endif
-  try {
-    return TopicPattern(std::make_shared<const std::regex>(text, rules));
-  } catch (const std::regex_error& error) {
-    return Error{ErrorCode::invalid_request,
-                 format("\"{}\" is no regular expression: {}", text, error.what())};
-  }
+  auto expression = Regex::parse(text);
+  if (expression) return TopicPattern(std::move(expression).value());
+  return Error{ErrorCode::invalid_request,
+               format("\"{}\" is no regular expression: {}", text, expression.error().message)};
 }
 
 }  // namespace logquake::kafka

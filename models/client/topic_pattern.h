@@ -2,26 +2,24 @@
 // 3.7.0.
 #pragma once
 
-#include <memory>
-#include <regex>
 #include <string>
+#include <utility>
 
 #include "models/protocol/errors.h"
+#include "sim/base/regex.h"
 
 namespace logquake::kafka {
 
-/// A regular expression that a topic's whole name has to match. What Java's and ECMAScript's share
-/// means the same here; references back to groups are refused.
+/// A regular expression that a topic's whole name has to match.
 class TopicPattern {
  public:
   /// Errors: INVALID_REQUEST (no regular expression).
   static Outcome<TopicPattern> parse(const std::string& text);
-  bool matches(const std::string& topic) const { return std::regex_match(topic, *expression_); }
+  bool matches(const std::string& topic) const { return expression_.matches(topic); }
 
  private:
-  explicit TopicPattern(std::shared_ptr<const std::regex> expression)
-      : expression_(std::move(expression)) {}
-  std::shared_ptr<const std::regex> expression_;
+  explicit TopicPattern(Regex expression) : expression_(std::move(expression)) {}
+  Regex expression_;
 };
 
 }  // namespace logquake::kafka

@@ -10,7 +10,9 @@ add_library(logquake_connect
   data/json_converter.cc
   data/json_payload.cc
   data/json_schema.cc
+  data/number_converter.cc
   data/schema.cc
+  data/single_precision.cc
   data/target_state.cc
   data/task_id.cc
   jdbc/jdbc_connection.cc
@@ -45,8 +47,21 @@ add_library(logquake_connect
   stores/status_store.cc
   stores/submitted_records.cc
   stores/topic_log.cc
+  transforms/date_pattern.cc
+  transforms/field_transforms.cc
+  transforms/header_transforms.cc
+  transforms/predicates.cc
+  transforms/routers.cc
+  transforms/structures.cc
+  transforms/timestamp_converter.cc
+  transforms/transform_chain.cc
+  transforms/transform_settings.cc
+  transforms/value_text.cc
+  transforms/value_transforms.cc
   worker/assignment.cc
   worker/connector_runner.cc
+  worker/dead_letters.cc
+  worker/error_settings.cc
   worker/herder.cc
   worker/message_title.cc
   worker/offset_requests.cc
@@ -75,6 +90,7 @@ logquake_test(connect
   SOURCES
     data/json_converter_test.cc
     data/json_test.cc
+    data/number_converter_test.cc
     jdbc/columns_test.cc
     jdbc/jdbc_sink_fields_test.cc
     jdbc/jdbc_sink_modes_test.cc
@@ -84,6 +100,7 @@ logquake_test(connect
     jdbc/jdbc_source_test.cc
     jdbc/jdbc_url_test.cc
     jdbc/sink_buffer_test.cc
+    jdbc/time_zones_test.cc
     plugins/connector_check_test.cc
     plugins/connector_inputs_test.cc
     plugins/connector_request_test.cc
@@ -93,6 +110,7 @@ logquake_test(connect
     stores/config_fold_test.cc
     stores/submitted_records_test.cc
     stores/topic_log_test.cc
+    transforms/transform_chain_test.cc
     worker/assignment_test.cc
     worker/request_queue_test.cc
     worker/rest_test.cc

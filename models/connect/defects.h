@@ -62,11 +62,37 @@ inline constexpr sim::Defect drop_everything{
     .breaks = "C-INV-12, C-INV-63",
     .needs = "a record in the sink's topics"};
 
-inline constexpr std::array<sim::Defect, 6> connect_defects{commit_offset_before_send,
+inline constexpr sim::Defect tolerate_always{
+    .name = "connect.tolerate-always",
+    .about = "A sink goes on without a record that fails, whatever errors.tolerance says.",
+    .source = "logquake",
+    .breaks = "C-ERR-3, C-INV-65",
+    .needs = "a record that a converter or a transformation fails of, and errors.tolerance=none"};
+
+inline constexpr sim::Defect forget_dead_letters{
+    .name = "connect.forget-dead-letters",
+    .about = "A sink that has a topic for dead letters writes none.",
+    .source = "logquake",
+    .breaks = "C-ERR-4, C-INV-65",
+    .needs = "a record that fails, and errors.deadletterqueue.topic.name"};
+
+inline constexpr sim::Defect commit_before_dead_letters{
+    .name = "connect.commit-before-dead-letters",
+    .about =
+        "A sink commits its offsets without waiting for the dead letters that its task reported.",
+    .source = "logquake",
+    .breaks = "C-ERR-5, C-INV-21",
+    .needs =
+        "a record that the table refuses, and a topic for dead letters that is slow to take it"};
+
+inline constexpr std::array<sim::Defect, 9> connect_defects{commit_offset_before_send,
                                                             offset_commit_waits_for_all_in_flight,
                                                             commit_sink_offsets_before_put,
                                                             keep_insert_after_delete,
                                                             read_nothing,
-                                                            drop_everything};
+                                                            drop_everything,
+                                                            tolerate_always,
+                                                            forget_dead_letters,
+                                                            commit_before_dead_letters};
 
 }  // namespace logquake::connect

@@ -171,6 +171,30 @@ std::string SinkPutCompleted::sentence() const {
                 text_of_records(partition, first, last));
 }
 
+std::string SourceRecordSkipped::sentence() const {
+  if (error.empty())
+    return format("task {}-{} drops {} by its transformation {}", connector, task, value, by);
+  return format("task {}-{} goes on without {}, which fails in {}: {}", connector, task, value, by,
+                error);
+}
+
+std::string SinkRecordSkipped::sentence() const {
+  const auto record = text_of_records(partition, offset, offset);
+  if (error.empty())
+    return format("task {}-{} drops {} by its transformation {}", connector, task, record, by);
+  return format("task {}-{} goes on without {}, which fails in {}: {}", connector, task, record, by,
+                error);
+}
+
+std::string DeadLetterAnswered::sentence() const {
+  const auto record = text_of_records(partition, offset, offset);
+  if (error.empty())
+    return format("task {}-{} has written {} to {} as a dead letter", connector, task, record,
+                  topic);
+  return format("task {}-{} cannot write {} to {} as a dead letter: {}", connector, task, record,
+                topic, error);
+}
+
 std::string SinkOffsetsCommitted::sentence() const {
   return format("task {}-{} will go on at offset {} of {} after a restart", connector, task, offset,
                 partition);

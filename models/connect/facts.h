@@ -311,7 +311,8 @@ struct SinkPartitionsAssigned {
   std::string state() const;
 };
 
-/// A batch was given to a sink task: records of one Kafka partition in it.
+/// A batch was given to a sink task: records of one Kafka partition in it. Those that were skipped
+/// before lie between `first` and `last`, and are not counted.
 struct SinkPut {
   static constexpr std::string_view kind = "connect.sink-put";
   static constexpr sim::Level level = sim::Level::debug;
@@ -366,6 +367,52 @@ struct SinkOffsetsCommitted {
   std::string sentence() const;
 };
 
+/// A source task goes on without a record that it has read (C-SRC-6, C-SRC-7).
+struct SourceRecordSkipped {
+  static constexpr std::string_view kind = "connect.source-record-skipped";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string connector{};
+  std::int32_t task = 0;
+  std::string source_partition{};
+  std::string source_offset{};
+  std::string value{};  // as it was read
+  std::string stage{};  // "TRANSFORMATION", "KEY_CONVERTER", "VALUE_CONVERTER", "KAFKA_PRODUCE"
+  std::string by{};     // the transformation's alias, or the class
+  std::string error{};  // that was tolerated; empty: a transformation dropped it, as it should
+  LOGQUAKE_FIELDS(connector, task, source_partition, source_offset, value, stage, by, error);
+  std::string sentence() const;
+};
+
+/// A sink task goes on without a record that it has consumed (C-SNK-8, C-JSI-51).
+struct SinkRecordSkipped {
+  static constexpr std::string_view kind = "connect.sink-record-skipped";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string connector{};
+  std::int32_t task = 0;
+  std::string partition{};
+  std::int64_t offset = 0;
+  std::string stage{};  // "KEY_CONVERTER", "VALUE_CONVERTER", "TRANSFORMATION", "TASK_PUT"
+  std::string by{};     // the transformation's alias, or the class
+  std::string error{};  // that was tolerated; empty: a transformation dropped it, as it should
+  bool has_dead_letter = false;  // one is about to be sent
+  LOGQUAKE_FIELDS(connector, task, partition, offset, stage, by, error, has_dead_letter);
+  std::string sentence() const;
+};
+
+/// Kafka has taken the dead letter of a sink's record, or has not (C-ERR-4).
+struct DeadLetterAnswered {
+  static constexpr std::string_view kind = "connect.dead-letter-answered";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string connector{};
+  std::int32_t task = 0;
+  std::string partition{};  // of the record
+  std::int64_t offset = 0;
+  std::string topic{};  // of the dead letters
+  std::string error{};  // empty: it is written
+  LOGQUAKE_FIELDS(connector, task, partition, offset, topic, error);
+  std::string sentence() const;
+};
+
 /// All that this file declares.
 using ConnectFacts =
     sim::FactList<WorkerStarted, WorkerFailed, SettingIgnored, RequestAnswered, ConnectorConfigured,
@@ -373,6 +420,7 @@ using ConnectFacts =
                   ConnectorStopped, TaskStarted, TaskFailed, TaskStopped, TaskCancelled,
                   StatusWritten, RecordRead, RecordProduced, SendFailed, SourceOffsetsCommitted,
                   OffsetCommitFailed, SourceOffsetLoaded, SinkPartitionsAssigned, SinkPut,
-                  SinkPutCompleted, SinkPutRetried, SinkOffsetsCommitted>;
+                  SinkPutCompleted, SinkPutRetried, SinkOffsetsCommitted, SourceRecordSkipped,
+                  SinkRecordSkipped, DeadLetterAnswered>;
 
 }  // namespace logquake::connect

@@ -11,6 +11,7 @@ add_library(logquake_database
   values/member_list.cc
   values/schema.cc
   values/sql_error.cc
+  values/time_zone.cc
   values/value.cc
   sql/account_parser.cc
   sql/alter_parser.cc

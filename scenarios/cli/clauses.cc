@@ -148,6 +148,9 @@ constexpr std::array all_clauses{
     Clause{
         "C-DB-91",
         "A client that loses its power leaves its session and its locks until somebody ends it."},
+    Clause{"C-ERR-2", "With errors.tolerance=all a connector goes on without a record that fails."},
+    Clause{"C-ERR-5",
+           "Commits wait only for the dead letters that a sink's own code has reported."},
     Clause{"C-INV-12", "Every row that a source connector could read reaches the target."},
     Clause{"C-INV-18", "No row arrives that the source never had."},
     Clause{"C-INV-20", "No stored source offset runs ahead of what Kafka has acknowledged."},
@@ -161,6 +164,8 @@ constexpr std::array all_clauses{
     Clause{"C-INV-63",
            "At the end the target has the rows of the source, as far as the connector's mode sees "
            "them."},
+    Clause{"C-INV-65",
+           "A connector leaves a record out only as its settings say, and with its dead letter."},
     Clause{"C-INV-80", "What a database has committed follows from what it had before."},
     Clause{"C-INV-81", "No committed state of a database breaks a constraint."},
     Clause{"C-JSI-21",
@@ -182,7 +187,11 @@ constexpr std::array all_clauses{
     Clause{
         "C-JSO-85",
         "With several partitions and no keys two versions of a row may arrive in the wrong order."},
+    Clause{"C-SNK-8", "A record that a sink's transformation drops counts as consumed."},
     Clause{"C-SRC-4", "A worker stores regularly how far its sources have come."},
+    Clause{"C-SRC-6", "A record that a source's transformation drops never gets to Kafka."},
+    Clause{"C-SRC-7",
+           "With errors.tolerance=all a source goes on without a record that Kafka refuses."},
     Clause{"C-TSK-1", "A task that has FAILED stays so until somebody restarts it."},
     // ---- ZooKeeper ----
     Clause{"Z-BC-2", "A server acknowledges a change when it is on its disk."},

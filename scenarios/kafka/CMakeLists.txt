@@ -25,6 +25,7 @@ add_library(logquake_kafka_scenarios
   checkers/ids_are_new.cc
   checkers/leadership.cc
   checkers/log_bounds.cc
+  checkers/no_silent_drop.cc
   checkers/obstacles.cc
   checkers/offsets_are_stored.cc
   checkers/order_per_key.cc
@@ -43,6 +44,7 @@ add_library(logquake_kafka_scenarios
   checkers/sends_end.cc
   checkers/sequences_go_on.cc
   checkers/sinks_write_rows.cc
+  checkers/skip_reasons.cc
   checkers/skipped_records.cc
   checkers/stuck_followers.cc
   checkers/table_is_fold.cc
@@ -72,6 +74,7 @@ add_library(logquake_kafka_scenarios
   load_rehearsal.cc
   operator.cc
   placed_connector.cc
+  planned_sinks.cc
   platform_reader.cc
   row_route_reader.cc
   settings_text.cc
@@ -164,6 +167,7 @@ logquake_test(kafka_checkers
     checkers/inherited_shares_test.cc
     checkers/leadership_test.cc
     checkers/log_bounds_test.cc
+    checkers/no_silent_drop_test.cc
     checkers/obstacles_test.cc
     checkers/offsets_are_stored_test.cc
     checkers/order_per_key_test.cc

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -196,6 +197,11 @@ CheckerFactory source_offsets_are_covered();
 
 /// C-INV-21: a sink's group never commits past a record whose put has not completed.
 CheckerFactory sink_offsets_are_covered();
+
+/// C-INV-65: a connector goes on without a record only where a transformation drops it, or where it
+/// fails and the connector is among the `tolerant`; a sink with a topic for dead letters writes it
+/// there, and before its offset is committed if its own code has reported it (C-ERR-5).
+CheckerFactory no_silent_drop(std::set<std::string> tolerant);
 
 /// C-SRC-4: what Kafka has acknowledged of a source is soon stored as read.
 /// While a source task lives, the offset of each record that Kafka has acknowledged is stored

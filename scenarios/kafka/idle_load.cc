@@ -128,6 +128,7 @@ class IdleParts {
   }
 
   std::string why_idle(const CopyingSink& sink, const std::vector<std::string>& topics) const {
+    if (topics.empty()) return "its topics.regex matches no topic that was foreseen";
     for (const auto& topic : topics) {
       if (!written_.contains(topic)) continue;
       if (const auto obstacle = load_.obstacles.of_sink(topic)) return obstacle->why;

@@ -10,8 +10,10 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/kafka_keys.h"
 #include "scenarios/kafka/key_choices.h"
+#include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/row_route_reader.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
 namespace {
@@ -70,6 +72,16 @@ kafka::BrokerConfig brokers_of(const KafkaPlan& plan) {
 CheckerFactory read_sequences(TableReader&, KafkaPlan& plan) {
   // Brokers count from the records' timestamps, and the clocks of producers may be behind.
   return sequences_go_on(brokers_of(plan).producer_id_expiration / 2);
+}
+
+CheckerFactory watch_drops(const KafkaPlan& plan) {
+  std::set<std::string> tolerant;
+  for (const auto& body : plan.operations.connectors) {
+    const auto connector = posted_connector(body);
+    if (trimmed_value(connector.value("errors.tolerance")) == "all")
+      tolerant.insert(connector.name);
+  }
+  return no_silent_drop(std::move(tolerant));
 }
 
 CheckerFactory watch_group_offsets(const KafkaPlan& plan) {
@@ -195,6 +207,9 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
      Watches::connect, plain<source_offsets_are_covered>},
     {"sink-offsets-are-covered", "C-INV-21: no sink offset runs ahead of its database",
      Watches::connect, plain<sink_offsets_are_covered>},
+    {"no-silent-drop",
+     "C-INV-65: a record is left out only as the settings say, and with its dead letter",
+     Watches::connect, watch_drops},
     {"failures-are-explained",
      "C-TSK-1, C-INV-62: a connector that has FAILED is told, and works again in the end",
      Watches::connect, plain<failures_are_explained>},

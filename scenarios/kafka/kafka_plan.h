@@ -19,7 +19,7 @@ namespace logquake::scenario {
 /// A connector that writes records into tables.
 struct CopyingSink {
   std::string connector;
-  std::map<std::string, std::string> tables;  // by topic: "copy.users" for "users"
+  std::map<std::string, std::string> tables;  // by topic: "copy.users" for "users"; may be empty
 };
 
 struct KafkaPlan {
@@ -47,6 +47,8 @@ struct KafkaPlan {
   std::vector<CommandWorkload> commands{};  // one for each terminal
   bool reads_in_the_end = false;            // when all has healed, somebody reads everything
   bool judges_order = false;                // order-per-key is asked for
+  /// How long a sink with topics.regex may take to hear of a new topic; zero without one.
+  Duration topic_discovery{};
 };
 
 }  // namespace logquake::scenario

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "models/connect/jdbc/jdbc_login.h"
+#include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/plugins/connector_request.h"
 #include "scenarios/engine/document/suggestion.h"
 #include "scenarios/engine/document/table_reader.h"
@@ -15,10 +16,12 @@
 #include "scenarios/kafka/database_trial.h"
 #include "scenarios/kafka/load_rehearsal.h"
 #include "scenarios/kafka/placed_connector.h"
+#include "scenarios/kafka/planned_sinks.h"
 #include "scenarios/kafka/topic_forecast.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -63,6 +66,7 @@ class Rehearsal {
       auto connector = read_connector(placed(*json), text_of(table, "name"), path);
       if (connector.config.contains("connector.class")) connectors_.push_back(std::move(connector));
     }
+    match_topics(connectors_, topics_beside_sources(plan), databases);
   }
 
   void run() {
@@ -161,7 +165,7 @@ class Rehearsal {
   }
 
   void try_source(const PlacedConnector& connector, const std::string& database) {
-    if (!connector.value("query").empty()) return;
+    if (!connector.value("query").empty()) return try_query(connector, database);
     const auto mode = connector.value("mode");
     const auto tables = connector.tables_read(databases_);
     if (mode.starts_with("timestamp") && connector.value("timestamp.column.name").empty())
@@ -177,6 +181,29 @@ class Rehearsal {
       connector.fail(problems_, "table.whitelist",
                      format("there is no table \"{}\" in {}{}", name, database,
                             suggestion(name, databases_.tables(database))));
+    }
+  }
+
+  // The connector writes its own WHERE behind the query, whatever that ends with (C-JSO-34).
+  void try_query(const PlacedConnector& connector, const std::string& database) {
+    const auto mode = connector.value("mode");
+    connect::QueryBounds bounds;
+    if (mode.starts_with("timestamp"))
+      bounds.timestamps = list_value(connector.value("timestamp.column.name"));
+    if (mode.ends_with("incrementing"))
+      bounds.incrementing = connector.value("incrementing.column.name");
+    const auto refusal = [&](const std::string& text) {
+      return databases_.run({database, {text}}).front().error;
+    };
+    auto bounded = connect::own_query_text({}, bounds, {});
+    std::ranges::replace(bounded, '?', '0');
+    if (const auto alone = refusal(connector.value("query")); !alone) {
+      connector.fail(problems_, "query", to_string(alone.error()));
+    } else if (const auto asked = refusal(connector.value("query") + bounded); !asked) {
+      connector.fail(problems_, "query",
+                     format("{}; the connector writes its own WHERE behind the query, so write "
+                            "SELECT * FROM (your query) AS t",
+                            to_string(asked.error())));
     }
   }
 
@@ -211,12 +238,22 @@ class Rehearsal {
   }
 
   void try_sink(const PlacedConnector& connector) {
+    try_dead_letters(connector);
+    const auto settle = parse_duration(text_of(document_, "settle"));
+    if (!connector.value("topics.regex").empty() && settle && *settle <= plan_.topic_discovery) {
+      connector.tell(problems_, "topics.regex",
+                     format("a new topic is found only after metadata.max.age.ms, up to {} later: "
+                            "`settle` has to be longer than that",
+                            to_text(plan_.topic_discovery)));
+    }
     for (const auto& [topic, table] : connector.tables_written()) {
+      if (table.empty()) continue;
       const auto dot = table.find('.');
       const auto database = table.substr(0, dot);
       const auto name = table.substr(dot + 1);
       if (databases_.has_table(database, name)) {
-        if (!is_on(connector, "auto.evolve") && connector.value("fields.whitelist").empty())
+        if (!is_on(connector, "auto.evolve") && connector.value("fields.whitelist").empty() &&
+            connector.value("transforms").empty())
           try_columns(connector, topic, table, databases_.columns(database, name));
       } else if (!is_on(connector, "auto.create")) {
         connector.fail(problems_, "topics",
@@ -225,6 +262,23 @@ class Rehearsal {
                               topic, table));
       }
     }
+  }
+
+  void try_dead_letters(const PlacedConnector& sink) {
+    const std::string name = "errors.deadletterqueue.topic.name";
+    const std::string factor = "errors.deadletterqueue.topic.replication.factor";
+    const auto topic = sink.value(name);
+    const auto replicas = number_value<int>(sink.value(factor)).value_or(3);
+    if (topic.empty() || replicas <= plan_.cluster.brokers ||
+        topics_beside_sources(plan_).contains(topic))
+      return;
+    sink.tell(problems_, name,
+              format("the task will fail: the topic is to have {} replicas, and there {}; write "
+                     "\"{}\": \"{}\"",
+                     replicas,
+                     plan_.cluster.brokers == 1 ? std::string("is one broker")
+                                                : format("are {} brokers", plan_.cluster.brokers),
+                     factor, plan_.cluster.brokers));
   }
 
   // A sink refuses records with fields that its table lacks.
@@ -267,7 +321,7 @@ class Rehearsal {
       const auto path = format("expect.{}", at++);
       if (text_of(table, "checker") != "rows-converge") continue;
       try_end(table, path, "from", read, "no source connector reads");
-      if (!writes_by_pattern()) try_end(table, path, "to", written, "no sink connector writes to");
+      if (!has_unknown_tables()) try_end(table, path, "to", written, "no sink connector writes to");
     }
   }
 
@@ -280,9 +334,10 @@ class Rehearsal {
                                        suggestion(value->text(), known)));
   }
 
-  bool writes_by_pattern() const {
+  bool has_unknown_tables() const {
     return std::any_of(connectors_.begin(), connectors_.end(), [](const auto& connector) {
-      return !connector.value("topics.regex").empty() || !connector.value("transforms").empty();
+      const auto tables = connector.tables_written();
+      return std::ranges::any_of(tables, [](const auto& entry) { return entry.second.empty(); });
     });
   }
 
@@ -292,6 +347,11 @@ class Rehearsal {
     if (!forecast.is_complete()) return;
     for (const auto& connector : connectors_) {
       if (connector.is_source()) continue;
+      if (!connector.value("topics.regex").empty() && connector.matched_topics.empty()) {
+        connector.fail(problems_, "topics.regex",
+                       format("matches no topic as a whole; there will be {}",
+                              forecast.names().empty() ? "none" : quoted_list(forecast.names())));
+      }
       for (const auto& topic : list_value(connector.value("topics"))) {
         if (const auto trouble = forecast.trouble_with_reading(topic); !trouble.empty())
           connector.fail(problems_, "topics", trouble);

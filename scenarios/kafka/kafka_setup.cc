@@ -14,6 +14,7 @@
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/kafka_rehearsal.h"
 #include "scenarios/kafka/kafka_world.h"
+#include "scenarios/kafka/planned_sinks.h"
 #include "scenarios/kafka/platform_reader.h"
 #include "scenarios/kafka/swarm_targets.h"
 #include "scenarios/kafka/unstated_routes.h"
@@ -99,6 +100,7 @@ std::vector<RowRoute> KafkaSetup::expected_routes() const {
 }
 
 void KafkaSetup::finish(Problems& problems) {
+  plan_sinks(plan_, *trial_);
   for (auto& route : expected_routes()) plan_.routes.push_back(std::move(route));
   for (auto& each : uncompared_tables(plan_)) plan_.uncompared.push_back(std::move(each.topic));
   const bool has_sources = plan_.sinks.size() < plan_.operations.connectors.size();

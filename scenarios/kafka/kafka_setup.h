@@ -24,6 +24,7 @@ class KafkaSetup : public Setup {
   std::optional<CheckerFactory> checker(const std::string& name, TableReader& parameters) override;
   void finish(Problems& problems) override;
   void rehearse(const Value& document, Problems& problems) const override;
+  Duration further_settle() const override { return plan_.topic_discovery; }
   std::vector<CheckerFactory> checkers() const override;
   FaultTargets targets() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;

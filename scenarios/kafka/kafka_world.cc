@@ -256,7 +256,7 @@ bool KafkaWorld::is_copying() const {
   const auto is_idle = [this](const CopyingSink& sink) {
     return copies_->rows_of(sink.connector) == 0;
   };
-  return !copies_->idle_sources().empty() ||
+  return !copies_->idle_sources().empty() || copies_->has_open_letters() ||
          std::any_of(plan_.sinks.begin(), plan_.sinks.end(), is_idle) ||
          (plan_.awaits_sources && copies_->is_reading()) ||
          !view_->sinks_behind(plan_.uncompared).empty();

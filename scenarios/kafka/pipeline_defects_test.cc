@@ -77,6 +77,24 @@ TEST_F(PipelineDefects, ABatchIsInTheLogTwiceOnlyIfItIsRenumberedAfterALostAnswe
   EXPECT_EQ(broken_by(wrong), std::set<std::string>{"K-INV-40"});
 }
 
+// C-INV-65, C-ERR-3.
+TEST_F(PipelineDefects, ASinkGoesOnWithoutARecordThatFailsOnlyIfItToleratesAlways) {
+  const auto right = run_seed(stories + "poison-record.toml", nullptr, 1);
+  const auto wrong = run_seed(stories + "poison-record.toml", &connect::tolerate_always, 1);
+
+  EXPECT_EQ(right.verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(wrong), std::set<std::string>{"C-INV-65"});
+}
+
+// C-ERR-4, C-ERR-5, C-JSI-51.
+TEST_F(PipelineDefects, AnOffsetIsCommittedWithoutItsDeadLetterOnlyIfThatIsForgottenOrNotAwaited) {
+  const auto story = stories + "slow-dead-letters.toml";
+
+  EXPECT_EQ(run_seed(story, nullptr, 1).verdict, Verdict::passed);
+  for (const auto* defect : {&connect::forget_dead_letters, &connect::commit_before_dead_letters})
+    EXPECT_EQ(broken_by(run_seed(story, defect, 1)), std::set<std::string>{"C-INV-21"});
+}
+
 // C-INV-21, C-SNK-3.
 TEST_F(PipelineDefects, ASinkOffsetRunsAheadOfTheDatabaseOnlyIfItIsCommittedBeforeThePut) {
   const auto wrong =

@@ -1,14 +1,28 @@
 #include "scenarios/kafka/placed_connector.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "models/connect/jdbc/jdbc_login.h"
 #include "models/connect/jdbc/jdbc_sink_fields.h"
 #include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/plugins/connector_request.h"
 #include "models/connect/plugins/connector_text.h"
+#include "models/connect/transforms/transform_chain.h"
 #include "sim/base/format.h"
+#include "sim/base/regex.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
+namespace {
+
+std::optional<std::string> routed(const connect::Properties& config, const std::string& topic) {
+  const auto chain = connect::TransformChain::of(config);
+  return chain ? chain->course_of(topic).topic : std::nullopt;
+}
+
+}  // namespace
+
 std::string PlacedConnector::value(const std::string& key) const {
   const auto found = config.find(key);
   return found == config.end() ? std::string() : found->second;
@@ -36,17 +50,43 @@ std::vector<std::string> PlacedConnector::tables_read(const DatabaseTrial& datab
   return names;
 }
 
-std::map<std::string, std::string> PlacedConnector::tables_written() const {
-  std::map<std::string, std::string> tables;
+std::optional<std::string> PlacedConnector::topic_of(const std::string& table) const {
+  return routed(config, value("topic.prefix") + table);
+}
+
+std::vector<std::string> PlacedConnector::topics_written(const DatabaseTrial& databases) const {
+  auto tables = tables_read(databases);
+  if (!value("query").empty()) tables.emplace_back();
+  std::vector<std::string> topics;
+  for (const auto& table : tables) {
+    if (auto topic = topic_of(table)) topics.push_back(std::move(*topic));
+  }
+  return topics;
+}
+
+bool PlacedConnector::reads(const std::string& topic) const {
+  const auto pattern = value("topics.regex");
+  if (pattern.empty()) return std::ranges::count(list_value(value("topics")), topic) > 0;
+  const auto regex = Regex::parse(trimmed_value(pattern));
+  return regex && regex->matches(topic);
+}
+
+std::string PlacedConnector::table_of(const std::string& topic) const {
   connect::JdbcSinkSettings settings;
   if (const auto wanted = value("table.name.format"); !wanted.empty())
     settings.table_name_format = wanted;
-  for (const auto& topic : list_value(value("topics"))) {
-    const auto table = connect::destination_table(settings, topic);
-    if (!table) continue;
-    const auto& own = table->database();
-    tables[topic] = format("{}.{}", own.empty() ? database() : own, table->table);
-  }
+  const auto last = routed(config, topic);
+  if (!last) return {};
+  const auto table = connect::destination_table(settings, *last);
+  if (!table) return {};
+  const auto& own = table->database();
+  return format("{}.{}", own.empty() ? database() : own, table->table);
+}
+
+std::map<std::string, std::string> PlacedConnector::tables_written() const {
+  std::map<std::string, std::string> tables;
+  for (const auto& topic : list_value(value("topics"))) tables[topic] = table_of(topic);
+  for (const auto& topic : matched_topics) tables[topic] = table_of(topic);
   return tables;
 }
 
@@ -69,6 +109,34 @@ PlacedConnector read_connector(const PlacedText& text, const std::string& usual_
                                const std::string& path) {
   const auto read = connect::read_connector_text(text.text, usual_name);
   return {text, path, read.request.name, read.body, read.request.config, read.places};
+}
+
+PlacedConnector posted_connector(const std::string& body) {
+  PlacedConnector connector;
+  connector.body = body;
+  const auto json = connect::parse_json(body);
+  if (!json) return connector;  // told elsewhere
+  std::vector<connect::ConnectorProblem> problems;
+  auto request = connect::read_create_request(*json, problems);
+  connector.name = std::move(request.name);
+  connector.config = std::move(request.config);
+  connector.is_started = request.initial_state.value_or(connect::TargetState::started) ==
+                         connect::TargetState::started;
+  return connector;
+}
+
+void match_topics(std::vector<PlacedConnector>& connectors, std::set<std::string> others,
+                  const DatabaseTrial& databases) {
+  for (auto& sink : connectors) {
+    if (sink.value("topics.regex").empty()) continue;
+    for (const auto& source : connectors) {
+      if (!source.is_source()) continue;
+      for (auto& topic : source.topics_written(databases)) others.insert(std::move(topic));
+    }
+    for (const auto& topic : others) {
+      if (sink.reads(topic)) sink.matched_topics.push_back(topic);
+    }
+  }
 }
 
 }  // namespace logquake::scenario

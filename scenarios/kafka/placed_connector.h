@@ -3,6 +3,8 @@
 #pragma once
 
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,6 +21,8 @@ struct PlacedConnector {
   std::string body;                           // what is posted to a worker
   std::map<std::string, std::string> config;  // empty where it cannot be read
   std::map<std::string, TextPlace> places;    // of its keys
+  std::vector<std::string> matched_topics{};  // by topics.regex; see match_topics()
+  bool is_started = true;  // of a posted one: its initial_state is neither PAUSED nor STOPPED
 
   /// The key's value; empty where it has none.
   std::string value(const std::string& key) const;
@@ -27,7 +31,17 @@ struct PlacedConnector {
   std::string database() const;
   /// Of a source: those of its database's tables that it reads; empty for a query.
   std::vector<std::string> tables_read(const DatabaseTrial& databases) const;
-  /// Of a sink: the table that each of its topics goes to, "copy.users" for "users".
+  /// Of a source: where the rows of a table go, or without one those of its query; nothing where
+  /// transformations drop them, or nobody can say.
+  std::optional<std::string> topic_of(const std::string& table) const;
+  /// Of a source: that of each table that it reads, or of its query.
+  std::vector<std::string> topics_written(const DatabaseTrial& databases) const;
+  /// Of a sink: whether it is subscribed to the topic.
+  bool reads(const std::string& topic) const;
+  /// Of a sink: where a topic's records go, "copy.users"; empty where transformations drop them, or
+  /// nobody can say.
+  std::string table_of(const std::string& topic) const;
+  /// Of a sink: that of each of its topics.
   std::map<std::string, std::string> tables_written() const;
   /// Adds the problem where the key stands, or at the text's beginning.
   void fail(Problems& problems, const std::string& key, const std::string& message) const;
@@ -41,5 +55,12 @@ struct PlacedConnector {
 /// `usual_name` is for texts that have none.
 PlacedConnector read_connector(const PlacedText& text, const std::string& usual_name,
                                const std::string& path);
+
+/// Of a body as it is posted: it has no places.
+PlacedConnector posted_connector(const std::string& body);
+
+/// Tells the sinks with topics.regex which topics there will be: those of the sources, and `others`.
+void match_topics(std::vector<PlacedConnector>& connectors, std::set<std::string> others,
+                  const DatabaseTrial& databases);
 
 }  // namespace logquake::scenario

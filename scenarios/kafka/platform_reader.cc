@@ -216,8 +216,6 @@ void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
     judge(connector, name, plan.cluster, table.problems());
     plan.operations.connectors.push_back(connector.body);
     plan.operations.names.push_back(connector.name);
-    if (auto tables = connector.tables_written(); !connector.is_source() && !tables.empty())
-      plan.sinks.push_back({connector.name, std::move(tables)});
   }
 }
 

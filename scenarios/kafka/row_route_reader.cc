@@ -52,7 +52,14 @@ RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan) {
                "[[connector]]s, found {}",
                route.from, route.to, source_and_sink, found));
   }
-  return shaped_by(std::move(route), plan.operations.connectors);
+  route = shaped_by(std::move(route), plan.operations.connectors);
+  if (!route.obscured.empty()) {
+    parameters.fail("checker",
+                    format("rows of {} cannot be compared with those of {}: {}; without this "
+                           "[[expect]] the run tells how many records each sink has put",
+                           route.from, route.to, route.obscured));
+  }
+  return route;
 }
 
 }  // namespace logquake::scenario

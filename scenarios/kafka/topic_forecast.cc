@@ -44,7 +44,8 @@ TopicForecast::TopicForecast(const KafkaPlan& plan, const std::vector<PlacedConn
     for (const auto& command : terminal.commands) add_command(command, usual);
   }
   for (const auto& connector : connectors) {
-    if (!connector.value("transforms").empty()) is_complete_ = false;
+    if (const auto dead = connector.value("errors.deadletterqueue.topic.name"); !dead.empty())
+      topics_.try_emplace(dead, ExpectedTopic{.partitions = 1}).first->second.is_written = true;
     if (connector.is_source()) add_source(connector, databases, brokers.num_partitions);
   }
   // Whoever reads a topic that is not there has it made, with the brokers' defaults.
@@ -84,10 +85,10 @@ void TopicForecast::add_command(const kafka::tools::TypedCommand& command,
 
 void TopicForecast::add_source(const PlacedConnector& connector, const DatabaseTrial& databases,
                                std::int32_t default_partitions) {
-  const auto prefix = connector.value("topic.prefix");
-  std::vector<std::string> names;
-  for (const auto& table : connector.tables_read(databases)) names.push_back(prefix + table);
-  if (!connector.value("query").empty()) names.push_back(prefix);  // its rows have no table's name
+  const auto names = connector.topics_written(databases);
+  const bool has_query = !connector.value("query").empty();
+  if (names.size() < (has_query ? 1 : connector.tables_read(databases).size()))
+    is_complete_ = false;
   for (const auto& name : names) {
     auto& topic = topics_[name];
     const auto wanted = connector.value("topic.creation.default.partitions");

@@ -28,8 +28,8 @@ class TopicForecast {
                 const DatabaseTrial& databases);
 
   const std::map<std::string, ExpectedTopic>& topics() const { return topics_; }
-  /// Whether a connector renames topics in a way that no file tells (`transforms`): then others may
-  /// exist too.
+  /// False where a source's `transforms` choose topics by what no file tells: then others may exist
+  /// too.
   bool is_complete() const { return is_complete_; }
 
   /// Nothing, or why "orders-0" is no partition that will exist, with what to write instead.

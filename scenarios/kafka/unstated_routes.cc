@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "models/connect/plugins/connector_request.h"
 #include "scenarios/kafka/placed_connector.h"
+#include "scenarios/kafka/planned_sinks.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -52,13 +52,14 @@ constexpr auto harmless_settings = std::to_array<std::string_view>({"auto.create
                                                                     "timestamp.granularity",
                                                                     "topic.prefix",
                                                                     "topics",
+                                                                    "topics.regex",
                                                                     "trim.sensitive.log",
                                                                     "validate.non.null"});
 
 bool is_harmless(const std::string& name) {
-  constexpr auto families =
-      std::to_array<std::string_view>({"connection.", "errors.log.", "key.converter",
-                                       "topic.creation.default.", "value.converter"});
+  constexpr auto families = std::to_array<std::string_view>(
+      {"connection.", "consumer.override.metadata.max.age.ms", "errors.", "key.converter",
+       "predicates", "transforms", "topic.creation.default.", "value.converter"});
   return std::any_of(families.begin(), families.end(),
                      [&name](std::string_view family) { return name.starts_with(family); }) ||
          std::find(harmless_settings.begin(), harmless_settings.end(), name) !=
@@ -103,18 +104,10 @@ bool keeps_rows_apart(const PlacedConnector& sink, const std::string& key) {
 /// The connectors that run from the start, with settings that do not matter to rows.
 std::vector<PlacedConnector> plain_connectors(const KafkaPlan& plan,
                                               const DatabaseTrial& databases) {
-  std::vector<PlacedConnector> plain;
-  for (const auto& body : plan.operations.connectors) {
-    const auto json = connect::parse_json(body);
-    if (!json) continue;  // told elsewhere
-    std::vector<connect::ConnectorProblem> problems;
-    auto request = connect::read_create_request(*json, problems);
-    const auto state = request.initial_state.value_or(connect::TargetState::started);
-    PlacedConnector connector;
-    connector.config = std::move(request.config);
-    if (state == connect::TargetState::started && is_plain_jdbc(connector, databases))
-      plain.push_back(std::move(connector));
-  }
+  auto plain = posted_connectors(plan, databases);
+  std::erase_if(plain, [&databases](const PlacedConnector& connector) {
+    return !connector.is_started || !is_plain_jdbc(connector, databases);
+  });
   return plain;
 }
 
@@ -127,16 +120,16 @@ std::vector<RowRoute> unstated_routes(const KafkaPlan& plan, const DatabaseTrial
     if (!source.is_source() || !reads_soon(source)) continue;
     for (const auto& table : source.tables_read(databases)) {
       if (plan.sql.empty() && !databases.has_rows(source.database(), table)) continue;
-      const auto topic = source.value("topic.prefix") + table;
+      const auto topic = source.topic_of(table);
       const auto key = key_of(source, table, databases);
       for (const auto& sink : connectors) {
         if (sink.is_source() || key.empty() || !keeps_rows_apart(sink, key)) continue;
-        const auto written = sink.tables_written();
-        const auto found = written.find(topic);
-        if (found == written.end()) continue;
-        routes.push_back(shaped_by(
-            {.from = format("{}.{}", source.database(), table), .to = found->second, .key = key},
-            plan.operations.connectors));
+        if (!topic || !sink.reads(*topic)) continue;
+        auto route = shaped_by({.from = format("{}.{}", source.database(), table),
+                                .to = sink.table_of(*topic),
+                                .key = key},
+                               plan.operations.connectors);
+        if (!route.to.empty() && route.obscured.empty()) routes.push_back(std::move(route));
       }
     }
   }

@@ -11,8 +11,8 @@
 namespace logquake::scenario {
 
 /// From each table that a JDBC source reads, and that has rows or gets some, to where a JDBC sink
-/// writes its topic. Only where one column tells which rows are the same, and no setting changes
-/// rows or holds them back: of others nobody but the user knows what is expected.
+/// writes its topic. Only where one column tells which rows are the same, and no setting makes
+/// other rows of them or holds them back: of others nobody but the user knows what is expected.
 std::vector<RowRoute> unstated_routes(const KafkaPlan& plan, const DatabaseTrial& databases);
 
 /// What sinks write that none of the plan's promises compares, nor `more`.

@@ -6,6 +6,7 @@ add_library(logquake_base
   hash.cc
   properties_text.cc
   ratio.cc
+  regex.cc
   result.cc
   setting_range.cc
   setting_table.cc
@@ -17,7 +18,7 @@ add_library(logquake_base
 add_library(logquake::base ALIAS logquake_base)
 set_target_properties(logquake_base PROPERTIES EXPORT_NAME base)
 logquake_public_headers(logquake_base)
-target_link_libraries(logquake_base PUBLIC fmt::fmt PRIVATE isal logquake::warnings)
+target_link_libraries(logquake_base PUBLIC fmt::fmt PRIVATE isal pcre2-8 logquake::warnings)
 
 logquake_test(base
   SOURCES
@@ -29,6 +30,7 @@ logquake_test(base
     index_test.cc
     properties_text_test.cc
     ratio_test.cc
+    regex_test.cc
     ring_test.cc
     setting_table_test.cc
     setting_values_test.cc

@@ -103,9 +103,11 @@ class SourceTask {
 struct SinkTaskContext : TaskContext {
   /// After a retriable error: when to deliver the batch again (SinkTaskContext.timeout).
   Duration retry_after{};
-  /// There is an errant-record reporter (C-ERR-2). The first record that is reported fails the
-  /// task.
+  /// There is an errant-record reporter (C-ERR-2).
   bool has_reporter = false;
+  /// Hands it a record of the batch that cannot be written. May block. Errors: connect, where
+  /// nothing is tolerated, as without this function.
+  std::function<Status(const SinkRecord&, const Error&)> report{};
 };
 
 class SinkTask {

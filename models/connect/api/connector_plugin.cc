@@ -1,5 +1,8 @@
 #include "models/connect/api/connector_plugin.h"
 
+#include <set>
+#include <utility>
+
 #include "models/connect/data/converter.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -27,23 +30,30 @@ std::optional<std::string> converter_complaint(const std::string& name) {
   return format("Class {} could not be found.", name);
 }
 
-/// The transform and predicate chains of KIP-66 and KIP-585 are not modelled yet.
+ConfigKey aliases_key(std::string name) {
+  const auto complaint = [](const std::string& text) -> std::optional<std::string> {
+    const auto aliases = split_list(text);
+    if (std::set(aliases.begin(), aliases.end()).size() == aliases.size()) return std::nullopt;
+    return "Duplicate alias provided.";
+  };
+  return key(std::move(name), list, "").valid(complaint, "each name once");
+}
+
 void add_common(std::vector<ConfigKey>& keys) {
   keys.push_back(required_key("name", string).valid(name_complaint, "text that is not empty"));
   keys.push_back(required_key("connector.class", string));
   keys.push_back(key("tasks.max", int32, "1").at_least(1));
-  const std::string converters =
-      "JsonConverter, StringConverter or ByteArrayConverter by its full class name";
+  const std::string converters = "one of Kafka's own, such as JsonConverter or StringConverter";
   keys.push_back(key("key.converter", klass, std::nullopt).valid(converter_complaint, converters));
   keys.push_back(
       key("value.converter", klass, std::nullopt).valid(converter_complaint, converters));
   keys.push_back(key("header.converter", klass, std::nullopt));
-  keys.push_back(key("transforms", list, "").only({""}));
-  keys.push_back(key("predicates", list, "").only({""}));
+  keys.push_back(aliases_key("transforms"));
+  keys.push_back(aliases_key("predicates"));
   keys.push_back(key("config.action.reload", string, "restart").one_of({"none", "restart"}));
   keys.push_back(key("errors.retry.timeout", int64, "0"));
   keys.push_back(key("errors.retry.delay.max.ms", int64, "60000"));
-  keys.push_back(key("errors.tolerance", string, "none").one_of({"none", "all"}).only({"none"}));
+  keys.push_back(key("errors.tolerance", string, "none").one_of({"none", "all"}));
   keys.push_back(key("errors.log.enable", boolean, "false"));
   keys.push_back(key("errors.log.include.messages", boolean, "false"));
 }
@@ -71,8 +81,8 @@ ConfigDefinition common_definition(ConnectorType type) {
     keys.push_back(key("offsets.storage.topic", string, std::nullopt).only({}));
   } else {
     keys.push_back(key("topics", list, ""));
-    keys.push_back(key("topics.regex", string, "").only({""}));
-    keys.push_back(key("errors.deadletterqueue.topic.name", string, "").only({""}));
+    keys.push_back(key("topics.regex", string, "").regex());
+    keys.push_back(key("errors.deadletterqueue.topic.name", string, ""));
     keys.push_back(key("errors.deadletterqueue.topic.replication.factor", int16, "3"));
     keys.push_back(key("errors.deadletterqueue.context.headers.enable", boolean, "false"));
   }

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "sim/base/format.h"
+#include "sim/base/regex.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -40,6 +41,51 @@ std::optional<std::string> type_complaint(ConfigType type, std::string_view text
 }
 
 bool is_trimmed(ConfigType type) { return type != ConfigType::password; }
+
+std::string invalid_value(std::string_view value, std::string_view name, std::string_view why) {
+  return format("Invalid value {} for configuration {}: {}", value, name, why);
+}
+
+ConfigProblem missing_problem(const ConfigKey& defined, const std::string& prefix) {
+  const std::string name = prefix + defined.name;
+  ConfigProblem problem{
+      name, format("Missing required configuration \"{}\" which has no default value.", name),
+      defined.expected};
+  if (!defined.complaint_of_null.empty())
+    problem.further.push_back(invalid_value("null", defined.name, defined.complaint_of_null));
+  return problem;
+}
+
+std::optional<ConfigProblem> value_problem(const ConfigKey& defined, const std::string& prefix,
+                                           std::string_view written) {
+  const std::string value(is_trimmed(defined.type) ? trimmed_value(written) : written);
+  const auto problem = [&](const std::string& name, const std::string& why) {
+    const std::string shown = defined.type == ConfigType::password ? "[hidden]"
+                              : defined.type == ConfigType::list   ? list_text(split_list(value))
+                                                                   : value;
+    return ConfigProblem{
+        prefix + defined.name,
+        defined.complains_in_own_words ? why : invalid_value(shown, name, why),
+        defined.expected.empty() ? lower_case(name_of(defined.type)) : defined.expected};
+  };
+  if (const auto complaint = type_complaint(defined.type, value)) {
+    auto made = problem(prefix + defined.name, *complaint);
+    if (defined.refuses_null)
+      made.further.push_back(invalid_value("null", defined.name, "Value must be non-null"));
+    return made;
+  }
+  for (const auto& judge : defined.validators) {
+    if (const auto complaint = judge(value)) return problem(defined.name, *complaint);
+  }
+  for (const auto& judge : defined.limits) {
+    const auto limit = judge(value);
+    if (!limit) continue;
+    auto made = problem(prefix + defined.name, *limit);
+    made.is_limit = true;
+    return made;
+  }
+  return std::nullopt;
+}
 
 }  // namespace
 
@@ -117,6 +163,15 @@ ConfigKey ConfigKey::non_empty() && {
   return std::move(*this).valid(check, "text that is not empty");
 }
 
+ConfigKey ConfigKey::regex() && {
+  auto check = [](const std::string& value) -> std::optional<std::string> {
+    const auto expression = Regex::parse(value);
+    if (expression) return std::nullopt;
+    return "Invalid regex: " + expression.error().message;
+  };
+  return std::move(*this).valid(check, "a regular expression");
+}
+
 ConfigKey ConfigKey::only(std::vector<std::string> modelled) && {
   const bool none = modelled.empty() || (modelled.size() == 1 && modelled.front().empty());
   std::string what = none ? "no value" : "one of " + joined(modelled);
@@ -168,49 +223,18 @@ const ConfigKey* ConfigDefinition::find(std::string_view name) const {
 }
 
 std::vector<ConfigProblem> ConfigDefinition::validate(const Properties& properties) const {
+  return validate_behind({}, properties);
+}
+
+std::vector<ConfigProblem> ConfigDefinition::validate_behind(const std::string& prefix,
+                                                             const Properties& properties) const {
   std::vector<ConfigProblem> problems;
   for (const ConfigKey& defined : keys_) {
     const auto at = properties.find(defined.name);
     if (at == properties.end()) {
-      if (defined.required) {
-        problems.push_back(
-            {defined.name,
-             format("Missing required configuration \"{}\" which has no default value.",
-                    defined.name),
-             defined.expected});
-      }
-      continue;
-    }
-    const std::string value(is_trimmed(defined.type) ? trimmed_value(at->second)
-                                                     : std::string_view(at->second));
-    const auto complain = [&](const std::string& why, bool is_limit = false) {
-      const std::string shown = defined.type == ConfigType::password ? "[hidden]"
-                                : defined.type == ConfigType::list   ? list_text(split_list(value))
-                                                                     : value;
-      problems.push_back(
-          {defined.name,
-           format("Invalid value {} for configuration {}: {}", shown, defined.name, why),
-           defined.expected.empty() ? lower_case(name_of(defined.type)) : defined.expected,
-           is_limit});
-    };
-    if (const auto complaint = type_complaint(defined.type, value)) {
-      complain(*complaint);
-      if (defined.refuses_null) {
-        problems.back().further.push_back(format(
-            "Invalid value null for configuration {}: Value must be non-null", defined.name));
-      }
-      continue;
-    }
-    const auto first_complaint = [&value](const auto& judges) -> std::optional<std::string> {
-      for (const auto& judge : judges) {
-        if (auto complaint = judge(value)) return complaint;
-      }
-      return std::nullopt;
-    };
-    if (const auto complaint = first_complaint(defined.validators)) {
-      complain(*complaint);
-    } else if (const auto limit = first_complaint(defined.limits)) {
-      complain(*limit, true);
+      if (defined.required) problems.push_back(missing_problem(defined, prefix));
+    } else if (auto problem = value_problem(defined, prefix, at->second)) {
+      problems.push_back(std::move(*problem));
     }
   }
   return problems;

@@ -47,13 +47,16 @@ struct ConfigKey {
   std::string expected;  // for messages of our own: "at least 1", "one of a, b"
   /// Like validators, for values that are right and that this simulation does not have.
   std::vector<Validator> limits{};
-  bool refuses_null = false;  // a text that is no number is complained about twice
+  bool refuses_null = false;        // a text that is no number is complained about twice
+  std::string complaint_of_null{};  // what its validator says, too, where a required one is missing
+  bool complains_in_own_words = false;  // without "Invalid value … for configuration …"
 
   ConfigKey at_least(std::int64_t minimum) &&;
   ConfigKey one_of(std::vector<std::string> allowed) &&;  // ConfigDef.ValidString
   /// The JDBC connector's own: all letters small or all capital, one form in `allowed`.
   ConfigKey enumerator(std::vector<std::string> allowed) &&;
   ConfigKey non_empty() &&;
+  ConfigKey regex() &&;
   /// Of the real values this simulation has only these.
   ConfigKey only(std::vector<std::string> modelled) &&;
   ConfigKey valid(Validator validator, std::string what) &&;
@@ -99,6 +102,10 @@ class ConfigDefinition {
   const ConfigKey* find(std::string_view name) const;
   /// Every problem, in the order of the keys.
   std::vector<ConfigProblem> validate(const Properties& properties) const;
+  /// The same of settings that stood behind `prefix` in a connector's. Their validators do not know
+  /// that, and name them without it.
+  std::vector<ConfigProblem> validate_behind(const std::string& prefix,
+                                             const Properties& properties) const;
   /// Errors: config, the first problem.
   Result<ParsedConfig> parse(const Properties& properties) const;
 

@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "models/connect/data/number_converter.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -22,24 +23,37 @@ ConfigDefinition json_converter_definition() {
        key("replace.null.with.default", ConfigType::boolean, "true")});
 }
 
+struct KnownConverter {
+  std::string_view package;
+  std::string_view name;
+  SchemaType type;  // of those that convert single numbers
+};
+constexpr std::string_view converters_package = "org.apache.kafka.connect.converters.";
+/// In the order of Converter::Kind.
+constexpr auto known_converters =
+    std::to_array<KnownConverter>({{"org.apache.kafka.connect.json.", "JsonConverter", {}},
+                                   {"org.apache.kafka.connect.storage.", "StringConverter", {}},
+                                   {converters_package, "ByteArrayConverter", {}},
+                                   {converters_package, "ShortConverter", SchemaType::int16},
+                                   {converters_package, "IntegerConverter", SchemaType::int32},
+                                   {converters_package, "LongConverter", SchemaType::int64},
+                                   {converters_package, "FloatConverter", SchemaType::float32},
+                                   {converters_package, "DoubleConverter", SchemaType::float64},
+                                   {converters_package, "BooleanConverter", SchemaType::boolean}});
+
+const KnownConverter& known_converter(Converter::Kind kind) {
+  return known_converters.at(static_cast<std::size_t>(kind));
+}
+
 /// By the class's whole name, its simple one, or that without "Converter".
 std::optional<Converter::Kind> kind_of(std::string_view class_name) {
-  struct Known {
-    std::string_view package;
-    std::string_view name;
-    Converter::Kind kind;
-  };
-  constexpr std::array<Known, 3> all{
-      {{"org.apache.kafka.connect.json.", "JsonConverter", Converter::Kind::json},
-       {"org.apache.kafka.connect.storage.", "StringConverter", Converter::Kind::string},
-       {"org.apache.kafka.connect.converters.", "ByteArrayConverter",
-        Converter::Kind::byte_array}}};
   constexpr std::string_view suffix = "Converter";
-  for (const Known& each : all) {
+  for (const KnownConverter& each : known_converters) {
     const auto short_name = each.name.substr(0, each.name.size() - suffix.size());
     const bool is_whole =
         class_name.starts_with(each.package) && class_name.substr(each.package.size()) == each.name;
-    if (is_whole || class_name == each.name || class_name == short_name) return each.kind;
+    if (is_whole || class_name == each.name || class_name == short_name)
+      return static_cast<Converter::Kind>(&each - known_converters.data());
   }
   return std::nullopt;
 }
@@ -81,6 +95,10 @@ Result<Converter> Converter::from_properties(const Properties& properties, std::
   return Converter(settings);
 }
 
+std::string Converter::class_name() const {
+  return format("{}{}", known_converter(kind_).package, known_converter(kind_).name);
+}
+
 Result<std::optional<Bytes>> Converter::from_connect(const SchemaRef& schema, const Value& value) {
   switch (kind_) {
     case Kind::json: {
@@ -104,8 +122,9 @@ Result<std::optional<Bytes>> Converter::from_connect(const SchemaRef& schema, co
                             value.java_class())};
       }
       return std::optional<Bytes>(*value.bytes());
+    default:
+      return number_bytes(known_converter(kind_).type, {schema, value});
   }
-  return ErrorCode::internal;
 }
 
 Result<SchemaAndValue> Converter::to_connect(const std::optional<Bytes>& bytes) {
@@ -117,8 +136,9 @@ Result<SchemaAndValue> Converter::to_connect(const std::optional<Bytes>& bytes) 
                             bytes ? Value(std::string(text_of(*bytes))) : Value()};
     case Kind::byte_array:
       return SchemaAndValue{make_schema(SchemaType::bytes, true), bytes ? Value(*bytes) : Value()};
+    default:
+      return number_in(known_converter(kind_).type, bytes);
   }
-  return ErrorCode::internal;
 }
 
 }  // namespace logquake::connect

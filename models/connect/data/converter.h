@@ -15,7 +15,17 @@ namespace logquake::connect {
 
 class Converter {
  public:
-  enum class Kind : std::uint8_t { json, string, byte_array };
+  enum class Kind : std::uint8_t {
+    json,
+    string,
+    byte_array,
+    int16,
+    int32,
+    int64,
+    float32,
+    float64,
+    boolean
+  };
 
   /// JsonConverter with the given settings.
   explicit Converter(JsonConverter::Settings settings = {}) : json_(settings) {}
@@ -27,6 +37,7 @@ class Converter {
   static Result<Converter> from_properties(const Properties& properties, std::string_view which);
 
   Kind kind() const { return kind_; }
+  std::string class_name() const;
   /// The record's bytes, or none for null. Errors: data.
   Result<std::optional<Bytes>> from_connect(const SchemaRef& schema, const Value& value);
   Result<SchemaAndValue> to_connect(const std::optional<Bytes>& bytes);

@@ -30,12 +30,28 @@ std::string_view name_of(ErrorCode code) {
       return "org.apache.kafka.common.errors.TimeoutException";
     case ErrorCode::internal:
       return "java.lang.RuntimeException";
+    case ErrorCode::illegal_argument:
+      return "java.lang.IllegalArgumentException";
+    case ErrorCode::null_pointer:
+      return "java.lang.NullPointerException";
+    case ErrorCode::out_of_bounds:
+      return "java.lang.IndexOutOfBoundsException";
+    case ErrorCode::schema_builder:
+      return "org.apache.kafka.connect.errors.SchemaBuilderException";
+    case ErrorCode::sql:
+      return "java.sql.SQLException";
+    case ErrorCode::table_definition:
+      return "io.confluent.connect.jdbc.sink.TableAlterOrCreateException";
   }
   return "java.lang.RuntimeException";
 }
 
 Error connect_error(std::string message) { return {ErrorCode::connect, std::move(message)}; }
 Error data_error(std::string message) { return {ErrorCode::data, std::move(message)}; }
+
+Error tolerance_exceeded(const Error& cause) {
+  return connect_error("Tolerance exceeded in error handler\nCaused by: " + to_string(cause));
+}
 
 std::string to_string(const Error& error) {
   return std::string(name_of(error.code)) + ": " + error.message;

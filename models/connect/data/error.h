@@ -22,6 +22,12 @@ enum class ErrorCode : std::uint8_t {
   method_not_allowed,  // NotAllowedException: 405
   timed_out,           // TimeoutException
   internal,            // anything else: 500
+  illegal_argument,    // IllegalArgumentException
+  null_pointer,        // NullPointerException
+  out_of_bounds,       // IndexOutOfBoundsException
+  schema_builder,      // SchemaBuilderException
+  sql,                 // SQLException
+  table_definition,    // the JDBC sink's TableAlterOrCreateException
 };
 /// The Java class, "org.apache.kafka.connect.errors.DataException".
 std::string_view name_of(ErrorCode code);
@@ -35,6 +41,8 @@ struct Error {
 Error connect_error(std::string message);
 /// A DataException.
 Error data_error(std::string message);
+/// What a task fails with where a record fails and nothing is tolerated (C-ERR-3).
+Error tolerance_exceeded(const Error& cause);
 /// As a stack trace begins: "org.apache.kafka.connect.errors.DataException: Invalid bytes field".
 std::string to_string(const Error& error);
 

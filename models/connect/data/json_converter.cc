@@ -1,5 +1,6 @@
 #include "models/connect/data/json_converter.h"
 
+#include "models/connect/data/civil_time.h"
 #include "models/connect/data/json_payload.h"
 #include "models/connect/data/json_schema.h"
 #include "sim/base/format.h"
@@ -54,6 +55,10 @@ Status check_value(const Schema* schema, const Value& value) {
   }();
   if (!fits)
     return data_error(format("Invalid type for {}: {}", name_of(schema->type), value.java_class()));
+  const std::int64_t* time = schema->name == logical::time ? value.integer() : nullptr;
+  if (time != nullptr && (*time < 0 || *time > day_milliseconds))  // C-JSO-64
+    return data_error(
+        "Kafka Connect Time type should not have any date fields set to non-zero values.");
   return {};
 }
 

@@ -1,6 +1,7 @@
 #include "models/connect/data/schema.h"
 
 #include <algorithm>
+#include <array>
 
 #include "models/connect/data/civil_time.h"
 #include "models/connect/data/decimal.h"
@@ -169,6 +170,21 @@ Status Struct::validate() const {
     }
   }
   return {};
+}
+
+std::string_view java_class_of(const SchemaAndValue& data) {
+  if (data.value.is_null()) return "null";
+  if (data.schema == nullptr) return data.value.java_class();
+  const std::string& name = data.schema->name;
+  if (name == logical::decimal) return "java.math.BigDecimal";
+  if (name == logical::date || name == logical::time || name == logical::timestamp)
+    return "java.util.Date";
+  constexpr auto narrow =
+      std::to_array<std::string_view>({"java.lang.Byte", "java.lang.Short", "java.lang.Integer",
+                                       "java.lang.Long", "java.lang.Float"});
+  const auto type = static_cast<std::size_t>(data.schema->type);
+  if (type < narrow.size()) return narrow.at(type);
+  return data.schema->type == SchemaType::bytes ? "[B" : data.value.java_class();
 }
 
 std::string to_text(const SchemaRef& schema, const Value& value) {

@@ -143,6 +143,9 @@ struct SchemaAndValue {
   Value value;
 };
 
+/// The class that holds the value in Java: "java.lang.Integer", "null".
+std::string_view java_class_of(const SchemaAndValue& data);
+
 /// As Java's toString() prints it: "Struct{id=1,user_id=kim}", "[1, 2]".
 std::string to_text(const SchemaRef& schema, const Value& value);
 

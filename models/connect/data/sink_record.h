@@ -4,7 +4,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "models/connect/data/header.h"
 #include "models/connect/data/schema.h"
 #include "sim/trace/fact.h"
 
@@ -20,6 +22,8 @@ struct SinkRecord {
   SchemaRef value_schema;
   Value value;
   sim::EventId delivered{};  // the fact that says that it came: the cause of what is written
+  std::vector<Header> headers{};
+  std::string original_topic{};  // where it was read: a transformation may give it another
 };
 
 }  // namespace logquake::connect

@@ -4,7 +4,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "models/connect/data/header.h"
 #include "models/connect/data/json.h"
 #include "models/connect/data/schema.h"
 #include "sim/trace/fact.h"
@@ -24,6 +26,7 @@ struct SourceRecord {
   Value value;
   std::optional<std::int64_t> timestamp;  // milliseconds since the epoch
   sim::EventId read{};                    // the fact that says that the framework has it
+  std::vector<Header> headers{};
 };
 
 }  // namespace logquake::connect

@@ -35,6 +35,8 @@ class Journey {
   std::string of_value(const std::string& type, const std::string& value, bool is_new) {
     const auto record = read("v " + type, "(default, " + value + ")");
     if (!record.ok()) return fails(record.error());
+    if (const auto bytes = json().from_connect(record->value_schema, record->value); !bytes.ok())
+      return fails(bytes.error());
     const Json envelope = parse_json(written(json(), *record)).value();
     const auto line = [this](const std::string& name, const std::string& text) {
       output_ += name + std::string(8 - name.size(), ' ') + text + "\n";

@@ -13,6 +13,9 @@
 
 namespace logquake::connect {
 
+/// What facts call the table of a source that has a `query` of its own.
+inline constexpr std::string_view own_query = "(query)";
+
 /// The table monitor found another list of tables (C-JSO-10).
 struct TablesListed {
   static constexpr std::string_view kind = "jdbc-source.tables-listed";

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "models/database/values/time_zone.h"
+
 namespace logquake::connect {
 namespace {
 
@@ -22,34 +24,27 @@ std::optional<std::string> topic_prefix_complaint(const std::string& prefix) {
   return std::nullopt;
 }
 
-/// java.util.TimeZone knows the names; which of them mean UTC matters here, and whether another one
-/// is misspelt can only be guessed by its beginning.
-constexpr std::array<std::string_view, 18> utc_names = {
-    "UTC",       "Etc/UTC",       "GMT",       "Etc/GMT",       "UCT",       "Etc/UCT",
-    "Zulu",      "Etc/Zulu",      "GMT0",      "Etc/GMT0",      "Etc/GMT+0", "Etc/GMT-0",
-    "Universal", "Etc/Universal", "Greenwich", "Etc/Greenwich", "Iceland",   "Africa/Abidjan"};
+/// Whether a zone that is not modelled is misspelt can only be guessed by its beginning.
 constexpr std::array<std::string_view, 18> zone_areas = {
     "Africa/",    "America/", "Antarctica/", "Arctic/",  "Asia/",    "Atlantic/",
     "Australia/", "Brazil/",  "Canada/",     "Chile/",   "Etc/",     "Europe/",
     "Indian/",    "Mexico/",  "Mideast/",    "Pacific/", "SystemV/", "US/"};
 
 ConfigKey time_zone_key() {
-  ConfigKey made =
-      key("db.timezone", string, "UTC")
-          .valid(
-              [](const std::string& name) -> std::optional<std::string> {
-                const bool is_area =
-                    std::any_of(zone_areas.begin(), zone_areas.end(),
-                                [&name](std::string_view area) { return name.starts_with(area); });
-                const bool is_utc =
-                    std::find(utc_names.begin(), utc_names.end(), name) != utc_names.end();
-                if (is_area || is_utc) return std::nullopt;
-                return "Invalid time zone identifier";
-              },
-              "UTC");
+  ConfigKey made = key("db.timezone", string, "UTC")
+                       .valid(
+                           [](const std::string& name) -> std::optional<std::string> {
+                             const bool is_area = std::any_of(
+                                 zone_areas.begin(), zone_areas.end(),
+                                 [&name](std::string_view area) { return name.starts_with(area); });
+                             if (is_area || database::TimeZone::named(name)) return std::nullopt;
+                             return "Invalid time zone identifier";
+                           },
+                           "a zone such as UTC or Asia/Seoul");
   made.limits.push_back([](const std::string& name) -> std::optional<std::string> {
-    if (std::find(utc_names.begin(), utc_names.end(), name) != utc_names.end()) return std::nullopt;
-    return "Not modelled by this simulation, where all date-times are read and written in UTC";
+    if (database::TimeZone::named(name)) return std::nullopt;
+    return "Not modelled by this simulation, which has the zones of large cities, and Etc/GMT-14 "
+           "to Etc/GMT+12";
   });
   return made;
 }
@@ -145,7 +140,7 @@ ConfigDefinition jdbc_source_definition() {
   keys.push_back(key("timestamp.initial", int64, std::nullopt));
   keys.push_back(key("timestamp.delay.interval.ms", int64, "0"));
   keys.push_back(key("validate.non.null", boolean, "true"));
-  keys.push_back(key("query", string, "").only({""}));
+  keys.push_back(key("query", string, ""));
   keys.push_back(key("query.suffix", string, ""));
   keys.push_back(key("query.retry.attempts", int32, "-1"));
   keys.push_back(quoting_key());

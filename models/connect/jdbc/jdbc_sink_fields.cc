@@ -216,6 +216,7 @@ Result<JdbcSinkSettings> JdbcSinkSettings::from(const Properties& properties) {
   settings.max_retries = static_cast<int>(config.integer("max.retries"));
   settings.retry_backoff_ms = config.integer("retry.backoff.ms");
   settings.delete_enabled = config.flag("delete.enabled");
+  settings.zone = database::TimeZone::named(config.text("db.timezone")).value_or(settings.zone);
   settings.auto_create = config.flag("auto.create");
   settings.auto_evolve = config.flag("auto.evolve");
   if (settings.delete_enabled && settings.pk_mode != PrimaryKeyMode::record_key) {

@@ -10,6 +10,7 @@
 #include "models/connect/data/config_definition.h"
 #include "models/connect/data/sink_record.h"
 #include "models/connect/jdbc/table_id.h"
+#include "models/database/values/time_zone.h"
 
 namespace logquake::connect {
 
@@ -38,6 +39,7 @@ struct JdbcSinkSettings {
   bool delete_enabled = false;
   bool auto_create = false;
   bool auto_evolve = false;
+  database::TimeZone zone{};
 
   /// Errors: config.
   static Result<JdbcSinkSettings> from(const Properties& properties);

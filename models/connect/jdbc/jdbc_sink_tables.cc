@@ -9,9 +9,7 @@ namespace logquake::connect {
 namespace {
 
 WriteError table_error(std::string message) {
-  return {WriteError::Code::table,
-          Error{ErrorCode::connect, "TableAlterOrCreateException: " + std::move(message)},
-          {}};
+  return {WriteError::Code::table, Error{ErrorCode::table_definition, std::move(message)}, {}};
 }
 
 }  // namespace

@@ -8,8 +8,8 @@
 namespace logquake::connect {
 namespace {
 
-std::string exception_chain(const database::SqlError& error) {
-  return "java.sql.SQLException: Exception chain:\n" + sql_exception_text(error) + "\n";
+Error exception_chain(const database::SqlError& error) {
+  return {ErrorCode::sql, "Exception chain:\n" + sql_exception_text(error) + "\n"};
 }
 
 }  // namespace
@@ -45,7 +45,7 @@ Status JdbcSinkTask::put(const std::vector<SinkRecord>& records) {
     return {};
   }
   if (error.code == WriteError::Code::table) return error.cause;
-  if (is_final) return Error{ErrorCode::connect, exception_chain(error.sql)};
+  if (is_final) return connect_error(to_string(exception_chain(error.sql)));
   writer_->reset();
   --remaining_retries_;
   context_.retry_after = std::chrono::milliseconds(settings_.retry_backoff_ms);
@@ -57,7 +57,7 @@ Status JdbcSinkTask::put(const std::vector<SinkRecord>& records) {
   fact.backoff = context_.retry_after;
   fact.remaining = remaining_retries_;
   context_.node.record(fact);
-  return Error{ErrorCode::retriable, exception_chain(error.sql)};
+  return Error{ErrorCode::retriable, to_string(exception_chain(error.sql))};
 }
 
 // C-JSI-51: each record in a transaction of its own, so that what stands before the bad one stays.
@@ -68,10 +68,11 @@ Status JdbcSinkTask::write_one_by_one(const std::vector<SinkRecord>& records) {
     if (written.ok()) continue;
     const WriteError& error = written.error();
     if (error.code == WriteError::Code::other) return error.cause;
-    return Error{ErrorCode::connect,
-                 "Tolerance exceeded in error handler\nCaused by: " +
-                     (error.code == WriteError::Code::sql ? exception_chain(error.sql)
-                                                          : to_string(error.cause))};
+    const Error cause =
+        error.code == WriteError::Code::sql ? exception_chain(error.sql) : error.cause;
+    if (!context_.report) return tolerance_exceeded(cause);
+    if (auto reported = context_.report(record, cause); !reported.ok()) return reported;
+    writer_->reset();
   }
   return {};
 }

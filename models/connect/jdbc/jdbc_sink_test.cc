@@ -69,7 +69,7 @@ TEST(JdbcSink, FailsAtOnceForAMissingTableThatItMayNotCreate) {
     const auto put = sink.task.put({record(1, "a")});
 
     ASSERT_FALSE(put.ok());
-    EXPECT_EQ(put.error().code, ErrorCode::connect);
+    EXPECT_EQ(put.error().code, ErrorCode::table_definition);
     EXPECT_NE(put.error().message.find("Table \"t\" is missing and auto-creation is disabled"),
               std::string::npos);
   });

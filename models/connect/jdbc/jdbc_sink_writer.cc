@@ -196,7 +196,8 @@ Written JdbcSinkWriter::flush(database::DatabaseClient& client, TableBuffer& buf
       std::vector<database::Value> parameters;
       for (const std::string& column : is_delete ? buffer.fields.keys : buffer.columns) {
         const auto bound = column_of(settings_, buffer.fields, *record, column);
-        auto parameter = parameter_of(*bound.schema, bound.value);
+        auto parameter =
+            parameter_of(*bound.schema, shown_in_zone(*bound.schema, bound.value, settings_.zone));
         if (!parameter.ok()) return WriteError::of(parameter.error());
         parameters.push_back(std::move(parameter).value());
       }

@@ -3,6 +3,7 @@
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/jdbc/jdbc_settings.h"
+#include "models/connect/jdbc/jdbc_validation.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -39,6 +40,10 @@ Status JdbcSourceConnector::start(const Properties& properties) {
   if (!whitelist_.empty() && !blacklist_.empty()) {
     return Error{ErrorCode::connect, "table.whitelist and table.blacklist are exclusive."};
   }
+  has_query_ = !config.text("query").empty();
+  if (has_query_ && !(whitelist_.empty() && blacklist_.empty()))
+    return connect_error(std::string(query_beside_tables));
+  if (has_query_) return {};
   monitor_runs_ = true;
   context_.node.spawn("table monitor of " + context_.name, [this] { monitor_tables(); });
   return {};
@@ -96,6 +101,11 @@ Result<bool> JdbcSourceConnector::update_tables() {
 }
 
 Result<std::vector<Properties>> JdbcSourceConnector::task_configs(int max_tasks) {
+  if (has_query_) {  // C-JSO-11
+    Properties only = properties_;
+    only["tables"] = "";
+    return std::vector{only};
+  }
   changed_.wait_until([this] { return tables_.has_value() || !monitor_runs_; }, startup_limit_);
   std::vector<Properties> configs;
   if (!tables_) return configs;  // C-JSO-12

@@ -35,6 +35,7 @@ class JdbcSourceConnector : public Connector {
   std::optional<std::vector<TableId>> tables_;  // nothing before the first listing
   StopFlag stop_monitor_;
   sim::Signal changed_;  // tables_ or monitor_runs_
+  bool has_query_ = false;
   bool monitor_runs_ = false;
 };
 

@@ -14,6 +14,30 @@ bool is_listed(const std::vector<std::string>& list, const TableId& id) {
   });
 }
 
+/// `qualifier` stands before each column.
+std::string bounded(std::string text, const std::string& qualifier, const QueryBounds& bounds,
+                    std::string_view suffix) {
+  const auto qualified = [&qualifier](const std::string& column) {
+    return qualifier + connect::quoted(column);
+  };
+  std::string stamp;
+  for (const std::string& column : bounds.timestamps)
+    stamp += (stamp.empty() ? "" : ",") + qualified(column);
+  if (bounds.timestamps.size() > 1) stamp = "COALESCE(" + stamp + ")";
+  const std::string id = bounds.incrementing.empty() ? "" : qualified(bounds.incrementing);
+
+  if (!stamp.empty() && !id.empty()) {
+    text += format(" WHERE {0} < ? AND (({0} = ? AND {1} > ?) OR {0} > ?) ORDER BY {0},{1} ASC",
+                   stamp, id);
+  } else if (!stamp.empty()) {
+    text += format(" WHERE {0} > ? AND {0} < ? ORDER BY {0} ASC", stamp);
+  } else if (!id.empty()) {
+    text += format(" WHERE {0} > ? ORDER BY {0} ASC", id);
+  }
+  if (!suffix.empty()) text += " " + std::string(suffix);
+  return text;
+}
+
 }  // namespace
 
 std::vector<TableId> filter_tables(const std::vector<TableId>& listed,
@@ -78,26 +102,12 @@ std::string tables_text(const std::vector<TableId>& tables) {
 
 std::string incremental_query_text(const TableId& table, const QueryBounds& bounds,
                                    std::string_view suffix) {
-  const auto qualified = [&table](const std::string& column) {
-    return quoted(table) + "." + connect::quoted(column);
-  };
-  std::string stamp;
-  for (const std::string& column : bounds.timestamps)
-    stamp += (stamp.empty() ? "" : ",") + qualified(column);
-  if (bounds.timestamps.size() > 1) stamp = "COALESCE(" + stamp + ")";
-  const std::string id = bounds.incrementing.empty() ? "" : qualified(bounds.incrementing);
+  return bounded("SELECT * FROM " + quoted(table), quoted(table) + ".", bounds, suffix);
+}
 
-  std::string text = "SELECT * FROM " + quoted(table);
-  if (!stamp.empty() && !id.empty()) {
-    text += format(" WHERE {0} < ? AND (({0} = ? AND {1} > ?) OR {0} > ?) ORDER BY {0},{1} ASC",
-                   stamp, id);
-  } else if (!stamp.empty()) {
-    text += format(" WHERE {0} > ? AND {0} < ? ORDER BY {0} ASC", stamp);
-  } else if (!id.empty()) {
-    text += format(" WHERE {0} > ? ORDER BY {0} ASC", id);
-  }
-  if (!suffix.empty()) text += " " + std::string(suffix);
-  return text;
+std::string own_query_text(std::string_view query, const QueryBounds& bounds,
+                           std::string_view suffix) {
+  return bounded(std::string(query), {}, bounds, suffix);
 }
 
 Json incremental_source_partition(const TableId& table) {

@@ -42,6 +42,10 @@ struct QueryBounds {
 std::string incremental_query_text(const TableId& table, const QueryBounds& bounds,
                                    std::string_view suffix);
 
+/// The same behind a user's own query, whatever that ends with (C-JSO-34).
+std::string own_query_text(std::string_view query, const QueryBounds& bounds,
+                           std::string_view suffix);
+
 /// {"protocol":"1","table":"mydb.users"}.
 Json incremental_source_partition(const TableId& table);
 /// {"table":"users"}: bulk mode's, and the older form of the above (C-JSO-53).

@@ -6,6 +6,7 @@
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/jdbc/jdbc_settings.h"
+#include "models/connect/jdbc/jdbc_validation.h"
 #include "models/connect/probes.h"
 #include "sim/base/format.h"
 
@@ -27,7 +28,8 @@ Status JdbcSourceTask::start(const Properties& properties) {
   }
   const ParsedConfig& config = parsed.value();
   const auto tables = config.list("tables");
-  if (tables.empty()) {
+  settings_.query = config.text("query");
+  if (tables.empty() && settings_.query.empty()) {
     return connect_error(
         "Task is being killed because it was not assigned a table nor a query to execute. If run "
         "in table mode please "
@@ -47,6 +49,7 @@ Status JdbcSourceTask::start(const Properties& properties) {
       std::chrono::milliseconds(config.integer("timestamp.delay.interval.ms"));
   settings_.topic_prefix = config.text("topic.prefix");
   settings_.suffix = config.text("query.suffix");
+  settings_.zone = database::TimeZone::named(config.text("db.timezone")).value_or(settings_.zone);
   settings_.tiny_int_is_bit = url_.tiny_int_is_bit;
   settings_.reads_nothing = context_.node.has(read_nothing);
   if (config.maybe("timestamp.initial")) timestamp_initial_ = config.integer("timestamp.initial");
@@ -63,9 +66,10 @@ Status JdbcSourceTask::start(const Properties& properties) {
   if (settings_.mode == SourceMode::unspecified) return {};
   for (const std::string& table : tables)
     queriers_.push_back({JdbcTableQuerier(parse_table_id(table), settings_)});
+  if (!settings_.query.empty()) queriers_.push_back({JdbcTableQuerier({}, settings_)});
   if (auto loaded = load_offsets(); !loaded.ok()) return loaded;
   for (const Querier& querier : queriers_) {
-    if (!config.flag("validate.non.null")) break;
+    if (!config.flag("validate.non.null") || !settings_.query.empty()) break;
     if (auto valid = validate_non_null(querier.table.table()); !valid.ok()) return valid;
   }
   return {};
@@ -75,7 +79,7 @@ Status JdbcSourceTask::load_offsets() {
   if (settings_.mode == SourceMode::bulk) return {};
   std::vector<Json> partitions;  // the newer form and the older one of each table (C-JSO-53)
   for (const Querier& querier : queriers_) {
-    partitions.push_back(incremental_source_partition(querier.table.table()));
+    partitions.push_back(querier.table.source_partition());
     partitions.push_back(bare_source_partition(querier.table.table()));
   }
   auto stored = context_.stored_offsets(partitions);
@@ -110,7 +114,7 @@ Result<JdbcSourceOffset> JdbcSourceTask::initial_offset() {
     return connect_error("Error while getting initial timestamp from database: " +
                          sql_exception_text(now.error()));
   }
-  return JdbcSourceOffset{std::nullopt, now.value()};
+  return JdbcSourceOffset{std::nullopt, settings_.instant_of(now.value())};
 }
 
 // C-JSO-38.
@@ -161,6 +165,9 @@ JdbcSourceTask::Querier& JdbcSourceTask::head() {
 
 Result<std::vector<SourceRecord>> JdbcSourceTask::poll() {
   if (queriers_.empty()) return Error{ErrorCode::internal, "java.lang.NullPointerException"};
+  if (!settings_.query.empty() && settings_.has_incrementing() &&
+      settings_.incrementing_column.empty())
+    return Error{ErrorCode::null_pointer, std::string(no_table_to_ask)};
   for (Querier& querier : queriers_) querier.empty_results = 0;
   while (!context_.stop.raised()) {
     Querier& querier = head();

@@ -109,6 +109,13 @@ bool JdbcTableQuerier::Settings::has_timestamps() const {
   return mode == SourceMode::timestamp || mode == SourceMode::timestamp_incrementing;
 }
 
+std::int64_t JdbcTableQuerier::Settings::instant_of(std::int64_t reading) const {
+  return reading - zone.offset_of_reading(reading / database::one_second) * database::one_second;
+}
+std::int64_t JdbcTableQuerier::Settings::reading_at(std::int64_t instant) const {
+  return instant + zone.offset_at(instant / database::one_second) * database::one_second;
+}
+
 database::SqlResult<std::int64_t> current_time(database::DatabaseClient& client) {
   const auto now = client.execute("SELECT CURRENT_TIMESTAMP");
   if (!now.ok()) return now.error();
@@ -121,6 +128,13 @@ JdbcTableQuerier::JdbcTableQuerier(TableId table, const Settings& settings)
     : table_(std::move(table)), settings_(settings) {
   if (settings.has_incrementing()) bounds_.incrementing = settings.incrementing_column;
   if (settings.has_timestamps()) bounds_.timestamps = settings.timestamp_columns;
+}
+
+// C-JSO-53.
+Json JdbcTableQuerier::source_partition() const {
+  if (!settings_.query.empty()) return Json::Object{{"query", "query"}};
+  return settings_.mode == SourceMode::bulk ? bare_source_partition(table_)
+                                            : incremental_source_partition(table_);
 }
 
 database::SqlStatus JdbcTableQuerier::find_incrementing_column(database::DatabaseClient& client) {
@@ -146,7 +160,7 @@ database::SqlResult<std::vector<database::Value>> JdbcTableQuerier::parameters(
   if (!now.ok()) return now.error();
   const auto delay =
       std::chrono::duration_cast<std::chrono::microseconds>(settings_.timestamp_delay).count();
-  const auto begin = date_time(offset_.after_microseconds());
+  const auto begin = date_time(settings_.reading_at(offset_.after_microseconds()));
   const auto end = date_time(now.value() - delay);
   if (bounds_.incrementing.empty()) return Values{begin, end};
   return Values{end, begin, id, begin};
@@ -154,7 +168,9 @@ database::SqlResult<std::vector<database::Value>> JdbcTableQuerier::parameters(
 
 database::SqlResult<QueryStarted> JdbcTableQuerier::start_query(database::DatabaseClient& client) {
   if (auto found = find_incrementing_column(client); !found.ok()) return found.error();
-  const std::string text = incremental_query_text(table_, bounds_, settings_.suffix);
+  const std::string text = settings_.query.empty()
+                               ? incremental_query_text(table_, bounds_, settings_.suffix)
+                               : own_query_text(settings_.query, bounds_, settings_.suffix);
   auto bound = parameters(client);
   if (!bound.ok()) return bound.error();
   auto result = client.execute(text, std::move(bound).value());
@@ -166,7 +182,7 @@ database::SqlResult<QueryStarted> JdbcTableQuerier::start_query(database::Databa
   next_row_ = 0;
 
   QueryStarted fact;
-  fact.table = unquoted(table_);
+  fact.table = settings_.query.empty() ? unquoted(table_) : std::string(own_query);
   fact.mode = name_of(settings_.mode);
   fact.after = fact.reached = offset_.after_incrementing();
   fact.rows = static_cast<std::int64_t>(result_->rows.size());
@@ -197,7 +213,7 @@ Result<std::optional<std::int64_t>> JdbcTableQuerier::stamp_of(const database::R
     if (value.is_null()) continue;
     const auto* time = value.as<database::DateTime>();
     if (time == nullptr) return not_a_timestamp(*schema_->fields[*column].schema);
-    if (!time->is_zero()) return std::optional(time->microseconds);
+    if (!time->is_zero()) return std::optional(settings_.instant_of(time->microseconds));
   }
   return std::optional<std::int64_t>();
 }
@@ -229,14 +245,13 @@ Result<SourceRecord> JdbcTableQuerier::take_record() {
   const database::Row& row = result_->rows[next_row_++];
   auto fields = struct_of_row(schema_, row);
   if (!fields.ok()) return fields.error();
+  read_in_zone(*fields, settings_.zone);
   SourceRecord record;
   record.topic = settings_.topic_prefix + table_.table;
   record.value_schema = schema_;
-  if (settings_.mode == SourceMode::bulk) {
-    record.source_partition = bare_source_partition(table_);
-  } else {
+  record.source_partition = source_partition();
+  if (settings_.mode != SourceMode::bulk) {
     if (auto advanced = advance(row, fields.value()); !advanced.ok()) return advanced.error();
-    record.source_partition = incremental_source_partition(table_);
     record.source_offset = offset_.to_json();
   }
   record.value = std::move(fields).value();

@@ -13,6 +13,7 @@
 #include "models/connect/jdbc/jdbc_source_offset.h"
 #include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/database/client/database_client.h"
+#include "models/database/values/time_zone.h"
 
 namespace logquake::connect {
 
@@ -43,14 +44,21 @@ class JdbcTableQuerier {
     std::string suffix;
     bool tiny_int_is_bit = true;
     bool reads_nothing = false;  // the defect
+    std::string query{};         // the user's own, in the place of a table (C-JSO-34)
+    database::TimeZone zone{};   // in which the database's date-times are read
 
     bool has_incrementing() const;
     bool has_timestamps() const;
+    /// Both in microseconds: offsets are instants, and columns are readings of the zone's clocks.
+    std::int64_t instant_of(std::int64_t reading) const;
+    std::int64_t reading_at(std::int64_t instant) const;
   };
   /// `settings` are lent for the querier's life.
   JdbcTableQuerier(TableId table, const Settings& settings);
 
   const TableId& table() const { return table_; }
+  /// Under which its offsets are stored.
+  Json source_partition() const;
   void begin_at(const JdbcSourceOffset& offset) { offset_ = committed_offset_ = offset; }
 
   /// Asks the table for what follows the offset. The answer stays open, with one snapshot, until

@@ -105,15 +105,8 @@ Result<Value> value_of(const Field& field, const database::Value& value) {
     if (date->is_zero()) return Value();  // C-JSO-64
     return Value(java_milliseconds(date->days * day_milliseconds) / day_milliseconds);
   }
-  if (const auto* time = value.as<database::Time>()) {
-    const std::int64_t microseconds = microseconds_of(*time);
-    if (microseconds < 0 || microseconds > day_milliseconds * 1000) {
-      return Error{
-          ErrorCode::data,
-          "Kafka Connect Time type should not have any date fields set to non-zero values."};
-    }
-    return Value(floor_milliseconds(microseconds));
-  }
+  if (const auto* time = value.as<database::Time>())
+    return Value(floor_milliseconds(microseconds_of(*time)));  // a converter may refuse it
   const auto* date_time = value.as<database::DateTime>();
   LOGQUAKE_CHECK(date_time != nullptr, "every kind of SQL value is mapped");
   if (date_time->is_zero()) return Value();
@@ -171,6 +164,27 @@ Result<database::Value> parameter_of(const Schema& schema, const Value& value) {
   if (const auto* bytes = value.bytes())
     return database::Value(database::Binary{std::string(text_of(*bytes))});
   return Error{ErrorCode::data, format("Unsupported source data type: {}", name_of(schema.type))};
+}
+
+void read_in_zone(Struct& row, const database::TimeZone& zone) {
+  for (std::size_t at = 0; at < row.values.size(); ++at) {
+    const std::string& name = row.schema->fields[at].schema->name;
+    const std::int64_t* reading = row.values[at].integer();
+    if (reading != nullptr && (name == logical::timestamp || name == logical::time))
+      row.values[at] = *reading - zone.offset_of_reading(*reading / 1000) * 1000;
+  }
+}
+
+Value shown_in_zone(const Schema& schema, const Value& value, const database::TimeZone& zone) {
+  const std::int64_t* number = value.integer();
+  if (number == nullptr) return value;
+  const auto shown = [&zone](std::int64_t instant) {
+    return instant + zone.offset_at(instant / 1000) * 1000;
+  };
+  if (schema.name == logical::timestamp) return shown(*number);
+  if (schema.name == logical::time) return (shown(*number) + day_milliseconds) % day_milliseconds;
+  if (schema.name != logical::date) return value;
+  return *number - (shown(*number * day_milliseconds) < *number * day_milliseconds ? 1 : 0);
 }
 
 }  // namespace logquake::connect

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "models/connect/data/schema.h"
+#include "models/database/values/time_zone.h"
 #include "models/database/wire/result_set.h"
 
 namespace logquake::connect {
@@ -23,5 +24,11 @@ Result<Struct> struct_of_row(const SchemaRef& schema, const database::Row& row);
 
 /// The parameter to bind for a field's value (C-JSI-43). Errors: data.
 Result<database::Value> parameter_of(const Schema& schema, const Value& value);
+
+/// What was read as if in UTC becomes what it is in `zone`: date-times and times, no dates (C-JSO-58).
+void read_in_zone(Struct& row, const database::TimeZone& zone);
+/// What the zone's clocks show at a value that is written. A date is its midnight in UTC, which west
+/// of Greenwich is the day before (C-JSI-63).
+Value shown_in_zone(const Schema& schema, const Value& value, const database::TimeZone& zone);
 
 }  // namespace logquake::connect

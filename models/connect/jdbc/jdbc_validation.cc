@@ -74,7 +74,17 @@ std::vector<ConfigProblem> jdbc_source_problems(const Properties& config) {
     problems.push_back(late("table.blacklist", "table.whitelist and table.blacklist are exclusive.",
                             "one of table.whitelist and table.blacklist"));
   }
-  const bool is_validated = lower_case(setting_in(config, "validate.non.null")) != "false";
+  const bool has_query = !setting_in(config, "query").empty();
+  for (const std::string list : {"table.whitelist", "table.blacklist"}) {
+    if (has_query && !split_list(setting_in(config, list)).empty())
+      problems.push_back(late(list, std::string(query_beside_tables), "one of query and " + list));
+  }
+  if (has_query && mode.ends_with("incrementing") &&
+      setting_in(config, "incrementing.column.name").empty())
+    problems.push_back(
+        late("query", std::string(no_table_to_ask), "incrementing.column.name beside it"));
+  const bool is_validated =
+      !has_query && lower_case(setting_in(config, "validate.non.null")) != "false";
   const bool has_column = !split_list(setting_in(config, "timestamp.column.name")).empty();
   if (mode.starts_with("timestamp") && is_validated && !has_column) {
     problems.push_back(late("timestamp.column.name",

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "models/connect/api/connector.h"
@@ -12,6 +13,12 @@
 #include "models/connect/data/error.h"
 
 namespace logquake::connect {
+
+/// What a task fails with that is to find the incrementing column of a query by itself.
+inline constexpr std::string_view no_table_to_ask =
+    R"x(Cannot invoke "io.confluent.connect.jdbc.util.TableId.catalogName()" because "this.tableId" is null)x";
+inline constexpr std::string_view query_beside_tables =
+    "query may not be combined with whole-table copying settings.";  // C-JSO-2
 
 std::vector<ConfigProblem> jdbc_source_problems(const Properties& config);
 std::vector<ConfigProblem> jdbc_sink_problems(const Properties& config);

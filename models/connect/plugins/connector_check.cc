@@ -7,6 +7,7 @@
 #include "models/connect/plugins/connector_text.h"
 #include "models/connect/plugins/connector_validation.h"
 #include "models/connect/plugins/plugin_registry.h"
+#include "models/connect/transforms/transform_chain.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
 
@@ -50,10 +51,11 @@ struct Family {
 };
 
 std::vector<Family> families_of(const ConnectorClass& known, const Properties& config) {
-  std::vector<Family> families = {{"producer.override.", {}}, {"consumer.override.", {}},
-                                  {"admin.override.", {}},    {"topic.creation.default.", {}},
-                                  {"header.converter.", {}},  {"transforms.", {}},
-                                  {"predicates.", {}}};
+  std::vector<Family> families = {{"producer.override.", {}},
+                                  {"consumer.override.", {}},
+                                  {"admin.override.", {}},
+                                  {"topic.creation.default.", {}},
+                                  {"header.converter.", {}}};
   if (!known.passed_on.empty()) families.push_back({known.passed_on, {}});
   for (const auto* which : {"key.converter", "value.converter"}) {
     const auto converter = config.find(which);
@@ -68,7 +70,7 @@ std::vector<Family> families_of(const ConnectorClass& known, const Properties& c
 /// Keys that nobody knows: the worker passes over them in silence.
 void check_names(const ConnectorClass& known_class, const Properties& config, Remarks& remarks) {
   const ConfigDefinition definition = definition_of(known_class.plugin);
-  std::vector<std::string> own;
+  std::vector<std::string> own = transform_keys(config);
   for (const ConfigKey& defined : definition.keys()) own.push_back(defined.name);
   const auto families = families_of(known_class, config);
   for (const auto& [key, value] : config) {

@@ -88,13 +88,13 @@ TEST(ConnectorCheck, NamesMissingPartsOfTheDocument) {
 }
 
 TEST(ConnectorCheck, RefusesWhatIsNotModelledByName) {
-  const auto problems =
-      check(changed(source_json, "\"tasks.max\"", "\"query\": \"SELECT 1\", \"tasks.max\""));
+  const auto problems = check(
+      changed(source_json, "\"tasks.max\"", "\"db.timezone\": \"Asia/Thimphu\", \"tasks.max\""));
 
   ASSERT_EQ(problems.size(), 1U);
-  EXPECT_EQ(problems[0].path, "$.config['query']");
+  EXPECT_EQ(problems[0].path, "$.config['db.timezone']");
   EXPECT_TRUE(problems[0].message.starts_with(
-      "Invalid value SELECT 1 for configuration query: Not modelled"));
+      "Invalid value Asia/Thimphu for configuration db.timezone: Not modelled"));
 }
 
 TEST(ConnectorConfig, SpeaksAsTheRealConfigException) {

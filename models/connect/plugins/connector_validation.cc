@@ -9,9 +9,12 @@
 #include "models/client/config_table.h"
 #include "models/connect/data/converter.h"
 #include "models/connect/plugins/plugin_registry.h"
+#include "models/connect/transforms/transform_chain.h"
 #include "sim/base/format.h"
+#include "sim/base/regex.h"
 #include "sim/base/setting_range.h"
 #include "sim/base/setting_table.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::connect {
 namespace {
@@ -43,6 +46,14 @@ void check_group(const Properties& config, std::string_view worker_group,
 void check_dead_letters(const Properties& config, std::vector<ConfigProblem>& problems) {
   const std::string dead = setting_in(config, "errors.deadletterqueue.topic.name");
   const auto topics = split_list(setting_in(config, "topics"));
+  const std::string pattern = setting_in(config, "topics.regex");
+  if (const auto regex = Regex::parse(pattern); !dead.empty() && regex && regex->matches(dead)) {
+    problems.push_back({"topics.regex",
+                        format("The DLQ topic '{}' may not be matched by the regex for the topics "
+                               "('topics.regex={}') consumed by the connector",
+                               dead, pattern),
+                        "a pattern that leaves out " + dead});
+  }
   if (dead.empty() || std::find(topics.begin(), topics.end(), dead) == topics.end()) return;
   problems.push_back({"topics",
                       format("The DLQ topic '{}' may not be included in the list of topics "
@@ -128,6 +139,7 @@ std::vector<ConfigProblem> validate_connector(const ConnectorPlugin& plugin,
   if (known.problems) {
     for (ConfigProblem& problem : known.problems(config)) problems.push_back(std::move(problem));
   }
+  for (ConfigProblem& problem : transform_problems(config)) problems.push_back(std::move(problem));
   check_clients(plugin.type, config, problems);
   check_converters(config, problems);
   if (plugin.type == ConnectorType::source) check_topic_creation(config, problems);
@@ -173,18 +185,20 @@ std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Prop
         name_if_given(key, format("the worker's converter counts where there is no {}", which));
     }
   }
-  name_if_given("header.converter", "records have no headers here");
+  name_if_given("header.converter", "headers are text here, as SimpleHeaderConverter writes them");
   name_if_given("config.action.reload", "no configuration provider is there that could change");
-  name_if_given("errors.retry.timeout", "no converter fails for a while only");
-  name_if_given("errors.retry.delay.max.ms", "no converter fails for a while only");
+  name_if_given("errors.retry.timeout",
+                "no converter and no transformation fails for a while only");
+  name_if_given("errors.retry.delay.max.ms",
+                "no converter and no transformation fails for a while only");
   name_if_given("errors.log.include.messages", "there is no log");
   if (plugin.type == ConnectorType::source) {
     name_if_given("errors.log.enable", "there is no log");
     name_if_given("transaction.boundary", "sources have no transactions here");
-  } else {
-    name_if_given("errors.deadletterqueue.topic.replication.factor",
-                  "no dead-letter queue is there");
-    name_if_given("errors.deadletterqueue.context.headers.enable", "no dead-letter queue is there");
+  } else if (trimmed_value(setting_in(config, "errors.deadletterqueue.topic.name")).empty()) {
+    for (const std::string name : {"topic.replication.factor", "context.headers.enable"})
+      name_if_given("errors.deadletterqueue." + name,
+                    "errors.deadletterqueue.topic.name is not set");
   }
   return idle;
 }

@@ -80,12 +80,11 @@ TEST(ConnectorValidation, AnswersAsTheRealWorkerDid) {
 
 TEST(ConnectorValidation, RefusesByNameWhatIsNotModelled) {
   for (const auto* directive :
-       {"source db.timezone=Asia/Seoul", "source query=select", "source transforms=a",
-        "source table.types=VIEW", "source quote.sql.identifiers=never",
-        "source transaction.isolation.mode=READ_COMMITTED", "source errors.tolerance=all",
+       {"source db.timezone=Asia/Thimphu", "source table.types=VIEW",
+        "source quote.sql.identifiers=never", "source transaction.isolation.mode=READ_COMMITTED",
         "source connection.url=jdbc:mysql://localhost/shop?sessionVariables=a=1",
         "source connection.nullCatalogMeansCurrent=false", "sink table.types=table,view",
-        "sink errors.deadletterqueue.topic.name=dead",
+
         "source producer.override.transactional.id=t", "source exactly.once.support=required",
         "source timestamp.granularity=nanos_long"}) {
     const Properties config = changed(directive);

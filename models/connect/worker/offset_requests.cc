@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "models/client/admin.h"
 #include "models/client/consumer.h"
 #include "models/connect/worker/task_clients.h"
 #include "sim/base/format.h"
@@ -36,22 +37,16 @@ HttpResponse OffsetRequests::show_group(const std::string& connector) {
   const Properties& config = *herder_.fold().connector_config(connector);
   const TaskId reader{connector, 0};
   const TaskClients clients{environment_.config, environment_.bootstrap, reader, config};
-  auto consumer = kafka::Consumer::create(environment_.node, clients.consumer());
-  if (!consumer.ok()) return fail(consumer.error());
-  std::vector<kafka::TopicPartition> partitions;
-  for (const std::string& topic : split_list(setting_in(config, "topics"))) {
-    const auto count = consumer->partitions_for(topic);
-    if (!count.ok()) continue;  // nobody has written to it yet
-    for (std::int32_t i = 0; i < count.value(); ++i) partitions.push_back({topic, i});
-  }
-  const auto committed = consumer->committed(partitions);
+  auto admin = kafka::Admin::create(environment_.node, clients.admin());
+  if (!admin.ok()) return fail(admin.error());
+  const auto committed = admin->group_offsets(clients.consumer().at("group.id"));
   if (!committed.ok()) return fail(committed.error());
   std::vector<PartitionOffset> offsets;
   for (const auto& [partition, offset] : committed.value()) {
     PartitionOffset each;
     each.partition = Json::Object{{"kafka_topic", partition.topic},
                                   {"kafka_partition", static_cast<int>(partition.partition)}};
-    each.offset = Json::Object{{"kafka_offset", offset.offset.value()}};
+    each.offset = Json::Object{{"kafka_offset", offset.value()}};
     offsets.push_back(std::move(each));
   }
   return answer_with(offsets_json(offsets));

@@ -17,17 +17,29 @@ kafka::Config laid_over(kafka::Config config, const Properties& connector,
   return config;
 }
 
+kafka::Config producer_called(const TaskClients& clients, const std::string& client_id) {
+  return laid_over(clients.worker.client_config(clients.bootstrap, client_id,
+                                                {{"acks", "all"},
+                                                 {"max.in.flight.requests.per.connection", "1"},
+                                                 {"delivery.timeout.ms", "2147483647"},
+                                                 {"max.block.ms", "9223372036854775807"},
+                                                 {"enable.idempotence", "false"}},
+                                                "producer."),
+                   clients.connector, "producer.override.");
+}
+
 }  // namespace
 
 kafka::Config TaskClients::producer() const {
-  return laid_over(worker.client_config(bootstrap, format("connector-producer-{}", id),
-                                        {{"acks", "all"},
-                                         {"max.in.flight.requests.per.connection", "1"},
-                                         {"delivery.timeout.ms", "2147483647"},
-                                         {"max.block.ms", "9223372036854775807"},
-                                         {"enable.idempotence", "false"}},
-                                        "producer."),
-                   connector, "producer.override.");
+  return producer_called(*this, format("connector-producer-{}", id));
+}
+
+kafka::Config TaskClients::dead_letter_producer() const {
+  return producer_called(*this, format("connector-dlq-producer-{}", id));
+}
+
+kafka::Config TaskClients::admin() const {
+  return worker.client_config(bootstrap, format("connector-adminclient-{}", id), {}, "admin.");
 }
 
 kafka::Config TaskClients::consumer() const {
@@ -66,8 +78,7 @@ Result<std::optional<TopicCreation>> TaskClients::topic_creation() const {
   const std::string replication(format("{}replication.factor", prefix));
   const std::string partitions(format("{}partitions", prefix));
   TopicCreation creation;
-  creation.admin =
-      worker.client_config(bootstrap, format("connector-adminclient-{}", id), {}, "admin.");
+  creation.admin = admin();
   creation.replication = static_cast<std::int16_t>(parsed->integer(replication));
   creation.partitions = static_cast<std::int32_t>(parsed->integer(partitions));
   for (const auto& [name, value] : connector) {

@@ -39,6 +39,10 @@ struct TaskClients {
   kafka::Config producer() const;
   /// Of a sink task: in the group connect-NAME, from the beginning.
   kafka::Config consumer() const;
+  /// Of a sink task that writes dead letters.
+  kafka::Config dead_letter_producer() const;
+  /// Of whoever makes topics for a task, or asks for its offsets.
+  kafka::Config admin() const;
   /// Errors: config.
   Result<TaskConverters> converters() const;
   /// Nothing where the connector has no such settings or the worker forbids it. Errors: config.

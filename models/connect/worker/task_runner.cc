@@ -84,6 +84,8 @@ Status TaskRunner::run_source(TaskInstance& instance, const ConnectorPlugin& plu
   if (!converters.ok()) return converters.error();
   auto topic_creation = clients.topic_creation();
   if (!topic_creation.ok()) return topic_creation.error();
+  auto transforms = TransformChain::of(clients.connector);
+  if (!transforms.ok()) return transforms.error();
   const WorkerConfig& worker = environment_.config;
   const auto task = std::make_unique<WorkerSourceTask>(
       environment_.node,
@@ -97,7 +99,9 @@ Status TaskRunner::run_source(TaskInstance& instance, const ConnectorPlugin& plu
                                  .offset_flush_interval = worker.offset_flush_interval,
                                  .offset_flush_timeout = worker.offset_flush_timeout,
                                  .key_converter = std::move(converters->key),
-                                 .value_converter = std::move(converters->value)},
+                                 .value_converter = std::move(converters->value),
+                                 .transforms = std::move(transforms).value(),
+                                 .errors = ErrorSettings::of(clients.connector)},
       control_of(instance, ConnectorType::source), offsets_);
   instance.cancel = [&task] { task->cancel(); };
   const Status status = task->run();
@@ -109,6 +113,8 @@ Status TaskRunner::run_sink(TaskInstance& instance, const ConnectorPlugin& plugi
                             const TaskClients& clients) {
   auto converters = clients.converters();
   if (!converters.ok()) return converters.error();
+  auto transforms = TransformChain::of(clients.connector);
+  if (!transforms.ok()) return transforms.error();
   const auto task = std::make_unique<WorkerSinkTask>(
       environment_.node,
       WorkerSinkTask::Settings{.id = instance.id,
@@ -120,7 +126,10 @@ Status TaskRunner::run_sink(TaskInstance& instance, const ConnectorPlugin& plugi
                                .driver = environment_.driver,
                                .offset_flush_interval = environment_.config.offset_flush_interval,
                                .key_converter = std::move(converters->key),
-                               .value_converter = std::move(converters->value)},
+                               .value_converter = std::move(converters->value),
+                               .transforms = std::move(transforms).value(),
+                               .dead_letter_admin = clients.admin(),
+                               .dead_letter_producer = clients.dead_letter_producer()},
       control_of(instance, ConnectorType::sink));
   return task->run();
 }

@@ -110,8 +110,8 @@ void check_converter_class(SettingsReport& report, const PropertiesText& text,
   if (Converter::from_properties({{key, name}}, key).ok()) return;
   report.problems.push_back(
       {Kind::unfit, key, entry->value_place,
-       format("Class {} could not be found. Here are JsonConverter, StringConverter and "
-              "ByteArrayConverter",
+       format("Class {} could not be found. Here are the converters that come with Kafka, such as "
+              "JsonConverter and StringConverter",
               name),
        name});
 }

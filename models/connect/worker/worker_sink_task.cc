@@ -7,6 +7,7 @@
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/probes.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::connect {
 namespace {
@@ -14,25 +15,61 @@ namespace {
 // Chosen, in place of wakeup(): how late a stop, a pause or a resumption may be noticed in poll.
 constexpr Duration longest_poll = 1s;
 
+kafka::TopicPartition partition_read(const SinkRecord& record) {
+  return {record.original_topic, record.kafka_partition};
+}
+
 }  // namespace
 
 WorkerSinkTask::WorkerSinkTask(sim::Node& node, Settings settings, TaskControl control)
     : node_(node),
       settings_(std::move(settings)),
       control_(std::move(control)),
-      mistakes_{.commits_before_put = node.has(commit_sink_offsets_before_put)},
+      mistakes_{.commits_before_put = node.has(commit_sink_offsets_before_put),
+                .tolerates_always = node.has(tolerate_always),
+                .forgets_dead_letters = node.has(forget_dead_letters),
+                .commits_before_dead_letters = node.has(commit_before_dead_letters)},
+      errors_(ErrorSettings::of(settings_.config)),
       context_{{node, settings_.id, settings_.resolve, settings_.driver, control_.stop}, {}} {
-  const auto errors = ConfigDefinition({key("errors.log.enable", ConfigType::boolean, "false")})
-                          .parse(settings_.config);
-  context_.has_reporter = errors.ok() && errors->flag("errors.log.enable");  // C-ERR-2
+  context_.has_reporter = errors_.has_reporter();
+  context_.report = [this](const SinkRecord& record, const Error& error) {
+    return report(record, error);
+  };
 }
 
 Status WorkerSinkTask::run() {
+  if (auto opened = open_dead_letters(); !opened.ok()) return opened;
   if (!control_.wait_to_start(longest_poll)) return {};
   auto consumer = kafka::Consumer::create(node_, settings_.consumer);
   if (!consumer.ok()) return Error{ErrorCode::config, consumer.error().message};
   consumer_.emplace(std::move(consumer).value());
   const auto task = make_sink_task(settings_.plugin, context_);
+  if (auto subscribed = subscribe(); !subscribed.ok()) return subscribed;
+  if (auto started = task->start(settings_.config); !started.ok()) {
+    task->stop();
+    return started;
+  }
+  reported_paused_ = control_.paused;
+  if (!control_.stop.raised()) control_.on_started();
+  next_commit_ = node_.now() + settings_.offset_flush_interval;
+  const Status status = execute(*task);
+  if (!control_.cancelled) commit(true);
+  task->stop();
+  consumer_->close();
+  if (dead_letters_) dead_letters_->close();
+  return status;
+}
+
+Status WorkerSinkTask::open_dead_letters() {
+  if (errors_.dead_letter_topic.empty()) return {};
+  auto opened = DeadLetters::open(node_, settings_.id, errors_, settings_.dead_letter_admin,
+                                  settings_.dead_letter_producer);
+  if (!opened.ok()) return opened.error();
+  dead_letters_.emplace(std::move(opened).value());
+  return {};
+}
+
+Status WorkerSinkTask::subscribe() {
   kafka::RebalanceListener listener;
   listener.on_assigned = [this](const std::vector<kafka::TopicPartition>& partitions) {
     SinkPartitionsAssigned fact;
@@ -48,22 +85,12 @@ Status WorkerSinkTask::run() {
   listener.on_lost = [this](const std::vector<kafka::TopicPartition>& partitions) {
     on_revoked(partitions, true);
   };
-  if (auto subscribed = consumer_->subscribe(settings_.topics, std::move(listener));
-      !subscribed.ok()) {
-    return Error{ErrorCode::connect, to_string(subscribed.error())};
-  }
-  if (auto started = task->start(settings_.config); !started.ok()) {
-    task->stop();
-    return started;
-  }
-  reported_paused_ = control_.paused;
-  if (!control_.stop.raised()) control_.on_started();
-  next_commit_ = node_.now() + settings_.offset_flush_interval;
-  const Status status = execute(*task);
-  if (!control_.cancelled) commit(true);
-  task->stop();
-  consumer_->close();
-  return status;
+  const std::string pattern(trimmed_value(setting_in(settings_.config, "topics.regex")));
+  const auto subscribed = pattern.empty()
+                              ? consumer_->subscribe(settings_.topics, std::move(listener))
+                              : consumer_->subscribe_matching(pattern, std::move(listener));
+  if (!subscribed.ok()) return Error{ErrorCode::connect, to_string(subscribed.error())};
+  return {};
 }
 
 Status WorkerSinkTask::execute(SinkTask& task) {
@@ -73,6 +100,7 @@ Status WorkerSinkTask::execute(SinkTask& task) {
       next_commit_ = node_.now() + settings_.offset_flush_interval;
     }
     follow_pause();
+    if (failure_) return *failure_;
     if (auto polled = poll_once(task); !polled.ok()) return polled;
   }
   return {};
@@ -96,24 +124,20 @@ void WorkerSinkTask::set_partitions_paused(bool paused) {
 Status WorkerSinkTask::poll_once(SinkTask& task) {
   const Instant now = node_.now();
   Duration timeout = std::min(std::max(next_commit_ - now, Duration::zero()), longest_poll);
-  const bool is_redelivery = !batch_.empty();
+  const bool is_redelivery = !consumed_.empty();
   if (is_redelivery) timeout = std::min(timeout, std::max(deliver_again_ - now, Duration::zero()));
-  const auto records = consumer_->poll(timeout);
+  auto records = consumer_->poll(timeout);
   if (!records.ok()) return Error{ErrorCode::connect, to_string(records.error())};
-  LOGQUAKE_CHECK(batch_.empty() || records->empty(), "paused partitions give no records");
+  LOGQUAKE_CHECK(consumed_.empty() || records->empty(), "paused partitions give no records");
   // What was to be delivered again may have been revoked meanwhile.
-  const bool is_left = is_redelivery && !batch_.empty();
-  for (const auto& record : records.value()) {
-    auto converted = convert(record);
-    if (!converted.ok()) {  // C-ERR-3
-      return Error{ErrorCode::connect, "Tolerance exceeded in error handler\nCaused by: " +
-                                           to_string(converted.error())};
-    }
-    batch_.push_back(std::move(converted).value());
+  const bool is_left = is_redelivery && !consumed_.empty();
+  for (auto& record : records.value()) {
+    if (auto converted = convert(record); !converted.ok()) return converted;
     batch_offsets_[record.partition] = {record.offset + 1, record.leader_epoch, {}};
     attempts_ = 0;
+    consumed_.push_back(std::move(record));
   }
-  if (batch_.empty() || (is_left && node_.now() < deliver_again_)) return {};
+  if (consumed_.empty() || (is_left && node_.now() < deliver_again_)) return {};
   if (mistakes_.commits_before_put && !is_left) {
     for (const auto& [partition, offset] : batch_offsets_) current_[partition] = offset;
     commit(false);
@@ -121,34 +145,93 @@ Status WorkerSinkTask::poll_once(SinkTask& task) {
   return deliver(task);
 }
 
-Result<SinkRecord> WorkerSinkTask::convert(const kafka::ConsumerRecord& consumed) {
-  SinkRecord record;
-  record.topic = consumed.partition.topic;
-  record.kafka_partition = consumed.partition.partition;
-  record.kafka_offset = consumed.offset.value();
-  record.delivered = consumed.delivered;
+Status WorkerSinkTask::convert(const kafka::ConsumerRecord& consumed) {
+  const auto fail = [&](std::string stage, const Converter& converter, const Error& error) {
+    return handle(consumed, {std::move(stage), converter.class_name(), error},
+                  converter.class_name());
+  };
+  auto key = settings_.key_converter.to_connect(consumed.record.key);
+  if (!key.ok()) return fail("KEY_CONVERTER", settings_.key_converter, key.error());
+  auto value = settings_.value_converter.to_connect(consumed.record.value);
+  if (!value.ok()) return fail("VALUE_CONVERTER", settings_.value_converter, value.error());
+  ConnectRecord record{.topic = consumed.partition.topic,
+                       .partition = consumed.partition.partition,
+                       .offset = consumed.offset.value(),
+                       .key = std::move(key).value(),
+                       .value = std::move(value).value()};
   if (consumed.record.timestamp != kafka::no_timestamp)
     record.timestamp = consumed.record.timestamp;
-  auto key = settings_.key_converter.to_connect(consumed.record.key);
-  if (!key.ok()) return key.error();
-  auto value = settings_.value_converter.to_connect(consumed.record.value);
-  if (!value.ok()) return value.error();
-  record.key_schema = std::move(key->schema);
-  record.key = std::move(key->value);
-  record.value_schema = std::move(value->schema);
-  record.value = std::move(value->value);
-  return record;
+  for (const auto& [name, bytes] : consumed.record.headers)
+    record.headers.push_back(
+        {name, bytes ? std::optional(std::string(text_of(*bytes))) : std::nullopt});
+  if (const auto stop = settings_.transforms.apply(record)) {
+    if (stop->error)
+      return handle(consumed, {"TRANSFORMATION", stop->class_name, *stop->error}, stop->alias);
+    auto fact = skipped(consumed);
+    fact.stage = "TRANSFORMATION";
+    fact.by = stop->alias;
+    node_.record(fact, consumed.delivered);
+    return {};
+  }
+  batch_.push_back({.topic = std::move(record.topic),
+                    .kafka_partition = consumed.partition.partition,
+                    .kafka_offset = consumed.offset.value(),
+                    .timestamp = record.timestamp,
+                    .key_schema = std::move(record.key.schema),
+                    .key = std::move(record.key.value),
+                    .value_schema = std::move(record.value.schema),
+                    .value = std::move(record.value.value),
+                    .delivered = consumed.delivered,
+                    .headers = std::move(record.headers),
+                    .original_topic = consumed.partition.topic});
+  return {};
+}
+
+SinkRecordSkipped WorkerSinkTask::skipped(const kafka::ConsumerRecord& consumed) const {
+  return {.connector = settings_.id.connector,
+          .task = settings_.id.task,
+          .partition = to_string(consumed.partition),
+          .offset = consumed.offset.value()};
+}
+
+// C-ERR-3 to 5. The dead letter is written also where the task then fails. Commits wait only for
+// those that the connector's own code has reported.
+Status WorkerSinkTask::handle(const kafka::ConsumerRecord& consumed, const RecordFailure& failure,
+                              std::string by) {
+  const bool goes_on = errors_.tolerates || mistakes_.tolerates_always;
+  if (goes_on) {
+    auto fact = skipped(consumed);
+    fact.stage = failure.stage;
+    fact.by = std::move(by);
+    fact.error = to_string(failure.error);
+    fact.has_dead_letter = dead_letters_.has_value();
+    node_.record(fact, consumed.delivered);
+  }
+  if (dead_letters_ && !mistakes_.forgets_dead_letters)
+    dead_letters_->send(consumed, failure, goes_on && failure.stage == "TASK_PUT");
+  return goes_on ? Status() : tolerance_exceeded(failure.error);
+}
+
+Status WorkerSinkTask::report(const SinkRecord& record, const Error& error) {
+  const auto consumed = std::ranges::find_if(consumed_, [&record](const auto& each) {
+    return each.offset.value() == record.kafka_offset && each.partition == partition_read(record);
+  });
+  LOGQUAKE_CHECK(consumed != consumed_.end(),
+                 "a task reports records of the batch that it was given");
+  return handle(*consumed, {"TASK_PUT", "org.apache.kafka.connect.sink.SinkTask", error},
+                simple_name(settings_.plugin.class_name));
 }
 
 Status WorkerSinkTask::deliver(SinkTask& task) {
   ++attempts_;
   // What the batch holds of each Kafka partition, stated before and after.
   std::map<kafka::TopicPartition, SinkPut> parts;
-  for (const SinkRecord& record : batch_) {
-    SinkPut& part = parts[{record.topic, record.kafka_partition}];
-    if (part.records++ == 0) part.first = record.kafka_offset;
-    part.last = record.kafka_offset;
+  for (const kafka::ConsumerRecord& record : consumed_) {
+    const auto [part, is_new] = parts.try_emplace(record.partition);
+    if (is_new) part->second.first = record.offset.value();
+    part->second.last = record.offset.value();
   }
+  for (const SinkRecord& record : batch_) ++parts[partition_read(record)].records;
   for (auto& [partition, part] : parts) {
     part.connector = settings_.id.connector;
     part.task = settings_.id.task;
@@ -184,6 +267,7 @@ Status WorkerSinkTask::deliver(SinkTask& task) {
   for (const auto& [partition, offset] : batch_offsets_) current_[partition] = offset;
   batch_offsets_.clear();
   batch_.clear();
+  consumed_.clear();
   if (attempts_ > 1) set_partitions_paused(reported_paused_);
   if (!parts.empty()) node_.yield(between_put_and_commit);
   return {};
@@ -192,7 +276,10 @@ Status WorkerSinkTask::deliver(SinkTask& task) {
 // C-SNK-5: in the original the steady commit is asynchronous; here the loop waits for it, and a
 // failure only delays progress in the same way.
 void WorkerSinkTask::commit(bool closing) {
-  if (control_.cancelled) return;
+  if (dead_letters_ && !mistakes_.commits_before_dead_letters && !failure_) {  // C-ERR-5
+    if (const auto written = dead_letters_->await(); !written.ok()) failure_ = written.error();
+  }
+  if (control_.cancelled || failure_) return;
   const auto owned = consumer_->assignment();
   kafka::Offsets changed;
   for (const auto& [partition, offset] : current_) {
@@ -231,8 +318,10 @@ void WorkerSinkTask::on_revoked(const std::vector<kafka::TopicPartition>& partit
     last_committed_.erase(partition);
     batch_offsets_.erase(partition);
     std::erase_if(batch_, [&partition](const SinkRecord& record) {
-      return record.topic == partition.topic && record.kafka_partition == partition.partition;
+      return partition_read(record) == partition;
     });
+    std::erase_if(consumed_,
+                  [&partition](const auto& record) { return record.partition == partition; });
   }
 }
 

@@ -82,8 +82,8 @@ Status WorkerSourceTask::run() {
 }
 
 void WorkerSourceTask::cancel() {
-  if (producer_) producer_->close(Duration::zero());
   shared_->send_failure = Error{ErrorCode::connect, "the task was cancelled"};
+  if (producer_) producer_->close(Duration::zero());
   shared_->acknowledged.notify_all();
 }
 
@@ -161,24 +161,59 @@ Status WorkerSourceTask::ensure_topic(const std::string& topic) {
   return {};
 }
 
-Status WorkerSourceTask::send(const SourceRecord& record) {
-  const auto tolerance_exceeded = [](const Error& cause) {  // C-ERR-3
-    return Error{ErrorCode::connect,
-                 "Tolerance exceeded in error handler\nCaused by: " + to_string(cause)};
+SourceRecordSkipped WorkerSourceTask::skipped(const SourceRecord& record) const {
+  return {.connector = settings_.id.connector,
+          .task = settings_.id.task,
+          .source_partition = to_json_text(record.source_partition),
+          .source_offset = to_json_text(record.source_offset),
+          .value = to_text(record.value_schema, record.value)};
+}
+
+// C-SRC-6: what is skipped here is never submitted, and so never moves the stored offset.
+Result<std::optional<kafka::ProducerRecord>> WorkerSourceTask::convert(const SourceRecord& record) {
+  using Converted = Result<std::optional<kafka::ProducerRecord>>;
+  const auto skip = [&](std::string stage, std::string by, const std::optional<Error>& error) {
+    if (error && !settings_.errors.tolerates) return Converted(tolerance_exceeded(*error));
+    auto fact = skipped(record);
+    fact.stage = std::move(stage);
+    fact.by = std::move(by);
+    if (error) fact.error = to_string(*error);
+    node_.record(fact, record.read);
+    return Converted(std::optional<kafka::ProducerRecord>());
   };
-  auto key = settings_.key_converter.from_connect(record.key_schema, record.key);
-  if (!key.ok()) return tolerance_exceeded(key.error());
-  auto value = settings_.value_converter.from_connect(record.value_schema, record.value);
-  if (!value.ok()) return tolerance_exceeded(value.error());
+  ConnectRecord changed{.topic = record.topic,
+                        .partition = record.kafka_partition,
+                        .timestamp = record.timestamp,
+                        .key = {record.key_schema, record.key},
+                        .value = {record.value_schema, record.value},
+                        .headers = record.headers};
+  if (const auto stop = settings_.transforms.apply(changed))
+    return skip("TRANSFORMATION", stop->alias, stop->error);
+  auto key = settings_.key_converter.from_connect(changed.key.schema, changed.key.value);
+  if (!key.ok()) return skip("KEY_CONVERTER", settings_.key_converter.class_name(), key.error());
+  auto value = settings_.value_converter.from_connect(changed.value.schema, changed.value.value);
+  if (!value.ok())
+    return skip("VALUE_CONVERTER", settings_.value_converter.class_name(), value.error());
+  kafka::ProducerRecord produced{.topic = std::move(changed.topic),
+                                 .partition = changed.partition,
+                                 .timestamp = changed.timestamp,
+                                 .key = std::move(key).value(),
+                                 .value = std::move(value).value()};
+  for (const auto& [name, text] : changed.headers)
+    produced.headers.push_back({name, text ? std::optional(to_bytes(*text)) : std::nullopt});
+  return std::optional(std::move(produced));
+}
 
-  if (auto ensured = ensure_topic(record.topic); !ensured.ok()) return ensured;
-  kafka::ProducerRecord produced;
-  produced.topic = record.topic;
-  produced.partition = record.kafka_partition;
-  produced.timestamp = record.timestamp;
-  produced.key = std::move(key).value();
-  produced.value = std::move(value).value();
+Status WorkerSourceTask::send(const SourceRecord& record) {
+  auto converted = convert(record);
+  if (!converted.ok()) return converted.error();
+  std::optional<kafka::ProducerRecord>& produced = *converted;
+  if (!produced) return {};
+  const std::string topic = produced->topic;
+  if (auto ensured = ensure_topic(topic); !ensured.ok()) return ensured;
 
+  std::optional<SourceRecordSkipped> tolerated;  // what is said if Kafka refuses it
+  if (settings_.errors.tolerates) tolerated = skipped(record);
   RecordProduced done;
   done.connector = settings_.id.connector;
   done.task = settings_.id.task;
@@ -187,13 +222,19 @@ Status WorkerSourceTask::send(const SourceRecord& record) {
   const auto id = shared_->submitted.submit(record.source_partition, record.source_offset);
   node_.set_cause(record.read);
   producer_->send(
-      std::move(produced), [&node = node_, shared = shared_, id, done, topic = record.topic](
-                               const kafka::Outcome<kafka::RecordMetadata>& outcome) mutable {
+      std::move(*produced), [&node = node_, shared = shared_, id, done, topic, tolerated](
+                                const kafka::Outcome<kafka::RecordMetadata>& outcome) mutable {
         if (outcome.ok()) {
           shared->submitted.acknowledge(id);
           done.partition = to_string(outcome->partition);
           done.offset = outcome->offset.value();
           node.record(done);
+        } else if (tolerated && !shared->send_failure) {  // C-SRC-7; a cancelled task has one
+          shared->submitted.acknowledge(id);
+          tolerated->stage = "KAFKA_PRODUCE";
+          tolerated->by = "the producer";
+          tolerated->error = to_string(outcome.error());
+          node.record(*tolerated);
         } else {
           const Error cause{
               ErrorCode::connect,

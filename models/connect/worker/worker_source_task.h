@@ -15,8 +15,11 @@
 #include "models/connect/api/connector.h"
 #include "models/connect/api/connector_plugin.h"
 #include "models/connect/data/converter.h"
+#include "models/connect/facts.h"
 #include "models/connect/stores/offset_store.h"
 #include "models/connect/stores/submitted_records.h"
+#include "models/connect/transforms/transform_chain.h"
+#include "models/connect/worker/error_settings.h"
 #include "models/connect/worker/task_clients.h"
 #include "models/connect/worker/task_control.h"
 
@@ -38,6 +41,8 @@ class WorkerSourceTask {
     Duration offset_flush_timeout = 5s;
     Converter key_converter;
     Converter value_converter;
+    TransformChain transforms{};
+    ErrorSettings errors{};
   };
   WorkerSourceTask(sim::Node& node, Settings settings, TaskControl control, OffsetStore& offsets);
 
@@ -56,6 +61,9 @@ class WorkerSourceTask {
   Status execute(SourceTask& task);
   Status send_batch(const std::vector<SourceRecord>& records);
   Status send(const SourceRecord& record);
+  /// What goes to Kafka; nothing where the record is skipped. Errors: what is not tolerated.
+  Result<std::optional<kafka::ProducerRecord>> convert(const SourceRecord& record);
+  SourceRecordSkipped skipped(const SourceRecord& record) const;
   Status ensure_topic(const std::string& topic);
   void update_committable();
   /// Whether everything committable is stored.

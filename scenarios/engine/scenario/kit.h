@@ -201,6 +201,8 @@ class Setup {
     static_cast<void>(document);
     static_cast<void>(problems);
   }
+  /// By how much the usual `settle` is too short for what these settings make systems wait for.
+  virtual Duration further_settle() const { return {}; }
   /// The checkers that watch every run of this setup, whether asked for or not.
   virtual std::vector<CheckerFactory> checkers() const = 0;
   virtual FaultTargets targets() const = 0;

@@ -52,8 +52,10 @@ class Reader {
     read_swarm();
     if (auto table = root_.table("probes"))
       scenario_.required_probes = read_required_probes(*table, *scenario_.kit);
+    const bool has_settle = root_.has("settle");
     root_.finish();
     if (problems_.empty()) scenario_.setup->finish(problems_);
+    if (!has_settle) scenario_.settle += scenario_.setup->further_settle();
     if (rehearsal_ != Rehearsal::none) {
       Problems found(problems_.file());
       for (const auto& [place, path] : late_steps_) {

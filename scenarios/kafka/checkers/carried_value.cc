@@ -175,7 +175,7 @@ Arrival compare(const Moment& sent, const Moment& found, bool shifts_times) {
                                         ? "times arrive with milliseconds: Connect has no more"
                                         : "times arrive with as many digits as the column has"}};
   }
-  const auto shift = found.micros - kept;
+  const auto shift = found.micros - kept;  // of a time of day it may be round the clock
   if (shifts_times && shift % quarter_of_an_hour == 0 &&
       std::abs(shift / quarter_of_an_hour) <= widest) {
     return {true, Limit{"C-JSI-63", is_cut ? "date-times are shifted by the difference of the time "
@@ -204,6 +204,10 @@ Arrival arrival_of(const std::optional<std::string>& sent, const std::optional<s
     if (without_sign && found_moment && compare(*without_sign, *found_moment, false).is_own)
       return {true, Limit{"C-JSO-64", "a TIME less than an hour below zero loses its sign"}};
   }
+  if (const auto day = day_in(*sent); shifts_times && day && day_in(*found) == *day - 1)
+    return {true,
+            Limit{"C-JSI-63",
+                  "dates arrive as the day before: the sink's db.timezone is west of Greenwich"}};
   // YEAR travels as the first of January.
   if (sent->size() == 4 && *found == *sent + "-01-01" && number_in(*sent))
     return {true, Limit{"C-JSO-63", "a YEAR arrives as its first of January"}};

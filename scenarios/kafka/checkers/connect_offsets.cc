@@ -41,6 +41,12 @@ class SourceOffsetsAreCovered : public Checker {
         each.is_acknowledged =
             each.is_acknowledged || (each.offset == record->offset && each.value == record->value);
       }
+    } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>()) {
+      // Whether it may is for no-silent-drop to say.
+      for (Read& each : reads_[{skipped->connector, skipped->source_partition}]) {
+        each.is_acknowledged = each.is_acknowledged || (each.offset == skipped->source_offset &&
+                                                        each.value == skipped->value);
+      }
     } else if (const auto* committed = event.as<connect::SourceOffsetsCommitted>()) {
       commit(*committed, findings);
     }

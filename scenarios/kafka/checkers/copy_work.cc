@@ -19,7 +19,10 @@ void CopyWork::on_fact(const sim::TraceEvent& event) {
     tasks_[{started->connector, started->task}] = {};
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
     ++sources_[query->connector].queries;
-    tasks_[{query->connector, query->task}].answered = query->rows;
+    auto& task = tasks_[{query->connector, query->task}];
+    task.answered = query->rows;
+    task.has_query = query->table == connect::own_query;
+    task.is_outdated = false;
     seen_[query->table] = query->seen_commit;
   } else if (const auto* read = event.as<connect::RecordRead>()) {
     ++sources_[read->connector].records;
@@ -28,7 +31,14 @@ void CopyWork::on_fact(const sim::TraceEvent& event) {
     ++task.unsent;
   } else if (const auto* produced = event.as<connect::RecordProduced>()) {
     --tasks_[{produced->connector, produced->task}].unsent;
+  } else if (const auto* unsent = event.as<connect::SourceRecordSkipped>()) {
+    --tasks_[{unsent->connector, unsent->task}].unsent;
+  } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
+    if (skipped->has_dead_letter) ++tasks_[{skipped->connector, skipped->task}].letters;
+  } else if (const auto* letter = event.as<connect::DeadLetterAnswered>()) {
+    --tasks_[{letter->connector, letter->task}].letters;
   } else if (const auto* written = event.as<connect::SinkRowsWritten>()) {
+    copies_.insert(written->table);
     rows_[written->connector] += written->records - written->without_row;
   }
 }
@@ -36,6 +46,8 @@ void CopyWork::on_fact(const sim::TraceEvent& event) {
 void CopyWork::change(const std::string& table, std::int64_t commit) {
   auto& last = committed_[table];
   last = std::max(last, commit);
+  if (copies_.contains(table)) return;
+  for (auto& [id, task] : tasks_) task.is_outdated = task.has_query;
 }
 
 std::int64_t CopyWork::rows_of(const std::string& sink) const {
@@ -60,8 +72,12 @@ bool CopyWork::is_reading() const {
          std::any_of(sources_.begin(), sources_.end(),
                      [](const auto& entry) { return entry.second.queries == 0; }) ||
          std::any_of(tasks_.begin(), tasks_.end(), [](const auto& entry) {
-           return entry.second.answered > 0 || entry.second.unsent > 0;
+           return entry.second.answered > 0 || entry.second.unsent > 0 || entry.second.is_outdated;
          });
+}
+
+bool CopyWork::has_open_letters() const {
+  return std::ranges::any_of(tasks_, [](const auto& entry) { return entry.second.letters > 0; });
 }
 
 }  // namespace logquake::scenario

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -27,11 +28,16 @@ class CopyWork {
   /// Whether a source has yet to ask for what was committed last in a table that it reads, or to
   /// bring to Kafka what it was answered.
   bool is_reading() const;
+  /// Whether a sink has gone on without a record whose dead letter Kafka has yet to answer.
+  bool has_open_letters() const;
 
  private:
   struct Task {
     std::int64_t answered = 0;  // rows of its last query that it has not returned yet
     std::int64_t unsent = 0;    // records that Kafka has not acknowledged
+    std::int64_t letters = 0;   // dead letters, likewise
+    bool is_outdated = false;   // it has a query of its own, and a load has written since
+    bool has_query = false;
   };
   struct Source {
     std::int64_t records = 0;
@@ -42,6 +48,7 @@ class CopyWork {
   std::map<std::string, std::int64_t> rows_;       // by sink
   std::map<std::string, std::int64_t> committed_;  // the last change, by table
   std::map<std::string, std::int64_t> seen_;       // up to which commit, by table that is read
+  std::set<std::string> copies_;                   // tables that sinks write
   std::map<std::string, Source> sources_;
   std::map<std::pair<std::string, std::int32_t>, Task> tasks_;
 };

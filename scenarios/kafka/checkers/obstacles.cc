@@ -86,6 +86,10 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
         Obstacle{format("the sink {} changes only rows that are there already (insert.mode=update)",
                         written->connector),
                  {event.id}};
+  } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
+    connectors_[skipped->connector].skips = Obstacle{skipped->sentence(), {event.id}};
+  } else if (const auto* dropped = event.as<connect::SourceRecordSkipped>()) {
+    connectors_[dropped->connector].skips = Obstacle{dropped->sentence(), {event.id}};
   } else if (const auto* failed = event.as<connect::TaskFailed>()) {
     troubled(failed->connector,
              format("task {}-{} is FAILED: {}", failed->connector, failed->task, failed->reason));
@@ -252,11 +256,18 @@ std::optional<Obstacle> Obstacles::of_sink(const std::string& topic) const {
   if (auto known = of_connector("sink", topic)) return known;
   for (const auto& [name, connector] : connectors_) {
     if (connector.adds_no_rows && connector.topics.contains(topic)) return connector.adds_no_rows;
+    if (connector.skips && connector.topics.contains(topic)) return connector.skips;
   }
   return std::nullopt;
 }
 
-std::optional<Obstacle> Obstacles::of_sources() const { return of_connector("source", {}); }
+std::optional<Obstacle> Obstacles::of_sources() const {
+  if (auto known = of_connector("source", {})) return known;
+  for (const auto& [name, connector] : connectors_) {
+    if (connector.skips && connector.type == "source") return connector.skips;
+  }
+  return std::nullopt;
+}
 
 bool Obstacles::lacks_tasks(const std::string& connector) const {
   const auto found = connectors_.find(connector);

@@ -53,6 +53,7 @@ class Obstacles {
     std::optional<Obstacle> lacks_tasks;
     std::optional<Obstacle> silence;
     std::optional<Obstacle> adds_no_rows;
+    std::optional<Obstacle> skips;  // the last record that it went on without
   };
   void end_silence(const sim::TraceEvent& event);
   void on_connect_fact(const sim::TraceEvent& event);

@@ -33,6 +33,7 @@ std::optional<std::vector<Limit>> losses_on(const RowRoute& route, const databas
   for (const auto& column : sent) {
     if (database::same_name(column.column, except) || route.reshaped.contains(column.column))
       continue;
+    if (route.kept && !route.kept->contains(column.column)) continue;
     const auto other = route.renamed.find(column.column);
     const auto* there =
         find_column(found, other == route.renamed.end() ? column.column : other->second);

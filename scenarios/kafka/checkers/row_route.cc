@@ -1,91 +1,172 @@
 #include "scenarios/kafka/checkers/row_route.h"
 
 #include <algorithm>
-#include <string_view>
+#include <utility>
 
-#include "models/connect/jdbc/jdbc_url.h"
-#include "models/connect/plugins/connector_request.h"
+#include "models/connect/jdbc/jdbc_source_query.h"
+#include "models/connect/transforms/transform_chain.h"
+#include "models/connect/transforms/transform_settings.h"
+#include "scenarios/kafka/placed_connector.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
 namespace {
 
-/// The connector's setting, empty where it is not there.
-std::string setting(const connect::Properties& config, const std::string& name) {
-  const auto found = config.find(name);
-  return found == config.end() ? std::string() : found->second;
-}
+/// A connector on the way of the rows, and the topic that their records have when they meet it.
+struct Carrier {
+  const PlacedConnector* connector = nullptr;
+  std::string topic;
+};
 
-std::vector<std::string> list_in(const std::string& text) {
-  std::vector<std::string> items;
-  for (std::size_t at = 0; at <= text.size();) {
-    const auto end = std::min(text.find(',', at), text.size());
-    const auto first = text.find_first_not_of(' ', at);
-    if (first < end)
-      items.push_back(text.substr(first, text.find_last_not_of(' ', end - 1) + 1 - first));
-    at = end + 1;
-  }
-  return items;
-}
+/// Follows the columns of the source through what settings do to them.
+class Shaping {
+ public:
+  explicit Shaping(RowRoute& route) : route_(route) {}
 
-/// "old:new,other:newer".
-std::map<std::string, std::string> pairs_in(const std::string& text) {
-  std::map<std::string, std::string> pairs;
-  for (const auto& item : list_in(text)) {
-    const auto colon = std::min(item.find(':'), item.size());
-    pairs.emplace(item.substr(0, colon),
-                  colon == item.size() ? std::string() : item.substr(colon + 1));
-  }
-  return pairs;
-}
-
-// Source: C-SMT-2.
-void transform(RowRoute& route, const connect::Properties& config, const std::string& name) {
-  const auto of = [&](const char* key) {
-    return setting(config, "transforms." + name + "." + key);
-  };
-  const auto type = of("type");
-  if (type.ends_with("$Key")) return;  // rows are made of values
-  if (type.ends_with("ReplaceField$Value")) {
-    route.renamed.merge(pairs_in(of("renames")));
-    for (const auto* key : {"include", "exclude", "whitelist", "blacklist"})
-      route.drops_columns = route.drops_columns || !of(key).empty();
-  } else if (type.ends_with("ExtractField$Value") || type.find("Filter") != std::string::npos) {
-    route.drops_columns = true;
-  } else if (type.ends_with("$Value")) {
-    for (const auto* key : {"field", "fields"}) {
-      for (auto& field : list_in(of(key))) route.reshaped.insert(std::move(field));
+  void pass(const Carrier& carrier) {
+    const PlacedConnector& connector = *carrier.connector;
+    if (!connector.value("query").empty())
+      route_.obscured = format("{} reads a query of its own", connector.name);
+    if (names_zone(connector)) route_.shifts_times = true;
+    if (connector.is_source()) route_.stamps = list_value(connector.value("timestamp.column.name"));
+    if (const auto chain = connect::TransformChain::of(connector.config)) {
+      const auto course = chain->course_of(carrier.topic);
+      const auto all = list_value(connector.value("transforms"));
+      for (const auto& alias : course.is_certain ? course.aliases : all)
+        transform(connector, alias, course.is_certain);
     }
-    for (const auto& [field, kind] : pairs_in(of("spec"))) route.reshaped.insert(field);
+    keep_only(list_value(connector.value("fields.whitelist")));
   }
-}
 
-bool names_zone(const connect::Properties& config, const connect::JdbcUrl& url) {
-  const auto zone = setting(config, "db.timezone");
-  return (!zone.empty() && zone != "UTC") || url.parameters.find("imezone=") != std::string::npos ||
-         url.parameters.find("imeZone=") != std::string::npos;
+ private:
+  static bool names_zone(const PlacedConnector& connector) {
+    const auto zone = connector.value("db.timezone");
+    const auto url = connector.value("connection.url");
+    return (!zone.empty() && zone != "UTC") || url.find("imezone=") != std::string::npos ||
+           url.find("imeZone=") != std::string::npos;
+  }
+
+  /// The source's column that has this name by now; empty where none has.
+  std::string column_of(const std::string& field) const {
+    for (const auto& [column, name] : route_.renamed) {
+      if (name == field) return column;
+    }
+    return route_.renamed.contains(field) ? std::string() : field;
+  }
+
+  void reshape(const std::string& field) { route_.reshaped.insert(column_of(field)); }
+
+  void keep_only(const std::vector<std::string>& fields) {
+    if (fields.empty()) return;
+    route_.drops_columns = true;
+    std::set<std::string> kept;
+    for (const auto& field : fields) {
+      if (!route_.kept || route_.kept->contains(column_of(field))) kept.insert(column_of(field));
+    }
+    route_.kept = std::move(kept);
+  }
+
+  void rename(const std::vector<std::string>& pairs) {
+    std::map<std::string, std::string> renamed;
+    for (const auto& pair : pairs) {
+      const auto parts = connect::colon_parts(pair);
+      renamed[column_of(parts.front())] = parts.back();
+    }
+    for (auto& [column, name] : renamed) route_.renamed[column] = std::move(name);
+  }
+
+  // Source: C-SMT-2. Rows are made of values: what happens to keys and topics changes none.
+  void transform(const PlacedConnector& connector, const std::string& alias, bool is_certain) {
+    const auto of = [&](const char* key) {
+      return connector.value(format("transforms.{}.{}", alias, key));
+    };
+    const auto is = [type = of("type")](const char* name) {
+      return trimmed_value(type).ends_with(format(".{}$Value", name));
+    };
+    const auto obscure = [&](std::string_view how) {
+      route_.obscured = format("the transformation {} of {} {}", alias, connector.name, how);
+    };
+    std::vector<std::string> dropped;
+    std::vector<std::string> changed;
+    if (is("HoistField") || is("ExtractField")) {
+      obscure("makes records of another shape");
+    } else if (is("ReplaceField")) {
+      dropped = list_value(of("exclude").empty() ? of("blacklist") : of("exclude"));
+      keep_only(list_value(of("include").empty() ? of("whitelist") : of("include")));
+    } else if (is("HeaderFrom") && of("operation") == "move") {
+      dropped = list_value(of("fields"));
+    } else if (is("MaskField")) {
+      changed = list_value(of("fields"));
+    } else if (is("TimestampConverter")) {
+      changed = {of("field")};
+    } else if (is("Cast")) {  // a key that is cast mostly keeps its text
+      for (const auto& pair : list_value(of("spec"))) reshape(connect::colon_parts(pair).front());
+    }
+    if (!dropped.empty()) route_.drops_columns = true;
+    changed.insert(changed.end(), dropped.begin(), dropped.end());
+    for (const auto& field : changed) {
+      if (column_of(field) == route_.key)
+        obscure(format("takes {} away, by which rows are told apart", route_.key));
+      reshape(field);
+    }
+    if (!is("ReplaceField") || of("renames").empty()) return;
+    if (!is_certain && !of("predicate").empty())
+      obscure("renames the columns of some records only");
+    rename(list_value(of("renames")));
+  }
+
+  RowRoute& route_;
+};
+
+/// Each source, followed by its sink, that is seen to bring the rows of the one table to the other.
+std::vector<Carrier> pairs_on(const RowRoute& route,
+                              const std::vector<PlacedConnector>& connectors) {
+  const auto dot = route.from.find('.');
+  const connect::TableId table{route.from.substr(0, dot), "", route.from.substr(dot + 1)};
+  std::vector<Carrier> carriers;
+  for (const auto& source : connectors) {
+    if (!source.is_source() || source.database() != table.database()) continue;
+    if (connect::filter_tables({table}, list_value(source.value("table.whitelist")),
+                               list_value(source.value("table.blacklist")))
+            .empty())
+      continue;
+    const auto name = source.value("query").empty() ? table.table : std::string();
+    const auto topic = source.topic_of(name);
+    for (const auto& sink : connectors) {
+      if (!topic || sink.is_source() || !sink.reads(*topic) || sink.table_of(*topic) != route.to)
+        continue;
+      carriers.push_back({&source, source.value("topic.prefix") + name});
+      carriers.push_back({&sink, *topic});
+    }
+  }
+  return carriers;
 }
 
 }  // namespace
 
 RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors) {
-  const auto database_of = [](const std::string& table) {
-    return table.substr(0, table.find('.'));
+  std::vector<PlacedConnector> posted;
+  for (const auto& body : connectors) posted.push_back(posted_connector(body));
+  auto carriers = pairs_on(route, posted);
+  for (const auto& carrier : carriers) route.carriers.insert(carrier.connector->name);
+  const auto transforms = [](const Carrier& carrier) {
+    return !carrier.connector->value("transforms").empty();
   };
-  for (const auto& text : connectors) {
-    const auto json = connect::parse_json(text);
-    if (!json) continue;  // told elsewhere
-    std::vector<connect::ConnectorProblem> problems;
-    const auto config = connect::read_create_request(*json, problems).config;
-    const auto url = connect::parse_jdbc_url(setting(config, "connection.url"));
-    if (!url) continue;
-    const bool is_source = setting(config, "connector.class").find("Source") != std::string::npos;
-    if (url->database != database_of(is_source ? route.from : route.to)) continue;
-    if (!setting(config, "fields.whitelist").empty() || !setting(config, "query").empty())
-      route.drops_columns = true;
-    if (names_zone(config, *url)) route.shifts_times = true;
-    if (is_source) route.stamps = list_in(setting(config, "timestamp.column.name"));
-    for (const auto& name : list_in(setting(config, "transforms"))) transform(route, config, name);
+  if (carriers.size() > 2 && std::ranges::any_of(carriers, transforms))
+    route.obscured = "they get there in several ways, with transformations";
+  if (carriers.empty()) {
+    for (const auto& connector : posted) {
+      const auto& table = connector.is_source() ? route.from : route.to;
+      const auto dot = table.find('.');
+      if (connector.database() == table.substr(0, dot))
+        carriers.push_back({&connector, connector.value("topic.prefix") + table.substr(dot + 1)});
+    }
+    std::ranges::stable_partition(carriers,
+                                  [](const Carrier& each) { return each.connector->is_source(); });
   }
+  Shaping shaping(route);
+  for (const auto& carrier : carriers) shaping.pass(carrier);
   return route;
 }
 

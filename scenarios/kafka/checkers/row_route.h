@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -24,10 +25,17 @@ struct RowRoute {
   std::vector<std::string> stamps{};
   /// Columns whose values a transformation makes anew: nobody can compare them.
   std::set<std::string> reshaped{};
+  /// The only columns that settings let through; nothing: all.
+  std::optional<std::set<std::string>> kept{};
+  /// The connectors that carry the rows; empty where nobody can say.
+  std::set<std::string> carriers{};
+  /// Why a row of the target cannot be told by one of the source; empty where it can.
+  std::string obscured{};
 };
 
 /// The route as the connectors' settings shape it. Of `connectors`, JSON as posted, those count
-/// that read the database of `from` or write into that of `to`.
+/// that bring `from` to `to`; where no two are seen to, those that read the one's database or write
+/// into the other's.
 RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors);
 
 }  // namespace logquake::scenario

@@ -6,6 +6,7 @@
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/values/schema.h"
 #include "scenarios/kafka/checkers/row_images.h"
+#include "scenarios/kafka/checkers/skip_reasons.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -56,6 +57,12 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
     if (delivered->partition.topic == topic_) skipped_.deliver(*delivered, *history_);
   } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
     note_put(*put);
+  } else if (const auto* unsent = event.as<connect::SourceRecordSkipped>()) {
+    note_skipped(*unsent);
+  } else if (const auto* unwritten = event.as<connect::SinkRecordSkipped>()) {
+    if (is_carrier(unwritten->connector))
+      unwritten_.insert_or_assign({unwritten->partition, unwritten->offset},
+                                  excuse_for(*unwritten));
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
     if (query->table == route_.from) note_query(*query);
   } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
@@ -96,7 +103,7 @@ void RowTracker::note_read(const connect::RecordRead& read) {
   if (partition.find('"' + route_.from + '"') == std::string::npos &&
       partition.find('"' + table + '"') == std::string::npos)
     return;
-  topic_ = read.topic;
+  if (topic_.empty()) topic_ = read.topic;
   const auto key = field_in(read.value, route_.key);
   if (!key) return;
   const Reading next{.number = static_cast<std::int64_t>(reads_.size()) + 1};
@@ -115,6 +122,8 @@ void RowTracker::note_read(const connect::RecordRead& read) {
 void RowTracker::note_produced(const connect::RecordProduced& produced, sim::EventId fact) {
   const auto read = reads_.find({produced.source_partition, produced.source_offset});
   if (read == reads_.end() || read->second.rows.empty()) return;
+  if (!produced.partition.starts_with(topic_ + "-"))
+    topic_ = topic_of(produced.partition);  // routed
   auto& rows = read->second.rows;
   const auto found = rows.front();
   if (rows.size() > 1) rows.pop_front();
@@ -130,6 +139,24 @@ void RowTracker::note_produced(const connect::RecordProduced& produced, sim::Eve
       is_latest(row->second, found.seen_commit) ? row->second.places : row->second.earlier_places;
   places.push_back({produced.partition, offset, epoch, fact, read->second.number});
   row->second.partitions.insert(produced.partition);
+}
+
+bool RowTracker::is_carrier(const std::string& connector) const {
+  return route_.carriers.empty() || route_.carriers.contains(connector);
+}
+
+void RowTracker::note_skipped(const connect::SourceRecordSkipped& skipped) {
+  const auto read = reads_.find({skipped.source_partition, skipped.source_offset});
+  const auto key = field_in(skipped.value, route_.key);
+  if (read == reads_.end() || !key) return;
+  auto& rows = read->second.rows;
+  const auto found = std::ranges::find(rows, *key, &Reading::Row::key);
+  const auto row = source_.find(*key);
+  if (found == rows.end() || row == source_.end()) return;
+  --row->second.unanswered;
+  if (is_carrier(skipped.connector) && is_latest(row->second, found->seen_commit))
+    row->second.skipped = excuse_for(skipped);
+  if (rows.size() > 1) rows.erase(found);
 }
 
 void RowTracker::note_put(const connect::SinkPutCompleted& put) {
@@ -230,6 +257,7 @@ void RowTracker::commit_source(const database::RowImage& row, database::CommitNu
     known.may_be_missed = is_passed(key, row);
     known.is_read = false;
     known.has_arrived = false;
+    known.skipped.reset();
     known.earlier_places.insert(known.earlier_places.end(), known.places.begin(),
                                 known.places.end());
     known.places.clear();
@@ -420,7 +448,7 @@ bool RowTracker::was_there(const std::string& key, const SourceRow& row) const {
 }
 
 std::optional<RowTracker::Excuse> RowTracker::excused(const SourceRow& row) const {
-  std::optional<Excuse> excuse;
+  std::optional<Excuse> excuse = row.skipped;
   for (const auto& place : row.places) {
     excuse = excuse_of(place);
     if (!excuse) return std::nullopt;  // one record is enough
@@ -430,6 +458,9 @@ std::optional<RowTracker::Excuse> RowTracker::excused(const SourceRow& row) cons
 
 std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) const {
   if (const auto* lost = history_->excuse(place.partition, place.offset, place.epoch)) return *lost;
+  if (const auto unwritten = unwritten_.find({place.partition, place.offset.value()});
+      unwritten != unwritten_.end() && was_put(place))
+    return unwritten->second;
   const auto topic = deleted_topics_.find(topic_of(place.partition));
   // A sink takes its position along into the next topic of that name.
   if (topic != deleted_topics_.end() && (place.fact < topic->second || was_put(place)))

@@ -56,6 +56,7 @@ class RowTracker {
     std::set<std::string> partitions;  // that have a record of any version
     database::CommitNumber commit{};
     sim::EventId fact;
+    std::optional<CleanHistory::Excuse> skipped{};  // the source went on without its last version
   };
   struct TargetRow {
     std::string key;
@@ -136,6 +137,8 @@ class RowTracker {
   void note_query(const connect::QueryStarted& query);
   void note_read(const connect::RecordRead& read);
   void note_produced(const connect::RecordProduced& produced, sim::EventId fact);
+  void note_skipped(const connect::SourceRecordSkipped& skipped);
+  bool is_carrier(const std::string& connector) const;
   void note_put(const connect::SinkPutCompleted& put);
   bool was_put(const Place& place) const;
   void commit_source(const database::RowImage& row, database::CommitNumber commit,
@@ -174,6 +177,7 @@ class RowTracker {
   bool lacks_key_ = false;
   sim::SharedView<CleanHistory> history_;
   SkippedRecords skipped_;
+  std::map<std::pair<std::string, std::int64_t>, Excuse> unwritten_;  // that sinks went on without
   /// What was read at one source partition and offset: one row or, where the mode has no offsets of
   /// its own, rows in the order of their reading.
   struct Reading {

@@ -30,7 +30,8 @@ class SinksWriteRows : public Checker {
       findings.promise("C-INV-63",
                        format("{} has put {} record{} of {}; nobody compared the rows of {}: an "
                               "[[expect]] with rows-converge or table-is-the-fold does",
-                              sink, put->second, put->second == 1 ? "" : "s", topic, table));
+                              sink, put->second, put->second == 1 ? "" : "s", topic,
+                              table.empty() ? "its tables" : table));
     }
   }
 

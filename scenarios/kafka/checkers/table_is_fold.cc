@@ -14,6 +14,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/obstacles.h"
+#include "scenarios/kafka/checkers/skip_reasons.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 
@@ -53,6 +54,8 @@ class TableIsFold : public Checker {
       open_puts_[{completed->connector, completed->task}].erase(completed->partition);
       auto& newest = newest_[completed->partition];
       newest = std::max(newest, completed->last);
+    } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
+      skipped_.insert_or_assign({skipped->partition, skipped->offset}, excuse_for(*skipped));
     } else if (const auto* cancelled = event.as<connect::TaskCancelled>()) {
       give_up(*cancelled, event.id);
     }
@@ -143,6 +146,9 @@ class TableIsFold : public Checker {
     const CleanHistory::Excuse* excuse = nullptr;
     for (const auto& [key, last] : fold_) {
       const auto* own = history_->excuse(last.partition, last.offset, last.epoch);
+      if (const auto skipped = skipped_.find({last.partition, last.offset.value()});
+          skipped != skipped_.end())
+        own = &skipped->second;
       if (own == nullptr) continue;
       excuse = own;
       ++lost;
@@ -172,6 +178,7 @@ class TableIsFold : public Checker {
   std::map<std::pair<std::string, std::int32_t>, std::map<std::string, std::int64_t>> open_puts_;
   std::map<std::string, std::int64_t> newest_;  // offset that was put of a partition
   std::int64_t belated_ = 0;                    // records that may have been put after newer ones
+  std::map<std::pair<std::string, std::int64_t>, CleanHistory::Excuse> skipped_;  // by the sink
   sim::SharedView<CleanHistory> history_;
   sim::SharedView<Obstacles> obstacles_;
 };
