@@ -122,6 +122,9 @@ constexpr std::array all_clauses{
     Clause{"K-PRD-25",
            "After an error that cannot be mended an idempotent producer begins a new epoch, and "
            "may repeat what was stored."},
+    Clause{"K-REP-3",
+           "A broker that believes it still leads keeps what its followers told it, also where "
+           "another has led in between."},
     Clause{"K-REP-11", "A follower copies from the leader of its own epoch only."},
     Clause{"K-REP-17",
            "A follower whose epoch the leader no longer knows stops until it hears who leads now."},

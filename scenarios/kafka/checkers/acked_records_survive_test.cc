@@ -72,6 +72,21 @@ TEST(AckedRecordsSurvive, HoldsTheHeirToAnAnswerThatLeftAfterTheReplicaHadMoved)
   EXPECT_EQ(broken(false), Clauses{"K-INV-1"});
 }
 
+TEST(AckedRecordsSurvive, KnowsTheRecordsOfALogWhoseBrokerDiedOverACut) {  // K-REP-35
+  const auto comes_back_with = [](int end) {
+    Acknowledged witness;
+    witness.state(appended(2, 11));
+    witness.state(
+        kafka::LogTruncated{.partition = "t-0", .broker = BrokerId(2), .from = Offset(1)});
+    witness.state(
+        kafka::LogLoaded{.broker = BrokerId(2), .partition = "t-0", .log_end = Offset(end)});
+    return witness.state(becomes_leader(2)).broken();
+  };
+
+  EXPECT_EQ(comes_back_with(1), Clauses{});
+  EXPECT_EQ(comes_back_with(0), Clauses{"K-INV-1"});
+}
+
 TEST(AckedRecordsSurvive, BreaksWhereALaterLeaderLacksTheRecord) {
   Acknowledged witness;
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "models/broker/storage_facts.h"
 #include "scenarios/kafka/cluster_view.h"
@@ -24,6 +25,10 @@ void CleanHistory::on_fact(const sim::TraceEvent& event) {
     replica.durable = std::min(replica.durable, truncated->to);
     replica.hollow_to = std::min(replica.hollow_to, truncated->to);
     replica.producers.clear();  // perhaps theirs was what was cut off
+    const bool cuts_again = std::exchange(replica.cut_in, truncated->epoch) == truncated->epoch;
+    replica.cut = {truncated->to, cuts_again ? replica.cut.to : truncated->from};
+  } else if (const auto* follows = event.as<kafka::BecameFollower>()) {
+    partitions_[follows->partition].replicas[follows->broker].leads_in.reset();
   } else if (const auto* became = event.as<kafka::BecameLeader>()) {
     lead(*became);
   } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
@@ -82,6 +87,11 @@ const CleanHistory::Excuse* CleanHistory::excuse_of_hole(const std::string& part
   return nullptr;
 }
 
+CleanHistory::Tear CleanHistory::tear(const std::string& partition) const {
+  const auto found = partitions_.find(partition);
+  return found == partitions_.end() ? Tear{} : Tear{found->second.torn_at, found->second.torn};
+}
+
 bool CleanHistory::may_know(const std::string& partition, kafka::BrokerId broker,
                             kafka::ProducerId producer) const {
   const auto found = partitions_.find(partition);
@@ -95,7 +105,10 @@ void CleanHistory::append(const kafka::BatchAppended& fact) {
   auto& replica = partition.replicas[fact.broker];
   // Either it is what was lost, or what all have agreed on since.
   replica.taken.erase(replica.taken.begin(), replica.taken.upper_bound(fact.last_offset));
-  if (replica.taken.empty()) replica.gaps.clear();
+  if (replica.taken.empty()) {
+    replica.gaps.clear();
+    replica.miscounted.reset();
+  }
   was_producer_new_ = fact.base_sequence >= 0 && replica.producers.insert(fact.producer_id).second;
   if (fact.as_leader && partition.torn && fact.epoch == partition.led_in &&
       others_reach_beyond(fact)) {
@@ -137,6 +150,7 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
                fact.broker, replica.hollow_from, fact.log_end),
         "K-INV-1 (precondition: clean history under F3)"});
   }
+  replica.leads_in.reset();
   replica.lost_power = false;
   replica.lost_disk = false;
   replica.durable = std::min(replica.durable, fact.log_end);
@@ -153,26 +167,55 @@ void CleanHistory::lose(const std::string& node, bool Replica::*what) {
 
 void CleanHistory::lead(const kafka::BecameLeader& fact) {
   auto& partition = partitions_[fact.partition];
+  const auto led_in = std::exchange(partition.replicas[fact.leader].leads_in, fact.epoch);
+  miscounts_.clear();
   if (fact.epoch < partition.led_in) return;  // others have led since: nobody follows it
   const bool leads_again = fact.epoch == partition.led_in;
   if (!leads_again) partition.torn.reset();
+  if (led_in && *led_in < partition.led_in) count_on_cut_logs(partition, fact, *led_in);
   partition.led_in = fact.epoch;
   if (partition.unclean == fact.leader) lead_uncleanly(partition, fact);
   auto& taken = partition.replicas[fact.leader].taken;
   if (taken.empty()) return;
-  const auto why = std::make_shared<const Excuse>(Excuse{
-      format("broker {} lost unsynced records below offset {} with its power and was elected "
-             "before it had them again",
-             fact.leader, std::prev(taken.end())->second.last_offset + 1),
-      "K-INV-1 (precondition: clean history under F3)"});
+  auto why = std::exchange(partition.replicas[fact.leader].miscounted, nullptr);
+  if (why == nullptr) {
+    why = std::make_shared<const Excuse>(Excuse{
+        format("broker {} lost unsynced records below offset {} with its power and was elected "
+               "before it had them again",
+               fact.leader, std::prev(taken.end())->second.last_offset + 1),
+        "K-INV-1 (precondition: clean history under F3)"});
+  }
   partition.lose(taken, why);
   for (const auto& gap : std::exchange(partition.replicas[fact.leader].gaps, {})) {
     partition.lost_gaps.push_back({{std::max(gap.from, fact.epoch_start), gap.to},
                                    std::prev(taken.end())->second.epoch,
                                    why});
   }
-  if (leads_again) partition.torn = why;
+  if (leads_again) {
+    partition.torn = why;
+    partition.torn_at = fact.epoch_start;
+  }
   taken.clear();
+}
+
+void CleanHistory::count_on_cut_logs(Partition& partition, const kafka::BecameLeader& fact,
+                                     kafka::LeaderEpoch led_in) {
+  const auto* own = logs_.find(fact.partition, fact.leader);
+  if (own == nullptr) return;
+  for (const auto member : fact.isr) {
+    auto& follower = partition.replicas[member];
+    if (member == fact.leader || follower.cut_in <= led_in) continue;
+    const auto first = own->first_cut_at(follower.cut.from);
+    const auto end = own->first_cut_at(follower.cut.to);
+    if (first >= end) continue;
+    follower.taken.insert(first, end);
+    follower.miscounted = std::make_shared<const Excuse>(
+        Excuse{format("broker {} never heard that another had led, and counts on records that "
+                      "broker {} has cut off for the other",
+                      fact.leader, member),
+               "K-REP-3"});
+    miscounts_.push_back({member, std::prev(end)->second.last_offset + 1, follower.miscounted});
+  }
 }
 
 // What any other replica has or had, and the new leader has not.

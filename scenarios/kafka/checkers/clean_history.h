@@ -24,6 +24,20 @@ class CleanHistory {
     std::string clause;
   };
 
+  /// A leader that never heard of another one between two of its own epochs keeps what its
+  /// followers last told it, although they have cut their logs for the other since (K-REP-3).
+  struct Miscount {
+    kafka::BrokerId follower;
+    kafka::Offset end;  // how far it is taken to reach
+    std::shared_ptr<const Excuse> excuse;
+  };
+
+  /// Where a leader that came back in its own epoch with less began to write anew (K-REP-37).
+  struct Tear {
+    kafka::Offset from;
+    std::shared_ptr<const Excuse> excuse;  // null: the latest leader has not
+  };
+
   void on_fact(const sim::TraceEvent& event);
 
   /// Why the record that stood at `offset`, in a batch of `epoch`, may be gone; null where nothing
@@ -37,11 +51,14 @@ class CleanHistory {
   /// excuses it.
   const Excuse* excuse_of_hole(const std::string& partition, kafka::Offset from,
                                kafka::Offset to) const;
+  Tear tear(const std::string& partition) const;
   /// Whether the broker's log of the partition may hold a batch of the producer.
   bool may_know(const std::string& partition, kafka::BrokerId broker,
                 kafka::ProducerId producer) const;
   /// Whether the batch that was appended last is the first of its producer in that log.
   bool was_producer_new() const { return was_producer_new_; }
+  /// Those of the broker that began to lead last.
+  const std::vector<Miscount>& miscounts() const { return miscounts_; }
   /// What every replica holds.
   const ReplicaLogs& logs() const { return logs_; }
 
@@ -62,6 +79,10 @@ class CleanHistory {
     kafka::Offset hollow_from{};
     kafka::Offset hollow_to{};
     std::shared_ptr<const Excuse> hollow;
+    std::optional<kafka::LeaderEpoch> leads_in;  // as it believes
+    kafka::LeaderEpoch cut_in{-1};               // the epoch in which it cut its log last
+    Range cut{};                                 // what went in that epoch
+    std::shared_ptr<const Excuse> miscounted;    // why `taken` is, where no power loss took it
   };
   struct Loss {
     kafka::Offset last;
@@ -84,6 +105,7 @@ class CleanHistory {
     // what it writes now where they have records already is counted as theirs and may never reach
     // them (K-REP-37).
     std::shared_ptr<const Excuse> torn;
+    kafka::Offset torn_at{};
 
     void lose(const LoggedBatches& batches, const std::shared_ptr<const Excuse>& why);
     void lose(kafka::LeaderEpoch epoch, kafka::Offset base, Loss loss);
@@ -93,12 +115,15 @@ class CleanHistory {
   bool others_reach_beyond(const kafka::BatchAppended& fact) const;
   void load(const kafka::LogLoaded& fact);
   void lead(const kafka::BecameLeader& fact);
+  void count_on_cut_logs(Partition& partition, const kafka::BecameLeader& fact,
+                         kafka::LeaderEpoch led_in);
   void lead_uncleanly(Partition& partition, const kafka::BecameLeader& fact) const;
   void lose(const std::string& node, bool Replica::*what);
 
   std::map<std::string, Partition> partitions_;
   DiskDamage damage_;
   ReplicaLogs logs_;
+  std::vector<Miscount> miscounts_;
   bool was_producer_new_ = false;
 };
 

@@ -28,6 +28,7 @@ class PromisesHoldWhenMade : public Checker {
     } else if (const auto* became = event.as<kafka::BecameLeader>()) {
       judge_heir(became->partition, became->leader, became->epoch, "K-INV-4", findings);
       ends_.lead(*became, history_->logs());
+      excuse_miscounts(became->partition, event.id, findings);
     } else if (const auto* altered = event.as<kafka::IsrAltered>()) {
       unheard_[altered->partition] = {*altered, event.id};
     } else if (const auto* loaded = event.as<kafka::LogLoaded>()) {
@@ -63,6 +64,14 @@ class PromisesHoldWhenMade : public Checker {
   }
 
  private:
+  void excuse_miscounts(const std::string& partition, sim::EventId id, Findings& findings) {
+    for (const auto& [follower, end, excuse] : history_->miscounts()) {
+      auto& replica = ends_.partition(partition).replicas[follower];
+      if (replica.end < end) replica.excused_end = std::max(replica.excused_end, end);
+      findings.anomaly(excuse->clause, format("{}: {}", partition, excuse->why), 1, {id});
+    }
+  }
+
   void judge_answer(const kafka::ProduceAcknowledged& fact, Findings& findings) {
     ++answers_;
     const auto& partition = ends_.partition(fact.partition);

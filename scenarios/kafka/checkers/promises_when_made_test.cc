@@ -357,6 +357,27 @@ TEST(PromisesHoldWhenMade, CountsWhatAReplicaHadThatWasMovedAway) {
   EXPECT_EQ(witness.state(answers(1, 1)).broken(), Clauses{"K-REP-26"});
 }
 
+TEST(PromisesHoldWhenMade, LetsALeaderThatMissedAnEpochCountOnALogThatWasCut) {  // K-REP-3
+  const auto leads_again = [](bool has_heard) {
+    auto witness = one_record();
+    witness.state(appends(3, 0)).state(appends(1, 1, true)).state(appends(2, 1));
+    witness.state(leads(3, 1, 1, 1));
+    witness.state(kafka::LogTruncated{.partition = "orders-0",
+                                      .broker = BrokerId(2),
+                                      .epoch = LeaderEpoch(1),
+                                      .to = Offset(1),
+                                      .from = Offset(2)});
+    if (has_heard)
+      witness.state(kafka::BecameFollower{.partition = "orders-0", .broker = BrokerId(1)});
+    witness.state(leads(1, 2, 2, 1)).state(commits(1, 2, 2)).state(answers(1, 1));
+    return witness;
+  };
+
+  EXPECT_EQ(leads_again(false).broken(), Clauses{});
+  EXPECT_EQ(leads_again(false).excused(), Clauses{"K-REP-3"});
+  EXPECT_EQ(leads_again(true).broken(), Clauses{"K-REP-26"});
+}
+
 TEST(PromisesHoldWhenMade, LetsALogThatWasEmptiedComeBackAtZero) {  // K-REP-35
   const auto after_a_cut_to = [](int offset) {
     auto witness = one_record();

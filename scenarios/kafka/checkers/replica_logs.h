@@ -32,6 +32,9 @@ using LoggedBatches = boost::container::flat_map<kafka::Offset, LoggedBatch>;
 /// The batches of one replica.
 struct ReplicaLog {
   LoggedBatches batches;
+  /// What was cut off since the last append. A cut is told before it is made: a broker that dies
+  /// over it comes back with these.
+  LoggedBatches cut_off;
   kafka::Offset end{};
   kafka::Offset start{};
   /// The first batch that goes where the log is cut at `offset`: one that reaches beyond it goes as

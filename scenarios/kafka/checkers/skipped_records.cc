@@ -6,6 +6,14 @@ void SkippedRecords::deliver(const kafka::client::RecordDelivered& fact,
                              const CleanHistory& history) {
   if (!fact.group.starts_with("connect-")) return;
   const auto name = to_string(fact.partition);
+  // No new epoch tells the consumer of a tear: if the log has grown to its position, it goes on.
+  if (const auto tear = history.tear(name); tear.excuse && partitions_[name].torn != tear.excuse) {
+    auto& partition = partitions_[name];
+    partition.torn = tear.excuse;
+    for (auto offset = tear.from; offset < std::min(fact.offset, reached_[name]); ++offset)
+      partition.stale.insert_or_assign(offset, *tear.excuse);
+  }
+  reached_[name] = fact.offset + 1;
   if (const auto* lost = history.excuse(name, fact.offset, fact.leader_epoch)) {
     partitions_[name].stale.insert_or_assign(fact.offset, *lost);
   } else if (const auto partition = partitions_.find(name); partition != partitions_.end()) {

@@ -22,8 +22,10 @@ class SkippedRecords {
   struct Partition {
     std::map<kafka::Offset, CleanHistory::Excuse> stale;  // lost already when they were delivered
     kafka::Offset fresh{};                                // the last delivered that was not
+    std::shared_ptr<const CleanHistory::Excuse> torn;     // the tear that it has read since
   };
   std::map<std::string, Partition> partitions_;
+  std::map<std::string, kafka::Offset> reached_;  // behind the last delivered
 };
 
 }  // namespace logquake::scenario

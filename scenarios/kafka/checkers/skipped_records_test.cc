@@ -42,5 +42,35 @@ TEST(SkippedRecords, AreThoseInThePlaceOfWhatWasDeliveredAfterItsLoss) {  // K-C
   EXPECT_FALSE(is_excused(1));
 }
 
+TEST(SkippedRecords, AreThoseThatALeaderWritesAnewInItsOwnEpoch) {  // K-REP-37
+  const auto is_excused = [](int epoch_after_loss) {
+    sim::Simulation simulation;
+    const auto history = sim::SharedView<CleanHistory>().fed_by(simulation.trace());
+    SkippedRecords skipped;
+    const auto deliver = [&](int offset, int epoch) {
+      kafka::client::RecordDelivered fact{
+          .group = "connect-sink", .partition = {"t", 0}, .offset = kafka::Offset(offset)};
+      fact.leader_epoch = kafka::LeaderEpoch(epoch);
+      skipped.deliver(fact, *history);
+    };
+    const kafka::BrokerId broker(1);
+    const auto lead = [&](int epoch) {
+      simulation.record(kafka::BecameLeader{
+          .partition = "t-0", .leader = broker, .epoch = kafka::LeaderEpoch(epoch)});
+    };
+    simulation.record(kafka::BatchAppended{.partition = "t-0", .broker = broker});
+    lead(1);
+    deliver(0, 0);
+    simulation.record(sim::NodeLostPower{.node = "broker-1"});
+    simulation.record(kafka::LogLoaded{.broker = broker, .partition = "t-0"});
+    lead(epoch_after_loss);
+    deliver(1, epoch_after_loss);
+    return skipped.excuse("t-0", kafka::Offset(0)).has_value();
+  };
+
+  EXPECT_TRUE(is_excused(1));
+  EXPECT_FALSE(is_excused(2)) << "validation must take it back there";
+}
+
 }  // namespace
 }  // namespace logquake::scenario
