@@ -124,7 +124,7 @@ const Input inputs[] = {
      "value.converter.schema.registry.url=http://localhost:8081\n",
      "1:17 Invalid value io.confluent.connect.avro.AvroConverter for configuration "
      "value.converter: Class io.confluent.connect.avro.AvroConverter could not be found. Here are "
-     "JsonConverter, StringConverter and ByteArrayConverter\n"
+     "the converters that come with Kafka, such as JsonConverter and StringConverter\n"
      "2:1 value.converter.schema.registry.url: unknown setting; expected one of "
      "\"decimal.format\", \"replace.null.with.default\", \"schemas.cache.size\", "
      "\"schemas.enable\"\n"},

@@ -45,6 +45,7 @@ std::vector<PlacedConnector> posted_connectors(const KafkaPlan& plan,
 }
 
 void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases) {
+  plan.sinks.clear();
   for (const auto& connector : posted_connectors(plan, databases)) {
     const bool has_pattern = !connector.value("topics.regex").empty();
     auto tables = connector.tables_written();

@@ -162,8 +162,8 @@ RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors) {
       if (connector.database() == table.substr(0, dot))
         carriers.push_back({&connector, connector.value("topic.prefix") + table.substr(dot + 1)});
     }
-    std::ranges::stable_partition(carriers,
-                                  [](const Carrier& each) { return each.connector->is_source(); });
+    std::stable_partition(carriers.begin(), carriers.end(),
+                          [](const Carrier& each) { return each.connector->is_source(); });
   }
   Shaping shaping(route);
   for (const auto& carrier : carriers) shaping.pass(carrier);
