@@ -98,6 +98,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"property_tests", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"conformance/released", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"conformance/kafka", "models/* sim sim/base"},
+    {"conformance/database", "models/database models/database/* sim sim/base"},
     {"conformance/zookeeper", "models/quorum models/quorum/* sim sim/base"},
     {"benchmarks", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"examples",
@@ -155,7 +156,7 @@ struct Door {
 };
 
 constexpr std::array<Door, 20> doors{{
-    {"boost/context/", "sim/schedule/stack_jump.h", false},
+    {"boost/context/", "sim/schedule/stack_jump.h conformance/database/sessions.", false},
     {"boost/container/", "scenarios/kafka/checkers/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},
     {"fmt/", "sim/base/format.h", false},

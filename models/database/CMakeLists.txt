@@ -2,6 +2,7 @@ add_library(logquake_database
   facts.cc
   values/character_sets.cc
   values/column_type.cc
+  values/common_type.cc
   values/comparison.cc
   values/conversion.cc
   values/date_time.cc
@@ -24,12 +25,19 @@ add_library(logquake_database
   sql/expression_calls.cc
   sql/expression_evaluation.cc
   sql/expression_parser.cc
+  sql/expression_type.cc
   sql/functions.cc
+  sql/json_functions.cc
   sql/json_text.cc
   sql/key_parser.cc
   sql/lexer.cc
   sql/parser.cc
+  sql/plain_calendar_functions.cc
+  sql/plain_functions.cc
+  sql/plain_number_functions.cc
+  sql/plain_text_functions.cc
   sql/query_parser.cc
+  sql/select_parser.cc
   sql/session_parser.cc
   sql/statement_parts.cc
   sql/system_variables.cc
@@ -45,18 +53,25 @@ add_library(logquake_database
   storage/table.cc
   execution/access_path.cc
   execution/account_statements.cc
+  execution/aggregates.cc
   execution/assignments.cc
   execution/change_statements.cc
+  execution/column_facts.cc
   execution/column_values.cc
   execution/definitions.cc
+  execution/derived_table.cc
   execution/foreign_keys.cc
   execution/information.cc
+  execution/information_schema.cc
   execution/insert_statement.cc
+  execution/joined_changes.cc
+  execution/joined_tables.cc
   execution/locked_tables.cc
+  execution/query.cc
+  execution/row_order.cc
   execution/row_reader.cc
   execution/row_writer.cc
   execution/script.cc
-  execution/select_statement.cc
   execution/session.cc
   execution/session_transaction.cc
   execution/session_variables.cc
@@ -64,6 +79,9 @@ add_library(logquake_database
   execution/statement_context.cc
   execution/table_alteration.cc
   execution/table_draft.cc
+  execution/table_from_query.cc
+  execution/table_renaming.cc
+  execution/view_statements.cc
   server/redo_log.cc
   server/server.cc
   client/database_client.cc
@@ -84,7 +102,7 @@ logquake_test(database
     execution/insert_statement_test.cc
     execution/recordings_test.cc
     execution/script_test.cc
-    execution/select_statement_test.cc
+    execution/query_test.cc
     execution/session_transaction_test.cc
     execution/session_variables_test.cc
     execution/table_draft_test.cc

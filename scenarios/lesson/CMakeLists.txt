@@ -2,7 +2,6 @@
 add_library(logquake_lesson
   bilingual.cc
   class_report.cc
-  display_width.cc
   learner_file.cc
   lesson.cc
   lesson_proof.cc
@@ -24,7 +23,6 @@ target_link_libraries(logquake_lesson
 logquake_test(lesson
   SOURCES
     bilingual_test.cc
-    display_width_test.cc
     learner_file_test.cc
     lesson_test.cc
     phrasebook_test.cc

@@ -8,10 +8,10 @@
 
 #include "reports/plain_text.h"
 #include "scenarios/engine/run/run_name.h"
-#include "scenarios/lesson/display_width.h"
 #include "scenarios/lesson/lesson_runs.h"
 #include "scenarios/lesson/lesson_text.h"
 #include "scenarios/lesson/repair.h"
+#include "sim/base/display_width.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <set>
 
-#include "scenarios/lesson/display_width.h"
 #include "scenarios/lesson/phrasebook.h"
 #include "scenarios/lesson/repair.h"
 #include "scenarios/shrink/document_path.h"
+#include "sim/base/display_width.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

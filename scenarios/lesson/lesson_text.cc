@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "reports/plain_text.h"
-#include "scenarios/lesson/display_width.h"
 #include "scenarios/lesson/phrasebook.h"
+#include "sim/base/display_width.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -3,6 +3,7 @@ add_library(logquake_base
   bytes.cc
   check.cc
   describe.cc
+  display_width.cc
   hash.cc
   properties_text.cc
   ratio.cc
@@ -26,6 +27,7 @@ logquake_test(base
     base64_test.cc
     bytes_test.cc
     describe_test.cc
+    display_width_test.cc
     hash_test.cc
     index_test.cc
     properties_text_test.cc

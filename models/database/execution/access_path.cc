@@ -91,7 +91,8 @@ class Conditions {
     Expression constant;
     for (std::size_t i = begins_[root]; i <= root; ++i) {
       if (nodes_[i].op == Op::column || nodes_[i].op == Op::inserted ||
-          nodes_[i].op == Op::aggregate)
+          nodes_[i].op == Op::aggregate ||
+          (nodes_[i].subquery && nodes_[i].subquery->is_correlated))
         return;
       constant.nodes.push_back(nodes_[i]);
     }

@@ -23,10 +23,13 @@ SqlResult<Value> assigned_default(StatementContext& session, const Column& colum
 
 SqlStatus bind_assignments(std::vector<Assignment>& assignments, const BindScope& names) {
   for (Assignment& assignment : assignments) {
-    const auto column = names.schema->find_column(assignment.column);
+    const auto column = names_table(assignment.qualifier, names)
+                            ? names.schema->find_column(assignment.column)
+                            : std::nullopt;
     if (!column) {
       return SqlError::of(SqlErrorCode::unknown_column,
-                          format("Unknown column '{}' in 'SET'", assignment.column));
+                          format("Unknown column '{}{}{}' in 'SET'", assignment.qualifier,
+                                 assignment.qualifier.empty() ? "" : ".", assignment.column));
     }
     assignment.index = *column;
     if (auto status = bind(assignment.value, names, "SET"); !status.ok()) return status;

@@ -7,6 +7,8 @@
 #include "models/database/execution/column_values.h"
 #include "models/database/execution/foreign_keys.h"
 #include "models/database/execution/table_alteration.h"
+#include "models/database/execution/table_renaming.h"
+#include "models/database/execution/view_statements.h"
 #include "models/database/sql/table_definition.h"
 #include "sim/base/format.h"
 
@@ -18,7 +20,8 @@ namespace {
 SqlResult<bool> is_to_be_made(StatementContext& session, const std::string& database,
                               const std::string& table, bool if_not_exists) {
   if (!session.engine.has_database(database)) return unknown_database(database);
-  if (session.engine.find(database, table) != nullptr) {
+  if (session.engine.find(database, table) != nullptr ||
+      session.engine.find_view(database, table) != nullptr) {
     const SqlError exists =
         SqlError::of(SqlErrorCode::table_exists, format("Table '{}' already exists", table));
     if (!if_not_exists) return exists;
@@ -66,7 +69,9 @@ SqlResult<std::int64_t> apply(StatementContext& session, const DropDatabase& dro
     if (table == nullptr) continue;
     if (const auto claimed = session.claim_table(*table); !claimed) return claimed.error();
   }
-  const auto tables = static_cast<std::int64_t>(engine.tables_of(drop.name).size());
+  const auto tables = static_cast<std::int64_t>(engine.tables_of(drop.name).size()) +
+                      std::ranges::count(engine.views(), drop.name,
+                                         [](const View& view) { return view.schema.database; });
   if (auto status = engine.drop_database(drop.name); !status.ok()) return status.error();
   if (session.view.database == drop.name) session.view.database.clear();
   return tables;
@@ -144,6 +149,9 @@ SqlResult<std::int64_t> apply(StatementContext& session, const DropTable& drop) 
     Table* table = engine.find(database, name);
     if (table != nullptr) {
       engine.drop_table(*table);
+    } else if (engine.find_view(database, name) != nullptr && names.size() == 1 &&
+               !drop.if_exists) {
+      return SqlError::of(SqlErrorCode::is_a_view, format("'{}.{}' is a view", database, name));
     } else if (drop.if_exists || session.is_replaying) {
       session.warn("Note", SqlErrorCode::unknown_table,
                    format("Unknown table '{}.{}'", database, name));
@@ -178,13 +186,26 @@ SqlResult<std::int64_t> apply(StatementContext& session, const AlterTable& alter
   return alter_table(session, alter);
 }
 
+SqlResult<std::int64_t> no_rows(const SqlStatus& status) {
+  if (!status.ok()) return status.error();
+  return 0;
+}
+SqlResult<std::int64_t> apply(StatementContext& session, const CreateView& create) {
+  return no_rows(create_view(session, create));
+}
+SqlResult<std::int64_t> apply(StatementContext& session, const DropView& drop) {
+  return no_rows(drop_views(session, drop));
+}
+SqlResult<std::int64_t> apply(StatementContext& session, const RenameTables& rename) {
+  return no_rows(rename_tables(session, rename));
+}
+
 template <class Accounts>
 requires requires(StatementContext& session, const Accounts& accounts) {
   change_accounts(session, accounts);
 }
 SqlResult<std::int64_t> apply(StatementContext& session, const Accounts& accounts) {
-  if (auto status = change_accounts(session, accounts); !status.ok()) return status.error();
-  return 0;
+  return no_rows(change_accounts(session, accounts));
 }
 
 template <class T>
@@ -194,7 +215,8 @@ constexpr bool defines = requires(StatementContext& session, const T& statement)
 
 /// Whether a definition that failed has changed something all the same.
 bool is_partly_done(const Statement& statement, const SqlError& error) {
-  return error.code == SqlErrorCode::unknown_table || std::holds_alternative<DropUser>(statement);
+  return error.code == SqlErrorCode::unknown_table || error.code == SqlErrorCode::unknown_view ||
+         std::holds_alternative<DropUser>(statement);
 }
 
 }  // namespace

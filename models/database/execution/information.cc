@@ -1,7 +1,11 @@
 #include "models/database/execution/information.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "models/database/execution/column_facts.h"
+#include "models/database/execution/information_schema.h"
+#include "models/database/execution/row_reader.h"
 #include "models/database/sql/system_variables.h"
 #include "models/database/sql/text_functions.h"
 #include "models/database/values/character_sets.h"
@@ -25,20 +29,6 @@ bool is_wanted(const Show& show, std::string_view name) {
   return !show.has_like || matches_like(name, show.like);
 }
 
-/// PRI, UNI or MUL: the best key that the column begins, or is part of.
-std::string_view key_mark(const TableSchema& schema, std::size_t column) {
-  std::string_view mark;
-  for (const Index& index : schema.indexes) {
-    if (std::find(index.columns.begin(), index.columns.end(), column) == index.columns.end())
-      continue;
-    if (index.is_primary) return "PRI";
-    if (index.columns.front() != column) continue;
-    if (index.is_unique && index.columns.size() == 1) return "UNI";
-    if (mark.empty()) mark = "MUL";
-  }
-  return mark;
-}
-
 Value shown_default(const Column& column) {
   const ColumnDefault& value = column.default_value;
   const bool is_text_kept = is_large(column.type.kind) && !value.value.is_null();
@@ -46,14 +36,6 @@ Value shown_default(const Column& column) {
       value.kind == ColumnDefault::Kind::expression || is_text_kept)
     return Value(default_text(column));
   return value.value.is_null() ? Value::null() : Value(to_string(value.value));
-}
-
-std::string extra_text(const Column& column) {
-  if (column.on_update_current_timestamp) {
-    return format("on update current_timestamp({})",
-                  column.type.scale > 0 ? std::to_string(column.type.scale) : "");
-  }
-  return column.is_auto_increment ? "auto_increment" : "";
 }
 
 SqlResult<ResultSet> show_tables(const StatementContext& session, const Show& show) {
@@ -66,10 +48,15 @@ SqlResult<ResultSet> show_tables(const StatementContext& session, const Show& sh
   const std::string filter = show.has_like ? format(" ({})", show.like) : "";
   result.columns = {text_column(format("Tables_in_{}{}", database, filter))};
   if (full) result.columns.push_back(text_column("Table_type"));
+  for (const View& view : session.engine.views()) {
+    if (view.schema.database == database) names->push_back(view.schema.name);
+  }
+  std::ranges::sort(*names);
   for (std::string& name : *names) {
     if (!is_wanted(show, name)) continue;
+    const bool is_view = session.engine.find_view(database, name) != nullptr;
     Row row{Value(std::move(name))};
-    if (full) row.push_back(Value::text("BASE TABLE"));
+    if (full) row.push_back(Value::text(is_view ? "VIEW" : "BASE TABLE"));
     result.rows.push_back(std::move(row));
   }
   return result;
@@ -148,14 +135,20 @@ ResultSet show_warnings(const std::vector<SqlWarning>& warnings) {
   return result;
 }
 
-}  // namespace
-
-SqlResult<ResultSet> show(StatementContext& session, const Show& show) {
+SqlResult<ResultSet> unfiltered(StatementContext& session, const Show& show) {
   switch (show.what) {
     case What::tables:
     case What::full_tables:
       return show_tables(session, show);
+    case What::indexes:
+      return session.run_on(show.table, [](const Table& table) -> SqlResult<ResultSet> {
+        return show_indexes(table);
+      });
     case What::columns:
+      if (const View* view = session.engine.find_view(
+              show.table.database.empty() ? session.view.database : show.table.database,
+              show.table.table))
+        return show_columns(view->schema, show);
       return session.run_on(show.table, [&show](const Table& table) -> SqlResult<ResultSet> {
         return show_columns(table.schema(), show);
       });
@@ -173,6 +166,26 @@ SqlResult<ResultSet> show(StatementContext& session, const Show& show) {
       return show_warnings(session.warnings);
   }
   return ResultSet{};
+}
+
+}  // namespace
+
+SqlResult<ResultSet> show(StatementContext& session, const Show& show) {
+  auto result = unfiltered(session, show);
+  if (!result || show.where.empty()) return result;
+  if (has_subquery(show.where)) return not_modelled("subqueries in SHOW");
+  TableSchema shape;
+  for (const ResultColumn& column : result->columns)
+    shape.columns.push_back({column.label, column.type});
+  RowFilter filter{.where = show.where};
+  if (auto status = bind_filter(filter, {&shape, {}, &session.view}); !status.ok())
+    return status.error();
+  for (Row& row : std::exchange(result->rows, {})) {
+    const auto is_wanted = matches(session, filter, row);
+    if (!is_wanted) return is_wanted.error();
+    if (*is_wanted) result->rows.push_back(std::move(row));
+  }
+  return result;
 }
 
 std::vector<std::string> database_names(const Engine& engine) {
@@ -194,9 +207,10 @@ SqlResult<std::vector<std::string>> table_names(const StatementContext& session,
 std::vector<ColumnInfo> column_infos(Engine& engine, const std::string& database,
                                      std::string_view pattern) {
   std::vector<ColumnInfo> infos;
-  for (const std::string& name : engine.tables_of(database)) {
+  for (const TableSchema* each : schemas_of(engine, database)) {
+    const TableSchema& schema = *each;
+    const std::string& name = schema.name;
     if (!matches_like(name, pattern)) continue;
-    const TableSchema& schema = engine.find(database, name)->schema();
     const Index* primary = schema.primary_key();
     for (std::size_t i = 0; i < schema.columns.size(); ++i) {
       const Column& column = schema.columns[i];

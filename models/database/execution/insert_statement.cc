@@ -1,9 +1,11 @@
 #include "models/database/execution/insert_statement.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "models/database/execution/assignments.h"
 #include "models/database/execution/column_values.h"
+#include "models/database/execution/query.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -74,8 +76,9 @@ SqlResult<ResultSet> InsertStatement::run(Table& table) {
 
 SqlStatus InsertStatement::bind_values(const Table& table) {
   if (auto status = find_columns(table.schema()); !status.ok()) return status;
+  if (auto status = take_selected(); !status.ok()) return status;
   // INSERT INTO t () VALUES () takes the defaults throughout, with or without the column list.
-  const bool all_defaults = insert_.rows.front().empty();
+  const bool all_defaults = insert_.rows.empty() || insert_.rows.front().empty();
   for (std::size_t i = 0; i < insert_.rows.size(); ++i) {
     const bool fits = insert_.rows[i].size() == columns_.size() ||
                       (insert_.rows[i].empty() && all_defaults && !insert_.has_column_list);
@@ -90,6 +93,20 @@ SqlStatus InsertStatement::bind_values(const Table& table) {
     }
   }
   return bind_assignments(insert_.on_duplicate, names);
+}
+
+SqlStatus InsertStatement::take_selected() {
+  if (!insert_.select) return {};
+  auto found = rows_of_query(session_, *insert_.select);
+  if (!found) return found.error();
+  if (found->columns.size() != columns_.size())
+    return SqlError::of(SqlErrorCode::column_count_mismatch,
+                        "Column count doesn't match value count at row 1");
+  for (Row& row : found->rows) {
+    InsertRow& values = insert_.rows.emplace_back();
+    for (Value& value : row) values.push_back(Expression::of(std::move(value)));
+  }
+  return {};
 }
 
 SqlStatus InsertStatement::find_columns(const TableSchema& schema) {
@@ -130,7 +147,8 @@ SqlResult<Row> InsertStatement::row_of(const Table& table, std::size_t number) {
       const SqlError error = SqlError::of(SqlErrorCode::cannot_be_null,
                                           format("Column '{}' cannot be null", column.name));
       // Without strict mode a single row is refused all the same.
-      if (!insert_.ignore && (!where.forgives || insert_.rows.size() == 1)) return error;
+      if (!insert_.ignore && (!where.forgives || (insert_.rows.size() == 1 && !insert_.select)))
+        return error;
       session_.warn("Warning", error.code, error.message);
       *stored = implicit_default(column.type);
     }
@@ -179,14 +197,19 @@ SqlStatus InsertStatement::give_id(Table& table, Row& row, std::size_t number) {
         SqlErrorCode::autoincrement_exhausted,
         format("Out of range value for column '{}' at row {}", column.name, number + 1));
   };
-  if (next_id_ == 0) {
+  if (ids_left_ == 0) {
     if (table.next_id() > most) return exhausted();
-    // A simple INSERT reserves for all its rows at the first one (C-DB-3).
-    const std::uint64_t wanted = insert_.rows.size() - number;
-    next_id_ = engine.take_ids(table, std::min(wanted, most - table.next_id() + 1));
+    // C-DB-3: a simple INSERT reserves for all its rows at the first one. With a query it does not
+    // know how many there are, and takes twice as many each time.
+    constexpr std::uint64_t largest_block = 65'535;
+    const std::uint64_t wanted =
+        insert_.select ? std::exchange(next_block_, std::min(2 * next_block_, largest_block))
+                       : insert_.rows.size() - number;
+    ids_left_ = std::min(wanted, most - table.next_id() + 1);
+    next_id_ = engine.take_ids(table, ids_left_);
   }
+  --ids_left_;
   const std::uint64_t id = next_id_++;
-  if (id > most) return exhausted();
   row[*place] = column.type.is_unsigned ? Value(id) : Value(static_cast<std::int64_t>(id));
   return {};
 }

@@ -24,6 +24,8 @@ class InsertStatement {
   SqlResult<ResultSet> run(Table& table);
   /// Which columns the values are for, and what the names in them mean.
   SqlStatus bind_values(const Table& table);
+  /// Makes `rows` of what the statement's query finds.
+  SqlStatus take_selected();
   SqlStatus find_columns(const TableSchema& schema);
 
   /// The row as it would be stored, but for its AUTO_INCREMENT id.
@@ -44,6 +46,8 @@ class InsertStatement {
   RowWriter writer_;
   std::vector<std::size_t> columns_{};
   std::uint64_t next_id_ = 0;  // of those taken for this statement
+  std::uint64_t ids_left_ = 0;
+  std::uint64_t next_block_ = 1;  // how many INSERT … SELECT takes when it has none left
 };
 
 }  // namespace logquake::database

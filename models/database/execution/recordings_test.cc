@@ -82,6 +82,19 @@ TEST(Recordings, KeysAreMadeAsTheRealServerDoes) { compare_with_recording("keys"
 TEST(Recordings, ListedValuesAreKeptAsTheRealServerDoes) { compare_with_recording("lists"); }
 TEST(Recordings, ForeignKeysHoldAsInTheRealServer) { compare_with_recording("references"); }
 TEST(Recordings, VariablesAreSetAsTheRealServerDoes) { compare_with_recording("variables"); }
+TEST(Recordings, TablesAreJoinedAsByTheRealServer) { compare_with_recording("joins"); }
+TEST(Recordings, GroupsAndSubqueriesYieldWhatTheRealServerYields) {
+  compare_with_recording("groups");
+}
+TEST(Recordings, UnionsViewsAndCopiesAreThoseOfTheRealServer) {
+  compare_with_recording("unions_and_views");
+}
+TEST(Recordings, TheInformationSchemaTellsWhatTheRealServerTells) {
+  compare_with_recording("information");
+}
+TEST(Recordings, RarerFunctionsYieldWhatTheRealServerYields) {
+  compare_with_recording("more_functions");
+}
 
 /// Without what only the client's table makes of a text, and without the spelling of conditions,
 /// which the real server normalises.

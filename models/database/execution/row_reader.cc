@@ -1,9 +1,10 @@
 #include "models/database/execution/row_reader.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "models/database/execution/column_values.h"
-#include "models/database/values/member_list.h"
+#include "models/database/execution/row_order.h"
 
 namespace logquake::database {
 namespace {
@@ -33,33 +34,14 @@ SqlResult<bool> matches(const StatementContext& session, const RowFilter& filter
 SqlStatus sort_and_limit(const StatementContext& session, FoundRows& rows,
                          const RowFilter& filter) {
   if (!filter.order_by.empty()) {
-    struct Sortable {
-      Row keys;
-      std::size_t position = 0;
-    };
-    std::vector<Sortable> order;
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-      Sortable entry{.keys = {}, .position = i};
-      for (const OrderItem& item : filter.order_by) {
-        auto value = evaluate(item.key, session.evaluation(&rows[i].shown));
-        if (!value) return value.error();
-        if (is_listed(item.type.kind) && !value->is_null())
-          *value = Value(number_of_members(to_string(*value), item.type));
-        entry.keys.push_back(std::move(*value));
-      }
-      order.push_back(std::move(entry));
+    std::vector<std::pair<Row, FoundRow>> sorted;
+    for (FoundRow& row : std::exchange(rows, {})) {
+      auto keys = sort_keys(filter.order_by, session.evaluation(&row.shown));
+      if (!keys) return keys.error();
+      sorted.emplace_back(std::move(*keys), std::move(row));
     }
-    std::sort(order.begin(), order.end(), [&filter](const Sortable& a, const Sortable& b) {
-      for (std::size_t i = 0; i < filter.order_by.size(); ++i) {
-        const int sign = order_of(a.keys[i], b.keys[i]);
-        if (sign != 0) return filter.order_by[i].descending ? sign > 0 : sign < 0;
-      }
-      return a.position < b.position;
-    });
-    FoundRows sorted;
-    sorted.reserve(rows.size());
-    for (const Sortable& entry : order) sorted.push_back(std::move(rows[entry.position]));
-    rows = std::move(sorted);
+    std::ranges::stable_sort(sorted, RowOrder{&filter.order_by}, &std::pair<Row, FoundRow>::first);
+    for (auto& [keys, row] : sorted) rows.push_back(std::move(row));
   }
   if (!filter.limit) return {};
   const std::size_t begin = std::min<std::size_t>(rows.size(), filter.offset);

@@ -5,6 +5,7 @@
 #include "models/database/execution/session.h"
 #include "models/database/sql/parser.h"
 #include "models/database/values/conversion.h"
+#include "sim/base/display_width.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -30,21 +31,22 @@ SqlError placed(SqlError error, const InitialDatabase& database, const ScriptPar
   return error;
 }
 
+/// As the client draws it, which makes a column as wide as its longest value has bytes.
 std::string table_of(const ResultSet& result) {
   std::vector<std::size_t> widths;
   for (const ResultColumn& column : result.columns) {
     const std::size_t for_null = column.is_nullable ? 4 : 0;  // the client makes room for NULL
-    widths.push_back(std::max(for_null, character_count(column.label)));
+    widths.push_back(std::max(for_null, column.label.size()));
   }
   for (const Row& row : result.rows) {
     for (std::size_t i = 0; i < row.size(); ++i) {
-      widths[i] = std::max(widths[i], character_count(to_string(row[i])));
+      widths[i] = std::max(widths[i], to_string(row[i]).size());
     }
   }
   std::string line = "+";
   for (const std::size_t width : widths) line += std::string(width + 2, '-') + "+";
   const auto cell = [](const std::string& text, std::size_t width, bool right) {
-    const std::string blanks(width - character_count(text), ' ');
+    const std::string blanks(width - std::min(width, display_width(text)), ' ');
     return " " + (right ? blanks + text : text + blanks) + " |";
   };
   std::string out = line + "\n|";

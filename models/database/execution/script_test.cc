@@ -30,7 +30,7 @@ TEST(InitialSql, IsCheckedWithoutASimulation) {
 }
 
 TEST(InitialSql, IsNotToldThatWhatEveryServerHasDoesNotExist) {
-  for (const auto* sql : {"select * from information_schema.tables", "use mysql",
+  for (const auto* sql : {"select * from information_schema.engines", "use mysql",
                           "show tables from performance_schema"}) {
     const SqlStatus checked = check_initial({{.name = "mydb", .sql = sql}});
     ASSERT_FALSE(checked.ok());

@@ -1,10 +1,14 @@
 #include "models/database/execution/session.h"
 
+#include <algorithm>
+
 #include "models/database/execution/change_statements.h"
 #include "models/database/execution/definitions.h"
 #include "models/database/execution/information.h"
 #include "models/database/execution/insert_statement.h"
-#include "models/database/execution/select_statement.h"
+#include "models/database/execution/joined_changes.h"
+#include "models/database/execution/query.h"
+#include "models/database/execution/table_from_query.h"
 #include "models/database/sql/parser.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
@@ -28,7 +32,11 @@ SqlResult<ResultSet> answer(const SqlStatus& status) {
 }  // namespace
 
 Session::Session(Engine& engine, SessionSettings settings)
-    : context_(engine, std::move(settings)), variables_(context_) {}
+    : context_(engine, std::move(settings)), variables_(context_) {
+  context_.view.prepare = [this](const Select& select, const BindScope& outer) {
+    return prepare_subquery(context_, select, outer);
+  };
+}
 
 SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Value> parameters) {
   auto statement = parse_statement(sql, parameters);
@@ -58,19 +66,38 @@ SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Valu
 SqlResult<ResultSet> Session::run(Statement& statement) {
   using Answer = SqlResult<ResultSet>;
   SessionTransaction& transaction = context_.transaction;
+  context_.is_changing =
+      std::holds_alternative<Insert>(statement) || std::holds_alternative<Update>(statement) ||
+      std::holds_alternative<Delete>(statement) || std::holds_alternative<CreateTable>(statement);
   const auto commit = [&]() -> Answer {
     transaction.commit();
     return ResultSet{};
   };
   return std::visit(
       ForEachKind{
-          [&](Select& select) { return SelectStatement(context_, std::move(select)).execute(); },
+          [&](Select& select) { return select_rows(context_, std::move(select)); },
+          [&](const CreateTable& create) {
+            return create.select ? create_table_from_query(context_, create)
+                                 : define(context_, statement);
+          },
           [&](Insert& insert) { return InsertStatement(context_, std::move(insert)).execute(); },
-          [&](Update& update) { return update_rows(context_, std::move(update)); },
-          [&](Delete& remove) { return delete_rows(context_, std::move(remove)); },
+          [&](Update& update) {
+            return (update.from.empty() ? update_rows : update_joined_rows)(context_,
+                                                                            std::move(update));
+          },
+          [&](Delete& remove) {
+            return (remove.from.empty() ? delete_rows : delete_joined_rows)(context_,
+                                                                            std::move(remove));
+          },
           [&](const Show& asked) { return show(context_, asked); },
           [&](const Use& use) { return answer(this->use(use)); },
-          [&](const SetVariables& set) { return answer(variables_.set(set)); },
+          [&](const SetVariables& set) {
+            const auto work = [&] { return answer(variables_.set(set)); };
+            const auto asks = [](const SetVariable& variable) {
+              return has_subquery(variable.value);
+            };
+            return std::ranges::any_of(set.variables, asks) ? transaction.run(work) : work();
+          },
           [&](const SetTransaction& set) { return answer(transaction.set(set)); },
           [&](const SetNames& names) -> Answer {
             variables_.set_names(names);
@@ -147,8 +174,9 @@ SqlStatus Session::replay(const RedoDefinition& definition) {
   context_.is_replaying = true;
   const auto result = run(*statement);
   context_.is_replaying = false;
-  const bool may_fail =
-      std::holds_alternative<DropTable>(*statement) || std::holds_alternative<DropUser>(*statement);
+  const bool may_fail = std::holds_alternative<DropTable>(*statement) ||
+                        std::holds_alternative<DropUser>(*statement) ||
+                        std::holds_alternative<DropView>(*statement);
   if (!result && !may_fail) return result.error();
   return {};
 }

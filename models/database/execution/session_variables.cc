@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/database/values/character_sets.h"
+#include "models/database/values/time_zone.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -45,16 +46,6 @@ std::optional<Isolation> isolation_of(const Value& value) {
   return std::nullopt;
 }
 
-/// "+09:00" in seconds; SYSTEM and UTC are 0, as the simulated machines run in UTC.
-std::optional<std::int64_t> zone_offset_of(const std::string& zone) {
-  if (same_name(zone, "SYSTEM") || same_name(zone, "UTC")) return 0;
-  if (zone.size() < 5 || (zone[0] != '+' && zone[0] != '-')) return std::nullopt;
-  const auto time = parse_time(zone.substr(1));
-  constexpr std::int64_t second = 1'000'000;
-  if (!time || time->microseconds > 14 * 3600 * second) return std::nullopt;
-  return time->microseconds / second * (zone[0] == '-' ? -1 : 1);
-}
-
 /// A bare word is taken as its own text: SET tx_isolation = READ-COMMITTED is not, but SET
 /// autocommit = off is.
 Expression without_bare_word(const Expression& value) {
@@ -64,7 +55,8 @@ Expression without_bare_word(const Expression& value) {
 
 }  // namespace
 
-SessionVariables::SessionVariables(StatementContext& session) : session_(session) {
+SessionVariables::SessionVariables(StatementContext& session)
+    : session_(session), time_zone_(session.engine.settings().time_zone) {
   session.view.variable = [this](std::string_view name) { return value_of(name); };
 }
 
@@ -176,8 +168,9 @@ SqlStatus SessionVariables::set_obeyed(const std::string& name, const Value& val
   }
   if (name == "sql_mode") {
     const bool is_zero = value.as<std::int64_t>() != nullptr && *value.as<std::int64_t>() == 0;
-    auto mode =
-        to_default ? SqlMode::default_mode() : SqlMode::parse(is_zero ? "" : to_string(value));
+    auto mode = to_default ? SqlMode::parse(session_.engine.settings().sql_mode.value_or(
+                                 SqlMode::default_mode().text()))
+                           : SqlMode::parse(is_zero ? "" : to_string(value));
     if (!mode) return mode.error();
     session_.mode = *mode;
     return {};
@@ -196,8 +189,10 @@ SqlStatus SessionVariables::set_obeyed(const std::string& name, const Value& val
 
 SqlStatus SessionVariables::set_time(const std::string& name, const Value& value, bool to_default) {
   if (name == "time_zone") {
-    const std::string zone = to_default ? "SYSTEM" : to_string(value);
-    const auto offset = zone_offset_of(zone);
+    const EngineSettings& server = session_.engine.settings();
+    const std::string zone = to_default ? server.time_zone : to_string(value);
+    const auto offset =
+        zone == server.time_zone ? server.zone_offset_seconds : zone_offset_of(zone);
     if (!offset) {
       return SqlError::of(SqlErrorCode{1298}, format("Unknown or incorrect time zone: '{}'", zone));
     }

@@ -40,7 +40,7 @@ class SessionVariables {
 
   StatementContext& session_;
   std::optional<WallTime> fixed_time_;
-  std::string time_zone_ = "SYSTEM";
+  std::string time_zone_;
   std::map<std::string, Value> own_;            // "@name", in small letters
   std::map<std::string, std::string> changed_;  // of the system's, without effect here
 };

@@ -6,7 +6,8 @@
 namespace logquake::database {
 namespace {
 
-SqlError no_table(const std::string& database, const std::string& table) {
+SqlError no_table(const Engine& engine, const std::string& database, const std::string& table) {
+  if (engine.find_view(database, table) != nullptr) return not_modelled("this statement on a view");
   return SqlError::of(SqlErrorCode::table_missing,
                       format("Table '{}.{}' doesn't exist", database, table));
 }
@@ -17,6 +18,8 @@ StatementContext::StatementContext(Engine& where, SessionSettings settings)
     : engine(where),
       locked_tables(where, settings.connection),
       transaction(where, settings.connection) {
+  view.zone_offset_seconds = where.settings().zone_offset_seconds;
+  if (const auto& text = where.settings().sql_mode) mode = SqlMode::parse(*text).value();
   view.database = std::move(settings.database);
   view.user = std::move(settings.user);
   view.connection_id = settings.connection;
@@ -50,7 +53,7 @@ SqlResult<Table*> StatementContext::open_table(const TableName& name) {
   if (!is_locked) return is_locked.error();
   while (true) {
     Table* table = engine.find(*database, name.table);
-    if (table == nullptr) return no_table(*database, name.table);
+    if (table == nullptr) return no_table(engine, *database, name.table);
     if (*is_locked) return table;
     const TableId id = table->id();
     bool waited = false;
@@ -69,9 +72,9 @@ SqlResult<Table*> StatementContext::claim_table(const TableName& name) {
   const auto database = database_of(name);
   if (!database) return database.error();
   Table* table = engine.find(*database, name.table);
-  if (table == nullptr) return no_table(*database, name.table);
+  if (table == nullptr) return no_table(engine, *database, name.table);
   auto claimed = claim_table(*table);
-  if (claimed && *claimed == nullptr) return no_table(*database, name.table);
+  if (claimed && *claimed == nullptr) return no_table(engine, *database, name.table);
   return claimed;
 }
 

@@ -37,6 +37,8 @@ struct StatementContext {
   std::uint64_t random = 0;   // what RAND() and UUID() go on from
   TableId first_table{};      // that the running definition makes, if it makes any
   bool is_replaying = false;  // a definition of the redo log
+  bool is_changing = false;   // the running statement changes rows: what it reads, it locks
+  int open_queries = 0;       // that are being bound
   SqlMode mode = SqlMode::default_mode();
   bool checks_foreign_keys = true;  // foreign_key_checks
   bool checks_constraints = true;   // check_constraint_checks

@@ -279,5 +279,39 @@ TEST(Durability, TheSameSeedGivesTheSameRun) {
   EXPECT_EQ(fingerprint(), fingerprint());
 }
 
+TEST(Durability, ViewsCopiesAndNewNamesSurviveAPowerLoss) {
+  DatabaseWorld world({.databases = {{.name = "d", .sql = "create table t(id int primary key)"}}});
+  world.run([](sim::Node& node) {
+    auto client = connected(node);
+    for (const char* sql : {"insert into t values (1), (2)", "rename table t to u",
+                            "create table copy select id + 10 id from u",
+                            "create view every as select id from u union select id from copy"})
+      EXPECT_TRUE(client.execute(sql).ok()) << sql;
+  });
+
+  world.lose_power_and_restart();
+
+  world.run([](sim::Node& node) {
+    EXPECT_EQ(brief(connected(node).execute("select * from every order by id")), "1;2;11;12");
+  });
+}
+
+// The server's tasks have small stacks.
+TEST(Limits, QueriesAreAnsweredUpToEightDeepAndRefusedBeyond) {
+  DatabaseWorld world({.databases = {{.name = "d", .sql = "create table t select 7 id"}}});
+  const auto nested = [](int depth) {
+    std::string sql = "select id from t";
+    for (int level = 1; level < depth; ++level)
+      sql = "select max(id) from t where id in (" + sql + ")";
+    return sql;
+  };
+
+  world.run([&](sim::Node& node) {
+    auto client = connected(node);
+    EXPECT_EQ(brief(client.execute(nested(8))), "7");
+    EXPECT_EQ(brief(client.execute(nested(200))), "error 1235");
+  });
+}
+
 }  // namespace
 }  // namespace logquake::database

@@ -96,7 +96,8 @@ bool parse_change(TokenStream& in, AlterTable& alter) {
     return parse_column_default(in, change.column) && keep(alter, std::move(change));
   }
   if (in.take_word("RENAME")) {
-    if (!in.take_word("COLUMN")) return in.refuse("ALTER TABLE ... RENAME");
+    if (!in.take_word("COLUMN"))
+      return in.refuse("RENAME INDEX, and RENAME TO beside other changes");
     change.kind = Change::rename_column;
     return in.expect_name(change.name) && in.expect_word("TO") &&
            in.expect_name(change.column.column.name) && keep(alter, std::move(change));
@@ -142,6 +143,15 @@ bool parse_alter(TokenStream& in, Statement& statement) {
   AlterTable alter;
   if (!parse_table_name(in, alter.table)) return false;
   if (in.at_end()) return give(statement, std::move(alter));
+  const Token what = in.second();
+  if (!what.is_word("COLUMN") && !what.is_word("INDEX") && !what.is_word("KEY") &&
+      in.take_word("RENAME")) {
+    if (!in.take_word("TO")) in.take_word("AS");
+    TableName to;
+    if (!parse_table_name(in, to)) return false;
+    if (!in.at_end()) return in.refuse("RENAME TO beside other changes");
+    return give(statement, RenameTables{{{alter.table, to}}});
+  }
   do {
     if (!parse_change(in, alter)) return false;
   } while (in.take_symbol(","));

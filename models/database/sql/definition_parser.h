@@ -9,6 +9,7 @@ namespace logquake::database {
 // Behind these words. False after a failure, which the stream then holds.
 bool parse_create(TokenStream& in, Statement& statement);
 bool parse_drop(TokenStream& in, Statement& statement);
+bool parse_rename(TokenStream& in, Statement& statement);
 bool parse_truncate(TokenStream& in, Statement& statement);
 
 }  // namespace logquake::database

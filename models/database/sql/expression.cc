@@ -1,10 +1,10 @@
 #include "models/database/sql/expression.h"
 
 #include <algorithm>
-#include <chrono>
-#include <span>
 
 #include "models/database/sql/functions.h"
+#include "models/database/sql/plain_functions.h"
+#include "models/database/sql/query.h"
 #include "models/database/sql/system_variables.h"
 #include "models/database/values/character_sets.h"
 #include "sim/base/format.h"
@@ -12,10 +12,51 @@
 namespace logquake::database {
 namespace {
 
-SqlError unknown_column(const ExpressionNode& node, std::string_view place) {
-  const std::string name = node.qualifier.empty() ? node.name : node.qualifier + "." + node.name;
+/// The column's place in the scope's rows. Errors: 1052, 1054.
+SqlResult<std::size_t> place_of(const ExpressionNode& node, const BindScope& scope,
+                                std::string_view place) {
+  const auto name = [&node] {
+    return node.qualifier.empty() ? node.name : node.qualifier + "." + node.name;
+  };
+  std::optional<std::size_t> found;
+  if (scope.owners == nullptr) {
+    if (scope.schema != nullptr && names_table(node.qualifier, scope))
+      found = scope.schema->find_column(node.name);
+  } else {
+    const std::vector<ColumnOwner>& owners = *scope.owners;
+    for (std::size_t at = owners.size(); at-- > 0;) {
+      if (found && owners[at].level < owners[*found].level) break;
+      if (!same_name(scope.schema->columns[at].name, node.name) ||
+          !owners[at].is_named(node.qualifier))
+        continue;
+      if (found)
+        return SqlError::of(SqlErrorCode::ambiguous_column,
+                            format("Column '{}' in {} is ambiguous", name(), place));
+      found = at;
+    }
+  }
+  if (found) return *found;
   return SqlError::of(SqlErrorCode::unknown_column,
-                      format("Unknown column '{}' in '{}'", name, place));
+                      format("Unknown column '{}' in '{}'", name(), place));
+}
+
+SqlStatus bind_subquery(ExpressionNode& node, const BindScope& scope, std::string_view place) {
+  if (place == "CHECK" || place == "DEFAULT" || !scope.session->prepare) {
+    return SqlError::of(
+        SqlErrorCode::function_not_allowed,
+        format("Function or expression 'select ...' cannot be used in the {} clause", place));
+  }
+  const bool takes_many = node.op == Op::any || node.op == Op::all;
+  if (takes_many && node.query->filter.limit) {
+    return SqlError::of(
+        SqlErrorCode::not_supported_yet,
+        "This version of MariaDB doesn't yet support 'LIMIT & IN/ALL/ANY/SOME subquery'");
+  }
+  auto prepared = scope.session->prepare(*node.query, scope);
+  if (!prepared) return prepared.error();
+  node.subquery = std::move(*prepared);
+  if (node.op == Op::exists || node.subquery->columns.size() == 1) return {};
+  return SqlError::of(SqlErrorCode::operand_columns, "Operand should contain 1 column(s)");
 }
 
 std::string_view sign_of(Op op) {
@@ -57,84 +98,6 @@ std::string_view sign_of(Op op) {
   }
 }
 
-ExpressionType literal_type(const Value& value) {
-  switch (value.kind()) {
-    case Value::Kind::null:
-      return {{.kind = TypeKind::null}, true};
-    case Value::Kind::integer:
-      return {
-          {.kind = *value.as<std::int64_t>() == static_cast<std::int32_t>(*value.as<std::int64_t>())
-                       ? TypeKind::integer
-                       : TypeKind::bigint,
-           .length = static_cast<std::int64_t>(to_string(value).size())},
-          false};
-    case Value::Kind::unsigned_integer:
-      return {{.kind = TypeKind::bigint, .is_unsigned = true, .length = 20}, false};
-    case Value::Kind::decimal: {
-      const auto& decimal = *value.as<Decimal>();
-      return {{.kind = TypeKind::decimal,
-               .length = decimal.integer_digits() + decimal.scale(),
-               .scale = decimal.scale()},
-              false};
-    }
-    case Value::Kind::real:
-    case Value::Kind::single:
-      return {{.kind = TypeKind::real_double}, false};
-    case Value::Kind::binary:
-      return {{.kind = TypeKind::varbinary,
-               .length = static_cast<std::int64_t>(to_string(value).size())},
-              false};
-    case Value::Kind::date:
-      return {{.kind = TypeKind::date}, false};
-    case Value::Kind::time:
-      return {{.kind = TypeKind::time}, false};
-    case Value::Kind::date_time:
-      return {{.kind = TypeKind::datetime, .scale = value.as<DateTime>()->digits}, false};
-    case Value::Kind::text:
-      break;
-  }
-  return {{.kind = TypeKind::varchar, .length = static_cast<std::int64_t>(to_string(value).size())},
-          false};
-}
-
-ExpressionType arithmetic_type(Op op, const ExpressionType& a, const ExpressionType& b) {
-  const bool nullable = a.is_nullable || b.is_nullable || op == Op::divide || op == Op::modulo;
-  const auto exact = [](const ColumnType& type) {
-    return is_integer(type.kind) || type.kind == TypeKind::decimal;
-  };
-  if (op == Op::integer_divide) return {{.kind = TypeKind::bigint, .length = 20}, true};
-  if (!exact(a.type) || !exact(b.type)) return {{.kind = TypeKind::real_double}, nullable};
-  if (is_integer(a.type.kind) && is_integer(b.type.kind) && op != Op::divide) {
-    return {{.kind = TypeKind::bigint,
-             .is_unsigned = a.type.is_unsigned || b.type.is_unsigned,
-             .length = 20},
-            nullable};
-  }
-  int scale = std::max(a.type.scale, b.type.scale);
-  if (op == Op::multiply) scale = a.type.scale + b.type.scale;
-  if (op == Op::divide) scale = a.type.scale + 4;
-  return {{.kind = TypeKind::decimal,
-           .length = Decimal::max_digits,
-           .scale = std::min(scale, Decimal::max_scale)},
-          nullable};
-}
-
-ExpressionType aggregate_type(const Aggregate& aggregate, const TableSchema* schema) {
-  using enum Aggregate::Kind;
-  if (aggregate.kind == count || aggregate.kind == count_rows || aggregate.kind == count_distinct) {
-    return {{.kind = TypeKind::bigint, .length = 21}, false};
-  }
-  const ExpressionType argument = type_of(aggregate.argument, schema, {});
-  if (aggregate.kind == min || aggregate.kind == max) return {argument.type, true};
-  const bool exact = is_integer(argument.type.kind) || argument.type.kind == TypeKind::decimal;
-  if (!exact) return {{.kind = TypeKind::real_double}, true};
-  const int scale = argument.type.scale + (aggregate.kind == avg ? 4 : 0);
-  return {{.kind = TypeKind::decimal,
-           .length = Decimal::max_digits,
-           .scale = std::min(scale, Decimal::max_scale)},
-          true};
-}
-
 /// Whether it is a column of latin1. Texts are UTF-8 here whatever their column's character set is.
 bool has_letters_of_one_byte(const ExpressionNode& node, const BindScope& scope) {
   if (node.op != Op::column) return false;
@@ -149,6 +112,39 @@ bool has_letters_of_one_byte(const ExpressionNode& node, const BindScope& scope)
 
 }  // namespace
 
+bool has_subquery(const Expression& expression) {
+  return std::ranges::any_of(expression.nodes,
+                             [](const ExpressionNode& node) { return node.query != nullptr; });
+}
+
+std::vector<Expression> conjuncts_of(const Expression& condition) {
+  std::vector<Expression> conjuncts;
+  // From the end, where the operator of whatever stands before it is.
+  for (auto end = condition.nodes.end(); end != condition.nodes.begin();) {
+    if (std::prev(end)->op == Op::logical_and) {
+      --end;
+      continue;
+    }
+    auto begin = end;
+    for (std::size_t wanted = 1; wanted > 0; --wanted) wanted += (--begin)->arity;
+    conjuncts.push_back({.nodes = {begin, end}});
+    end = begin;
+  }
+  std::ranges::reverse(conjuncts);
+  return conjuncts;
+}
+
+void add_conjunct(Expression& condition, const Expression& more) {
+  const bool is_first = condition.empty();
+  condition.nodes.insert(condition.nodes.end(), more.nodes.begin(), more.nodes.end());
+  if (!is_first) condition.nodes.push_back({.op = Op::logical_and, .arity = 2});
+}
+
+bool ColumnOwner::is_named(std::string_view qualifier) const {
+  if (qualifier.empty()) return !needs_qualifier;
+  return qualifier == table || (!database.empty() && qualifier == database + "." + table);
+}
+
 bool names_table(std::string_view qualifier, const BindScope& scope) {
   if (qualifier.empty()) return true;
   if (!scope.alias.empty()) return qualifier == scope.alias;
@@ -159,10 +155,12 @@ SqlStatus bind(Expression& expression, const BindScope& scope, std::string_view 
   const ExpressionNode* before = nullptr;
   for (ExpressionNode& node : expression.nodes) {
     if (node.op == Op::column || node.op == Op::inserted) {
-      const bool in_scope = scope.schema != nullptr && names_table(node.qualifier, scope);
-      const auto found = in_scope ? scope.schema->find_column(node.name) : std::nullopt;
-      if (!found) return unknown_column(node, place);
+      const auto found = place_of(node, scope, place);
+      if (!found) return found.error();
       node.index = *found;
+      if (scope.first_used != nullptr) *scope.first_used = std::min(*scope.first_used, *found);
+    } else if (node.query != nullptr) {
+      if (auto status = bind_subquery(node, scope, place); !status.ok()) return status;
     } else if (node.op == Op::variable) {
       auto value = scope.session->variable(node.name);
       if (!value) {
@@ -189,6 +187,8 @@ SqlStatus bind(Expression& expression, const BindScope& scope, std::string_view 
       }
       if (same_name(node.name, "LENGTH") && has_letters_of_one_byte(*before, scope))
         node.name = "CHAR_LENGTH";
+      if (same_name(node.name, "JSON_OBJECT") || same_name(node.name, "JSON_ARRAY"))
+        mark_json_arguments({expression.nodes.data(), &node + 1}, scope.schema);
     }
     before = &node;
   }
@@ -226,77 +226,6 @@ std::string printed(const Expression& expression, const TableSchema* schema) {
     stack.push_back(std::move(text));
   }
   return stack.empty() ? std::string() : stack.back();
-}
-
-ExpressionType type_of(const Expression& expression, const TableSchema* schema,
-                       const std::vector<Aggregate>& aggregates) {
-  std::vector<ExpressionType> stack;
-  for (const ExpressionNode& node : expression.nodes) {
-    const std::span<const ExpressionType> operands(stack.data() + stack.size() - node.arity,
-                                                   node.arity);
-    ExpressionType type{{.kind = TypeKind::integer, .length = 1}, true};  // truth values
-    switch (node.op) {
-      case Op::literal:
-        type = literal_type(node.literal);
-        if (!node.name.empty()) type.is_nullable = true;  // a variable
-        break;
-      case Op::column:
-      case Op::inserted:
-        type = {schema->columns[node.index].type, schema->columns[node.index].is_nullable};
-        break;
-      case Op::aggregate:
-        type = aggregate_type(aggregates[node.index], schema);
-        break;
-      case Op::add:
-      case Op::subtract:
-      case Op::multiply:
-      case Op::divide:
-      case Op::integer_divide:
-      case Op::modulo:
-        type = arithmetic_type(node.op, operands[0], operands[1]);
-        break;
-      case Op::negate:
-      case Op::interval:
-        type = operands[0];
-        break;
-      case Op::cast:
-        type = {node.type, operands[0].is_nullable || (!is_integer(node.type.kind) &&
-                                                       node.type.kind != TypeKind::decimal)};
-        if (type.type.length < 0) type.type.length = 255;
-        break;
-      case Op::case_when:
-      case Op::case_value:
-        type = operands.back();
-        if (type.type.kind == TypeKind::null) type.type = operands[operands.size() - 2].type;
-        // The values stand before the last one, each behind its condition.
-        for (std::size_t i = operands.size() - 1; i >= 2; i -= 2)
-          type.is_nullable = type.is_nullable || operands[i - 1].is_nullable;
-        break;
-      case Op::add_interval:
-      case Op::subtract_interval:
-        type = {{.kind = TypeKind::datetime}, true};
-        break;
-      case Op::timestamp_diff:
-        type = {{.kind = TypeKind::bigint, .length = 20}, true};
-        break;
-      case Op::function:
-        type = function_type(node, operands);
-        break;
-      case Op::null_safe_equal:
-      case Op::is_null:
-      case Op::is_true:
-      case Op::is_false:
-        type.is_nullable = false;
-        break;
-      default:
-        type.is_nullable = false;
-        for (const auto& operand : operands)
-          type.is_nullable = type.is_nullable || operand.is_nullable;
-    }
-    stack.resize(stack.size() - node.arity);
-    stack.push_back(type);
-  }
-  return stack.empty() ? ExpressionType{} : stack.back();
 }
 
 }  // namespace logquake::database

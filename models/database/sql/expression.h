@@ -3,9 +3,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "models/database/values/comparison.h"
@@ -54,16 +56,27 @@ enum class Op : std::uint8_t {
   subtract_interval,
   timestamp_diff,  // in `name` units
   function,        // the function `name`
+  subquery,        // its one value
+  exists,
+  any,  // a value, compared by `comparison` with each of the subquery's: IN is = ANY
+  all,
+  regexp,
 };
+
+struct Select;
+struct Subquery;
 
 struct ExpressionNode {
   Op op = Op::literal;
   std::uint32_t arity = 0;  // operands taken off the stack
-  std::size_t index = 0;    // of a bound column or an aggregate
+  std::size_t index = 0;    // of a bound column or an aggregate; see mark_json_arguments
   Value literal{};
   std::string name{};       // column, function, variable or unit
   std::string qualifier{};  // table (and database, joined by '.') in front of a column
   ColumnType type{};        // of a cast
+  Op comparison = Op::equal;
+  std::shared_ptr<const Select> query{};
+  std::shared_ptr<const Subquery> subquery{};  // the same when it is bound
 };
 
 /// An expression in postfix order: operands, then their operator. Nothing about it is recursive, so
@@ -78,13 +91,34 @@ struct Expression {
   bool is_column() const { return nodes.size() == 1 && nodes.front().op == Op::column; }
 };
 
-/// COUNT, SUM, MIN, MAX, AVG over the selected rows.
+bool has_subquery(const Expression& expression);
+/// The conditions that its outermost ANDs join, from left to right; none of an empty one.
+std::vector<Expression> conjuncts_of(const Expression& condition);
+/// `condition` AND `more`.
+void add_conjunct(Expression& condition, const Expression& more);
+
+/// COUNT, SUM, MIN, MAX, AVG, GROUP_CONCAT over the rows of a group.
 struct Aggregate {
-  enum class Kind : std::uint8_t { count_rows, count, count_distinct, sum, min, max, avg };
+  enum class Kind : std::uint8_t {
+    count_rows,
+    count,
+    count_distinct,
+    sum,
+    min,
+    max,
+    avg,
+    group_concat
+  };
   Kind kind = Kind::count_rows;
   Expression argument{};
   ColumnType type{};  // of a bound column: ENUM and SET are compared by their lists
+  bool is_distinct = false;
+  // Of GROUP_CONCAT: what the values are sorted by, and whether descending.
+  std::vector<std::pair<Expression, bool>> order{};
+  std::string separator = ",";
 };
+
+struct BindScope;
 
 /// What an expression may ask its session.
 struct SessionView {
@@ -99,6 +133,9 @@ struct SessionView {
   std::function<std::optional<Value>(std::string_view)> variable;
   /// 64 random bits, each time others; the same in every run.
   std::function<std::uint64_t()> random;
+  /// Makes a query ready that stands where `outer` are the names. Blocks for locks.
+  std::function<SqlResult<std::shared_ptr<const Subquery>>(const Select&, const BindScope& outer)>
+      prepare{};
 };
 
 /// What an expression is evaluated over. Pointers may be null where the statement has no such
@@ -111,16 +148,28 @@ struct EvaluationContext {
   bool* divided_by_zero = nullptr;  // set by whoever divides by zero, which yields NULL
 };
 
-/// Where names are looked up: one table, under its alias if it has one, or none.
+/// Whose a column of a joined row is.
+struct ColumnOwner {
+  std::string table;             // its alias, if it has one
+  std::string database{};        // empty where the table cannot be named with one
+  int level = 0;                 // of the query: those of inner ones hide those of outer ones
+  bool needs_qualifier = false;  // USING has made one of two columns
+  bool is_named(std::string_view qualifier) const;
+};
+
+/// Where names are looked up: one table, under its alias if it has one, or none; or with `owners`
+/// the columns of several, one after the other in `schema`.
 struct BindScope {
   const TableSchema* schema = nullptr;
   std::string_view alias;
   const SessionView* session = nullptr;
+  const std::vector<ColumnOwner>* owners = nullptr;
+  std::size_t* first_used = nullptr;  // lowered to the first column that anything has named
 };
 
 /// Whether a qualifier ("t", "db.t", or none) means the scope's table.
 bool names_table(std::string_view qualifier, const BindScope& scope);
-/// Resolves column names. `place` is the part of the statement: 'WHERE'. Errors: 1054; 1305 and
+/// Resolves column names. `place` is the part of the statement: 'WHERE'. Errors: 1052, 1054, 1241; 1305 and
 /// 1582 for functions that do not exist or take another number of arguments.
 SqlStatus bind(Expression& expression, const BindScope& scope, std::string_view place);
 
@@ -134,8 +183,17 @@ std::string printed(const Expression& expression, const TableSchema* schema);
 struct ExpressionType {
   ColumnType type{};
   bool is_nullable = true;
+  std::optional<std::int64_t> constant{};  // of a whole number that is written out
 };
 ExpressionType type_of(const Expression& expression, const TableSchema* schema,
                        const std::vector<Aggregate>& aggregates);
+
+/// A query within an expression, ready to be asked.
+struct Subquery {
+  std::vector<ExpressionType> columns;
+  bool is_correlated = false;  // it names columns of the row that it is asked for
+  /// Its rows for that row, which may be null; valid until it is asked again. Does not block.
+  std::function<SqlResult<const std::vector<Row>*>(const Row* outer)> rows;
+};
 
 }  // namespace logquake::database

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/database/sql/expression_parser.h"
+#include "models/database/sql/select_parser.h"
 
 namespace logquake::database {
 namespace {
@@ -33,6 +34,10 @@ const AggregateName* aggregate_of(std::string_view name) {
   return nullptr;
 }
 
+SqlError misplaced_aggregate() {
+  return SqlError::of(SqlErrorCode::invalid_use_of_group_function, "Invalid use of group function");
+}
+
 }  // namespace
 
 bool ExpressionParser::open_call(std::string name) {
@@ -46,6 +51,8 @@ bool ExpressionParser::open_call(std::string name) {
     wants_operand_ = false;
     return true;
   }
+  if (same_name(call.name, "GROUP_CONCAT")) return group_concat();
+  if (same_name(call.name, "EXTRACT")) return extract();
   if (same_name(call.name, "TIMESTAMPADD") || same_name(call.name, "TIMESTAMPDIFF")) {
     if (!is_unit(in_.peek().text)) return in_.fail();
     call.unit = in_.take().text;
@@ -53,10 +60,7 @@ bool ExpressionParser::open_call(std::string name) {
   }
   const AggregateName* aggregate = aggregate_of(call.name);
   if (aggregate != nullptr) {
-    if (aggregates_ == nullptr) {
-      return in_.fail(SqlError::of(SqlErrorCode::invalid_use_of_group_function,
-                                   "Invalid use of group function"));
-    }
+    if (aggregates_ == nullptr) return in_.fail(misplaced_aggregate());
     if (aggregate->kind == Aggregate::Kind::count && in_.take_symbol("*")) {
       if (!in_.expect_symbol(")")) return false;
       aggregates_->push_back({.kind = Aggregate::Kind::count_rows, .argument = {}});
@@ -64,17 +68,49 @@ bool ExpressionParser::open_call(std::string name) {
       wants_operand_ = false;
       return true;
     }
-    if (in_.take_word("DISTINCT")) {
-      if (aggregate->kind != Aggregate::Kind::count)
-        return in_.refuse("DISTINCT in aggregates other than COUNT");
-      call.distinct = true;
-    }
+    call.distinct = in_.take_word("DISTINCT");
   } else if (in_.take_symbol(")")) {
     emit({.op = Op::function, .arity = 0, .name = call.name});
     wants_operand_ = false;
     return true;
   }
   return push(std::move(call));
+}
+
+// Its values are read by parsers of their own, in which no aggregate may stand.
+bool ExpressionParser::group_concat() {
+  if (aggregates_ == nullptr) return in_.fail(misplaced_aggregate());
+  Aggregate aggregate{.kind = Aggregate::Kind::group_concat,
+                      .is_distinct = in_.take_word("DISTINCT")};
+  std::uint32_t values = 0;
+  do {
+    if (!parse_expression(in_, aggregate.argument)) return false;
+    ++values;
+  } while (in_.take_symbol(","));
+  if (values > 1)
+    aggregate.argument.nodes.push_back({.op = Op::function, .arity = values, .name = "CONCAT"});
+  std::vector<OrderItem> order;
+  if (in_.take_word("ORDER") && (!in_.expect_word("BY") || !parse_order(in_, order, nullptr)))
+    return false;
+  for (OrderItem& item : order)
+    aggregate.order.emplace_back(item.key.is_literal() ? aggregate.argument : std::move(item.key),
+                                 item.descending);
+  if (in_.take_word("SEPARATOR")) {
+    if (in_.peek().kind != Token::Kind::text) return in_.fail();
+    aggregate.separator = in_.take().text;
+  }
+  if (in_.peek_word("LIMIT")) return in_.refuse("LIMIT in GROUP_CONCAT");
+  aggregates_->push_back(std::move(aggregate));
+  emit({.op = Op::aggregate, .index = aggregates_->size() - 1});
+  wants_operand_ = false;
+  return in_.expect_symbol(")");
+}
+
+// EXTRACT(YEAR FROM x) is YEAR(x).
+bool ExpressionParser::extract() {
+  if (!is_unit(in_.peek().text)) return in_.refuse("EXTRACT of " + in_.peek().text);
+  Pending call{.kind = Opened::call, .first_node = out_->nodes.size(), .name = in_.take().text};
+  return in_.expect_word("FROM") && push(std::move(call));
 }
 
 bool ExpressionParser::end_of_interval() {
@@ -110,13 +146,12 @@ bool ExpressionParser::close_call() {
 bool ExpressionParser::close_aggregate(const Pending& call) {
   if (call.arity > 0) return in_.refuse("aggregates over several values");
   Aggregate aggregate{.kind = aggregate_of(call.name)->kind, .argument = {}};
-  if (call.distinct) aggregate.kind = Aggregate::Kind::count_distinct;
+  aggregate.is_distinct = call.distinct;
+  if (call.distinct && aggregate.kind == Aggregate::Kind::count)
+    aggregate.kind = Aggregate::Kind::count_distinct;
   const auto first = out_->nodes.begin() + static_cast<std::ptrdiff_t>(call.first_node);
   for (auto node = first; node != out_->nodes.end(); ++node) {
-    if (node->op == Op::aggregate) {
-      return in_.fail(SqlError::of(SqlErrorCode::invalid_use_of_group_function,
-                                   "Invalid use of group function"));
-    }
+    if (node->op == Op::aggregate) return in_.fail(misplaced_aggregate());
     aggregate.argument.nodes.push_back(std::move(*node));
   }
   out_->nodes.erase(first, out_->nodes.end());

@@ -9,6 +9,7 @@
 #include "models/database/sql/text_functions.h"
 #include "models/database/values/conversion.h"
 #include "sim/base/format.h"
+#include "sim/base/regex.h"
 
 namespace logquake::database {
 namespace {
@@ -18,6 +19,17 @@ using Kind = Value::Kind;
 
 Value from_truth(std::optional<bool> truth) {
   return truth ? Value::boolean(*truth) : Value::null();
+}
+
+/// Whether a comparison holds of two values that stand in this order; nothing where one is NULL.
+std::optional<bool> holds(Op comparison, std::optional<int> order) {
+  if (!order) return std::nullopt;
+  if (*order == 0)
+    return comparison == Op::equal || comparison == Op::less_equal ||
+           comparison == Op::greater_equal;
+  if (comparison == Op::not_equal) return true;
+  return *order < 0 ? comparison == Op::less || comparison == Op::less_equal
+                    : comparison == Op::greater || comparison == Op::greater_equal;
 }
 
 std::optional<Wide> whole_number(const Value& value) {
@@ -98,6 +110,13 @@ class Evaluation {
         return between();
       case Op::like:
         return like();
+      case Op::regexp:
+        return regexp();
+      case Op::subquery:
+      case Op::exists:
+      case Op::any:
+      case Op::all:
+        return ask(node);
       case Op::add:
       case Op::subtract:
       case Op::multiply:
@@ -165,32 +184,37 @@ class Evaluation {
       const auto order = compare(from_top(1), from_top(0));
       return replace(2, Value::boolean(both_null || order == 0));
     }
-    const auto order = compare(from_top(1), from_top(0));
-    if (!order) return replace(2, Value::null());
-    bool truth = false;
-    switch (op) {
-      case Op::equal:
-        truth = *order == 0;
-        break;
-      case Op::not_equal:
-        truth = *order != 0;
-        break;
-      case Op::less:
-        truth = *order < 0;
-        break;
-      case Op::less_equal:
-        truth = *order <= 0;
-        break;
-      case Op::greater:
-        truth = *order > 0;
-        break;
-      case Op::greater_equal:
-        truth = *order >= 0;
-        break;
-      default:
-        LOGQUAKE_CHECK(false, "only comparisons come here");
+    return replace(2, from_truth(holds(op, compare(from_top(1), from_top(0)))));
+  }
+
+  SqlStatus ask(const ExpressionNode& node) {
+    const auto answer = node.subquery->rows(context_.row);
+    if (!answer) return answer.error();
+    const std::vector<Row>& rows = **answer;
+    if (node.op == Op::exists) return replace(0, Value::boolean(!rows.empty()));
+    if (node.op == Op::subquery) {
+      if (rows.size() > 1)
+        return SqlError::of(SqlErrorCode::subquery_rows, "Subquery returns more than 1 row");
+      return replace(0, rows.empty() ? Value::null() : rows.front().front());
     }
-    return replace(2, Value::boolean(truth));
+    // One row decides: for ANY one that holds, for ALL one that does not.
+    const bool decisive = node.op == Op::any;
+    std::optional<bool> truth = !decisive;
+    for (const Row& row : rows) {
+      const auto each = holds(node.comparison, compare(from_top(0), row.front()));
+      if (each == decisive) return replace(1, Value::boolean(decisive));
+      if (!each) truth.reset();
+    }
+    return replace(1, from_truth(truth));
+  }
+
+  SqlStatus regexp() {
+    if (from_top(0).is_null() || from_top(1).is_null()) return replace(2, Value::null());
+    const auto pattern = Regex::parse(to_string(from_top(0)), Regex::Case::ignored);
+    if (!pattern)
+      return SqlError::of(SqlErrorCode::regexp_error,
+                          format("Regex error '{}'", pattern.error().message));
+    return replace(2, Value::boolean(pattern->find_in(to_string(from_top(1))).has_value()));
   }
 
   SqlStatus in(std::uint32_t arity) {

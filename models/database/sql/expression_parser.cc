@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "models/database/sql/select_parser.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -57,14 +58,15 @@ constexpr std::array binary_words{
     BinaryOperator{"MOD", Op::modulo, precedence::product},
 };
 // Reserved words that are functions all the same.
-constexpr std::array<std::string_view, 18> callable_reserved{
-    "IF",     "LEFT",     "RIGHT",     "REPEAT",         "REPLACE",           "MOD",
-    "INSERT", "DATABASE", "SCHEMA",    "CURRENT_USER",   "CURRENT_DATE",      "CURRENT_TIME",
-    "CHAR",   "VALUES",   "LOCALTIME", "LOCALTIMESTAMP", "CURRENT_TIMESTAMP", "UTC_TIMESTAMP"};
+constexpr std::array<std::string_view, 19> callable_reserved{
+    "UTC_DATE",     "IF",     "LEFT",     "RIGHT",     "REPEAT",         "REPLACE",
+    "MOD",          "INSERT", "DATABASE", "SCHEMA",    "CURRENT_USER",   "CURRENT_DATE",
+    "CURRENT_TIME", "CHAR",   "VALUES",   "LOCALTIME", "LOCALTIMESTAMP", "CURRENT_TIMESTAMP",
+    "UTC_TIMESTAMP"};
 // Functions that need no brackets.
-constexpr std::array<std::string_view, 7> bare_functions{
-    "CURRENT_TIMESTAMP", "CURRENT_DATE",  "CURRENT_TIME", "LOCALTIME",
-    "LOCALTIMESTAMP",    "UTC_TIMESTAMP", "CURRENT_USER"};
+constexpr std::array<std::string_view, 8> bare_functions{
+    "UTC_DATE",  "CURRENT_TIMESTAMP", "CURRENT_DATE",  "CURRENT_TIME",
+    "LOCALTIME", "LOCALTIMESTAMP",    "UTC_TIMESTAMP", "CURRENT_USER"};
 
 template <std::size_t N>
 bool is_one_of(const std::array<std::string_view, N>& words, std::string_view word) {
@@ -180,7 +182,7 @@ bool ExpressionParser::operand() {
     return true;
   }
   if (in_.take_symbol("(")) {
-    if (in_.peek_word("SELECT")) return in_.refuse("subquery");
+    if (in_.peek_word("SELECT")) return subquery({.op = Op::subquery});
     return push({.kind = Opened::paren});
   }
   if (in_.take_symbol("-"))
@@ -205,8 +207,8 @@ bool ExpressionParser::word_operand() {
     return push({.kind = Opened::case_of, .op = searched ? Op::case_when : Op::case_value});
   }
   if (in_.take_word("INTERVAL")) return push({.kind = Opened::interval});
-  if (in_.peek_word("EXISTS") || in_.peek_word("BINARY") || in_.peek_word("MATCH") ||
-      in_.peek_word("CONVERT")) {
+  if (in_.take_word("EXISTS")) return in_.expect_symbol("(") && subquery({.op = Op::exists});
+  if (in_.peek_word("BINARY") || in_.peek_word("MATCH") || in_.peek_word("CONVERT")) {
     return in_.refuse(in_.peek().text);
   }
   const std::string word = in_.peek().text;
@@ -269,16 +271,16 @@ bool ExpressionParser::after_operand() {
       return binary(known.op, known.precedence);
     }
     if (in_.peek_word("IS") || in_.peek_word("IN") || in_.peek_word("BETWEEN") ||
-        in_.peek_word("LIKE") || (in_.peek_word("NOT") && !in_.second().is_word("NULL"))) {
+        in_.peek_word("LIKE") || in_.peek_word("REGEXP") || in_.peek_word("RLIKE") ||
+        (in_.peek_word("NOT") && !in_.second().is_word("NULL"))) {
       return comparison_words();
     }
     if (in_.peek_word("WHEN") || in_.peek_word("THEN") || in_.peek_word("ELSE") ||
         in_.peek_word("END")) {
       return case_word();
     }
-    if (in_.peek_word("REGEXP") || in_.peek_word("RLIKE") || in_.peek_word("COLLATE")) {
-      return in_.refuse(in_.peek().text);
-    }
+    if (in_.peek_word("COLLATE") || in_.peek_word("OVER") || in_.peek_word("ESCAPE"))
+      return in_.refuse_next();
     reduce(0);
     if (top_is(Opened::interval)) return end_of_interval();
     if (top_is(Opened::call) && same_name(stack_.back().name, "CAST") && in_.peek_word("AS"))
@@ -323,8 +325,23 @@ bool ExpressionParser::after_operand() {
 bool ExpressionParser::binary(Op op, int precedence) {
   in_.take();
   reduce(precedence);
+  const bool takes_all = in_.peek_word("ALL");
+  const bool compares = precedence == precedence::comparison && op != Op::null_safe_equal;
+  if (compares && (takes_all || in_.peek_word("ANY") || in_.peek_word("SOME")) &&
+      in_.second().is_symbol("(")) {
+    in_.take();
+    in_.take();
+    return subquery({.op = takes_all ? Op::all : Op::any, .arity = 1, .comparison = op});
+  }
   wants_operand_ = true;
   return push({.kind = Opened::binary, .op = op, .precedence = precedence});
+}
+
+bool ExpressionParser::subquery(ExpressionNode node) {
+  if (!parse_query(in_, node.query) || !in_.expect_symbol(")")) return false;
+  emit(std::move(node));
+  wants_operand_ = false;
+  return true;
 }
 
 bool ExpressionParser::comparison_words() {
@@ -347,7 +364,11 @@ bool ExpressionParser::comparison_words() {
   reduce(precedence::predicate);
   if (in_.take_word("IN")) {
     if (!in_.expect_symbol("(")) return false;
-    if (in_.peek_word("SELECT")) return in_.refuse("subquery");
+    if (in_.peek_word("SELECT")) {
+      if (!subquery({.op = Op::any, .arity = 1})) return false;
+      if (negated) emit(Op::logical_not, 1);
+      return true;
+    }
     wants_operand_ = true;
     return push({.kind = Opened::in_list, .negated = negated});
   }
@@ -355,15 +376,13 @@ bool ExpressionParser::comparison_words() {
     wants_operand_ = true;
     return push({.kind = Opened::between_low, .negated = negated});
   }
-  if (in_.take_word("LIKE")) {
-    wants_operand_ = true;
-    return push({.kind = Opened::binary,
-                 .op = Op::like,
-                 .precedence = precedence::predicate,
-                 .negated = negated});
-  }
-  if (in_.peek_word("REGEXP") || in_.peek_word("RLIKE")) return in_.refuse(in_.peek().text);
-  return in_.fail();
+  const bool is_like = in_.take_word("LIKE");
+  if (!is_like && !in_.take_word("REGEXP") && !in_.expect_word("RLIKE")) return false;
+  wants_operand_ = true;
+  return push({.kind = Opened::binary,
+               .op = is_like ? Op::like : Op::regexp,
+               .precedence = precedence::predicate,
+               .negated = negated});
 }
 
 bool ExpressionParser::case_word() {

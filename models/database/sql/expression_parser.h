@@ -52,9 +52,13 @@ class ExpressionParser {
   bool column_path(std::string first);
   bool case_word();
   bool binary(Op op, int precedence);
+  /// From the query within the brackets on.
+  bool subquery(ExpressionNode node);
 
   // expression_calls.cc
   bool open_call(std::string name);
+  bool group_concat();
+  bool extract();
   bool close_call();
   bool close_aggregate(const Pending& call);
   bool close_cast();

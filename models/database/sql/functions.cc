@@ -7,7 +7,9 @@
 #include "models/database/sql/calendar_functions.h"
 #include "models/database/sql/date_format.h"
 #include "models/database/sql/json_text.h"
+#include "models/database/sql/plain_functions.h"
 #include "models/database/sql/text_functions.h"
+#include "models/database/values/common_type.h"
 #include "models/database/values/conversion.h"
 #include "sim/base/format.h"
 
@@ -38,7 +40,6 @@ enum class Function : std::uint8_t {
   sysdate,
   timestampadd,
   trim,
-  unix_timestamp,
   upper,
   user,
   utc_timestamp,
@@ -101,7 +102,6 @@ constexpr std::array function_names{
     FunctionName{"TIMESTAMPADD", Function::timestampadd, 2, 2},
     FunctionName{"TRIM", Function::trim, 1, 1},
     FunctionName{"UCASE", Function::upper, 1, 1},
-    FunctionName{"UNIX_TIMESTAMP", Function::unix_timestamp, 0, 0},
     FunctionName{"UPPER", Function::upper, 1, 1},
     FunctionName{"USER", Function::user, 0, 0},
     FunctionName{"UTC_TIMESTAMP", Function::utc_timestamp, 0, 1},
@@ -134,30 +134,26 @@ constexpr std::array function_names{
 
 // What the real server has beside these. Source: information_schema.sql_functions of 10.11.
 constexpr std::string_view functions_left_out =
-    " ACOS ADDTIME ADD_MONTHS AES_DECRYPT AES_ENCRYPT ASCII ASIN ATAN ATAN2 BENCHMARK BIN "
+    " ACOS ADDTIME ADD_MONTHS AES_DECRYPT AES_ENCRYPT ASIN ATAN ATAN2 BENCHMARK BIN "
     "BINLOG_GTID_POS BIT_AND BIT_COUNT BIT_LENGTH BIT_OR BIT_XOR CHAR CHR COERCIBILITY COLLATION "
     "COLUMN_ADD COLUMN_CHECK COLUMN_CREATE COLUMN_DELETE COLUMN_EXISTS COLUMN_GET COLUMN_JSON "
-    "COLUMN_LIST COMPRESS CONV CONVERT_TZ COS COT CRC32 CRC32C CUME_DIST DAYNAME DAYOFWEEK "
-    "DAYOFYEAR DECODE DECODE_HISTOGRAM DEFAULT DEGREES DENSE_RANK DES_DECRYPT DES_ENCRYPT ELT "
-    "ENCODE ENCRYPT EXP EXPORT_SET EXTRACT EXTRACTVALUE FIND_IN_SET FIRST_VALUE FORMAT FOUND_ROWS "
-    "FROM_BASE64 FROM_DAYS FROM_UNIXTIME GET_FORMAT GET_LOCK GROUP_CONCAT HEX INET6_ATON "
-    "INET6_NTOA INET_ATON INET_NTOA INSERT INSTR ISNULL IS_FREE_LOCK IS_IPV4 IS_IPV4_COMPAT "
-    "IS_IPV4_MAPPED IS_IPV6 IS_USED_LOCK JSON_ARRAY JSON_ARRAYAGG JSON_ARRAY_APPEND "
-    "JSON_ARRAY_INSERT JSON_COMPACT JSON_CONTAINS JSON_CONTAINS_PATH JSON_DEPTH JSON_DETAILED "
-    "JSON_EQUALS JSON_EXISTS JSON_EXTRACT JSON_INSERT JSON_KEYS JSON_LENGTH JSON_LOOSE JSON_MERGE "
-    "JSON_MERGE_PATCH JSON_MERGE_PRESERVE JSON_NORMALIZE JSON_OBJECT JSON_OBJECTAGG JSON_OVERLAPS "
-    "JSON_PRETTY JSON_QUERY JSON_QUOTE JSON_REMOVE JSON_REPLACE JSON_SEARCH JSON_SET JSON_TYPE "
-    "JSON_UNQUOTE JSON_VALUE LAG LAST_DAY LASTVAL LEAD LENGTHB LN LOAD_FILE LOCATE LOG LOG10 LOG2 "
-    "LTRIM MAKEDATE MAKETIME MAKE_SET MASTER_GTID_WAIT MASTER_POS_WAIT MD5 MEDIAN MICROSECOND MID "
-    "MOD MONTHNAME NAME_CONST NATURAL_SORT_KEY NEXTVAL NTH_VALUE NTILE NVL2 OCT OCTET_LENGTH "
-    "OLD_PASSWORD ORD PASSWORD PERCENTILE_CONT PERCENTILE_DISC PERCENT_RANK PERIOD_ADD PERIOD_DIFF "
-    "PI POSITION POW POWER QUARTER QUOTE RADIANS RANDOM_BYTES RANK REGEXP_INSTR REGEXP_REPLACE "
-    "REGEXP_SUBSTR RELEASE_ALL_LOCKS RELEASE_LOCK REVERSE ROW_COUNT ROW_NUMBER RPAD RTRIM SCHEMAS "
-    "SEC_TO_TIME SESSION_USER SETVAL SFORMAT SHA SHA1 SHA2 SIGN SIN SLEEP SOUNDEX SPACE SQRT STD "
-    "STDDEV STDDEV_POP STDDEV_SAMP STRCMP STR_TO_DATE SUBSTRING_INDEX SUBTIME SYSTEM_USER SYS_GUID "
-    "TAN TIME TIMEDIFF TIMESTAMP TIME_FORMAT TIME_TO_SEC TO_BASE64 TO_CHAR TO_DAYS TO_SECONDS "
-    "TRUNCATE UNCOMPRESS UNCOMPRESSED_LENGTH UNHEX UPDATEXML UTC_DATE UTC_TIME UUID_SHORT VARIANCE "
-    "VAR_POP VAR_SAMP WEEK WEEKDAY WEEKOFYEAR WEIGHT_STRING YEARWEEK ";
+    "COLUMN_LIST COMPRESS CONV COS COT CRC32 CRC32C CUME_DIST DECODE DECODE_HISTOGRAM DEFAULT "
+    "DEGREES DENSE_RANK DES_DECRYPT DES_ENCRYPT ENCODE ENCRYPT EXP EXPORT_SET EXTRACTVALUE "
+    "FIRST_VALUE FOUND_ROWS FROM_BASE64 FROM_DAYS GET_FORMAT GET_LOCK INET6_ATON INET6_NTOA "
+    "INET_ATON INET_NTOA INSERT IS_FREE_LOCK IS_IPV4 IS_IPV4_COMPAT IS_IPV4_MAPPED IS_IPV6 "
+    "IS_USED_LOCK JSON_ARRAYAGG JSON_ARRAY_APPEND JSON_ARRAY_INSERT JSON_COMPACT JSON_CONTAINS "
+    "JSON_CONTAINS_PATH JSON_DEPTH JSON_DETAILED JSON_EQUALS JSON_EXISTS JSON_INSERT JSON_KEYS "
+    "JSON_LOOSE JSON_MERGE JSON_MERGE_PATCH JSON_MERGE_PRESERVE JSON_NORMALIZE JSON_OBJECTAGG "
+    "JSON_OVERLAPS JSON_PRETTY JSON_QUERY JSON_QUOTE JSON_REMOVE JSON_REPLACE JSON_SEARCH "
+    "JSON_SET JSON_TYPE LAG LASTVAL LEAD LENGTHB LN LOAD_FILE LOG LOG10 LOG2 MAKEDATE MAKETIME "
+    "MAKE_SET MASTER_GTID_WAIT MASTER_POS_WAIT MD5 MEDIAN NAME_CONST NATURAL_SORT_KEY NEXTVAL "
+    "NTH_VALUE NTILE NVL2 OCT OCTET_LENGTH OLD_PASSWORD ORD PASSWORD PERCENTILE_CONT "
+    "PERCENTILE_DISC PERCENT_RANK PERIOD_ADD PERIOD_DIFF PI POSITION QUOTE RADIANS RANDOM_BYTES "
+    "RANK REGEXP_INSTR REGEXP_REPLACE REGEXP_SUBSTR RELEASE_ALL_LOCKS RELEASE_LOCK ROW_COUNT "
+    "ROW_NUMBER SCHEMAS SEC_TO_TIME SESSION_USER SETVAL SFORMAT SHA SHA2 SIN SLEEP SOUNDEX STD "
+    "STDDEV STDDEV_POP STDDEV_SAMP SUBTIME SYSTEM_USER SYS_GUID TAN TIMESTAMP TIME_FORMAT "
+    "TO_BASE64 TO_CHAR TO_DAYS TO_SECONDS UNCOMPRESS UNCOMPRESSED_LENGTH UNHEX UPDATEXML "
+    "UTC_TIME UUID_SHORT VARIANCE VAR_POP VAR_SAMP WEEK WEEKOFYEAR WEIGHT_STRING YEARWEEK ";
 
 const FunctionName* find_function(std::string_view name) {
   for (const auto& known : function_names) {
@@ -255,6 +251,11 @@ Value unique_text(const SessionView& session) {
 
 FunctionCheck check_function(std::string_view name, std::uint32_t arguments) {
   const FunctionName* found = find_function(name);
+  if (const PlainFunction* plain = find_plain_function(name)) {
+    const bool lacks_value = plain->name == "JSON_OBJECT" && arguments % 2 == 1;
+    return {.exists = true,
+            .takes_so_many = arguments >= plain->least && arguments <= plain->most && !lacks_value};
+  }
   if (found == nullptr) {
     const bool known = functions_left_out.find(" " + with_case(std::string(name), true) + " ") !=
                        std::string_view::npos;
@@ -266,7 +267,14 @@ FunctionCheck check_function(std::string_view name, std::uint32_t arguments) {
 SqlResult<Value> call_function(const ExpressionNode& call, Arguments arguments,
                                const EvaluationContext& context) {
   const SessionView& session = *context.session;
-  const Function function = find_function(call.name)->function;
+  const FunctionName* const found = find_function(call.name);
+  if (found == nullptr) {
+    const PlainFunction& plain = *find_plain_function(call.name);
+    if (plain.call == nullptr) return json_made_of(call, arguments);
+    return !plain.takes_null && any_null(arguments) ? Value::null()
+                                                    : plain.call(arguments, session);
+  }
+  const Function function = found->function;
   switch (function) {
     case Function::coalesce:
     case Function::ifnull:
@@ -300,10 +308,6 @@ SqlResult<Value> call_function(const ExpressionNode& call, Arguments arguments,
       const DateTime now = date_time_of(session.statement_start, session.zone_offset_seconds);
       return Value(Time{now.microseconds - now.date().days * one_day, 0});
     }
-    case Function::unix_timestamp:
-      return Value::integer(std::chrono::duration_cast<std::chrono::seconds>(
-                                session.statement_start.time_since_epoch())
-                                .count());
     case Function::greatest:
       return extreme(arguments, 1);
     case Function::least:
@@ -387,30 +391,32 @@ SqlResult<Value> call_function(const ExpressionNode& call, Arguments arguments,
 ExpressionType function_type(const ExpressionNode& call,
                              std::span<const ExpressionType> arguments) {
   const FunctionName* found = find_function(call.name);
+  if (const PlainFunction* plain = find_plain_function(call.name)) return plain->type(arguments);
   const bool nullable =
       std::any_of(arguments.begin(), arguments.end(), [](const auto& a) { return a.is_nullable; });
+  const auto common = [](std::span<const ExpressionType> values) {
+    ColumnType type;
+    for (const ExpressionType& value : values) type = common_type(type, value.type);
+    return type;
+  };
+  const auto digits = static_cast<int>(std::clamp<std::int64_t>(
+      arguments.empty() ? 0 : arguments.back().constant.value_or(0), 0, Decimal::max_scale));
   switch (found == nullptr ? Function::concat : found->function) {
     case Function::coalesce:
     case Function::ifnull: {
-      ExpressionType type = arguments.back();
-      for (const auto& argument : arguments) {
-        if (argument.type.kind != TypeKind::null) type.type = argument.type;
-      }
+      ExpressionType type{common(arguments)};
       type.is_nullable = std::all_of(arguments.begin(), arguments.end(),
                                      [](const auto& a) { return a.is_nullable; });
       return type;
     }
     case Function::if_then:
-      return {arguments[1].type.kind == TypeKind::null ? arguments[2].type : arguments[1].type,
-              arguments[1].is_nullable || arguments[2].is_nullable};
+      return {common(arguments.subspan(1)), arguments[1].is_nullable || arguments[2].is_nullable};
     case Function::abs:
     case Function::greatest:
     case Function::least:
-      return {arguments[0].type, nullable};
+      return {common(arguments), nullable};
     case Function::nullif:
       return {arguments[0].type, true};
-    case Function::unix_timestamp:
-      return {{.kind = TypeKind::bigint, .length = 17}, true};
     case Function::connection_id:
     case Function::last_insert_id:
     case Function::length:
@@ -433,11 +439,17 @@ ExpressionType function_type(const ExpressionNode& call,
       return {{.kind = TypeKind::real_double}, nullable};
     case Function::round:
       if (is_text(arguments[0].type.kind)) return {{.kind = TypeKind::real_double}, nullable};
-      return {arguments[0].type, nullable};
+      if (arguments[0].type.kind != TypeKind::decimal ||
+          (arguments.size() == 2 && !arguments[1].constant))
+        return {arguments[0].type, nullable};
+      return {{.kind = TypeKind::decimal,
+               .length = Decimal::max_digits,
+               .scale = arguments.size() == 2 ? digits : 0},
+              nullable};
     case Function::now:
     case Function::sysdate:
     case Function::utc_timestamp:
-      return {{.kind = TypeKind::datetime}, false};
+      return {{.kind = TypeKind::datetime, .scale = digits}, false};
     case Function::timestampadd:
       return {{.kind = TypeKind::datetime}, true};
     case Function::current_date:

@@ -8,6 +8,7 @@
 #include "models/database/sql/definition_parser.h"
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/query_parser.h"
+#include "models/database/sql/select_parser.h"
 #include "models/database/sql/session_parser.h"
 #include "models/database/sql/statement_parser.h"
 #include "models/database/sql/statement_parts.h"
@@ -17,11 +18,11 @@ namespace logquake::database {
 namespace {
 
 // What the real server would execute and this model does not.
-constexpr std::array<std::string_view, 31> left_out{
-    "ANALYZE", "BACKUP",  "BINLOG", "CACHE",   "CALL",  "CHANGE",    "CHECK",     "CHECKSUM",
-    "DO",      "EXECUTE", "GET",    "HANDLER", "HELP",  "INSTALL",   "LOAD",      "OPTIMIZE",
-    "PREPARE", "PURGE",   "RENAME", "REPAIR",  "RESET", "RESIGNAL",  "REVOKE",    "SHUTDOWN",
-    "SIGNAL",  "STOP",    "VALUES", "WITH",    "XA",    "UNINSTALL", "DEALLOCATE"};
+constexpr std::array<std::string_view, 30> left_out{
+    "ANALYZE", "BACKUP",  "BINLOG", "CACHE",   "CALL",      "CHANGE",    "CHECK",    "CHECKSUM",
+    "DO",      "EXECUTE", "GET",    "HANDLER", "HELP",      "INSTALL",   "LOAD",     "OPTIMIZE",
+    "PREPARE", "PURGE",   "REPAIR", "RESET",   "RESIGNAL",  "REVOKE",    "SHUTDOWN", "SIGNAL",
+    "STOP",    "VALUES",  "WITH",   "XA",      "UNINSTALL", "DEALLOCATE"};
 
 }  // namespace
 
@@ -52,7 +53,7 @@ SqlResult<Statement> StatementParser::parse() {
 }
 
 bool StatementParser::statement() {
-  if (in_.take_word("SELECT")) return parse_select(in_, result_);
+  if (is_at_query(in_)) return parse_select(in_, result_);
   if (in_.take_word("INSERT")) return parse_insert(in_, result_, false);
   if (in_.take_word("REPLACE")) return parse_insert(in_, result_, true);
   if (in_.take_word("UPDATE")) return parse_update(in_, result_);
@@ -61,6 +62,7 @@ bool StatementParser::statement() {
   if (in_.take_word("ALTER")) return parse_alter(in_, result_);
   if (in_.take_word("DROP")) return parse_drop(in_, result_);
   if (in_.take_word("TRUNCATE")) return parse_truncate(in_, result_);
+  if (in_.take_word("RENAME")) return parse_rename(in_, result_);
   if (in_.take_word("SHOW")) return parse_show(in_, result_);
   if (in_.take_word("SET")) return parse_set(in_, result_);
   if (in_.take_word("BEGIN")) {

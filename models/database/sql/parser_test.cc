@@ -58,30 +58,13 @@ TEST(Parser, EvaluatesDeepButBearableNesting) {
 
 // What the real server knows and this model leaves out is refused, never taken silently.
 TEST(Parser, RefusesWhatItLeavesOut) {
-  for (const std::string_view sql : {"select 1 union select 2",
-                                     "select a from t group by a",
-                                     "select * from a join b",
-                                     "select * from a, b",
-                                     "select (select 1)",
-                                     "select 1 from (select 1) x",
-                                     "create view v as select 1",
-                                     "alter table t rename to u",
-                                     "alter table t order by c",
-                                     "create table t(v int as (1))",
-                                     "insert into t select 1",
-                                     "lock tables t read",
-                                     "flush tables with read lock",
-                                     "create table t(y year)",
-                                     "create table t(b bit(1))",
-                                     "create trigger t before insert on t for each row set @a = 1",
-                                     "select 1 & 2",
-                                     "create table t(id int) engine=MyISAM",
-                                     "delete a from a, b",
-                                     "with x as (select 1) select 1",
-                                     "kill user root",
-                                     "kill query id 5",
-                                     "show processlist",
-                                     "update a, b set a.x = 1"}) {
+  for (const std::string_view sql :
+       {"select 1 union select 2 intersect select 3", "alter table t order by c",
+        "create table t(v int as (1))", "lock tables t read", "flush tables with read lock",
+        "create table t(y year)", "create table t(b bit(1))",
+        "create trigger t before insert on t for each row set @a = 1", "select 1 & 2",
+        "create table t(id int) engine=MyISAM", "with x as (select 1) select 1", "kill user root",
+        "kill query id 5", "show processlist"}) {
     const auto statement = parse_statement(sql);
     ASSERT_FALSE(statement) << sql;
     EXPECT_EQ(statement.error().number(), 1235) << sql;

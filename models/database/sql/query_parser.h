@@ -6,7 +6,7 @@
 
 namespace logquake::database {
 
-// Behind these words. False after a failure, which the stream then holds.
+// Behind these words, but for SELECT, which may stand in brackets. False after a failure, which the stream then holds.
 bool parse_select(TokenStream& in, Statement& statement);
 bool parse_insert(TokenStream& in, Statement& statement, bool replace);
 bool parse_update(TokenStream& in, Statement& statement);

@@ -55,6 +55,12 @@ bool parse_set_names(TokenStream& in, Statement& statement, bool keeps_connectio
   return parse_collation(in, options, names.collation) && give(statement, std::move(names));
 }
 
+/// "FROM t", "IN t FROM db".
+bool parse_shown_table(TokenStream& in, TableName& name) {
+  if ((!in.take_word("FROM") && !in.expect_word("IN")) || !parse_table_name(in, name)) return false;
+  return (!in.take_word("FROM") && !in.take_word("IN")) || in.expect_name(name.database);
+}
+
 }  // namespace
 
 bool parse_begin(TokenStream& in, Statement& statement) {
@@ -203,10 +209,10 @@ bool parse_show(TokenStream& in, Statement& statement) {
   } else if (in.take_word("COLUMNS") || in.take_word("FIELDS")) {
     if (full) return in.refuse("SHOW FULL COLUMNS");
     show.what = What::columns;
-    if (!in.take_word("FROM") && !in.expect_word("IN")) return false;
-    if (!parse_table_name(in, show.table)) return false;
-    if ((in.take_word("FROM") || in.take_word("IN")) && !in.expect_name(show.table.database))
-      return false;
+    if (!parse_shown_table(in, show.table)) return false;
+  } else if (!full && (in.take_word("INDEX") || in.take_word("INDEXES") || in.take_word("KEYS"))) {
+    show.what = What::indexes;
+    if (!parse_shown_table(in, show.table)) return false;
   } else if (full) {
     return in.refuse("SHOW FULL");
   } else if (in.take_word("DATABASES") || in.take_word("SCHEMAS")) {
@@ -231,8 +237,8 @@ bool parse_show(TokenStream& in, Statement& statement) {
     if (in.peek().kind != Token::Kind::text) return in.fail();
     show.has_like = true;
     show.like = in.take().text;
-  } else if (in.peek_word("WHERE")) {
-    return in.refuse("SHOW ... WHERE");
+  } else if (in.take_word("WHERE") && !parse_expression(in, show.where)) {
+    return false;
   }
   return give(statement, std::move(show));
 }

@@ -2,23 +2,20 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
 #include "models/database/sql/expression.h"
+#include "models/database/sql/query.h"
 #include "models/database/values/account.h"
 #include "models/database/values/isolation.h"
 #include "models/database/values/schema.h"
 
 namespace logquake::database {
-
-/// "`db`.`table`" or "`table`" of the session's database.
-struct TableName {
-  std::string database{};  // empty: the session's
-  std::string table{};
-};
 
 struct KeyDefinition {
   std::string name{};  // empty: after its first column
@@ -73,6 +70,22 @@ struct CreateTable {
   std::vector<ColumnDefinition> columns{};
   std::vector<Constraint> constraints{};
   TableOptions options{};
+  std::shared_ptr<const Select> select{};  // gives further columns, and the rows
+};
+struct CreateView {
+  TableName view{};
+  std::vector<std::string> columns{};  // empty: as the query calls them
+  std::string query{};
+  bool or_replace = false;
+  bool if_not_exists = false;
+};
+struct DropView {
+  std::vector<TableName> views{};
+  bool if_exists = false;
+};
+/// RENAME TABLE and ALTER TABLE … RENAME TO.
+struct RenameTables {
+  std::vector<std::pair<TableName, TableName>> renames{};  // one after the other
 };
 struct CreateTableLike {
   TableName table{};
@@ -119,6 +132,7 @@ struct Assignment {
   std::string column{};
   Expression value{};     // empty: DEFAULT
   std::size_t index = 0;  // of the bound column
+  std::string qualifier{};
 };
 
 /// One value of VALUES (...); empty for DEFAULT.
@@ -131,45 +145,21 @@ struct Insert {
   bool has_column_list = false;
   std::vector<InsertRow> rows{};
   std::vector<Assignment> on_duplicate{};
+  std::shared_ptr<const Select> select{};  // in the place of rows
 };
 
-struct OrderItem {
-  Expression key{};
-  bool descending = false;
-  ColumnType type{};  // of a bound column: ENUM and SET are sorted by their lists
-};
-struct RowFilter {
-  Expression where{};  // empty: all
-  std::vector<OrderItem> order_by{};
-  std::optional<std::uint64_t> limit{};
-  std::uint64_t offset = 0;
-};
 struct Update {
   TableName table{};
   std::string alias{};
   std::vector<Assignment> assignments{};
   RowFilter filter{};
+  std::vector<FromItem> from{};  // in the place of the table, where there are several
 };
 struct Delete {
   TableName table{};
   RowFilter filter{};
-};
-
-struct SelectItem {
-  Expression expression{};
-  std::string label{};  // the alias, or the text
-  bool is_star = false;
-  std::string qualifier{};  // of `t.*`
-};
-enum class SelectLock : std::uint8_t { none, share, update };
-struct Select {
-  std::vector<SelectItem> items{};
-  std::optional<TableName> table{};
-  std::string alias{};
-  bool distinct = false;
-  RowFilter filter{};
-  std::vector<Aggregate> aggregates{};
-  SelectLock lock = SelectLock::none;
+  std::vector<FromItem> from{};  // of a join; then `targets` say from which rows go
+  std::vector<TableName> targets{};
 };
 
 struct Show {
@@ -181,12 +171,14 @@ struct Show {
     columns,
     variables,
     warnings,
-    create_database
+    create_database,
+    indexes
   };
   What what{};
   TableName table{};  // its database: of SHOW TABLES FROM
   std::string like{};
   bool has_like = false;
+  Expression where{};
 };
 
 struct Kill {
@@ -264,6 +256,6 @@ using Statement =
                  TruncateTable, AlterTable, Insert, Update, Delete, Select, Show, Use, Begin,
                  Commit, Rollback, Savepoint, ReleaseSavepoint, SetVariables, SetTransaction,
                  SetNames, UnlockTables, LockTables, AlterDatabase, CreateUser, AlterUser, DropUser,
-                 Grant, Nothing, Kill>;
+                 Grant, Nothing, Kill, CreateView, DropView, RenameTables>;
 
 }  // namespace logquake::database

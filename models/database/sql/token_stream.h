@@ -64,6 +64,8 @@ class TokenStream {
   }
   const Lexer& lexer() const { return lexer_; }
 
+  int open_queries = 0;  // that parsers have begun and not ended
+
  private:
   Lexer lexer_;
   std::span<const Value> parameters_;

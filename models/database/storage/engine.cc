@@ -336,6 +336,7 @@ SqlStatus Engine::drop_database(const std::string& name) {
   for (const auto& [table, id] : tables) drop_table(*find(id));
   databases_.erase(name);
   collations_.erase(name);
+  std::erase_if(views_, [&name](const View& view) { return view.schema.database == name; });
   return {};
 }
 
@@ -400,6 +401,39 @@ void Engine::replace(Table& table, TableSchema schema, std::vector<MovedRow> row
   fresh->set_next_id(next_id);
   tables_.erase(table.id());
   tables_[id] = std::move(fresh);
+}
+
+void Engine::rename(Table& table, const std::string& database, const std::string& name) {
+  const TableSchema before = table.schema();
+  databases_[before.database].erase(before.name);
+  databases_[database][name] = table.id();
+  table.rename(database, name);
+  for (const auto& [id, child] : tables_) child->follow_parent(before, table.schema());
+  const std::string full_name = table.schema().full_name();
+  definition_facts_.emplace_back(TableEmptied{before.full_name(), true});
+  definition_facts_.emplace_back(TableCreated{full_name, texts_of(before.columns)});
+  for (const auto& [key, record] : table.records()) {
+    if (const auto row = record.newest_committed())
+      definition_facts_.emplace_back(
+          RowInserted{visible_, full_name, key_text_of(table, key, *row), image_of(table, *row)});
+  }
+}
+
+const View* Engine::find_view(const std::string& database, const std::string& name) const {
+  const auto found = std::ranges::find_if(views_, [&](const View& view) {
+    return view.schema.database == database && view.schema.name == name;
+  });
+  return found == views_.end() ? nullptr : &*found;
+}
+
+void Engine::set_view(View view) {
+  drop_view(view.schema.database, view.schema.name);
+  views_.push_back(std::move(view));
+}
+
+void Engine::drop_view(const std::string& database, const std::string& name) {
+  if (const View* view = find_view(database, name))
+    views_.erase(views_.begin() + (view - views_.data()));
 }
 
 std::vector<std::pair<TableId, ForeignKey>> Engine::references_to(const std::string& database,

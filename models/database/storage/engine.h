@@ -19,6 +19,7 @@
 #include "models/database/values/account.h"
 #include "models/database/values/isolation.h"
 #include "models/database/values/sql_error.h"
+#include "models/database/values/view.h"
 
 namespace logquake::database {
 
@@ -58,6 +59,10 @@ struct EngineSettings {
   std::int32_t flush_log_at_commit = 1;
   /// Users whom the server knows by its settings: GRANT finds them.
   std::vector<std::string> users{"root"};
+  // What sessions begin with.
+  std::string time_zone = "SYSTEM";
+  std::int64_t zone_offset_seconds = 0;
+  std::optional<std::string> sql_mode{};  // nothing: the server's own
 };
 
 /// A change of one row, as the binary log would tell it.
@@ -124,6 +129,8 @@ class Engine {
   /// A table of another schema takes this one's place, with these of its rows. Old snapshots see
   /// 1412.
   void replace(Table& table, TableSchema schema, std::vector<MovedRow> rows, std::uint64_t next_id);
+  /// Its rows and its number stay, and foreign keys follow it.
+  void rename(Table& table, const std::string& database, const std::string& name);
   /// The foreign keys that refer to a table, and whose they are.
   std::vector<std::pair<TableId, ForeignKey>> references_to(const std::string& database,
                                                             const std::string& table) const;
@@ -132,6 +139,15 @@ class Engine {
   /// table is that of before the change.
   void log_definition(RedoDefinition definition);
   TableId next_table() const { return TableId(next_table_); }
+
+  // ---- views ----
+  /// In the order in which they were made.
+  const std::vector<View>& views() const { return views_; }
+  /// The view, or null.
+  const View* find_view(const std::string& database, const std::string& name) const;
+  /// In the place of one of its name, if there is one.
+  void set_view(View view);
+  void drop_view(const std::string& database, const std::string& name);
 
   // ---- users that statements made ----
   /// Passwords by name and host.
@@ -225,6 +241,7 @@ class Engine {
   std::map<std::string, std::map<std::string, TableId>> databases_;
   std::map<std::string, std::string> collations_;  // of databases that have their own
   Accounts accounts_;
+  std::vector<View> views_;
   std::map<TableId, std::unique_ptr<Table>> tables_;
   std::map<TransactionId, std::unique_ptr<Transaction>> transactions_;
   std::int32_t next_table_ = 1;

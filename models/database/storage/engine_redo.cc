@@ -4,6 +4,7 @@
 #include "models/database/storage/engine.h"
 #include "models/database/values/key.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::database {
 
@@ -109,6 +110,14 @@ std::vector<RedoRecord> Engine::snapshot() const {
       if (const auto row = record.newest_committed())
         rows.rows.push_back({id, key, table->widened(*row)});
     }
+  }
+  for (const auto& [schema, query, default_database] : views_) {
+    std::vector<std::string> names;
+    for (const Column& column : schema.columns) names.push_back(quoted_name(column.name));
+    records.emplace_back(
+        RedoDefinition{.database = default_database,
+                       .sql = format("CREATE VIEW {}.{} ({}) AS {}", quoted_name(schema.database),
+                                     quoted_name(schema.name), joined(names), query)});
   }
   records.push_back(std::move(rows));
   records.push_back(RedoInitialised{});

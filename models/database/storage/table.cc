@@ -162,6 +162,23 @@ std::size_t Table::live_rows() const {
                     [](const auto& entry) { return entry.second.newest_committed() != nullptr; }));
 }
 
+void Table::rename(const std::string& database, const std::string& name) {
+  for (ForeignKey& key : schema_.foreign_keys) {
+    if (key.name.starts_with(schema_.name + "_ibfk_"))
+      key.name.replace(0, schema_.name.size(), name);
+  }
+  schema_.database = database;
+  schema_.name = name;
+}
+
+void Table::follow_parent(const TableSchema& before, const TableSchema& now) {
+  for (ForeignKey& key : schema_.foreign_keys) {
+    if (key.parent_database != before.database || key.parent != before.name) continue;
+    key.parent_database = now.database;
+    key.parent = now.name;
+  }
+}
+
 Row Table::widened(const Row& row) const {
   Row wide = row;
   for (std::size_t i = row.size(); i < schema_.columns.size(); ++i) {

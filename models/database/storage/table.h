@@ -84,6 +84,10 @@ class Table {
   void add_column(Column column);
   /// One more unique key over the rows that are there; they do not collide in it.
   void add_unique(Index index);
+  /// Foreign keys that were named after the table are named after it again.
+  void rename(const std::string& database, const std::string& name);
+  /// Its foreign keys to a table that has been renamed.
+  void follow_parent(const TableSchema& before, const TableSchema& now);
   /// A stored row at the table's present width.
   Row widened(const Row& row) const;
   /// How many rows are there for everybody.

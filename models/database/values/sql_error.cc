@@ -17,6 +17,10 @@ std::string_view sqlstate_of(SqlErrorCode code) {
       return "08S01";
     case wrong_parameter_count:
       return "07004";
+    case different_column_counts:
+    case operand_columns:
+    case subquery_rows:
+      return "21000";
     case column_count_mismatch:
       return "21S01";
     case autoincrement_exhausted:
@@ -51,6 +55,9 @@ std::string_view sqlstate_of(SqlErrorCode code) {
       return "42S01";
     case unknown_table:
     case table_missing:
+    case unknown_table_in:
+    case is_a_view:
+    case unknown_view:
       return "42S02";
     case duplicate_column_name:
       return "42S21";
@@ -64,6 +71,9 @@ std::string_view sqlstate_of(SqlErrorCode code) {
     case duplicate_key_name:
     case wrong_column_specifier:
     case syntax_error:
+    case group_field:
+    case table_not_unique:
+    case regexp_error:
     case empty_query:
     case invalid_default:
     case multiple_primary_keys:

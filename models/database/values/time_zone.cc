@@ -4,6 +4,7 @@
 #include <array>
 
 #include "models/database/values/date_time.h"
+#include "models/database/values/schema.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -116,6 +117,14 @@ std::int64_t TimeZone::offset_at(std::int64_t instant) const {
 std::int64_t TimeZone::offset_of_reading(std::int64_t reading) const {
   const std::int64_t if_standard = reading - standard_;
   return std::min(offset_at(if_standard), offset_at(if_standard - hour_seconds));
+}
+
+std::optional<std::int64_t> zone_offset_of(const std::string& zone) {
+  if (same_name(zone, "SYSTEM") || same_name(zone, "UTC")) return 0;
+  if (zone.size() < 5 || (zone[0] != '+' && zone[0] != '-')) return std::nullopt;
+  const auto time = parse_time(zone.substr(1));
+  if (!time || time->microseconds > 14 * hour_seconds * one_second) return std::nullopt;
+  return time->microseconds / one_second * (zone[0] == '-' ? -1 : 1);
 }
 
 }  // namespace logquake::database

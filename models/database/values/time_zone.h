@@ -34,4 +34,7 @@ class TimeZone {
   Summer summer_ = Summer::none;
 };
 
+/// "+09:00" in seconds; SYSTEM and UTC are 0, as the simulated machines run in UTC.
+std::optional<std::int64_t> zone_offset_of(const std::string& zone);
+
 }  // namespace logquake::database

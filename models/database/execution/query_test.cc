@@ -1,4 +1,4 @@
-#include "models/database/execution/select_statement.h"
+#include "models/database/execution/query.h"
 
 #include <gtest/gtest.h>
 
@@ -7,30 +7,30 @@
 namespace logquake::database {
 namespace {
 
-class SelectStatementTest : public testing::Test {
+class QueryTest : public testing::Test {
  protected:
-  SelectStatementTest() {
+  QueryTest() {
     world.run(
         "CREATE TABLE t (id INT PRIMARY KEY AUTO_INCREMENT, v INT);"
         "INSERT INTO t (v) VALUES (5), (5), (6), (NULL)");
   }
   SqlResult<ResultSet> select(std::string_view sql) {
-    return SelectStatement(world.session, StatementWorld::parsed<Select>(sql)).execute();
+    return select_rows(world.session, StatementWorld::parsed<Select>(sql));
   }
   StatementWorld world;
 };
 
-TEST_F(SelectStatementTest, CountsNothingInOneRow) {
+TEST_F(QueryTest, CountsNothingInOneRow) {
   EXPECT_EQ(brief(select("SELECT COUNT(*), MAX(v), id FROM t WHERE id > 9")), "0,NULL,NULL");
 }
 
-TEST_F(SelectStatementTest, LimitsWhatItAnswersNotWhatItReads) {
+TEST_F(QueryTest, LimitsWhatItAnswersNotWhatItReads) {
   EXPECT_EQ(brief(select("SELECT DISTINCT v FROM t LIMIT 2")), "5;6");
   EXPECT_EQ(brief(select("SELECT SUM(v) FROM t LIMIT 1")), "16");
   EXPECT_EQ(brief(select("SELECT id FROM t ORDER BY id DESC LIMIT 1, 2")), "3;2");
 }
 
-TEST_F(SelectStatementTest, TellsWhereAColumnComesFrom) {
+TEST_F(QueryTest, TellsWhereAColumnComesFrom) {
   const auto answer = select("SELECT id AS number, id + 1 FROM t");
 
   ASSERT_TRUE(answer);
@@ -41,7 +41,7 @@ TEST_F(SelectStatementTest, TellsWhereAColumnComesFrom) {
   EXPECT_EQ(answer->columns[1].table, "");
 }
 
-TEST_F(SelectStatementTest, SeesNoMoreThanItsTransactionBeganWith) {
+TEST_F(QueryTest, SeesNoMoreThanItsTransactionBeganWith) {
   world.session.transaction.begin({.consistent_snapshot = true});
   world.run("DELETE FROM t WHERE id < 4");
 

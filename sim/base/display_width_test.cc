@@ -1,8 +1,8 @@
-#include "scenarios/lesson/display_width.h"
+#include "sim/base/display_width.h"
 
 #include <gtest/gtest.h>
 
-namespace logquake::scenario {
+namespace logquake {
 namespace {
 
 TEST(DisplayWidth, CountsAHangulSyllableAsTwoColumns) {
@@ -24,4 +24,4 @@ TEST(DisplayWidth, BreaksLinesBeforeTheyAreTooWide) {
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace logquake::scenario {
+namespace logquake {
 
 /// In columns. Expects readable text: UTF-8 without control characters.
 std::size_t display_width(std::string_view text);
@@ -20,4 +20,4 @@ std::string at_both_ends(std::string_view left, std::string_view right, std::siz
 std::string broken_at(std::string_view text, std::size_t columns, std::string_view indent,
                       std::size_t used = 0);
 
-}  // namespace logquake::scenario
+}  // namespace logquake

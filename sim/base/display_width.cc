@@ -1,9 +1,9 @@
-#include "scenarios/lesson/display_width.h"
+#include "sim/base/display_width.h"
 
 #include <algorithm>
 #include <array>
 
-namespace logquake::scenario {
+namespace logquake {
 namespace {
 
 struct CodePoints {
@@ -87,4 +87,4 @@ std::string broken_at(std::string_view text, std::size_t columns, std::string_vi
   }
 }
 
-}  // namespace logquake::scenario
+}  // namespace logquake

@@ -1,0 +1,18 @@
+create table users (id int unsigned primary key auto_increment, email varchar(40) not null, age tinyint default 20, price decimal(8,2), made datetime(3) default current_timestamp(3), note text comment 'free', unique key by_email (email), key by_age (age, made));
+create table orders (id bigint primary key, user_id int unsigned, constraint buyer foreign key (user_id) references users (id));
+create view grown as select id from users where age > 18;
+select table_name, table_type, engine from information_schema.tables where table_schema = 'd' order by 1;
+select TABLE_NAME from INFORMATION_SCHEMA.TABLES where TABLE_SCHEMA = database() and TABLE_NAME like 'u%';
+select column_name, ordinal_position, column_default, is_nullable, data_type, column_type, column_key, extra, column_comment from information_schema.columns where table_schema = 'd' and table_name = 'users' order by 2;
+select column_name, character_maximum_length, numeric_precision, numeric_scale, datetime_precision from information_schema.columns where table_schema = 'd' and table_name = 'users' order by ordinal_position;
+select schema_name, default_character_set_name from information_schema.schemata where schema_name = 'd';
+select index_name, seq_in_index, column_name, non_unique from information_schema.statistics where table_schema = 'd' and table_name = 'users' order by 1, 2;
+select constraint_name, table_name, column_name, referenced_table_name, referenced_column_name from information_schema.key_column_usage where table_schema = 'd' order by 2, 1;
+select constraint_name, table_name, constraint_type from information_schema.table_constraints where table_schema = 'd' order by 2, 1;
+select t.table_name, count(*) from information_schema.tables t join information_schema.columns c using (table_schema, table_name) where t.table_schema = 'd' and table_type = 'BASE TABLE' group by 1;
+show index from users;
+show keys from orders;
+show index from nothing;
+show full tables where table_type = 'VIEW';
+show columns from users where `Key` = 'PRI';
+show variables where variable_name in ('autocommit', 'max_connections');
