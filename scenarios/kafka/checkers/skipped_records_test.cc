@@ -9,63 +9,63 @@
 namespace logquake::scenario {
 namespace {
 
-TEST(SkippedRecords, AreThoseInThePlaceOfWhatWasDeliveredAfterItsLoss) {  // K-CON-7
-  sim::Simulation simulation;
-  const auto history = sim::SharedView<CleanHistory>().fed_by(simulation.trace());
-  SkippedRecords skipped;
-  const auto deliver = [&](int offset, int epoch) {
+/// A sink that reads t-0 from broker 1, whose log begins with one batch of epoch 0.
+class Reading {
+ public:
+  explicit Reading(int last_offset) {
+    simulation_.record(kafka::BatchAppended{
+        .partition = "t-0", .broker = broker_, .last_offset = kafka::Offset(last_offset)});
+  }
+  void deliver(int offset, int epoch) {
     kafka::client::RecordDelivered fact{
         .group = "connect-sink", .partition = {"t", 0}, .offset = kafka::Offset(offset)};
     fact.leader_epoch = kafka::LeaderEpoch(epoch);
-    skipped.deliver(fact, *history);
-  };
-  const auto is_excused = [&](int offset) {
-    return skipped.excuse("t-0", kafka::Offset(offset)).has_value();
-  };
-  const kafka::BrokerId broker(1);
-  simulation.record(kafka::BatchAppended{.partition = "t-0",
-                                         .broker = broker,
-                                         .epoch = kafka::LeaderEpoch(0),
-                                         .last_offset = kafka::Offset(1)});
-  deliver(0, 0);
-  simulation.record(sim::NodeLostPower{.node = "broker-1"});
-  simulation.record(kafka::LogLoaded{.broker = broker, .partition = "t-0"});
-  simulation.record(
-      kafka::BecameLeader{.partition = "t-0", .leader = broker, .epoch = kafka::LeaderEpoch(1)});
+    skipped_.deliver(fact, *history_);
+  }
+  void lead(int epoch) {
+    simulation_.record(kafka::BecameLeader{
+        .partition = "t-0", .leader = broker_, .epoch = kafka::LeaderEpoch(epoch)});
+  }
+  void lose_the_log() {
+    simulation_.record(sim::NodeLostPower{.node = "broker-1"});
+    simulation_.record(kafka::LogLoaded{.broker = broker_, .partition = "t-0"});
+  }
+  bool is_excused(int offset) const {
+    return skipped_.excuse("t-0", kafka::Offset(offset)).has_value();
+  }
 
-  deliver(1, 0);
-  EXPECT_FALSE(is_excused(1)) << "it may notice yet";
-  deliver(2, 1);
-  EXPECT_TRUE(is_excused(1));
-  EXPECT_FALSE(is_excused(0)) << "validation must take it back there";
-  deliver(1, 1);
-  EXPECT_FALSE(is_excused(1));
+ private:
+  kafka::BrokerId broker_{1};
+  sim::Simulation simulation_;
+  std::shared_ptr<const CleanHistory> history_ =
+      sim::SharedView<CleanHistory>().fed_by(simulation_.trace());
+  SkippedRecords skipped_;
+};
+
+TEST(SkippedRecords, AreThoseInThePlaceOfWhatWasDeliveredAfterItsLoss) {  // K-CON-7
+  Reading sink(1);
+  sink.deliver(0, 0);
+  sink.lose_the_log();
+  sink.lead(1);
+
+  sink.deliver(1, 0);
+  EXPECT_FALSE(sink.is_excused(1)) << "it may notice yet";
+  sink.deliver(2, 1);
+  EXPECT_TRUE(sink.is_excused(1));
+  EXPECT_FALSE(sink.is_excused(0)) << "validation must take it back there";
+  sink.deliver(1, 1);
+  EXPECT_FALSE(sink.is_excused(1));
 }
 
 TEST(SkippedRecords, AreThoseThatALeaderWritesAnewInItsOwnEpoch) {  // K-REP-37
   const auto is_excused = [](int epoch_after_loss) {
-    sim::Simulation simulation;
-    const auto history = sim::SharedView<CleanHistory>().fed_by(simulation.trace());
-    SkippedRecords skipped;
-    const auto deliver = [&](int offset, int epoch) {
-      kafka::client::RecordDelivered fact{
-          .group = "connect-sink", .partition = {"t", 0}, .offset = kafka::Offset(offset)};
-      fact.leader_epoch = kafka::LeaderEpoch(epoch);
-      skipped.deliver(fact, *history);
-    };
-    const kafka::BrokerId broker(1);
-    const auto lead = [&](int epoch) {
-      simulation.record(kafka::BecameLeader{
-          .partition = "t-0", .leader = broker, .epoch = kafka::LeaderEpoch(epoch)});
-    };
-    simulation.record(kafka::BatchAppended{.partition = "t-0", .broker = broker});
-    lead(1);
-    deliver(0, 0);
-    simulation.record(sim::NodeLostPower{.node = "broker-1"});
-    simulation.record(kafka::LogLoaded{.broker = broker, .partition = "t-0"});
-    lead(epoch_after_loss);
-    deliver(1, epoch_after_loss);
-    return skipped.excuse("t-0", kafka::Offset(0)).has_value();
+    Reading sink(0);
+    sink.lead(1);
+    sink.deliver(0, 0);
+    sink.lose_the_log();
+    sink.lead(epoch_after_loss);
+    sink.deliver(1, epoch_after_loss);
+    return sink.is_excused(0);
   };
 
   EXPECT_TRUE(is_excused(1));
