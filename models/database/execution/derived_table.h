@@ -16,7 +16,7 @@ class DerivedTable {
   static SqlResult<std::unique_ptr<DerivedTable>> of(StatementContext& session,
                                                      const std::vector<SetPart>& parts,
                                                      const BindScope& outer);
-  /// Errors: 1356 where what it selects is no longer there.
+  /// Errors: 1356 where it selects what does not exist.
   static SqlResult<std::unique_ptr<DerivedTable>> of(StatementContext& session, const View& view);
 
   const std::vector<ResultColumn>& columns() const { return columns_; }

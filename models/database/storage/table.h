@@ -86,7 +86,7 @@ class Table {
   void add_unique(Index index);
   /// Foreign keys that were named after the table are named after it again.
   void rename(const std::string& database, const std::string& name);
-  /// Its foreign keys to a table that has been renamed.
+  /// Gives its foreign keys the new name of their parent.
   void follow_parent(const TableSchema& before, const TableSchema& now);
   /// A stored row at the table's present width.
   Row widened(const Row& row) const;
