@@ -41,20 +41,37 @@ std::vector<Script> scripts_in(const std::filesystem::path& file) {
   return scripts;
 }
 
-void compare_script(const Script& script, Comparison& comparison) {
-  ++comparison.scripts;
-  Sessions sessions;
-  std::string so_far = script.title + "\n";
-  for (const Step& step : script.steps) {
-    const std::string played = sessions.play(step.session, step.statement);
-    if (played != step.lines) {
-      comparison.differences.push_back(
-          format("{}-- the real server:\n{}-- the model:\n{}", so_far, step.lines, played));
-      return;
-    }
-    so_far += played;
-    ++comparison.statements;
+/// How many steps are answered alike; `difference` is what the first of the others is answered.
+std::size_t play(const Script& script, Sessions& sessions, std::string& difference) {
+  for (std::size_t alike = 0; alike < script.steps.size(); ++alike) {
+    const Step& step = script.steps[alike];
+    difference = sessions.play(step.session, step.statement);
+    if (difference != step.lines) return alike;
   }
+  return script.steps.size();
+}
+
+/// Sessions that are let go at once race in the real server: one of their orders must fit.
+void compare_script(const Script& script, Comparison& comparison) {
+  std::size_t most_alike = 0;
+  std::string played;
+  for (std::optional<std::vector<std::size_t>> turns{std::in_place};
+       turns && most_alike < script.steps.size();) {
+    Sessions sessions(*turns);
+    std::string difference;
+    if (const std::size_t alike = play(script, sessions, difference); alike >= most_alike) {
+      most_alike = alike;
+      played = difference;
+    }
+    turns = sessions.other_turns();
+  }
+  ++comparison.scripts;
+  comparison.statements += static_cast<std::int64_t>(most_alike);
+  if (most_alike == script.steps.size()) return;
+  std::string so_far = script.title + "\n";
+  for (std::size_t i = 0; i < most_alike; ++i) so_far += script.steps[i].lines;
+  comparison.differences.push_back(format("{}-- the real server:\n{}-- the model:\n{}", so_far,
+                                          script.steps[most_alike].lines, played));
 }
 
 }  // namespace

@@ -17,6 +17,10 @@ void expect_alike(const std::string& profile, std::int64_t least) {
 
 TEST(DrawnScripts, QueriesAreAnsweredAsByTheRealServer) { expect_alike("queries", 2'000); }
 
+TEST(DrawnScripts, SessionsWaitForEachOtherAsInTheRealServer) {  // C-DB-30 to 34
+  expect_alike("locks", 19'500);
+}
+
 TEST(DrawnScripts, DefinitionsWaitForTransactionsAsInTheRealServer) {  // C-DB-35
   expect_alike("definitions", 800);
 }

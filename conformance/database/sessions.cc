@@ -13,7 +13,8 @@ constexpr std::size_t stack_size = 1 << 20;
 
 }  // namespace
 
-Sessions::Sessions() : engine_({}, carrier()) {
+Sessions::Sessions(std::vector<std::size_t> turns)
+    : engine_({}, carrier()), turns_(std::move(turns)) {
   LOGQUAKE_CHECK(engine_.create_database("d").ok(), "a new engine has no databases");
 }
 
@@ -48,6 +49,25 @@ void Sessions::go_on(Player& player) {
   player.fiber = std::move(player.fiber).resume();
 }
 
+Sessions::Player& Sessions::take_turn() {
+  auto next = woken_.begin();
+  if (woken_.size() > 1) {
+    if (turns_.size() == rivals_.size()) turns_.push_back(0);
+    next += static_cast<std::ptrdiff_t>(turns_[rivals_.size()]);
+    rivals_.push_back(woken_.size());
+  }
+  Player& player = **next;
+  woken_.erase(next);
+  return player;
+}
+
+std::optional<std::vector<std::size_t>> Sessions::other_turns() const {
+  for (std::vector<std::size_t> turns = turns_; !turns.empty(); turns.pop_back()) {
+    if (++turns.back() < rivals_[turns.size() - 1]) return turns;
+  }
+  return std::nullopt;
+}
+
 std::string Sessions::play(int session, const std::string& statement) {
   Player& player = players_[session];
   if (!player.session) {
@@ -62,7 +82,7 @@ std::string Sessions::play(int session, const std::string& statement) {
                                          player.answer = brief(player.session->execute(statement));
                                          return std::move(player.caller);
                                        });
-  for (woken_.push_back(&player); !woken_.empty(); woken_.pop_front()) go_on(*woken_.front());
+  for (go_on(player); !woken_.empty();) go_on(take_turn());
 
   std::string lines = format("{} {} => {}\n", session, statement,
                              std::exchange(player.answer, {}).value_or("waits"));

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "models/database/execution/session.h"
 
@@ -14,7 +15,8 @@ namespace logquake::database::conformance {
 
 class Sessions {
  public:
-  Sessions();
+  /// Where several sessions may go on, `turns` says which does, time after time; then the first.
+  explicit Sessions(std::vector<std::size_t> turns = {});
   Sessions(const Sessions&) = delete;
   Sessions& operator=(const Sessions&) = delete;
   /// Who still waits, times out.
@@ -22,6 +24,8 @@ class Sessions {
 
   /// The lines of a recording: its own answer or "waits", then those of others that it lets go on.
   std::string play(int session, const std::string& statement);
+  /// The turns that give the next order not yet tried; nothing after the last.
+  std::optional<std::vector<std::size_t>> other_turns() const;
 
  private:
   struct Player {
@@ -34,11 +38,14 @@ class Sessions {
 
   EngineCarrier carrier();
   void go_on(Player& player);
+  Player& take_turn();
 
   Engine engine_;
   std::map<int, Player> players_;
   Player* running_ = nullptr;
   std::deque<Player*> woken_;
+  std::vector<std::size_t> turns_;
+  std::vector<std::size_t> rivals_;  // how many there were at each turn so far
   bool is_over_ = false;
 };
 

@@ -47,6 +47,7 @@ add_library(logquake_database
   sql/text_options.cc
   sql/token_stream.cc
   storage/engine.cc
+  storage/engine_locks.cc
   storage/engine_redo.cc
   storage/locks.cc
   storage/redo_record.cc

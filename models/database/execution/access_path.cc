@@ -156,6 +156,7 @@ KeyRange range_over(const Index& primary, const TableSchema& schema, const Condi
     if (bounds != nullptr && bounds->low) {
       range.low = extended(prefix, *bounds->low, type);
       if (bounds->low_excluded) range.low = after_prefix(range.low);
+      range.names_low = !bounds->low_excluded;
     }
     if (bounds != nullptr && bounds->high) {
       range.high = extended(prefix, *bounds->high, type);

@@ -14,7 +14,8 @@ struct KeyRange {
   std::string low;
   std::string high;
   bool has_high = false;
-  bool is_point = false;  // the whole primary key is given
+  bool is_point = false;   // the whole primary key is given
+  bool names_low = false;  // the condition names that very key: there is no gap to lock below it
   bool contains(const std::string& key) const { return key >= low && (!has_high || key < high); }
 };
 

@@ -45,6 +45,8 @@ SqlResult<ResultSet> InsertStatement::execute() {
 
 SqlResult<ResultSet> InsertStatement::run(Table& table) {
   if (auto status = bind_values(table); !status.ok()) return status.error();
+  if (auto status = session_.intend(table, LockMode::exclusive); !status.ok())
+    return status.error();
   ResultSet result;
   const auto id_column = table.schema().auto_increment_column();
   for (std::size_t i = 0; i < insert_.rows.size(); ++i) {

@@ -51,9 +51,15 @@ SqlStatus sort_and_limit(const StatementContext& session, FoundRows& rows,
   return {};
 }
 
-bool RowReader::are_enough(const FoundRows& rows) const {
-  return filter_.order_by.empty() && filter_.limit &&
-         rows.size() >= *filter_.limit + filter_.offset;
+bool RowReader::are_enough(std::uint64_t rows) const {
+  return filter_.order_by.empty() && filter_.limit && rows >= *filter_.limit + filter_.offset;
+}
+
+SqlResult<std::optional<Row>> RowReader::matching(const Row& stored) const {
+  Row row = shown(session_, table_, stored);
+  const auto hit = matches(session_, filter_, row);
+  if (!hit) return hit.error();
+  return *hit ? std::optional(std::move(row)) : std::nullopt;
 }
 
 SqlResult<FoundRows> RowReader::read() {
@@ -69,111 +75,116 @@ SqlResult<FoundRows> RowReader::read() {
     if (!range.contains(record->first)) break;
     auto stored = record->second.seen_by(view);
     if (!stored) continue;
-    Row row = shown(session_, table_, *stored);
-    const auto hit = matches(session_, filter_, row);
-    if (!hit) return hit.error();
-    if (!*hit) continue;
-    rows.push_back({record->first, std::move(stored), std::move(row)});
-    if (are_enough(rows)) break;
+    auto row = matching(*stored);
+    if (!row) return row.error();
+    if (!*row) continue;
+    rows.push_back({record->first, std::move(stored), std::move(**row)});
+    if (are_enough(rows.size())) break;
   }
   return rows;
 }
 
 SqlResult<FoundRows> RowReader::read_locked(LockMode mode) {
-  const AccessPath path = choose_path(filter_.where, table_.schema(), session_.evaluation());
-  return path.unique ? lock_unique(*path.unique, mode) : lock_range(path.range, mode);
-}
-
-void RowReader::lock_gap_around(const KeyRange& range) {
-  const auto& records = table_.records();
-  Gap gap;
-  const auto first = records.lower_bound(range.low);
-  if (first != records.begin()) {
-    gap.after = std::prev(first)->first;
-    gap.has_after = true;
-  }
-  const auto end = range.has_high ? records.lower_bound(range.high) : records.end();
-  if (end != records.end()) {
-    gap.before = end->first;
-    gap.has_before = true;
-  }
-  session_.engine.lock_gap(session_.transaction.current(), table_.id(), std::move(gap));
-}
-
-SqlResult<FoundRows> RowReader::lock_range(const KeyRange& range, LockMode mode) {
-  const auto& records = table_.records();
-  if (locks_gaps(session_.transaction.current())) {
-    // Next-key locking: inserts into the range, up to its neighbours, wait (C-DB-32). A whole key
-    // that is found has no gap.
-    const bool hit = range.is_point && table_.find(range.low) != nullptr &&
-                     table_.find(range.low)->newest() != nullptr;
-    if (!hit) lock_gap_around(range);
-  }
   FoundRows rows;
-  std::string key = range.low;
-  bool first = true;
-  while (true) {
-    // Others may insert and delete while a lock is waited for: look again by key.
-    const auto next = first ? records.lower_bound(key) : records.upper_bound(key);
-    first = false;
-    if (next == records.end() || !range.contains(next->first)) break;
-    key = next->first;
-    auto found = lock_row(key, mode);
-    if (!found) return found.error();
-    if (*found) rows.push_back(std::move(**found));
-    if (are_enough(rows)) break;
-  }
+  const auto status = visit_locked(mode, false, [&rows](FoundRow row) {
+    rows.push_back(std::move(row));
+    return SqlStatus();
+  });
+  if (!status.ok()) return status.error();
   return rows;
 }
 
-SqlResult<FoundRows> RowReader::lock_unique(const AccessPath::UniqueKey& unique, LockMode mode) {
+SqlStatus RowReader::visit_locked(LockMode mode, bool peeks,
+                                  const std::function<SqlStatus(FoundRow)>& visit) {
+  if (auto status = session_.intend(table_, mode); !status.ok()) return status;
+  if (are_enough(0)) return {};
+  const AccessPath path = choose_path(filter_.where, table_.schema(), session_.evaluation());
+  const bool is_one = path.unique || path.range.is_point;
+  Search search{.mode = mode,
+                .peeks = peeks && !is_one && !locks_gaps(session_.transaction.current()),
+                .visit = visit};
+  if (path.unique) return lock_unique(*path.unique, search);
+  return is_one ? lock_point(path.range.low, search) : lock_range(path.range, search);
+}
+
+SqlStatus RowReader::lock_point(const std::string& key, Search& search) {
+  if (table_.find(key) != nullptr) {
+    if (auto row = lock_row(key, LockKind::record, true, search); !row) return row.error();
+    if (table_.find(key) != nullptr) return {};
+  }
+  Transaction& transaction = session_.transaction.current();
+  if (!locks_gaps(transaction)) return {};
+  bool waited = false;
+  return session_.engine.lock(transaction, name_behind(table_, key), search.mode, waited,
+                              LockKind::gap);
+}
+
+SqlStatus RowReader::lock_range(const KeyRange& range, Search& search) {
+  Transaction& transaction = session_.transaction.current();
+  const auto& records = table_.records();
+  const bool gaps = locks_gaps(transaction);
+  // The first row behind the range is locked too: only then is the range known to be over.
+  for (auto next = records.lower_bound(range.low); next != records.end();) {
+    const std::string key = next->first;  // others insert and delete while a lock is waited for
+    const LockKind kind =
+        gaps && !(range.names_low && key == range.low) ? LockKind::next_key : LockKind::record;
+    const auto is_there = lock_row(key, kind, range.contains(key), search);
+    if (!is_there) return is_there.error();
+    if (are_enough(search.found) || (*is_there && !range.contains(key))) return {};
+    next = records.upper_bound(key);
+  }
+  if (!gaps) return {};
+  bool waited = false;
+  const LockName end{.table = table_.id(), .index = 0, .key = {}, .is_end = true};
+  return session_.engine.lock(transaction, end, search.mode, waited, LockKind::gap);
+}
+
+SqlStatus RowReader::lock_unique(const AccessPath::UniqueKey& unique, Search& search) {
   bool waited = false;
   const LockName name{
       .table = table_.id(), .index = static_cast<std::int32_t>(unique.index), .key = unique.key};
-  if (auto status = session_.engine.lock(session_.transaction.current(), name, mode, waited);
+  if (auto status = session_.engine.lock(session_.transaction.current(), name, search.mode, waited);
       !status.ok())
-    return status.error();
-  FoundRows rows;
+    return status;
   for (const std::string& key : table_.owners(unique.index, unique.key)) {
-    auto found = lock_row(key, mode);
-    if (!found) return found.error();
-    if (*found) rows.push_back(std::move(**found));
+    if (auto row = lock_row(key, LockKind::record, true, search); !row) return row.error();
   }
-  return rows;
+  return {};
 }
 
-SqlResult<std::optional<FoundRow>> RowReader::lock_row(const std::string& key, LockMode mode) {
+SqlResult<bool> RowReader::lock_row(const std::string& key, LockKind kind, bool is_in_range,
+                                    Search& search) {
   Engine& engine = session_.engine;
   Transaction& transaction = session_.transaction.current();
   const LockName name{.table = table_.id(), .index = 0, .key = key};
-  const std::optional<FoundRow> nothing;
-  const Record* before = table_.find(key);
-  if (before == nullptr) return nothing;
-  if (!before->has_uncommitted() && before->newest() == nullptr)
-    return nothing;  // deleted, only seen by old views
   const bool keeps_all = locks_gaps(transaction);
-  if (!keeps_all && engine.locks().would_wait(transaction.id, name, mode)) {
-    // READ COMMITTED looks at the committed row first and waits only where it matches.
-    const auto committed = before->newest_committed();
-    if (!committed) return nothing;
-    const auto hit = matches(session_, filter_, shown(session_, table_, *committed));
-    if (!hit) return hit.error();
-    if (!*hit) return nothing;
-  }
-  const bool held_before = engine.locks().holds(transaction.id, name, LockMode::shared);
-  bool waited = false;
-  if (auto status = engine.lock(transaction, name, mode, waited); !status.ok())
-    return status.error();
   const Record* record = table_.find(key);
-  std::shared_ptr<const Row> stored = record == nullptr ? nullptr : record->newest();
-  if (stored) {
-    Row row = shown(session_, table_, *stored);
-    const auto hit = matches(session_, filter_, row);
-    if (!hit) return hit.error();
-    if (*hit) return std::optional(FoundRow{key, std::move(stored), std::move(row)});
+  if (record == nullptr || (!keeps_all && !record->has_uncommitted() && !record->newest()))
+    return false;
+  if (search.peeks && engine.would_wait(transaction, name, search.mode)) {
+    const auto committed = record->newest_committed();
+    if (!committed || !is_in_range) return committed != nullptr;
+    const auto row = matching(*committed);
+    if (!row) return row.error();
+    if (!*row) return true;
   }
-  if (!keeps_all && !held_before) engine.unlock(transaction, name);
-  return nothing;
+  const bool held_before = engine.locks().holds(transaction.id, name, search.mode);
+  bool waited = false;
+  if (auto status = engine.lock(transaction, name, search.mode, waited, kind); !status.ok())
+    return status.error();
+  record = table_.find(key);
+  std::shared_ptr<const Row> stored = record == nullptr ? nullptr : record->newest();
+  if (!stored) return false;
+  auto row = is_in_range ? matching(*stored) : std::optional<Row>();
+  if (!row) return row.error();
+  if (*row) {
+    ++search.found;
+    auto status = search.visit({key, std::move(stored), std::move(**row)});
+    if (!status.ok()) return status.error();
+  } else if (!keeps_all && !held_before && !waited) {
+    engine.unlock(transaction, name, search.mode);
+  }
+  return true;
 }
 
 }  // namespace logquake::database

@@ -1,6 +1,7 @@
 // How statements find their rows: by consistent reads, or by locking as they go.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -40,14 +41,27 @@ class RowReader {
   /// The newest rows, each locked, and under REPEATABLE READ the gaps between them (C-DB-32).
   /// Blocks for locks. Errors: 1205, 1213.
   SqlResult<FoundRows> read_locked(LockMode mode);
+  /// The same, but each row is handed over as soon as it is locked. With `peeks`, as UPDATE under
+  /// READ COMMITTED, a row that another has locked is waited for only if it matches as committed.
+  SqlStatus visit_locked(LockMode mode, bool peeks,
+                         const std::function<SqlStatus(FoundRow)>& visit);
 
  private:
-  SqlResult<FoundRows> lock_range(const KeyRange& range, LockMode mode);
-  SqlResult<FoundRows> lock_unique(const AccessPath::UniqueKey& unique, LockMode mode);
-  /// Locks one row and reads its newest version; nothing where it is gone or does not match.
-  SqlResult<std::optional<FoundRow>> lock_row(const std::string& key, LockMode mode);
-  void lock_gap_around(const KeyRange& range);
-  bool are_enough(const FoundRows& rows) const;
+  struct Search {
+    LockMode mode{};
+    bool peeks = false;
+    const std::function<SqlStatus(FoundRow)>& visit;
+    std::uint64_t found = 0;
+  };
+
+  SqlStatus lock_point(const std::string& key, Search& search);
+  SqlStatus lock_range(const KeyRange& range, Search& search);
+  SqlStatus lock_unique(const AccessPath::UniqueKey& unique, Search& search);
+  /// Locks one row, and visits its newest version if that matches. Whether there is a row.
+  SqlResult<bool> lock_row(const std::string& key, LockKind kind, bool is_in_range, Search& search);
+  /// The row as the session sees it, if it matches.
+  SqlResult<std::optional<Row>> matching(const Row& stored) const;
+  bool are_enough(std::uint64_t rows) const;
 
   StatementContext& session_;
   Table& table_;

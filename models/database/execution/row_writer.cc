@@ -6,6 +6,14 @@
 #include "sim/base/format.h"
 
 namespace logquake::database {
+namespace {
+
+bool is_taken(const Table& table, const std::string& key) {
+  const Record* record = table.find(key);
+  return record != nullptr && record->newest() != nullptr;
+}
+
+}  // namespace
 
 SqlError RowWriter::duplicate_entry(const Table& table, const Row& row, std::size_t index) const {
   const Index& key = table.schema().indexes[index];
@@ -30,7 +38,8 @@ SqlResult<std::optional<RowWriter::Duplicate>> RowWriter::find_duplicate(
       if (own_key != nullptr && owner == *own_key) continue;
       const Record* record = table.find(owner);
       const bool long_gone =
-          record == nullptr || (!record->has_uncommitted() && record->newest() == nullptr);
+          record == nullptr ||
+          (!index.is_primary && !record->has_uncommitted() && record->newest() == nullptr);
       if (long_gone) continue;
       // Somebody has the key, or had it until an open transaction took it away: wait for its end
       // (C-DB-33).
@@ -55,12 +64,10 @@ SqlStatus RowWriter::lock(Table& table, const std::string& key, const Row& row, 
   Engine& engine = session_.engine;
   Transaction& transaction = session_.transaction.current();
   const TableSchema& schema = table.schema();
-  if (is_new) {
-    if (auto status = engine.intend_insert(transaction, table.id(), key, waited); !status.ok())
-      return status;
-  }
   const LockName row_lock{.table = table.id(), .index = 0, .key = key};
-  if (auto status = engine.lock(transaction, row_lock, LockMode::exclusive, waited); !status.ok())
+  if (auto status = is_new ? engine.intend_insert(transaction, table.id(), key, waited)
+                           : engine.lock(transaction, row_lock, LockMode::exclusive, waited);
+      !status.ok())
     return status;
   for (std::size_t i = 0; i < schema.indexes.size(); ++i) {
     const Index& index = schema.indexes[i];
@@ -79,9 +86,14 @@ SqlResult<bool> RowWriter::insert(Table& table, const Row& row) {
   const std::string key = table.key_for(row);
   bool waited = false;
   if (auto status = lock(table, key, row, true, waited); !status.ok()) return status.error();
-  if (waited) return false;
+  if (waited || is_taken(table, key)) return false;
   if (auto status = find_parents(session_, table.schema(), row, nullptr); !status.ok())
     return status.error();
+  if (!table.schema().foreign_keys.empty()) {
+    // Nothing holds the key's place while a parent is waited for.
+    if (auto status = lock(table, key, row, true, waited); !status.ok()) return status.error();
+    if (waited || is_taken(table, key)) return false;
+  }
   Transaction& transaction = session_.transaction.current();
   const auto stored = std::make_shared<const Row>(row);
   session_.engine.write(transaction, table, key, stored);
@@ -91,24 +103,36 @@ SqlResult<bool> RowWriter::insert(Table& table, const Row& row) {
   return true;
 }
 
-SqlStatus RowWriter::change(Table& table, const std::string& key, const Row& before, Row after) {
-  const TableSchema& schema = table.schema();
-  const Index* primary = schema.primary_key();
-  const std::string new_key = primary == nullptr ? key : key_of(after, *primary, schema);
-  const bool moves = new_key != key;
+SqlStatus RowWriter::make_way(Table& table, const std::string& key, const std::string& new_key,
+                              const Row& after) {
   bool waited = true;
   while (waited) {
     waited = false;
     const auto duplicate = find_duplicate(table, after, LockMode::shared, &key);
     if (!duplicate) return duplicate.error();
     if (*duplicate) return duplicate_entry(table, after, (*duplicate)->index);
-    if (auto status = lock(table, new_key, after, moves, waited); !status.ok()) return status;
+    if (auto status = lock(table, new_key, after, new_key != key, waited); !status.ok())
+      return status;
+    waited = waited || (new_key != key && is_taken(table, new_key));
   }
+  return {};
+}
+
+SqlStatus RowWriter::change(Table& table, const std::string& key, const Row& before, Row after) {
+  const TableSchema& schema = table.schema();
+  const Index* primary = schema.primary_key();
+  const std::string new_key = primary == nullptr ? key : key_of(after, *primary, schema);
+  const bool moves = new_key != key;
+  if (auto status = make_way(table, key, new_key, after); !status.ok()) return status;
   // A row that follows its parent's change comes before it.
   if (levels_ == 0) {
     if (auto status = find_parents(session_, schema, after, &before); !status.ok()) return status;
   }
   if (auto status = change_followers(schema, before, &after); !status.ok()) return status;
+  if (moves) {
+    // Parents and followers may have been waited for.
+    if (auto status = make_way(table, key, new_key, after); !status.ok()) return status;
+  }
   use_id(table, before, after);
   auto old_row = std::make_shared<const Row>(before);
   auto new_row = std::make_shared<const Row>(std::move(after));

@@ -38,6 +38,9 @@ class RowWriter {
 
  private:
   SqlStatus lock(Table& table, const std::string& key, const Row& row, bool is_new, bool& waited);
+  /// Until the row under `key` may become `after` without a further wait. Errors: 1062.
+  SqlStatus make_way(Table& table, const std::string& key, const std::string& new_key,
+                     const Row& after);
   void use_id(Table& table, const Row& before, const Row& after);
   /// Changes the rows that refer to one that is changed, or deleted where `after` is null.
   SqlStatus change_followers(const TableSchema& parent, const Row& before, const Row* after);

@@ -74,7 +74,7 @@ void SessionTransaction::set_savepoint(const std::string& name) {
   if (ends_with_statement()) return;  // there is nothing to go back in
   auto& marks = current().savepoints;
   std::erase_if(marks, [&name](const auto& mark) { return same_name(mark.name, name); });
-  marks.push_back(current().mark(name));
+  marks.push_back(engine_.savepoint(current(), name));
 }
 
 SqlStatus SessionTransaction::rollback_to(const std::string& savepoint) {

@@ -51,6 +51,7 @@ SqlResult<Table*> StatementContext::open_table(const TableName& name) {
   if (!database) return database.error();
   const auto is_locked = locked_tables.include(*database, name.table);
   if (!is_locked) return is_locked.error();
+  const LockKind kind = is_changing && open_queries == 0 ? LockKind::writing : LockKind::record;
   while (true) {
     Table* table = engine.find(*database, name.table);
     if (table == nullptr) return no_table(engine, *database, name.table);
@@ -58,7 +59,8 @@ SqlResult<Table*> StatementContext::open_table(const TableName& name) {
     const TableId id = table->id();
     bool waited = false;
     const LockName definition{.table = id, .index = LockName::definition, .key = {}};
-    if (auto status = engine.lock(transaction.current(), definition, LockMode::shared, waited);
+    if (auto status =
+            engine.lock(transaction.current(), definition, LockMode::shared, waited, kind);
         !status.ok()) {
       return status.error();
     }
@@ -66,6 +68,15 @@ SqlResult<Table*> StatementContext::open_table(const TableName& name) {
       if (Table* still = engine.find(id)) return still;
     }
   }
+}
+
+SqlStatus StatementContext::intend(const Table& table, LockMode lock_mode) {
+  engine.intend(transaction.current(), table.id(), lock_mode);
+  if (lock_mode == LockMode::shared || locked_tables.are_any()) return {};
+  bool waited = false;
+  const LockName definition{.table = table.id(), .index = LockName::definition, .key = {}};
+  return engine.lock(transaction.current(), definition, LockMode::shared, waited,
+                     LockKind::writing);
 }
 
 SqlResult<Table*> StatementContext::claim_table(const TableName& name) {

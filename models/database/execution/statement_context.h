@@ -55,6 +55,9 @@ struct StatementContext {
   SqlResult<std::string> database_of(const TableName& name) const;
   /// The table, which nobody defines anew until the transaction ends (C-DB-35). Errors: 1146, 1100.
   SqlResult<Table*> open_table(const TableName& name);
+  /// Before rows of an open table are locked so. A writer waits behind a definition that waits,
+  /// even if it has read the table before. Errors: 1205, 1213.
+  SqlStatus intend(const Table& table, LockMode lock_mode);
   /// The table, once nobody else uses it. Errors: 1146, 1100.
   SqlResult<Table*> claim_table(const TableName& name);
   /// The same for a table that is there; null where it went meanwhile.

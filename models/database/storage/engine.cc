@@ -32,6 +32,7 @@ Transaction& Engine::begin(std::uint32_t connection, Isolation isolation, bool r
   transaction->connection = connection;
   transaction->isolation = isolation;
   transaction->read_only = read_only;
+  if (isolation < Isolation::repeatable_read) locks_.forgo_gaps(id);
   return *(transactions_[id] = std::move(transaction));
 }
 
@@ -134,17 +135,31 @@ void Engine::undo_to(Transaction& transaction, const Transaction::Mark& mark) {
   while (transaction.undo.size() > mark.undo) {
     const auto& [table, key] = transaction.undo.back();
     find(table)->pop(key);
+    pass_locks_on(*find(table), key);
     transaction.undo.pop_back();
   }
-  transaction.changes.resize(mark.changes);
+  for (; transaction.changes.size() > mark.changes; transaction.changes.pop_back())
+    locks_.note_undone(transaction.id);
+  if (mark.is_first) {
+    locks_.release_all(transaction.id);
+    if (transaction.isolation < Isolation::repeatable_read) locks_.forgo_gaps(transaction.id);
+    transaction.view.reset();
+  }
+  wake_all();
+}
+
+Transaction::Mark Engine::savepoint(const Transaction& transaction, std::string name) const {
+  Transaction::Mark mark = transaction.mark(std::move(name));
+  mark.is_first = !transaction.view && mark.undo == 0 && !locks_.holds_any(transaction.id);
+  return mark;
 }
 
 void Engine::finish(Transaction& transaction) {
   const TransactionId id = transaction.id;
   locks_.release_all(id);
   transactions_.erase(id);
-  wake_all();
   purge();
+  wake_all();
 }
 
 void Engine::purge() {
@@ -153,7 +168,10 @@ void Engine::purge() {
     if (transaction->view) oldest = std::min(oldest, transaction->view->up_to);
   }
   while (!history_.empty() && history_.front().commit <= oldest) {
-    if (Table* table = find(history_.front().table)) table->prune(history_.front().key, oldest);
+    if (Table* table = find(history_.front().table)) {
+      table->prune(history_.front().key, oldest);
+      pass_locks_on(*table, history_.front().key);
+    }
     history_.pop_front();
   }
 }
@@ -177,80 +195,12 @@ void Engine::close_statement(Transaction& transaction) {
   if (per_statement) transaction.view.reset();
 }
 
-// ---- locks ----
-
-SqlStatus Engine::lock(Transaction& transaction, const LockName& name, LockMode mode,
-                       bool& waited) {
-  const auto outcome = locks_.acquire(transaction.id, name, mode);
-  wake_all();
-  if (outcome.answer == LockTable::Answer::granted) return {};
-  waited = true;
-  return wait(transaction, name, false, outcome.answer);
-}
-
-SqlStatus Engine::intend_insert(Transaction& transaction, TableId table, const std::string& key,
-                                bool& waited) {
-  const auto outcome = locks_.intend_insert(transaction.id, table, key);
-  wake_all();
-  if (outcome.answer == LockTable::Answer::granted) return {};
-  waited = true;
-  return wait(transaction, {.table = table, .index = 0, .key = key}, true, outcome.answer);
-}
-
-std::vector<LockHolder> Engine::holders_before(const Transaction& transaction) const {
-  std::vector<LockHolder> holders;
-  for (const TransactionId id : locks_.waits_for(transaction.id)) {
-    if (const auto holder = transactions_.find(id); holder != transactions_.end())
-      holders.push_back({.connection = holder->second->connection});
-  }
-  return holders;
-}
-
-SqlStatus Engine::wait(Transaction& transaction, const LockName& name, bool is_insert_intention,
-                       LockTable::Answer answer) {
-  const SqlError deadlock = SqlError::of(
-      SqlErrorCode::deadlock, "Deadlock found when trying to get lock; try restarting transaction");
-  if (answer == LockTable::Answer::deadlock) return deadlock;
-  const bool is_definition = name.index == LockName::definition;
-  if (const Table* table = find(name.table)) {
-    state(LockWaited{transaction.connection, table->schema().full_name(),
-                     is_definition         ? "definition"
-                     : is_insert_intention ? "gap"
-                                           : "row",
-                     holders_before(transaction)},
-          carrier_.cause ? carrier_.cause() : sim::EventId{});
-  }
-  const Duration timeout =
-      is_definition ? settings_.lock_wait_timeout : settings_.innodb_lock_wait_timeout;
-  const bool woken = carrier_.wait && carrier_.wait(transaction.id, timeout);
-  const LockTable::State now = locks_.state_of(transaction.id);
-  if (now == LockTable::State::victim) return deadlock;
-  if (now == LockTable::State::running) return {};
-  const bool is_interrupted = std::exchange(transaction.is_interrupted, false);
-  LOGQUAKE_CHECK(!woken || is_interrupted, "only the granted, victims and killed are woken");
-  locks_.cancel(transaction.id);
-  wake_all();
-  if (is_interrupted)
-    return SqlError::of(SqlErrorCode::query_interrupted, "Query execution was interrupted");
-  return SqlError::of(SqlErrorCode::lock_wait_timeout,
-                      "Lock wait timeout exceeded; try restarting transaction");
-}
-
-void Engine::unlock(Transaction& transaction, const LockName& name) {
-  locks_.release(transaction.id, name);
-  wake_all();
-}
-
-void Engine::wake_all() {
-  for (const TransactionId woken : locks_.take_woken()) {
-    if (carrier_.wake) carrier_.wake(woken);
-  }
-}
-
 // ---- rows ----
 
 void Engine::write(Transaction& transaction, Table& table, const std::string& key,
                    std::shared_ptr<const Row> row) {
+  if (table.find(key) == nullptr)
+    locks_.split_gap({.table = table.id(), .index = 0, .key = key}, name_behind(table, key));
   table.push(key, {.writer = transaction.id, .commit = {}, .row = std::move(row)});
   transaction.undo.emplace_back(table.id(), key);
 }

@@ -87,6 +87,7 @@ struct Transaction {
     std::string name;
     std::size_t undo = 0;
     std::size_t changes = 0;
+    bool is_first = false;  // a savepoint that was set before any table was used
   };
   std::vector<Mark> savepoints;
   sim::EventId cause;
@@ -95,6 +96,9 @@ struct Transaction {
 
   Mark mark(std::string name = {}) const { return {std::move(name), undo.size(), changes.size()}; }
 };
+
+/// The row behind a key, or the table's end: whose gap the key lies in.
+LockName name_behind(const Table& table, const std::string& key);
 
 class Engine {
  public:
@@ -163,8 +167,9 @@ class Engine {
   /// Blocks until durable and visible; the transaction is gone afterwards.
   void commit(Transaction& transaction);
   void rollback(Transaction& transaction, std::string_view why);
-  /// Undoes what came after the mark; locks stay.
+  /// Undoes what came after the mark. Locks and snapshot stay, unless the mark is_first.
   void undo_to(Transaction& transaction, const Transaction::Mark& mark);
+  Transaction::Mark savepoint(const Transaction& transaction, std::string name) const;
   /// The view of a consistent read, as the isolation level has it. Source: C-DB-21 to 23.
   ReadView view_for_statement(Transaction& transaction);
   void open_view(Transaction& transaction);
@@ -173,16 +178,25 @@ class Engine {
 
   /// Blocks while others hold what conflicts; `waited` tells whether the world may have changed
   /// meanwhile. Errors: 1205; 1213 (the caller must then roll back the whole transaction).
-  SqlStatus lock(Transaction& transaction, const LockName& name, LockMode mode, bool& waited);
+  SqlStatus lock(Transaction& transaction, const LockName& name, LockMode mode, bool& waited,
+                 LockKind kind = LockKind::record);
+  /// Whether lock() would block.
+  bool would_wait(Transaction& transaction, const LockName& name, LockMode mode);
+  /// Before rows of the table are locked so.
+  void intend(Transaction& transaction, TableId table, LockMode mode) {
+    locks_.intend(transaction.id, table, mode);
+  }
+  /// Waits until a row may be written under the key: for its gap, or for the deleted row that is
+  /// there.
   SqlStatus intend_insert(Transaction& transaction, TableId table, const std::string& key,
                           bool& waited);
   void lock_gap(Transaction& transaction, TableId table, Gap gap) {
     locks_.lock_gap(transaction.id, table, std::move(gap));
   }
-  void unlock(Transaction& transaction, const LockName& name);
+  void unlock(Transaction& transaction, const LockName& name, std::optional<LockMode> mode = {});
   const LockTable& locks() const { return locks_; }
 
-  /// Puts a new version under the key; the caller holds its lock.
+  /// Puts a new version under the key; the caller holds its lock, or intended the insert.
   void write(Transaction& transaction, Table& table, const std::string& key,
              std::shared_ptr<const Row> row);
   void note_change(Transaction& transaction, RowChange change);
@@ -223,6 +237,10 @@ class Engine {
     std::string key;
   };
 
+  /// Whether the row's newest version is the transaction's own; if it is another's, that one's
+  /// lock is entered.
+  bool show_writer(const Transaction& transaction, const LockName& name);
+  void pass_locks_on(const Table& table, const std::string& key);
   std::vector<LockHolder> holders_before(const Transaction& transaction) const;
   SqlStatus wait(Transaction& transaction, const LockName& name, bool is_insert_intention,
                  LockTable::Answer answer);

@@ -97,6 +97,32 @@ TEST(LockTable, InsertsWaitForTheGapLocksOfOthers) {
   EXPECT_EQ(locks.state_of(c), State::running);
 }
 
+TEST(LockTable, AGapStaysLockedWhenRowsComeIntoItAndGo) {  // C-DB-32
+  LockTable locks;
+  const auto insert_waits = [&locks](const char* behind) {
+    return locks.would_wait(b, row(behind), exclusive, LockKind::insert_intention);
+  };
+  EXPECT_EQ(locks.acquire(a, row("5"), shared, LockKind::gap).answer, Answer::granted);
+  EXPECT_FALSE(insert_waits("3"));
+  EXPECT_FALSE(insert_waits("9"));
+
+  locks.split_gap(row("3"), row("5"));
+  locks.join_gaps(row("5"), row("9"));
+
+  EXPECT_TRUE(insert_waits("3"));
+  EXPECT_TRUE(insert_waits("9"));
+}
+
+TEST(LockTable, AReaderWhoTurnsWriterBehindAWaitingDefinitionIsTheVictim) {  // C-DB-35
+  LockTable locks;
+  const LockName table{.table = TableId(1), .index = LockName::definition, .key = {}};
+  EXPECT_EQ(locks.acquire(a, table, shared).answer, Answer::granted);
+  EXPECT_EQ(locks.acquire(b, table, exclusive).answer, Answer::waiting);
+
+  EXPECT_EQ(locks.acquire(a, table, shared).answer, Answer::granted);
+  EXPECT_EQ(locks.acquire(a, table, shared, LockKind::writing).answer, Answer::deadlock);
+}
+
 TEST(LockTable, GivingUpLetsTheNextOneIn) {
   LockTable locks;
   EXPECT_EQ(locks.acquire(a, row("1"), shared).answer, Answer::granted);
