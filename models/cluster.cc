@@ -10,6 +10,7 @@
 #include "models/broker/server/broker.h"
 #include "models/connect/worker/worker.h"
 #include "models/connect/worker/worker_config.h"
+#include "models/database/server/my_cnf.h"
 #include "models/database/server/server.h"
 #include "models/quorum/server/zookeeper_server.h"
 #include "models/quorum/server_settings.h"
@@ -127,6 +128,18 @@ Result<Brokers> brokers_of(const Cluster& cluster) {
 }
 
 }  // namespace
+
+database::ServerSettings server_settings_of(const ClusterDatabaseServer& server) {
+  database::ServerSettings settings;
+  settings.port = server.port;
+  settings.users = {{.name = server.user, .password = server.password}};
+  for (const auto& account : server.accounts)
+    settings.users.push_back({.name = account.user, .password = account.password});
+  for (const auto& database : server.databases)
+    settings.databases.push_back({database.name, database.sql});
+  database::read_my_cnf(server.my_cnf, settings);
+  return settings;
+}
 
 std::vector<std::string> Cluster::zookeeper_nodes() const {
   return numbered("zookeeper", settings_.brokers > 0 ? settings_.zookeeper_servers : 0);
@@ -259,15 +272,10 @@ void Cluster::place(sim::Simulation& simulation) const {
   }
   place_brokers(simulation);
   for (const auto& each : settings_.databases) {
-    database::ServerSettings server;
-    server.port = each.port;
-    server.users = {{.name = each.user, .password = each.password}};
-    for (const auto& account : each.accounts)
-      server.users.push_back({.name = account.user, .password = account.password});
-    for (const auto& database : each.databases)
-      server.databases.push_back({database.name, database.sql});
     simulation.add_node(each.node,
-                        [server](sim::Node& self) { database::run_database(self, server); },
+                        [server = server_settings_of(each)](sim::Node& self) {
+                          database::run_database(self, server);
+                        },
                         {.group = "database"});
   }
   for (const auto& node : connect_nodes()) {

@@ -16,6 +16,9 @@
 namespace logquake::connect {
 struct WorkerSettings;
 }
+namespace logquake::database {
+struct ServerSettings;
+}
 
 namespace logquake {
 
@@ -39,7 +42,10 @@ struct ClusterDatabaseServer {
   std::vector<ClusterDatabase> databases;
   std::vector<ClusterAccount> accounts{};  // more of them; the SQL may make others
   std::vector<std::string> aliases{};      // as URLs call it besides: "mysql:3306"
+  std::string my_cnf{};
 };
+/// What that server starts with. Its my.cnf is taken as far as it is fit.
+database::ServerSettings server_settings_of(const ClusterDatabaseServer& server);
 
 struct ClusterSettings {
   int zookeeper_servers = 1;

@@ -37,15 +37,20 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/quorum", "models/quorum/zab models/quorum/wire sim sim/base"},
     {"models/database/values", "sim sim/base"},
     {"models/database/sql", "models/database/values sim sim/base"},
-    {"models/database/storage", "models/database models/database/values sim sim/base"},
+    {"models/database/binlog", "models/database/values sim sim/base"},
+    {"models/database/storage",
+     "models/database models/database/binlog models/database/values sim sim/base"},
     {"models/database/wire", "models/database/values sim sim/base"},
     {"models/database/execution",
-     "models/database models/database/sql models/database/storage models/database/wire "
+     "models/database models/database/binlog models/database/sql models/database/storage "
+     "models/database/wire "
      "models/database/values sim sim/base"},
     {"models/database/server",
-     "models/database models/database/execution models/database/storage models/database/wire "
+     "models/database models/database/binlog models/database/execution models/database/sql "
+     "models/database/storage models/database/wire "
      "models/database/values sim sim/base"},
-    {"models/database/client", "models/database/wire models/database/values sim sim/base"},
+    {"models/database/client",
+     "models/database/binlog models/database/wire models/database/values sim sim/base"},
     // Facts and catalogues: what its rooms share.
     {"models/database", "models/database/values sim sim/base"},
     {"models/groups", "models/protocol sim sim/base"},

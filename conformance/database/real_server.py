@@ -5,7 +5,7 @@ import subprocess
 import tempfile
 import time
 
-SERVER = ["--no-defaults", "--skip-networking", "--log-bin", "--server-id=1", "--binlog-format=ROW",
+SERVER = ["--no-defaults", "--skip-networking", "--log-bin=mysqld-bin", "--server-id=1", "--binlog-format=ROW",
           "--character-set-server=utf8mb4", "--collation-server=utf8mb4_general_ci",
           "--default-time-zone=+00:00", "--lower-case-table-names=0", "--innodb-flush-log-at-trx-commit=2"]
 

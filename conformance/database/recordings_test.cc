@@ -21,6 +21,10 @@ TEST(DrawnScripts, SessionsWaitForEachOtherAsInTheRealServer) {  // C-DB-30 to 3
   expect_alike("locks", 19'500);
 }
 
+TEST(DrawnScripts, TheBinaryLogIsThatOfTheRealServer) {  // C-DB-36, 43 to 53
+  expect_alike("logs", 4'000);
+}
+
 TEST(DrawnScripts, DefinitionsWaitForTransactionsAsInTheRealServer) {  // C-DB-35
   expect_alike("definitions", 800);
 }

@@ -4,17 +4,40 @@
 #include <utility>
 
 #include "models/database/execution/execution_testing.h"
+#include "sim/base/checksum.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::database::conformance {
 namespace {
 
 constexpr std::size_t stack_size = 1 << 20;
 
+/// As events_in() of drawn_logs.py has them.
+std::string events_of(const Engine& engine) {
+  std::vector<std::string> events;
+  for (const BinaryLog::File& file : engine.binlog()->files()) {
+    ByteView rest = ByteView(file.bytes).subspan(first_event_offset);
+    for (ByteView whole = rest; const auto event = take_event(rest); whole = rest) {
+      ByteView body = whole.subspan(19, whole.size() - rest.size() - 23);
+      if (const auto* query = event->as<QueryEvent>())
+        body = body.last(query->database.size() + 1 + query->sql.size());
+      if (event->as<TableMapEvent>() != nullptr || event->as<RowsEvent>() != nullptr)
+        body = body.subspan(6);
+      if (event->as<FormatEvent>() != nullptr) body = body.subspan(56);
+      if (event->as<XidEvent>() != nullptr) body = {};
+      events.push_back(
+          format("{}:{}:{:x}", event->end, std::to_integer<int>(whole[4]), crc32_ieee(body)));
+    }
+  }
+  return joined(events, " ");
+}
+
 }  // namespace
 
 Sessions::Sessions(std::vector<std::size_t> turns)
-    : engine_({}, carrier()), turns_(std::move(turns)) {
+    : engine_({.time_zone = "+00:00", .binlog = BinlogSettings{}}, carrier()),
+      turns_(std::move(turns)) {
   LOGQUAKE_CHECK(engine_.create_database("d").ok(), "a new engine has no databases");
 }
 
@@ -75,13 +98,14 @@ std::string Sessions::play(int session, const std::string& statement) {
         engine_,
         SessionSettings{.connection = static_cast<std::uint32_t>(session) + 1, .database = "d"});
   }
-  player.fiber = boost::context::fiber(std::allocator_arg,
-                                       boost::context::protected_fixedsize_stack(stack_size),
-                                       [&player, statement](boost::context::fiber&& caller) {
-                                         player.caller = std::move(caller);
-                                         player.answer = brief(player.session->execute(statement));
-                                         return std::move(player.caller);
-                                       });
+  player.fiber = boost::context::fiber(
+      std::allocator_arg, boost::context::protected_fixedsize_stack(stack_size),
+      [&player, statement, engine = &engine_](boost::context::fiber&& caller) {
+        player.caller = std::move(caller);
+        player.answer =
+            statement == "binlog" ? events_of(*engine) : brief(player.session->execute(statement));
+        return std::move(player.caller);
+      });
   for (go_on(player); !woken_.empty();) go_on(take_turn());
 
   std::string lines = format("{} {} => {}\n", session, statement,

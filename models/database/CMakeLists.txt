@@ -16,6 +16,7 @@ add_library(logquake_database
   values/value.cc
   sql/account_parser.cc
   sql/alter_parser.cc
+  sql/binlog_parser.cc
   sql/calendar_functions.cc
   sql/column_parser.cc
   sql/column_type_parser.cc
@@ -46,7 +47,13 @@ add_library(logquake_database
   sql/text_functions.cc
   sql/text_options.cc
   sql/token_stream.cc
+  binlog/binary_log.cc
+  binlog/column_format.cc
+  binlog/event.cc
+  binlog/gtid.cc
+  binlog/row_events.cc
   storage/engine.cc
+  storage/engine_commit.cc
   storage/engine_locks.cc
   storage/engine_redo.cc
   storage/locks.cc
@@ -56,6 +63,7 @@ add_library(logquake_database
   execution/account_statements.cc
   execution/aggregates.cc
   execution/assignments.cc
+  execution/binlog_commands.cc
   execution/change_statements.cc
   execution/column_facts.cc
   execution/column_values.cc
@@ -68,6 +76,7 @@ add_library(logquake_database
   execution/joined_changes.cc
   execution/joined_tables.cc
   execution/locked_tables.cc
+  execution/log_applier.cc
   execution/query.cc
   execution/row_order.cc
   execution/row_reader.cc
@@ -78,11 +87,15 @@ add_library(logquake_database
   execution/session_variables.cc
   execution/sql_mode.cc
   execution/statement_context.cc
+  execution/statement_events.cc
   execution/table_alteration.cc
   execution/table_draft.cc
   execution/table_from_query.cc
   execution/table_renaming.cc
   execution/view_statements.cc
+  server/binlog_files.cc
+  server/binlog_sender.cc
+  server/my_cnf.cc
   server/redo_log.cc
   server/server.cc
   client/database_client.cc
@@ -96,6 +109,7 @@ logquake_test(database
   SOURCES
     values/value_test.cc
     sql/parser_test.cc
+    binlog/binary_log_test.cc
     storage/locks_test.cc
     storage/redo_record_test.cc
     execution/change_statements_test.cc
@@ -107,7 +121,10 @@ logquake_test(database
     execution/session_transaction_test.cc
     execution/session_variables_test.cc
     execution/table_draft_test.cc
+    execution/log_applier_test.cc
+    server/binlog_sender_test.cc
     server/durability_test.cc
+    server/my_cnf_test.cc
     server/server_test.cc
     server/stories_test.cc
   LIBRARIES logquake::database logquake::sim_testing rapidcheck rapidcheck_gtest)

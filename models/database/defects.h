@@ -29,7 +29,21 @@ inline constexpr sim::Defect stores_nothing{
     .breaks = "C-DB-61, C-INV-63",
     .needs = "insert a row"};
 
-inline constexpr std::array<sim::Defect, 3> database_defects{autoinc_persist_off,
-                                                             commit_without_sync, stores_nothing};
+inline constexpr sim::Defect logs_before_prepare{
+    .name = "db.logs-before-prepare",
+    .about = "a transaction goes into the binary log before the engine has made it durable",
+    .source = "logquake",
+    .breaks = "C-DB-60, C-INV-80",
+    .needs = "a crash between the two writes of a commit"};
+inline constexpr sim::Defect recovers_all_prepared{
+    .name = "db.recovers-all-prepared",
+    .about = "a recovery commits every prepared transaction, whether the binary log has it or not",
+    .source = "logquake",
+    .breaks = "C-DB-62, C-INV-80",
+    .needs = "a crash between the two writes of a commit"};
+
+inline constexpr std::array<sim::Defect, 5> database_defects{
+    autoinc_persist_off, commit_without_sync, stores_nothing, logs_before_prepare,
+    recovers_all_prepared};
 
 }  // namespace logquake::database

@@ -65,4 +65,23 @@ std::string LockWaited::sentence() const {
                 table, others);
 }
 
+std::string GroupLogged::sentence() const {
+  return format("the binary log has GTID {} at {}:{}", gtid, file, position);
+}
+
+std::string LogOpened::sentence() const {
+  return format("the binary log goes on in {} after its {}, with {} groups before", file, why,
+                sequence);
+}
+std::string TablesSummed::sentence() const {
+  return format("sums up its {} tables", tables.size());
+}
+std::string ChangeUnlogged::sentence() const {
+  return "a session changes something with sql_log_bin=0: the binary log will not have it";
+}
+std::string LogRequested::sentence() const {
+  return format("reader {} asks for the binary log from {}{}{}", reader, from,
+                refusal.empty() ? "" : ", in vain: ", refusal);
+}
+
 }  // namespace logquake::database

@@ -4,12 +4,14 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "models/database/values/ids.h"
+#include "sim/base/bytes.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/fact_list.h"
 
@@ -101,6 +103,67 @@ struct TransactionCommitted {
   std::string state() const;
 };
 
+/// A transaction goes into the binary log, or a definition (`commit` is 0). A crash may still take it.
+struct GroupLogged {
+  static constexpr std::string_view kind = "database.group-logged";
+  static constexpr sim::Level level = sim::Level::debug;
+  CommitNumber commit;
+  std::string gtid;
+  std::string file;
+  std::int64_t position = 0;              // of its first event
+  std::shared_ptr<const Bytes> events{};  // as the file has them; for checkers, and not shown
+  LOGQUAKE_FIELDS(commit, gtid, file, position);
+  std::string sentence() const;
+};
+/// The binary log goes on in a new file after a start, or begins anew.
+struct LogOpened {
+  static constexpr std::string_view kind = "database.log-opened";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string file;
+  std::int64_t sequence = 0;  // of the last group that it has
+  std::string why;            // "first start", "start", "reset"
+  LOGQUAKE_FIELDS(file, sequence, why);
+  std::string sentence() const;
+};
+/// What a table holds, in short.
+struct TableSum {
+  std::string table;
+  std::int64_t rows = 0;
+  std::uint64_t checksum = 0;  // of its columns and rows
+  bool operator==(const TableSum&) const = default;
+  LOGQUAKE_FIELDS(table, rows, checksum);
+};
+/// The tables of a server with a binary log, while no commit is under way: after a start, and now
+/// and then (C-INV-80).
+struct TablesSummed {
+  static constexpr std::string_view kind = "database.tables-summed";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::vector<TableSum> tables;
+  std::int32_t flush_log_at_commit = 1;  // innodb_flush_log_at_trx_commit
+  std::int64_t sync_binlog = 0;
+  std::string character_set = "utf8mb4";  // the server's
+  LOGQUAKE_FIELDS(tables, flush_log_at_commit, sync_binlog, character_set);
+  std::string sentence() const;
+};
+/// A session with sql_log_bin=0 is about to change something.
+struct ChangeUnlogged {
+  static constexpr std::string_view kind = "database.change-unlogged";
+  static constexpr sim::Level level = sim::Level::info;
+  CommitNumber commit;  // 0: a definition
+  LOGQUAKE_FIELDS(commit);
+  std::string sentence() const;
+};
+/// A replica or a connector asks for the binary log.
+struct LogRequested {
+  static constexpr std::string_view kind = "database.log-requested";
+  static constexpr sim::Level level = sim::Level::info;
+  std::uint32_t reader = 0;  // its server id
+  std::string from;          // "mysqld-bin.000001:4", "GTID 0-1-17"
+  std::string refusal{};     // the message of error 1236
+  LOGQUAKE_FIELDS(reader, from, refusal);
+  std::string sentence() const;
+};
+
 /// An open transaction with changes was undone: asked for, or because its connection was lost, or
 /// as a deadlock's victim.
 struct TransactionRolledBack {
@@ -189,6 +252,7 @@ struct LockWaited {
 using DatabaseFacts =
     sim::FactList<ServerStarted, Recovered, RowInserted, RowUpdated, RowDeleted,
                   TransactionCommitted, TransactionRolledBack, TableCreated, TableAltered,
-                  TableEmptied, ConnectionOpened, ConnectionClosed, StatementFailed, LockWaited>;
+                  TableEmptied, ConnectionOpened, ConnectionClosed, StatementFailed, LockWaited,
+                  GroupLogged, LogOpened, TablesSummed, ChangeUnlogged, LogRequested>;
 
 }  // namespace logquake::database

@@ -32,8 +32,11 @@ inline constexpr std::array<sim::Probe, 8> database_probes{
 inline constexpr sim::YieldSite between_redo_write_and_sync{"database.between-redo-write-and-sync"};
 inline constexpr sim::YieldSite between_sync_and_visible{"database.between-sync-and-visible"};
 inline constexpr sim::YieldSite between_commit_and_reply{"database.between-commit-and-reply"};
+inline constexpr sim::YieldSite between_binlog_write_and_sync{
+    "database.between-binlog-write-and-sync"};
 
-inline constexpr std::array<sim::YieldSite, 3> database_yield_sites{
-    between_redo_write_and_sync, between_sync_and_visible, between_commit_and_reply};
+inline constexpr std::array<sim::YieldSite, 4> database_yield_sites{
+    between_redo_write_and_sync, between_sync_and_visible, between_commit_and_reply,
+    between_binlog_write_and_sync};
 
 }  // namespace logquake::database

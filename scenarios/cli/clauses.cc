@@ -151,6 +151,7 @@ constexpr std::array all_clauses{
     Clause{
         "C-DB-91",
         "A client that loses its power leaves its session and its locks until somebody ends it."},
+    Clause{"C-DBZ-59", "Cascades, and changes under sql_log_bin=0, are not in the binary log."},
     Clause{"C-ERR-2", "With errors.tolerance=all a connector goes on without a record that fails."},
     Clause{"C-ERR-5",
            "Commits wait only for the dead letters that a sink's own code has reported."},

@@ -48,6 +48,7 @@ add_library(logquake_kafka_scenarios
   checkers/skipped_records.cc
   checkers/stuck_followers.cc
   checkers/table_is_fold.cc
+  checkers/tables_equal_log.cc
   checkers/transactions_survive.cc
   checkers/vanished_clients.cc
   checkers/zookeeper_promises.cc
@@ -184,6 +185,7 @@ logquake_test(kafka_checkers
     checkers/skipped_records_test.cc
     checkers/stuck_followers_test.cc
     checkers/table_is_fold_test.cc
+    checkers/tables_equal_log_test.cc
     checkers/transactions_survive_test.cc
     checkers/vanished_clients_test.cc
     checkers/zookeeper_promises_test.cc

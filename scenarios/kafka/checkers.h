@@ -256,6 +256,11 @@ CheckerFactory committed_transactions_survive();
 /// one with its key.
 CheckerFactory rows_follow_their_versions();
 
+/// C-INV-80: an empty server that is given all the groups of a binary log has the tables of the
+/// server that wrote it, also after a crash. Excuses: settings under which a crash parts the two
+/// (C-DB-62), sql_log_bin=0 (C-DBZ-59), a damaged disk.
+CheckerFactory tables_equal_their_log();
+
 /// C-DB-15: a database never gives an id again that it has given before.
 /// K-INV-3: a batch that a follower copies is the one that its leader wrote at that offset in that
 /// epoch, and stands behind the same, committed or not.

@@ -85,15 +85,17 @@ std::string_view table_in(const SqlError& error) {
 DatabaseTrial::DatabaseTrial() = default;
 DatabaseTrial::~DatabaseTrial() = default;
 
+void DatabaseTrial::add_server(const std::string& node, database::EngineSettings settings) {
+  database::EngineCarrier carrier;
+  carrier.now = [] { return WallTime(std::chrono::seconds(1'700'000'000)); };  // as runs begin
+  engines_[node] = std::make_unique<database::Engine>(std::move(settings), std::move(carrier));
+}
+
 std::vector<RefusedStatement> DatabaseTrial::create(const std::string& node,
                                                     const std::string& database,
                                                     std::string_view sql) {
-  auto& engine = engines_[node];
-  if (engine == nullptr) {
-    database::EngineCarrier carrier;
-    carrier.now = [] { return WallTime(std::chrono::seconds(1'700'000'000)); };  // as runs begin
-    engine = std::make_unique<database::Engine>(database::EngineSettings{}, std::move(carrier));
-  }
+  if (!engines_.contains(node)) add_server(node, {});
+  const auto& engine = engines_[node];
   nodes_[database] = node;
   made_.clear();
   std::vector<RefusedStatement> refused;

@@ -13,6 +13,7 @@
 
 namespace logquake::database {
 class Engine;
+struct EngineSettings;
 class Table;
 }  // namespace logquake::database
 
@@ -31,6 +32,8 @@ class DatabaseTrial {
   DatabaseTrial(const DatabaseTrial&) = delete;
   DatabaseTrial& operator=(const DatabaseTrial&) = delete;
 
+  /// Before its first database; else it has the usual settings.
+  void add_server(const std::string& node, database::EngineSettings settings);
   /// Makes a database on the server `node` and runs its script, whatever fails on the way. What
   /// fails only because an earlier statement did is left out.
   std::vector<RefusedStatement> create(const std::string& node, const std::string& database,

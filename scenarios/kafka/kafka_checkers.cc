@@ -7,6 +7,7 @@
 
 #include "models/broker/config.h"
 #include "models/client/config.h"
+#include "models/database/server/server.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/kafka_keys.h"
 #include "scenarios/kafka/key_choices.h"
@@ -19,7 +20,7 @@ namespace logquake::scenario {
 namespace {
 
 /// The part of the platform whose every run a checker watches, whether asked for or not.
-enum class Watches : std::uint8_t { what_is_asked, brokers, databases, connect };
+enum class Watches : std::uint8_t { what_is_asked, brokers, databases, binary_logs, connect };
 
 struct CheckerRow {
   std::string_view name;   // as `checker = "..."` has it, and the factory
@@ -203,6 +204,9 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {"rows-follow-their-versions",
      "C-INV-80, 81: each change of a row begins where the last committed one ended",
      Watches::databases, plain<rows_follow_their_versions>},
+    {"tables-equal-their-log",
+     "C-INV-80: a server's tables are what a replay of its binary log makes", Watches::binary_logs,
+     plain<tables_equal_their_log>},
     {"source-offsets-are-covered", "C-INV-20: no stored source offset runs ahead of Kafka",
      Watches::connect, plain<source_offsets_are_covered>},
     {"sink-offsets-are-covered", "C-INV-21: no sink offset runs ahead of its database",
@@ -288,6 +292,10 @@ bool is_there(Watches part, const ClusterSettings& cluster) {
       return cluster.brokers > 0;
     case Watches::databases:
       return !cluster.databases.empty();
+    case Watches::binary_logs:
+      return std::ranges::any_of(cluster.databases, [](const auto& server) {
+        return server_settings_of(server).binlog.has_value();
+      });
     case Watches::connect:
       return cluster.connect_workers > 0;
   }

@@ -51,6 +51,9 @@ std::vector<Choice> kafka_keys() {
                  "\"dump.sql\"` names a file of up to 32 MiB"),
         text_key("server", server.node,
                  "the host that has it, as JDBC URLs name it; the first one is `localhost` too"),
+        file_key("my_cnf",
+                 "that host's option file: time zone, character set, isolation, flushing, binary "
+                 "log; once for each host"),
         text_key("user", server.user,
                  "who may log in to that host, beside those whom the SQL makes"),
         text_key("password", format("the connectors', else {}", server.password),

@@ -61,7 +61,8 @@ class KafkaKit : public Kit {
          "what was acknowledged or committed is gone, or never arrives: acks=1, unclean elections, "
          "power losses, retention, deleted topics, ids committed late, errors.tolerance=all",
          {"K-INV-1", "K-INV-21", "K-REP-3", "K-REP-26", "K-REP-41", "K-RET-1", "K-CTL-17",
-          "C-DB-62", "C-JSO-72", "C-JSO-73", "C-JSI-21", "C-ERR-2", "C-ERR-5", "C-SRC-7"}},
+          "C-DB-62", "C-DBZ-59", "C-JSO-72", "C-JSO-73", "C-JSI-21", "C-ERR-2", "C-ERR-5",
+          "C-SRC-7"}},
         {"filtering", "a transformation drops records", {"C-SRC-6", "C-SNK-8"}},
         {"duplicates",
          "a record or a row is there twice, or is read again from the beginning",

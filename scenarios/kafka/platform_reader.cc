@@ -12,6 +12,7 @@
 #include "models/connect/plugins/connector_validation.h"
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/worker/worker_config.h"
+#include "models/database/server/my_cnf.h"
 #include "models/quorum/zoo_cfg.h"
 #include "scenarios/kafka/bootstrap_servers.h"
 #include "scenarios/kafka/broker_reader.h"
@@ -49,6 +50,21 @@ void read_zookeeper(TableReader& table, ClusterSettings& cluster) {
                                    listed, servers));
   }
   cluster.zookeeper_servers = static_cast<int>(servers);
+}
+
+void read_server_settings(TableReader& table, ClusterDatabaseServer& server) {
+  const auto my_cnf = table.placed_text("my_cnf");
+  if (my_cnf.text.empty()) return;
+  if (!server.my_cnf.empty()) {
+    table.fail(
+        "my_cnf",
+        format("{} has its my.cnf from an earlier [[database]]: expected one for each `server`",
+               server.node));
+  }
+  server.my_cnf = my_cnf.text;
+  database::ServerSettings settings;
+  tell_settings(database::read_my_cnf(my_cnf.text, settings), my_cnf,
+                format("{}.my_cnf", table.path()), UnknownSetting::fails, table.problems());
 }
 
 // Connectors name the machines of where they come from: "jdbc:mysql://mysql:3306/shop". The
@@ -146,13 +162,19 @@ void read_topics(TableReader& root, KafkaPlan& plan) {
 void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
                     DatabaseTrial& trial) {
   auto& servers = plan.cluster.databases;
-  for (auto& table : root.tables("database")) {
-    const auto name = table.required_text("name");
+  const auto server_in = [&servers](TableReader& table) {
     const auto node = table.text("server", "database-1");
-    auto server = std::find_if(servers.begin(), servers.end(),
-                               [&](const auto& each) { return each.node == node; });
-    if (server == servers.end())
-      server = servers.insert(servers.end(), ClusterDatabaseServer{.node = node});
+    const auto server = std::ranges::find(servers, node, &ClusterDatabaseServer::node);
+    return server != servers.end() ? server : servers.insert(server, {.node = node});
+  };
+  auto tables = root.tables("database");
+  for (auto& table : tables) read_server_settings(table, *server_in(table));
+  for (const auto& server : servers)
+    trial.add_server(server.node, engine_settings_of(server_settings_of(server)));
+  for (auto& table : tables) {
+    const auto name = table.required_text("name");
+    const auto server = server_in(table);
+    const auto& node = server->node;
     const auto user = table.text("user", server->user);
     const auto password = table.text("password", server->password);
     if (table.has("user") || table.has("password")) users.admit(*server, user, password);

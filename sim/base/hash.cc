@@ -8,6 +8,8 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "sim/base/checksum.h"
+
 namespace logquake {
 
 std::uint64_t hash64(ByteView bytes, std::uint64_t seed) {
@@ -27,6 +29,10 @@ std::uint32_t crc32c(ByteView bytes, std::uint32_t crc) {
     bytes = bytes.subspan(size);
   }
   return ~crc;
+}
+
+std::uint32_t crc32_ieee(ByteView bytes) {
+  return crc32_gzip_refl(0, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
 }
 
 }  // namespace logquake

@@ -34,6 +34,9 @@ SchemaRef schema_of(const ColumnType& type, bool optional, bool tiny_int_is_bit)
       return plain(SchemaType::float32);
     case TypeKind::real_double:
       return plain(SchemaType::float64);
+    case TypeKind::bit:
+      return plain(type.length == 1 ? SchemaType::int8 : SchemaType::bytes);
+    case TypeKind::year:
     case TypeKind::date:
       return date_schema(optional);
     case TypeKind::time:
@@ -87,6 +90,14 @@ std::int64_t microseconds_of(const database::Time& time) {
 
 Result<Value> value_of(const Field& field, const database::Value& value) {
   if (value.is_null()) return Value();
+  if (const auto* year = value.as<std::uint64_t>();
+      year != nullptr && field.schema->name == logical::date) {
+    if (*year == 0) return Value();
+    return Value(std::int64_t{database::days_of({.year = static_cast<std::int32_t>(*year)})});
+  }
+  if (const auto* bit = value.as<database::Binary>();
+      bit != nullptr && field.schema->type == SchemaType::int8)
+    return Value(std::int64_t{bit->bytes == "\1" ? 1 : 0});
   if (value.kind() == database::Value::Kind::integer ||
       value.kind() == database::Value::Kind::unsigned_integer)
     return integer_value(field, value);

@@ -66,6 +66,26 @@ SqlResult<ResultSet> DatabaseClient::execute(std::string_view sql, std::vector<V
   return answer->result;
 }
 
+SqlStatus DatabaseClient::request_binlog(const BinlogDump& dump) {
+  const auto sent = connection_.send(dump);
+  return sent.ok() ? SqlStatus() : SqlStatus(lost(sent.error()));
+}
+
+SqlResult<std::optional<std::vector<BinlogEvent>>> DatabaseClient::read_binlog(Duration timeout) {
+  std::optional<std::vector<BinlogEvent>> events;
+  const auto message = connection_.receive(timeout);
+  if (!message && message.error().code == ErrorCode::timed_out) return events;
+  const auto* sent = message ? message->as<BinlogEvents>() : nullptr;
+  if (sent == nullptr || sent->error) {
+    connection_.close();
+    return sent == nullptr ? lost(message.error()) : *sent->error;
+  }
+  events.emplace();
+  ByteView bytes = sent->events;
+  while (auto event = take_event(bytes)) events->push_back(std::move(*event));
+  return events;
+}
+
 SqlStatus DatabaseClient::set_autocommit(bool on) {
   auto answer = execute(on ? "set autocommit=1" : "set autocommit=0");
   return answer ? SqlStatus() : SqlStatus(answer.error());

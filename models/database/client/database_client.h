@@ -2,11 +2,14 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "models/database/binlog/event.h"
 #include "models/database/values/sql_error.h"
+#include "models/database/wire/messages.h"
 #include "models/database/wire/result_set.h"
 #include "sim/network/connection.h"
 #include "sim/node.h"
@@ -58,6 +61,12 @@ class DatabaseClient {
                                              std::string_view in = {});
   /// The primary key's columns in key order; empty without one. Errors: 1146.
   SqlResult<std::vector<std::string>> primary_key(std::string_view table, std::string_view in = {});
+
+  /// From here on the session is good for read_binlog() only.
+  SqlStatus request_binlog(const BinlogDump& dump);
+  /// The next events; none for a heartbeat, nothing where nothing came within `timeout`. Errors:
+  /// 1236; 4052 where another reader has come with the same server id; 08S01.
+  SqlResult<std::optional<std::vector<BinlogEvent>>> read_binlog(Duration timeout);
 
   /// Whether the server answers within `timeout` (JDBC: isValid).
   bool is_valid(Duration timeout);

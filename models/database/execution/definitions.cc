@@ -6,6 +6,7 @@
 #include "models/database/execution/account_statements.h"
 #include "models/database/execution/column_values.h"
 #include "models/database/execution/foreign_keys.h"
+#include "models/database/execution/statement_events.h"
 #include "models/database/execution/table_alteration.h"
 #include "models/database/execution/table_renaming.h"
 #include "models/database/execution/view_statements.h"
@@ -224,7 +225,12 @@ bool is_partly_done(const Statement& statement, const SqlError& error) {
 SqlResult<ResultSet> define(StatementContext& session, const Statement& statement) {
   session.transaction.commit();  // even if what follows fails (C-DB-50, 52)
   if (auto status = session.transaction.may_write(); !status.ok()) return status.error();
+  if (auto status = session.is_replaying ? SqlStatus() : session.begin_writing(); !status.ok()) {
+    session.transaction.rollback("a global read lock");
+    return status.error();
+  }
   const std::string database = session.view.database;  // it may be dropped
+  auto query = query_event_of(session, statement);
   session.begin_change();
   const auto rows = std::visit(
       [&session](const auto& kind) -> SqlResult<std::int64_t> {
@@ -237,12 +243,19 @@ SqlResult<ResultSet> define(StatementContext& session, const Statement& statemen
       statement);
   const bool changed = rows.ok() || is_partly_done(statement, rows.error());
   if (changed && !session.is_replaying) {
+    // CREATE TABLE IF NOT EXISTS of one that exists is not logged.
+    const bool creates = std::holds_alternative<CreateTable>(statement) ||
+                         std::holds_alternative<CreateTableLike>(statement);
+    if (creates && session.first_table == session.engine.next_table()) query.reset();
+    if (query && !rows && !std::holds_alternative<DropTable>(statement))
+      std::get<QueryEvent>(query->body).error = static_cast<std::uint16_t>(rows.error().number());
     session.engine.log_definition({.database = database,
                                    .sql = session.sql,
                                    .statement_start = session.view.statement_start,
                                    .zone_offset_seconds = session.view.zone_offset_seconds,
                                    .next_table = session.first_table,
-                                   .sql_mode = session.mode.text()});
+                                   .sql_mode = session.mode.text()},
+                                  query);
   }
   if (!rows && rows.error().code == SqlErrorCode::deadlock)
     session.transaction.rollback("deadlock");

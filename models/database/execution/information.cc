@@ -33,7 +33,8 @@ Value shown_default(const Column& column) {
   const ColumnDefault& value = column.default_value;
   const bool is_text_kept = is_large(column.type.kind) && !value.value.is_null();
   if (value.kind == ColumnDefault::Kind::current_timestamp ||
-      value.kind == ColumnDefault::Kind::expression || is_text_kept)
+      value.kind == ColumnDefault::Kind::expression || is_text_kept ||
+      (column.type.kind == TypeKind::bit && !value.value.is_null()))
     return Value(default_text(column));
   return value.value.is_null() ? Value::null() : Value(to_string(value.value));
 }

@@ -42,6 +42,7 @@ void add_table(Engine& engine, const TableSchema& schema, std::vector<Row>& rows
 
 Value precision_of(const ColumnType& type) {
   constexpr std::array<int, 8> digits{3, 5, 7, 10, 19, 0, 12, 22};  // in the order of TypeKind
+  if (type.kind == TypeKind::bit) return number(type.length);
   if (type.kind > TypeKind::real_double) return {};
   if (type.kind == TypeKind::decimal) return number(type.length);
   return number(digits.at(static_cast<std::size_t>(type.kind)) +

@@ -251,6 +251,8 @@ SqlResult<bool> InsertStatement::store(Table& table, const Row& row, std::size_t
 
 SqlResult<std::int64_t> InsertStatement::replace(Table& table, const Row& row) {
   const auto [last_unique, unique_count] = unique_keys(table.schema());
+  const bool is_parent =
+      !session_.engine.references_to(table.schema().database, table.schema().name).empty();
   std::int64_t affected = 0;
   while (true) {
     const auto duplicate = writer_.find_duplicate(table, row, LockMode::exclusive);
@@ -258,8 +260,8 @@ SqlResult<std::int64_t> InsertStatement::replace(Table& table, const Row& row) {
     if (*duplicate) {
       const std::string& key = (*duplicate)->key;
       const auto stored = table.find(key)->newest();
-      if ((*duplicate)->index == last_unique) {
-        // A hit on the last unique key is an update of that row (C-DB-44).
+      if ((*duplicate)->index == last_unique && !is_parent) {
+        // A hit on the last unique key is an update of that row, unless rows may refer to it (C-DB-44).
         const Row before = table.widened(*stored);
         if (before == row && unique_count == 1) return affected + 1;
         if (auto status = writer_.change(table, key, before, row); !status.ok())

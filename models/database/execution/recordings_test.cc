@@ -79,6 +79,9 @@ TEST(Recordings, WithoutStrictModeValuesAreCutAsTheRealServerDoes) {
 }
 TEST(Recordings, FunctionsYieldWhatTheRealServerYields) { compare_with_recording("functions"); }
 TEST(Recordings, KeysAreMadeAsTheRealServerDoes) { compare_with_recording("keys"); }
+TEST(Recordings, BitsAndYearsAreKeptAsTheRealServerDoes) {
+  compare_with_recording("bits_and_years");
+}
 TEST(Recordings, ListedValuesAreKeptAsTheRealServerDoes) { compare_with_recording("lists"); }
 TEST(Recordings, ForeignKeysHoldAsInTheRealServer) { compare_with_recording("references"); }
 TEST(Recordings, VariablesAreSetAsTheRealServerDoes) { compare_with_recording("variables"); }

@@ -143,7 +143,8 @@ SqlStatus RowWriter::change(Table& table, const std::string& key, const Row& bef
                                             .key_before = key,
                                             .key = new_key,
                                             .before = std::move(old_row),
-                                            .after = std::move(new_row)});
+                                            .after = std::move(new_row),
+                                            .is_cascade = levels_ > 0});
   return {};
 }
 
@@ -161,9 +162,12 @@ SqlStatus RowWriter::remove(Table& table, const std::string& key,
   if (auto status = change_followers(table.schema(), row, nullptr); !status.ok()) return status;
   Transaction& transaction = session_.transaction.current();
   session_.engine.write(transaction, table, key, nullptr);
-  session_.engine.note_change(
-      transaction,
-      {.table = table.id(), .key_before = key, .key = key, .before = before, .after = nullptr});
+  session_.engine.note_change(transaction, {.table = table.id(),
+                                            .key_before = key,
+                                            .key = key,
+                                            .before = before,
+                                            .after = nullptr,
+                                            .is_cascade = levels_ > 0});
   return {};
 }
 

@@ -2,14 +2,18 @@
 
 #include <algorithm>
 
+#include "models/database/execution/binlog_commands.h"
 #include "models/database/execution/change_statements.h"
 #include "models/database/execution/definitions.h"
 #include "models/database/execution/information.h"
 #include "models/database/execution/insert_statement.h"
 #include "models/database/execution/joined_changes.h"
 #include "models/database/execution/query.h"
+#include "models/database/execution/statement_events.h"
 #include "models/database/execution/table_from_query.h"
 #include "models/database/sql/parser.h"
+#include "models/database/values/conversion.h"
+#include "models/database/values/time_zone.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 
@@ -22,6 +26,14 @@ struct ForEachKind : Kinds... {
 };
 template <class... Kinds>
 ForEachKind(Kinds...) -> ForEachKind<Kinds...>;
+
+SqlResult<ResultSet> as_sent(SqlResult<ResultSet> result) {
+  for (std::size_t i = 0; result && i < result->columns.size(); ++i) {
+    if (result->columns[i].type.kind != TypeKind::bit) continue;
+    for (Row& row : result->rows) row[i] = sent_value(row[i], result->columns[i].type);
+  }
+  return result;
+}
 
 /// Of a statement that has neither rows nor counts.
 SqlResult<ResultSet> answer(const SqlStatus& status) {
@@ -36,6 +48,7 @@ Session::Session(Engine& engine, SessionSettings settings)
   context_.view.prepare = [this](const Select& select, const BindScope& outer) {
     return prepare_subquery(context_, select, outer);
   };
+  context_.transaction.after_statement = [this](std::size_t first) { note_rows(context_, first); };
 }
 
 SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Value> parameters) {
@@ -44,6 +57,7 @@ SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Valu
   const bool keeps_warnings = show != nullptr && show->what == Show::What::warnings;
   if (!keeps_warnings) context_.warnings.clear();
   context_.sql = std::string(sql);
+  context_.parameters = parameters;
   SessionView& view = context_.view;
   view.current_time = context_.engine.now();
   view.statement_start = variables_.fixed_time().value_or(view.current_time);
@@ -55,6 +69,7 @@ SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Valu
   seed.fold(static_cast<std::uint64_t>(view.current_time.time_since_epoch().count()));
   context_.random = seed.value();
   SqlResult<ResultSet> result = statement ? run(*statement) : statement.error();
+  context_.parameters = {};
   if (!result) {
     context_.warn("Error", result.error().code, result.error().message);
   } else if (!keeps_warnings) {
@@ -69,13 +84,18 @@ SqlResult<ResultSet> Session::run(Statement& statement) {
   context_.is_changing =
       std::holds_alternative<Insert>(statement) || std::holds_alternative<Update>(statement) ||
       std::holds_alternative<Delete>(statement) || std::holds_alternative<CreateTable>(statement);
+  const auto* insertion = std::get_if<Insert>(&statement);
+  context_.may_update = insertion != nullptr ? !insertion->on_duplicate.empty()
+                                             : std::holds_alternative<Update>(statement);
+  context_.may_delete =
+      insertion != nullptr ? insertion->replace : std::holds_alternative<Delete>(statement);
   const auto commit = [&]() -> Answer {
     transaction.commit();
     return ResultSet{};
   };
   return std::visit(
       ForEachKind{
-          [&](Select& select) { return select_rows(context_, std::move(select)); },
+          [&](Select& select) { return as_sent(select_rows(context_, std::move(select))); },
           [&](const CreateTable& create) {
             return create.select ? create_table_from_query(context_, create)
                                  : define(context_, statement);
@@ -117,6 +137,7 @@ SqlResult<ResultSet> Session::run(Statement& statement) {
             return ResultSet{};
           },
           [&](const Savepoint& savepoint) -> Answer {
+            note_savepoint(context_, savepoint.name);
             transaction.set_savepoint(savepoint.name);
             return ResultSet{};
           },
@@ -125,12 +146,19 @@ SqlResult<ResultSet> Session::run(Statement& statement) {
           },
           [&](const LockTables& lock) { return answer(lock_tables(lock)); },
           [&](const UnlockTables&) -> Answer {
+            context_.locked_tables.release_everything();
             // Without LOCK TABLES it commits nothing (C-DB-52).
             if (!context_.locked_tables.are_any()) return ResultSet{};
             transaction.commit();
             context_.locked_tables.release();
             return ResultSet{};
           },
+          [&](const LockEverything&) {
+            transaction.commit();
+            return answer(
+                context_.locked_tables.lock_everything(transaction.definition_lock_timeout));
+          },
+          [&](BinlogCommand& command) { return run_binlog_command(context_, std::move(command)); },
           [&](const Kill& kill) {
             return answer(context_.engine.kill(kill.connection, kill.only_query));
           },
@@ -146,11 +174,9 @@ SqlStatus Session::use(const Use& use) {
   return {};
 }
 
-SqlStatus Session::lock_tables(const LockTables& lock) {
-  context_.transaction.commit();
-  context_.locked_tables.release();
+SqlResult<std::vector<LockedTables::Name>> Session::names_of(const std::vector<TableName>& tables) {
   std::vector<LockedTables::Name> names;
-  for (const TableName& name : lock.tables) {
+  for (const TableName& name : tables) {
     const auto database = context_.database_of(name);
     if (!database) return database.error();
     if (context_.engine.find(*database, name.table) == nullptr) {
@@ -159,7 +185,46 @@ SqlStatus Session::lock_tables(const LockTables& lock) {
     }
     names.emplace_back(*database, name.table);
   }
-  return context_.locked_tables.lock(std::move(names));
+  return names;
+}
+
+SqlStatus Session::lock_tables(const LockTables& lock) {
+  context_.transaction.commit();
+  context_.locked_tables.release();
+  auto to_write = names_of(lock.tables);
+  if (!to_write) return to_write.error();
+  auto to_read = names_of(lock.to_read);
+  if (!to_read) return to_read.error();
+  return context_.locked_tables.lock(std::move(*to_write), std::move(*to_read),
+                                     context_.transaction.definition_lock_timeout);
+}
+
+SqlStatus Session::execute_as(std::string_view sql, const Origin& origin) {
+  auto statement = parse_statement(sql);
+  if (!statement) return statement.error();
+  SessionView& view = context_.view;
+  view.database = origin.database;
+  view.statement_start = view.current_time = origin.start;
+  const EngineSettings& server = context_.engine.settings();
+  context_.time_zone = origin.time_zone.empty() ? server.time_zone : origin.time_zone;
+  view.zone_offset_seconds = context_.time_zone == server.time_zone
+                                 ? server.zone_offset_seconds
+                                 : zone_offset_of(context_.time_zone).value_or(0);
+  context_.sql = std::string(sql);
+  context_.mode = origin.mode;
+  context_.checks_foreign_keys = origin.checks_foreign_keys;
+  const auto result = run(*statement);
+  return result ? SqlStatus() : SqlStatus(result.error());
+}
+
+SqlStatus Session::change(const TableName& name,
+                          const std::function<SqlStatus(StatementContext&, Table&)>& work) {
+  context_.is_changing = true;
+  const auto result = context_.run_on(name, [&](Table& table) {
+    const auto status = context_.intend(table, LockMode::exclusive);
+    return answer(status.ok() ? work(context_, table) : status);
+  });
+  return result ? SqlStatus() : SqlStatus(result.error());
 }
 
 SqlStatus Session::replay(const RedoDefinition& definition) {

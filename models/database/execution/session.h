@@ -27,6 +27,20 @@ class Session {
   /// Replays a definition of the redo log.
   SqlStatus replay(const RedoDefinition& definition);
 
+  // What a binary log is applied with.
+  /// How the session was set in which a statement first ran.
+  struct Origin {
+    std::string database;
+    WallTime start;
+    std::string time_zone;  // empty: it did not matter
+    SqlMode mode;
+    bool checks_foreign_keys = true;
+  };
+  SqlStatus execute_as(std::string_view sql, const Origin& origin);
+  /// Changes rows of a table, as one statement.
+  SqlStatus change(const TableName& name,
+                   const std::function<SqlStatus(StatementContext&, Table&)>& work);
+
   // What drivers ask without SQL (C-DB-89).
   SqlResult<std::vector<std::string>> table_names(const std::string& database);
   std::vector<ColumnInfo> column_infos(const std::string& database, std::string_view pattern);
@@ -44,6 +58,7 @@ class Session {
   SqlResult<ResultSet> run(Statement& statement);
   SqlStatus use(const Use& use);
   SqlStatus lock_tables(const LockTables& lock);
+  SqlResult<std::vector<LockedTables::Name>> names_of(const std::vector<TableName>& tables);
 
   StatementContext context_;
   SessionVariables variables_;

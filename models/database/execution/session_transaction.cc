@@ -20,7 +20,11 @@ SqlError no_savepoint(const std::string& name) {
 }  // namespace
 
 SessionTransaction::SessionTransaction(Engine& engine, std::uint32_t connection)
-    : engine_(engine), connection_(connection), isolation_(engine.settings().isolation) {}
+    : row_lock_timeout(engine.settings().innodb_lock_wait_timeout),
+      definition_lock_timeout(engine.settings().lock_wait_timeout),
+      engine_(engine),
+      connection_(connection),
+      isolation_(engine.settings().isolation) {}
 
 Transaction& SessionTransaction::current() {
   if (open_ == nullptr) {
@@ -30,6 +34,8 @@ Transaction& SessionTransaction::current() {
     next_read_only_.reset();
     open_ = &engine_.begin(connection_, isolation, read_only);
   }
+  open_->row_lock_timeout = row_lock_timeout;
+  open_->definition_lock_timeout = definition_lock_timeout;
   return *open_;
 }
 
@@ -41,6 +47,7 @@ SqlResult<ResultSet> SessionTransaction::run(const std::function<SqlResult<Resul
     return result;
   }
   if (!result) engine_.undo_to(*open_, mark);  // the statement alone (C-DB-42)
+  if (result && after_statement) after_statement(mark.changes);
   engine_.close_statement(*open_);
   if (ends_with_statement()) commit();
   return result;

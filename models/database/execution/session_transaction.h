@@ -26,6 +26,7 @@ class SessionTransaction {
   /// The open transaction, or a new one.
   Transaction& current();
   bool is_open() const { return open_ != nullptr; }
+  bool was_begun() const { return was_begun_; }
   bool has_changes() const { return open_ != nullptr && !open_->changes.empty(); }
   /// Whether each statement is a transaction of its own.
   bool ends_with_statement() const { return autocommit_ && !was_begun_; }
@@ -46,6 +47,12 @@ class SessionTransaction {
   SqlStatus set(const SetTransaction& set);
   /// Errors: 1792 in a READ ONLY transaction.
   SqlStatus may_write() const;
+
+  /// Called after each statement that succeeded, with where its changes begin.
+  std::function<void(std::size_t first_change)> after_statement;
+  // The variables innodb_lock_wait_timeout and lock_wait_timeout.
+  Duration row_lock_timeout;
+  Duration definition_lock_timeout;
 
   // The variables autocommit, tx_isolation and tx_read_only.
   bool autocommits() const { return autocommit_; }

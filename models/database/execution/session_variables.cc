@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/database/execution/binlog_commands.h"
 #include "models/database/values/character_sets.h"
 #include "models/database/values/time_zone.h"
 #include "sim/base/format.h"
@@ -38,14 +39,6 @@ std::optional<bool> switch_of(const Value& value) {
   return std::nullopt;
 }
 
-std::optional<Isolation> isolation_of(const Value& value) {
-  for (const auto isolation : {Isolation::read_uncommitted, Isolation::read_committed,
-                               Isolation::repeatable_read, Isolation::serializable}) {
-    if (same_name(name_of(isolation), to_string(value))) return isolation;
-  }
-  return std::nullopt;
-}
-
 /// A bare word is taken as its own text: SET tx_isolation = READ-COMMITTED is not, but SET
 /// autocommit = off is.
 Expression without_bare_word(const Expression& value) {
@@ -55,8 +48,7 @@ Expression without_bare_word(const Expression& value) {
 
 }  // namespace
 
-SessionVariables::SessionVariables(StatementContext& session)
-    : session_(session), time_zone_(session.engine.settings().time_zone) {
+SessionVariables::SessionVariables(StatementContext& session) : session_(session) {
   session.view.variable = [this](std::string_view name) { return value_of(name); };
 }
 
@@ -160,8 +152,8 @@ SqlStatus SessionVariables::set_obeyed(const std::string& name, const Value& val
   SessionTransaction& transaction = session_.transaction;
   if (name == "time_zone" || name == "timestamp") return set_time(name, value, to_default);
   if (name == "tx_isolation") {
-    const auto isolation =
-        to_default ? std::optional(session_.engine.settings().isolation) : isolation_of(value);
+    const auto isolation = to_default ? std::optional(session_.engine.settings().isolation)
+                                      : isolation_named(to_string(value));
     if (!isolation) return wrong_value(name, value);
     transaction.set_isolation(*isolation);
     return {};
@@ -175,15 +167,40 @@ SqlStatus SessionVariables::set_obeyed(const std::string& name, const Value& val
     session_.mode = *mode;
     return {};
   }
-  const bool is_switch = name == "autocommit" || name == "tx_read_only" ||
+  if (name == "lock_wait_timeout" || name == "innodb_lock_wait_timeout")
+    return set_timeout(name, value, to_default);
+  const bool is_switch = name == "sql_log_bin" || name == "autocommit" || name == "tx_read_only" ||
                          name == "foreign_key_checks" || name == "check_constraint_checks";
   if (!is_switch) return {};
   const auto on = to_default ? std::optional(name != "tx_read_only") : switch_of(value);
   if (!on) return wrong_value(name, value);
+  if (name == "sql_log_bin") {
+    if (transaction.is_open() || transaction.was_begun()) {
+      return SqlError::of(SqlErrorCode::log_switch_in_transaction,
+                          "Cannot modify @@session.sql_log_bin inside a transaction");
+    }
+    session_.is_logged = *on;
+  }
   if (name == "autocommit") transaction.set_autocommit(*on);
   if (name == "tx_read_only") transaction.set_read_only(*on);
   if (name == "foreign_key_checks") session_.checks_foreign_keys = *on;
   if (name == "check_constraint_checks") session_.checks_constraints = *on;
+  return {};
+}
+
+SqlStatus SessionVariables::set_timeout(const std::string& name, const Value& value,
+                                        bool to_default) {
+  const bool of_rows = name != "lock_wait_timeout";
+  const EngineSettings& server = session_.engine.settings();
+  Duration timeout = of_rows ? server.innodb_lock_wait_timeout : server.lock_wait_timeout;
+  if (!to_default) {
+    const auto* seconds = value.as<std::int64_t>();
+    if (seconds == nullptr) return wrong_value(name, value);
+    timeout = std::chrono::seconds(
+        std::clamp<std::int64_t>(*seconds, 0, of_rows ? 100'000'000 : 31'536'000));
+  }
+  (of_rows ? session_.transaction.row_lock_timeout : session_.transaction.definition_lock_timeout) =
+      timeout;
   return {};
 }
 
@@ -196,7 +213,7 @@ SqlStatus SessionVariables::set_time(const std::string& name, const Value& value
     if (!offset) {
       return SqlError::of(SqlErrorCode{1298}, format("Unknown or incorrect time zone: '{}'", zone));
     }
-    time_zone_ = same_name(zone, "SYSTEM") ? "SYSTEM" : zone;
+    session_.time_zone = same_name(zone, "SYSTEM") ? "SYSTEM" : zone;
     session_.view.zone_offset_seconds = *offset;
     return {};
   }
@@ -214,11 +231,16 @@ std::optional<Value> SessionVariables::obeyed(std::string_view name) const {
   if (same_name(name, "autocommit")) return Value::boolean(transaction.autocommits());
   if (same_name(name, "tx_isolation")) return Value::text(name_of(transaction.isolation()));
   if (same_name(name, "tx_read_only")) return Value::boolean(transaction.is_read_only());
-  if (same_name(name, "time_zone")) return Value::text(time_zone_);
+  if (same_name(name, "time_zone")) return Value::text(session_.time_zone);
   if (same_name(name, "sql_mode")) return Value(session_.mode.text());
   if (same_name(name, "foreign_key_checks")) return Value::boolean(session_.checks_foreign_keys);
   if (same_name(name, "check_constraint_checks"))
     return Value::boolean(session_.checks_constraints);
+  if (same_name(name, "sql_log_bin")) return Value::boolean(session_.is_logged);
+  if (same_name(name, "innodb_lock_wait_timeout"))
+    return Value::integer(transaction.row_lock_timeout / 1s);
+  if (same_name(name, "lock_wait_timeout"))
+    return Value::integer(transaction.definition_lock_timeout / 1s);
   if (same_name(name, "timestamp")) {
     const auto since = session_.view.statement_start.time_since_epoch();
     return Value::integer(std::chrono::duration_cast<std::chrono::seconds>(since).count());
@@ -237,12 +259,7 @@ std::optional<Value> SessionVariables::value_of(std::string_view name) const {
   if (same_name(name, "identity") || same_name(name, "last_insert_id"))
     return Value(session_.view.last_insert_id);
   const EngineSettings& settings = session_.engine.settings();
-  const auto seconds = [](Duration duration) {
-    return Value::integer(std::chrono::duration_cast<std::chrono::seconds>(duration).count());
-  };
-  if (same_name(name, "innodb_lock_wait_timeout"))
-    return seconds(settings.innodb_lock_wait_timeout);
-  if (same_name(name, "lock_wait_timeout")) return seconds(settings.lock_wait_timeout);
+  if (auto value = binlog_variable(session_.engine, name)) return value;
   if (same_name(name, "warning_count"))
     return Value::integer(static_cast<std::int64_t>(session_.warnings.size()));
   if (same_name(name, "innodb_flush_log_at_trx_commit"))

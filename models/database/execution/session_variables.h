@@ -34,13 +34,13 @@ class SessionVariables {
   SqlResult<Value> value_for(const SetVariable& variable);
   SqlStatus set_one(const SetVariable& variable, Value value);
   SqlStatus set_obeyed(const std::string& name, const Value& value, bool to_default);
+  SqlStatus set_timeout(const std::string& name, const Value& value, bool to_default);
   SqlStatus set_time(const std::string& name, const Value& value, bool to_default);
   SqlStatus set_harmless(const SystemVariable& variable, const Value& value, bool to_default);
   std::optional<Value> obeyed(std::string_view name) const;
 
   StatementContext& session_;
   std::optional<WallTime> fixed_time_;
-  std::string time_zone_;
   std::map<std::string, Value> own_;            // "@name", in small letters
   std::map<std::string, std::string> changed_;  // of the system's, without effect here
 };

@@ -20,6 +20,13 @@ class SqlMode {
 
   /// As @@sql_mode shows it.
   std::string text() const;
+  /// As a binary log has it.
+  std::uint64_t bits() const { return bits_; }
+  static SqlMode of_bits(std::uint64_t bits) {
+    SqlMode mode;
+    mode.bits_ = bits;
+    return mode;
+  }
   /// Values that do not fit are errors, not cut.
   bool is_strict() const;
   /// 0 in an AUTO_INCREMENT column stays 0.

@@ -18,6 +18,7 @@ StatementContext::StatementContext(Engine& where, SessionSettings settings)
     : engine(where),
       locked_tables(where, settings.connection),
       transaction(where, settings.connection) {
+  time_zone = where.settings().time_zone;
   view.zone_offset_seconds = where.settings().zone_offset_seconds;
   if (const auto& text = where.settings().sql_mode) mode = SqlMode::parse(*text).value();
   view.database = std::move(settings.database);
@@ -70,9 +71,22 @@ SqlResult<Table*> StatementContext::open_table(const TableName& name) {
   }
 }
 
+SqlStatus StatementContext::begin_writing() {
+  if (locked_tables.has_everything()) {
+    return SqlError::of(SqlErrorCode::has_read_lock,
+                        "Can't execute the query because you have a conflicting read lock");
+  }
+  bool waited = false;
+  return engine.lock(transaction.current(), all_writes(), LockMode::shared, waited,
+                     LockKind::writing);
+}
+
 SqlStatus StatementContext::intend(const Table& table, LockMode lock_mode) {
   engine.intend(transaction.current(), table.id(), lock_mode);
-  if (lock_mode == LockMode::shared || locked_tables.are_any()) return {};
+  if (lock_mode == LockMode::shared) return {};
+  if (auto status = begin_writing(); !status.ok()) return status;
+  if (locked_tables.are_any())
+    return locked_tables.may_write({table.schema().database, table.schema().name});
   bool waited = false;
   const LockName definition{.table = table.id(), .index = LockName::definition, .key = {}};
   return engine.lock(transaction.current(), definition, LockMode::shared, waited,
@@ -93,6 +107,9 @@ SqlResult<Table*> StatementContext::claim_table(Table& table) {
   if (is_replaying) return &table;
   const auto is_locked = locked_tables.include(table.schema().database, table.schema().name);
   if (!is_locked) return is_locked.error();
+  if (auto status = locked_tables.may_write({table.schema().database, table.schema().name});
+      !status.ok())
+    return status.error();
   if (*is_locked) return &table;
   const TableId id = table.id();
   bool waited = false;

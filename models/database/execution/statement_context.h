@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,14 +33,19 @@ struct StatementContext {
   Engine& engine;
   LockedTables locked_tables;
   SessionTransaction transaction;
-  SessionView view{};         // what expressions may ask
-  std::string sql{};          // of the running statement
+  SessionView view{};  // what expressions may ask
+  std::string sql{};   // of the running statement
+  std::span<const Value> parameters{};
   std::uint64_t random = 0;   // what RAND() and UUID() go on from
   TableId first_table{};      // that the running definition makes, if it makes any
   bool is_replaying = false;  // a definition of the redo log
   bool is_changing = false;   // the running statement changes rows: what it reads, it locks
-  int open_queries = 0;       // that are being bound
+  bool may_update = false;    // and how, by its kind
+  bool may_delete = false;
+  int open_queries = 0;  // that are being bound
   SqlMode mode = SqlMode::default_mode();
+  std::string time_zone{};
+  bool is_logged = true;            // sql_log_bin
   bool checks_foreign_keys = true;  // foreign_key_checks
   bool checks_constraints = true;   // check_constraint_checks
   /// Of the last statement other than SHOW WARNINGS.
@@ -55,6 +61,9 @@ struct StatementContext {
   SqlResult<std::string> database_of(const TableName& name) const;
   /// The table, which nobody defines anew until the transaction ends (C-DB-35). Errors: 1146, 1100.
   SqlResult<Table*> open_table(const TableName& name);
+  /// Before a statement changes anything: waits for a global read lock. Errors: 1205; 1223 for the
+  /// session's own.
+  SqlStatus begin_writing();
   /// Before rows of an open table are locked so. A writer waits behind a definition that waits,
   /// even if it has read the table before. Errors: 1205, 1213.
   SqlStatus intend(const Table& table, LockMode lock_mode);

@@ -95,12 +95,17 @@ Result<std::int64_t> RedoLog::replay_file(const std::string& path, Found& found,
 SqlStatus RedoLog::apply(const RedoRecord& record, bool& initialised) {
   if (const auto* definition = std::get_if<RedoDefinition>(&record)) {
     if (definition->next_table != TableId{}) engine_.set_next_table(definition->next_table);
+    engine_.note_replayed();
     return Session(engine_, {.connection = 0, .database = {}}).replay(*definition);
   }
   if (const auto* counter = std::get_if<RedoCounter>(&record)) {
     engine_.apply(*counter);
   } else if (const auto* commit = std::get_if<RedoCommit>(&record)) {
     engine_.apply(*commit);
+  } else if (const auto* doubt = std::get_if<RedoInDoubt>(&record)) {
+    engine_.apply(*doubt);
+  } else if (const auto* outcome = std::get_if<RedoOutcome>(&record)) {
+    engine_.apply(*outcome);
   } else {
     initialised = true;
   }

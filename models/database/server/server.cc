@@ -7,6 +7,7 @@
 #include "models/database/execution/session.h"
 #include "models/database/facts.h"
 #include "models/database/probes.h"
+#include "models/database/server/binlog_sender.h"
 #include "models/database/wire/messages.h"
 #include "sim/base/format.h"
 
@@ -20,7 +21,9 @@ class Server {
         settings_(settings),
         mistakes_{.flushes_never = node.has(commit_without_sync)},
         engine_(engine_settings(), carrier()),
-        redo_(node, engine_, settings.flush_log) {}
+        redo_(node, engine_, settings.flush_log) {
+    if (settings.binlog) binlog_.emplace(node, *engine_.binlog());
+  }
 
   [[noreturn]] void run() {
     start();
@@ -46,21 +49,12 @@ class Server {
   };
 
   EngineSettings engine_settings() const {
-    return {.isolation = settings_.isolation,
-            .character_set = settings_.character_set,
-            .innodb_lock_wait_timeout = settings_.innodb_lock_wait_timeout,
-            .lock_wait_timeout = settings_.lock_wait_timeout,
-            .durable_commits = settings_.flush_log == FlushLog::at_commit,
-            .persists_auto_increment = !node_.has(autoinc_persist_off),
-            .stores_nothing = node_.has(stores_nothing),
-            .flush_log_at_commit = static_cast<std::int32_t>(settings_.flush_log),
-            .users = user_names()};
-  }
-
-  std::vector<std::string> user_names() const {
-    std::vector<std::string> names{"root"};
-    for (const User& user : settings_.users) names.push_back(user.name);
-    return names;
+    EngineSettings settings = engine_settings_of(settings_);
+    settings.persists_auto_increment = !node_.has(autoinc_persist_off);
+    settings.stores_nothing = node_.has(stores_nothing);
+    settings.logs_before_prepare = settings_.binlog && node_.has(logs_before_prepare);
+    settings.recovers_all_prepared = settings_.binlog && node_.has(recovers_all_prepared);
+    return settings;
   }
 
   EngineCarrier carrier() {
@@ -73,6 +67,11 @@ class Server {
     };
     carrier.make_durable = [this](std::int64_t end) {
       if (started_) redo_.make_durable(end);
+    };
+    carrier.write_binlog = [this](bool syncs) {
+      if (!started_) return;
+      if (syncs) redo_.flush();
+      binlog_->write(syncs);
     };
     carrier.kill = [this](std::uint32_t id, bool only_query) { return kill(id, only_query); };
     carrier.state = [this](const EngineFact& fact, sim::EventId cause) {
@@ -120,6 +119,10 @@ class Server {
     auto found = redo_.recover();
     if (!found) node_.exit(format("recovery failed: {}", to_string(found.error())));
     fresh_ = found->fresh;
+    if (binlog_) {
+      binlog_->recover(fresh_);
+      engine_.open_binlog(fresh_ ? "first start" : "start");
+    }
     if (fresh_) {
       const auto applied = apply_initial(engine_, settings_.databases);
       if (!applied.ok()) {
@@ -127,12 +130,18 @@ class Server {
         LOGQUAKE_CHECK(false, format("initial SQL, line {}, column {}: {}", error.line,
                                      error.column, to_string(error)));
       }
+      if (binlog_) binlog_->write(true);
       engine_.log(RedoInitialised{});
       started_ = true;
       redo_.flush();  // all or nothing: without the last record recovery begins anew
       return;
     }
     started_ = true;
+    if (binlog_) {
+      engine_.resolve_doubts();
+      binlog_->write(true);
+      redo_.flush();  // before the GTIDs of what was rolled back are given again
+    }
     const std::int64_t restated = engine_.finish_recovery();
     if (restated > 0) node_.measure(commit_restated, restated);
     node_.record(Recovered{engine_.last_commit(), found->replayed, found->bytes_cut});
@@ -141,6 +150,26 @@ class Server {
   void state_started() {
     node_.record(
         ServerStarted{engine_.databases(), static_cast<std::int32_t>(settings_.flush_log), fresh_});
+    if (binlog_) state_sums();
+  }
+
+  void state_sums() {
+    TablesSummed fact{engine_.sums(), static_cast<std::int32_t>(settings_.flush_log),
+                      settings_.binlog->groups_between_syncs, settings_.character_set};
+    summed_ = {.groups = engine_.binlog()->groups()};
+    for (const TableSum& table : fact.tables) summed_.rows += table.rows;
+    node_.record(fact);
+  }
+
+  /// A sum reads every row: large tables wait until it is worth it, or until they are left alone.
+  void sum_if_due() {
+    constexpr std::int64_t rows_per_group = 100;  // chosen
+    const std::int64_t groups = engine_.binlog()->groups();
+    const bool is_left_alone = std::exchange(groups_a_second_ago_, groups) == groups;
+    const std::int64_t news = groups - summed_.groups;
+    if (news > 0 && !engine_.is_committing() &&
+        (is_left_alone || news * rows_per_group >= summed_.rows))
+      state_sums();
   }
 
   void flush_for_ever() {
@@ -148,6 +177,7 @@ class Server {
       node_.sleep_for(1s);  // C-DB-61: about once per second
       if (!mistakes_.flushes_never) redo_.flush();
       redo_.checkpoint_beyond(settings_.checkpoint_bytes);
+      if (binlog_) sum_if_due();
     }
   }
 
@@ -250,11 +280,25 @@ class Server {
       node_.yield(between_commit_and_reply);
       return reply(connection, std::move(answer));
     }
+    if (const auto* dump = request.as<BinlogDump>()) return send_binlog(connection, *dump, id);
     if (const auto* query = request.as<MetadataQuery>())
       return reply(connection, describe(session, *query));
     LOGQUAKE_CHECK(request.as<Ping>() != nullptr,
                    "clients send queries, questions about tables, and pings");
     return reply(connection, Ping{});
+  }
+
+  std::string send_binlog(sim::Connection& connection, const BinlogDump& dump, std::uint32_t id) {
+    if (!binlog_) {
+      reply(connection, BinlogEvents{.error = cannot_read_log("Binary log is not open")});
+      return "there is no binary log";
+    }
+    readers_[dump.server_id] = id;
+    binlog_->progress().notify_all();
+    clients_.at(id)->is_idle = true;
+    return BinlogSender(node_, *engine_.binlog(), *binlog_, connection, dump).run([&] {
+      return dump.server_id != 0 && readers_[dump.server_id] != id;
+    });
   }
 
   std::string reply(sim::Connection& connection, sim::Payload payload) {
@@ -296,6 +340,13 @@ class Server {
   std::map<TransactionId, sim::Signal*> waiters_;
   Engine engine_;
   RedoLog redo_;
+  std::optional<BinlogFiles> binlog_;
+  std::map<std::uint32_t, std::uint32_t> readers_;  // by server id: the connection
+  struct {
+    std::int64_t groups = 0;
+    std::int64_t rows = 0;
+  } summed_;
+  std::int64_t groups_a_second_ago_ = 0;
   std::map<std::uint32_t, sim::Connection> connections_;  // accepted, not yet served
   std::uint32_t next_connection_ = 1;
   std::map<std::uint32_t, Client*> clients_;  // with an open session
@@ -304,6 +355,25 @@ class Server {
 };
 
 }  // namespace
+
+EngineSettings engine_settings_of(const ServerSettings& settings) {
+  std::vector<std::string> users{"root"};
+  for (const User& user : settings.users) users.push_back(user.name);
+  // A recovery rolls back what the binary log lacks, and so needs that synced as well (C-DB-62).
+  const bool is_log_durable = !settings.binlog || settings.binlog->groups_between_syncs == 1;
+  return {.isolation = settings.isolation,
+          .character_set = settings.character_set,
+          .innodb_lock_wait_timeout = settings.innodb_lock_wait_timeout,
+          .lock_wait_timeout = settings.lock_wait_timeout,
+          .durable_commits = settings.flush_log == FlushLog::at_commit && is_log_durable,
+          .flush_log_at_commit = static_cast<std::int32_t>(settings.flush_log),
+          .users = std::move(users),
+          .time_zone = settings.time_zone,
+          .zone_offset_seconds = settings.zone_offset_seconds,
+          .sql_mode = settings.sql_mode,
+          .server_id = settings.server_id,
+          .binlog = settings.binlog};
+}
 
 void run_database(sim::Node& node, const ServerSettings& settings) { Server(node, settings).run(); }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -34,10 +35,18 @@ struct ServerSettings {
   std::int32_t max_connections = 151;
   /// The redo log's size that calls for a checkpoint (chosen: small enough for long runs).
   std::int64_t checkpoint_bytes = 4 << 20;
+  std::string time_zone = "SYSTEM";  // default_time_zone
+  std::int64_t zone_offset_seconds = 0;
+  std::optional<std::string> sql_mode{};
+  std::uint32_t server_id = 1;
+  std::optional<BinlogSettings> binlog{};  // nothing: log_bin is off
 };
 
+/// Those of the settings that the engine obeys.
+EngineSettings engine_settings_of(const ServerSettings& settings);
+
 /// Runs a MariaDB-like server until the process dies. Initial SQL that fails is a failed check: see
-/// check_initial(). Facts: facts.h. Source: C-DB-1 to 62 and
+/// check_initial(). Facts: facts.h. Source: C-DB-1 to 64 and
 /// 80 to 89, less what docs/deviations.md lists.
 void run_database(sim::Node& node, const ServerSettings& settings);
 

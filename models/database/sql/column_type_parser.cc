@@ -50,23 +50,16 @@ constexpr std::array type_names{
     TypeName{"TIMESTAMP", TypeKind::timestamp, 0},
     TypeName{"ENUM", TypeKind::enumeration, 0},
     TypeName{"SET", TypeKind::set, 0},
+    TypeName{"BIT", TypeKind::bit, 1},
+    TypeName{"YEAR", TypeKind::year, 4},
     TypeName{"JSON", TypeKind::longtext, 4'294'967'295},
 };
-constexpr std::array<std::string_view, 15> types_left_out{"BIT",
-                                                          "YEAR",
-                                                          "UUID",
-                                                          "INET6",
-                                                          "INET4",
-                                                          "POINT",
-                                                          "GEOMETRY",
-                                                          "LINESTRING",
-                                                          "POLYGON",
-                                                          "MULTIPOINT",
-                                                          "GEOMETRYCOLLECTION",
-                                                          "VECTOR",
-                                                          "LONG",
-                                                          "NATIONAL",
-                                                          "NVARCHAR"};
+constexpr std::array<std::string_view, 13> types_left_out{
+    "UUID",    "INET6",      "INET4",
+    "POINT",   "GEOMETRY",   "LINESTRING",
+    "POLYGON", "MULTIPOINT", "GEOMETRYCOLLECTION",
+    "VECTOR",  "LONG",       "NATIONAL",
+    "NVARCHAR"};
 
 bool failed_with(TokenStream& in, SqlErrorCode code, std::string message) {
   return in.fail(SqlError::of(code, std::move(message)));
@@ -98,6 +91,16 @@ bool apply_decimal_sizes(TokenStream& in, std::string_view column, ColumnType& t
                column));
   }
   return true;
+}
+
+/// Of BIT and YEAR.
+bool apply_width(TokenStream& in, std::string_view column, ColumnType& type) {
+  type.is_unsigned = true;
+  if (type.kind == TypeKind::year && type.length == 2) return in.refuse("YEAR(2)");
+  type.length = type.kind == TypeKind::year ? 4 : std::max<std::int64_t>(type.length, 1);
+  return type.length <= 64 ||
+         failed_with(in, SqlErrorCode::too_big_display_width,
+                     format("Display width out of range for '{}' (max = 64)", column));
 }
 
 bool apply_sizes(TokenStream& in, std::string_view column, ColumnType& type, bool length_given) {
@@ -192,6 +195,7 @@ bool parse_column_type(TokenStream& in, std::string_view column, ColumnType& typ
     }
   }
   if (scale != not_given) type.scale = static_cast<int>(std::min<std::uint64_t>(scale, 1000));
+  if (type.kind >= TypeKind::bit) return apply_width(in, column, type);
   const bool is_number = is_integer(type.kind) || is_real || type.kind == TypeKind::decimal;
   while (is_number) {
     if (in.take_word("UNSIGNED")) {

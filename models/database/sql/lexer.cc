@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "models/database/values/schema.h"
 #include "sim/base/ascii.h"
@@ -154,6 +155,18 @@ Token Lexer::next() {
         at_ = close + 1;
         return {.kind = Token::Kind::hex, .text = unhexed(digits), .begin = begin, .finish = at_};
       }
+    }
+  }
+  if ((first == 'b' || first == 'B') && second == '\'') {
+    const auto close = std::min(sql_.find_first_not_of("01", at_ + 2), sql_.size());
+    if (sql_.substr(close).starts_with('\'') && close - at_ - 2 <= 64) {
+      std::uint64_t bits = 0;
+      for (std::size_t i = at_ + 2; i < close; ++i) bits = 2 * bits + (sql_[i] == '1' ? 1 : 0);
+      const std::size_t begin = std::exchange(at_, close + 1);
+      return {.kind = Token::Kind::integer,
+              .text = std::to_string(bits),
+              .begin = begin,
+              .finish = at_};
     }
   }
   if (is_name_letter(first) || (first == '.' && is_digit(second))) return number_or_word();

@@ -15,7 +15,7 @@ struct Token {
     word,       // a keyword or a plain name
     name,       // `quoted name`
     text,       // 'text' or "text", unescaped
-    integer,    // 42
+    integer,    // 42, b'101010'
     decimal,    // 4.2
     real,       // 4e2
     hex,        // 0x41 or x'41': bytes

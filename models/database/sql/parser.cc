@@ -5,6 +5,7 @@
 
 #include "models/database/sql/account_parser.h"
 #include "models/database/sql/alter_parser.h"
+#include "models/database/sql/binlog_parser.h"
 #include "models/database/sql/definition_parser.h"
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/query_parser.h"
@@ -18,11 +19,11 @@ namespace logquake::database {
 namespace {
 
 // What the real server would execute and this model does not.
-constexpr std::array<std::string_view, 30> left_out{
-    "ANALYZE", "BACKUP",  "BINLOG", "CACHE",   "CALL",      "CHANGE",    "CHECK",    "CHECKSUM",
-    "DO",      "EXECUTE", "GET",    "HANDLER", "HELP",      "INSTALL",   "LOAD",     "OPTIMIZE",
-    "PREPARE", "PURGE",   "REPAIR", "RESET",   "RESIGNAL",  "REVOKE",    "SHUTDOWN", "SIGNAL",
-    "STOP",    "VALUES",  "WITH",   "XA",      "UNINSTALL", "DEALLOCATE"};
+constexpr std::array<std::string_view, 28> left_out{
+    "ANALYZE",  "BACKUP",   "BINLOG",  "CACHE",  "CALL",     "CHANGE",    "CHECK",
+    "CHECKSUM", "DO",       "EXECUTE", "GET",    "HANDLER",  "HELP",      "INSTALL",
+    "LOAD",     "OPTIMIZE", "PREPARE", "REPAIR", "RESIGNAL", "REVOKE",    "SHUTDOWN",
+    "SIGNAL",   "STOP",     "VALUES",  "WITH",   "XA",       "UNINSTALL", "DEALLOCATE"};
 
 }  // namespace
 
@@ -98,6 +99,8 @@ bool StatementParser::statement() {
     return parse_describe(in_, result_);
   if (in_.take_word("GRANT")) return parse_grant(in_, result_);
   if (in_.take_word("FLUSH")) return parse_flush(in_, result_);
+  if (in_.take_word("PURGE")) return parse_purge(in_, result_);
+  if (in_.take_word("RESET")) return parse_reset(in_, result_);
   if (in_.peek_word("DELIMITER")) {
     return in_.fail(in_.lexer().syntax_error(
         in_.peek().begin,

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "models/database/sql/account_parser.h"
+#include "models/database/sql/binlog_parser.h"
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/statement_parts.h"
 #include "models/database/sql/text_options.h"
@@ -163,8 +164,20 @@ bool parse_describe(TokenStream& in, Statement& statement) {
 bool parse_flush(TokenStream& in, Statement& statement) {
   in.take_word("LOCAL");
   in.take_word("NO_WRITE_TO_BINLOG");
-  if (!in.take_word("PRIVILEGES")) return in.refuse("FLUSH " + in.peek().text);
-  return give(statement, Nothing{.commits = true});
+  if (in.take_word("BINARY") || in.peek_word("LOGS"))
+    return in.expect_word("LOGS") && give(statement, BinlogCommand{BinlogCommand::What::flush});
+  if (in.take_word("PRIVILEGES")) return give(statement, Nothing{.commits = true});
+  if (!in.take_word("TABLES") && !in.take_word("TABLE"))
+    return in.refuse("FLUSH " + in.peek().text);
+  LockTables lock;
+  while (!in.at_end() && !in.peek_word("WITH")) {
+    if (!lock.to_read.empty() && !in.expect_symbol(",")) return false;
+    if (!parse_table_name(in, lock.to_read.emplace_back())) return false;
+  }
+  if (!in.take_word("WITH")) return give(statement, Nothing{.commits = true});
+  if (!in.expect_word("READ") || !in.expect_word("LOCK")) return false;
+  return lock.to_read.empty() ? give(statement, LockEverything{})
+                              : give(statement, std::move(lock));
 }
 
 bool parse_lock_tables(TokenStream& in, Statement& statement) {
@@ -174,7 +187,11 @@ bool parse_lock_tables(TokenStream& in, Statement& statement) {
     TableName table;
     if (!parse_table_name(in, table)) return false;
     if (in.peek_word("AS")) return in.refuse("LOCK TABLES with an alias");
-    if (in.peek_word("READ")) return in.refuse("LOCK TABLES ... READ");
+    if (in.take_word("READ")) {
+      in.take_word("LOCAL");
+      lock.to_read.push_back(std::move(table));
+      continue;
+    }
     in.take_word("LOW_PRIORITY");
     if (in.peek_word("CONCURRENT")) return in.refuse_next();
     if (!in.expect_word("WRITE")) return false;
@@ -197,6 +214,8 @@ bool parse_kill(TokenStream& in, Statement& statement) {
 
 bool parse_show(TokenStream& in, Statement& statement) {
   using What = Show::What;
+  if (in.peek_word("MASTER") || in.peek_word("BINARY") || in.peek_word("BINLOG"))
+    return parse_show_binlog(in, statement);
   Show show;
   const bool full = in.take_word("FULL");
   if (!full && (in.take_word("SESSION") || in.take_word("GLOBAL") || in.take_word("LOCAL"))) {

@@ -222,9 +222,22 @@ struct SetNames {
   std::string collation{};
   bool keeps_connection = false;  // SET CHARACTER SET: the connection's stays the database's
 };
-/// LOCK TABLES a WRITE, b WRITE.
+/// LOCK TABLES a WRITE, b READ; FLUSH TABLES b WITH READ LOCK.
 struct LockTables {
   std::vector<TableName> tables{};
+  std::vector<TableName> to_read{};
+};
+/// FLUSH TABLES WITH READ LOCK.
+struct LockEverything {};
+/// What shows or changes the files of the binary log.
+struct BinlogCommand {
+  enum class What : std::uint8_t { status, files, events, flush, purge_to, purge_before, reset };
+  What what{};
+  std::string file{};
+  std::uint64_t from = 0;  // an offset
+  std::uint64_t skipped = 0;
+  std::optional<std::uint64_t> limit{};
+  Expression before{};
 };
 struct UnlockTables {};
 
@@ -251,11 +264,11 @@ struct Nothing {
   bool commits = false;
 };
 
-using Statement =
-    std::variant<CreateDatabase, DropDatabase, CreateTable, CreateTableLike, DropTable,
-                 TruncateTable, AlterTable, Insert, Update, Delete, Select, Show, Use, Begin,
-                 Commit, Rollback, Savepoint, ReleaseSavepoint, SetVariables, SetTransaction,
-                 SetNames, UnlockTables, LockTables, AlterDatabase, CreateUser, AlterUser, DropUser,
-                 Grant, Nothing, Kill, CreateView, DropView, RenameTables>;
+using Statement = std::variant<CreateDatabase, DropDatabase, CreateTable, CreateTableLike,
+                               DropTable, TruncateTable, AlterTable, Insert, Update, Delete, Select,
+                               Show, Use, Begin, Commit, Rollback, Savepoint, ReleaseSavepoint,
+                               SetVariables, SetTransaction, SetNames, UnlockTables, LockTables,
+                               AlterDatabase, CreateUser, AlterUser, DropUser, Grant, Nothing, Kill,
+                               CreateView, DropView, RenameTables, LockEverything, BinlogCommand>;
 
 }  // namespace logquake::database

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/database/values/character_sets.h"
+#include "models/database/values/conversion.h"
 #include "models/database/values/key.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
@@ -21,7 +22,11 @@ std::vector<std::string> texts_of(const std::vector<Column>& columns) {
 }  // namespace
 
 Engine::Engine(EngineSettings settings, EngineCarrier carrier)
-    : settings_(std::move(settings)), carrier_(std::move(carrier)) {}
+    : settings_(std::move(settings)), carrier_(std::move(carrier)) {
+  if (!settings_.binlog) return;
+  binlog_.emplace(*settings_.binlog, settings_.server_id);
+  if (!carrier_.write_binlog) open_binlog("first start");  // else after its recovery
+}
 
 // ---- transactions ----
 
@@ -49,52 +54,6 @@ SqlStatus Engine::kill(std::uint32_t connection, bool only_query) {
     if (carrier_.wake) carrier_.wake(id);
   }
   return {};
-}
-
-void Engine::commit(Transaction& transaction) {
-  if (transaction.changes.empty() || settings_.stores_nothing) {
-    undo_to(transaction, {});  // versions that changed nothing
-    finish(transaction);
-    return;
-  }
-  RedoCommit record{.number = next_commit_, .stated_up_to = stated_up_to_};
-  std::vector<std::pair<TableId, std::string>> keys = transaction.undo;
-  std::sort(keys.begin(), keys.end());
-  keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
-  for (const auto& [table, key] : keys) {
-    const auto& row = find(table)->find(key)->newest();
-    record.rows.push_back({table, key, row ? std::optional(*row) : std::nullopt});
-  }
-  log(std::move(record));
-  const CommitNumber number = next_commit_;
-  ++next_commit_;
-  transaction.cause = carrier_.cause ? carrier_.cause() : sim::EventId{};
-  const std::int64_t end = redo_end_;
-  pending_.push_back({.redo_end = end, .number = number, .transaction = &transaction});
-  if (carrier_.make_durable) carrier_.make_durable(end);
-  complete_up_to(end);
-  LOGQUAKE_CHECK(transaction.is_committed, "a commit is complete when its redo is durable");
-  finish(transaction);
-}
-
-void Engine::complete_up_to(std::int64_t redo_end) {
-  // In the order of the log, whoever comes first: commits become visible as they were logged
-  // (C-DB-24).
-  while (!pending_.empty() && pending_.front().redo_end <= redo_end) {
-    const Pending done = pending_.front();
-    pending_.pop_front();
-    Transaction& transaction = *done.transaction;
-    state_changes(transaction, done.number);
-    for (const auto& [table, key] : transaction.undo) {
-      find(table)->commit(key, done.number);
-      history_.push_back({done.number, table, key});
-    }
-    visible_ = done.number;
-    stated_up_to_ = done.number;
-    transaction.is_committed = true;
-    locks_.release_all(transaction.id);
-    wake_all();
-  }
 }
 
 void Engine::state_changes(const Transaction& transaction, CommitNumber number) {
@@ -140,6 +99,7 @@ void Engine::undo_to(Transaction& transaction, const Transaction::Mark& mark) {
   }
   for (; transaction.changes.size() > mark.changes; transaction.changes.pop_back())
     locks_.note_undone(transaction.id);
+  transaction.events.resize(std::min(mark.events, transaction.events.size()));
   if (mark.is_first) {
     locks_.release_all(transaction.id);
     if (transaction.isolation < Isolation::repeatable_read) locks_.forgo_gaps(transaction.id);
@@ -193,6 +153,7 @@ void Engine::close_statement(Transaction& transaction) {
   const bool per_statement = transaction.isolation == Isolation::read_committed ||
                              transaction.isolation == Isolation::read_uncommitted;
   if (per_statement) transaction.view.reset();
+  unlock(transaction, all_writes());
 }
 
 // ---- rows ----
@@ -407,8 +368,12 @@ RowImage Engine::image_of(const Table& table, const Row& row) const {
   image.reserve(columns.size());
   for (std::size_t i = 0; i < columns.size(); ++i) {
     const Value& value = i < row.size() ? row[i] : columns[i].value_before_added;
-    image.push_back(
-        {columns[i].name, value.is_null() ? std::nullopt : std::optional(to_string(value))});
+    const ColumnType& type = columns[i].type;
+    const bool is_bytes = type.kind == TypeKind::bit && type.length > 1;  // one bit is a truth
+    image.push_back({columns[i].name,
+                     value.is_null() ? std::nullopt
+                                     : std::optional(is_bytes ? to_string(sent_value(value, type))
+                                                              : to_string(value))});
   }
   return image;
 }

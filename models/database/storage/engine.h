@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "models/database/binlog/binary_log.h"
 #include "models/database/facts.h"
 #include "models/database/storage/locks.h"
 #include "models/database/storage/redo_record.h"
@@ -24,9 +25,9 @@
 namespace logquake::database {
 
 /// What the engine states; the carrier records it as it is.
-using EngineFact =
-    std::variant<RowInserted, RowUpdated, RowDeleted, TransactionCommitted, TransactionRolledBack,
-                 TableCreated, TableAltered, TableEmptied, LockWaited>;
+using EngineFact = std::variant<RowInserted, RowUpdated, RowDeleted, TransactionCommitted,
+                                TransactionRolledBack, TableCreated, TableAltered, TableEmptied,
+                                LockWaited, GroupLogged, LogOpened, ChangeUnlogged>;
 
 /// What the engine asks of whoever runs it. Without `wait` every lock wait times out at once;
 /// without `make_durable` commits are durable at once: that is how scripts are checked without a
@@ -43,6 +44,9 @@ struct EngineCarrier {
   std::function<void(const EngineFact&, sim::EventId cause)> state{};
   /// What the present task's next fact would be caused by.
   std::function<sim::EventId()> cause{};
+  /// Blocks until the files are as the binary log is now, and as durable as the settings ask; with
+  /// `syncs` durable in any case, and the redo log before them.
+  std::function<void(bool syncs)> write_binlog{};
 };
 
 struct EngineSettings {
@@ -63,6 +67,11 @@ struct EngineSettings {
   std::string time_zone = "SYSTEM";
   std::int64_t zone_offset_seconds = 0;
   std::optional<std::string> sql_mode{};  // nothing: the server's own
+  std::uint32_t server_id = 1;
+  std::optional<BinlogSettings> binlog{};  // nothing: log_bin is off
+  /// Defects of the same names.
+  bool logs_before_prepare = false;
+  bool recovers_all_prepared = false;
 };
 
 /// A change of one row, as the binary log would tell it.
@@ -73,6 +82,7 @@ struct RowChange {
   std::shared_ptr<const Row> before;  // null: inserted
   std::shared_ptr<const Row> after;   // null: deleted
   sim::EventId cause{};               // what the statement came from
+  bool is_cascade = false;            // which the binary log does not tell (C-DB-45)
 };
 
 struct Transaction {
@@ -88,14 +98,28 @@ struct Transaction {
     std::size_t undo = 0;
     std::size_t changes = 0;
     bool is_first = false;  // a savepoint that was set before any table was used
+    std::size_t events = 0;
   };
   std::vector<Mark> savepoints;
   sim::EventId cause;
   bool is_committed = false;
   bool is_interrupted = false;  // while it waited for a lock
 
-  Mark mark(std::string name = {}) const { return {std::move(name), undo.size(), changes.size()}; }
+  /// For the binary log, of the statements that are complete.
+  std::vector<BinlogEvent> events;
+  std::optional<Duration> row_lock_timeout;  // in the place of the server's
+  std::optional<Duration> definition_lock_timeout;
+
+  Mark mark(std::string name = {}) const {
+    return {std::move(name), undo.size(), changes.size(), false, events.size()};
+  }
 };
+
+/// As the binary log tells times.
+inline std::uint32_t seconds_of(WallTime time) {
+  return static_cast<std::uint32_t>(
+      std::chrono::duration_cast<std::chrono::seconds>(time.time_since_epoch()).count());
+}
 
 /// The row behind a key, or the table's end: whose gap the key lies in.
 LockName name_behind(const Table& table, const std::string& key);
@@ -141,7 +165,7 @@ class Engine {
 
   /// Writes a definition into the redo log and waits until it is durable. The number for the next
   /// table is that of before the change.
-  void log_definition(RedoDefinition definition);
+  void log_definition(RedoDefinition definition, std::optional<BinlogEvent> query = {});
   TableId next_table() const { return TableId(next_table_); }
 
   // ---- views ----
@@ -164,7 +188,8 @@ class Engine {
   Transaction& begin(std::uint32_t connection, Isolation isolation, bool read_only);
   /// KILL: ends a wait for a lock, and the session unless only its query is meant. Errors: 1094.
   SqlStatus kill(std::uint32_t connection, bool only_query);
-  /// Blocks until durable and visible; the transaction is gone afterwards.
+  /// Blocks until durable and visible, and while a global read lock is held; the transaction is
+  /// gone afterwards.
   void commit(Transaction& transaction);
   void rollback(Transaction& transaction, std::string_view why);
   /// Undoes what came after the mark. Locks and snapshot stay, unless the mark is_first.
@@ -207,21 +232,43 @@ class Engine {
   void use_id(Table& table, std::uint64_t used);
   void set_next_id(Table& table, std::uint64_t next);
 
+  // ---- the binary log ----
+  /// Null where it is off.
+  BinaryLog* binlog() { return binlog_ ? &*binlog_ : nullptr; }
+  const BinaryLog* binlog() const { return binlog_ ? &*binlog_ : nullptr; }
+  /// After a statement has changed the log's files: blocks until that is durable.
+  void sync_binlog() const;
+  /// Begins a file after a start, or anew: `why` as LogOpened has it.
+  void open_binlog(std::string why);
+  /// The present time as events have it.
+  std::uint32_t seconds_now() const { return seconds_of(now()); }
+  std::uint64_t take_xid() { return next_xid_++; }
+
   // ---- redo ----
   /// Bytes appended since the last call, for the carrier to write.
   Bytes take_redo();
   std::int64_t redo_end() const { return redo_end_; }
   /// Whether no commit is under way: then snapshot() and the redo log say the same.
   bool is_quiet() const { return pending_.empty() && redo_.empty(); }
+  bool is_committing() const { return !pending_.empty(); }
   void log(const RedoRecord& record);
   /// Applies a record read back. Definitions need a session: see RedoLog.
   void apply(const RedoCommit& commit);
   void apply(const RedoCounter& counter);
+  void apply(const RedoInDoubt& doubt);
+  /// Tells that a definition was replayed.
+  void note_replayed() { is_next_in_doubt_ = false; }
+  void apply(const RedoOutcome& outcome);
+  /// After the last record, with the binary log open: commits what was prepared and
+  /// is in that log, rolls the rest back, and logs the definitions that it lacks (C-DB-62).
+  void resolve_doubts();
   void set_next_table(TableId next) { next_table_ = next.value(); }
   /// After the last record: states commits whose facts the crash may have swallowed, and sets
   /// counters.
   std::int64_t finish_recovery();
   CommitNumber last_commit() const { return visible_; }
+  /// Of what is committed, in the order of the tables' names.
+  std::vector<TableSum> sums() const;
   /// Everything committed, as records that rebuild it. Definitions carry their text in `sql`.
   std::vector<RedoRecord> snapshot() const;
 
@@ -229,7 +276,12 @@ class Engine {
   struct Pending {
     std::int64_t redo_end = 0;
     CommitNumber number;
-    Transaction* transaction = nullptr;
+    Transaction* transaction = nullptr;  // null: a definition
+    EventGroup group{};                  // until the binary log has it
+  };
+  struct Doubt {
+    EventGroup group;
+    std::optional<RedoCommit> commit;  // nothing: a definition, which stands in any case
   };
   struct History {
     CommitNumber commit;
@@ -244,6 +296,13 @@ class Engine {
   std::vector<LockHolder> holders_before(const Transaction& transaction) const;
   SqlStatus wait(Transaction& transaction, const LockName& name, bool is_insert_intention,
                  LockTable::Answer answer);
+  /// The events as a group with the next GTID, which is logged as in doubt.
+  EventGroup prepare(std::vector<BinlogEvent> events, bool is_definition);
+  /// Blocks until the redo up to there is durable, and what it prepared is logged and visible.
+  void see_through(std::int64_t redo_end);
+  void append_groups_up_to(std::int64_t redo_end);
+  void append_group(const EventGroup& group, CommitNumber commit, sim::EventId cause);
+  void apply_committed(const RedoCommit& commit);
   void complete_up_to(std::int64_t redo_end);
   void state_changes(const Transaction& transaction, CommitNumber number);
   void finish(Transaction& transaction);
@@ -272,7 +331,11 @@ class Engine {
   std::deque<History> history_;
   Bytes redo_;
   std::int64_t redo_end_ = 0;
-  std::vector<RedoCommit> unstated_;          // while recovering
+  std::vector<RedoCommit> unstated_;  // while recovering
+  std::optional<BinaryLog> binlog_;
+  std::deque<Doubt> doubts_;  // while recovering
+  bool is_next_in_doubt_ = false;
+  std::uint64_t next_xid_ = 1;
   std::vector<EngineFact> definition_facts_;  // stated once the definition is durable
 };
 

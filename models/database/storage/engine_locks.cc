@@ -78,7 +78,8 @@ SqlStatus Engine::wait(Transaction& transaction, const LockName& name, bool is_i
           carrier_.cause ? carrier_.cause() : sim::EventId{});
   }
   const Duration timeout =
-      is_definition ? settings_.lock_wait_timeout : settings_.innodb_lock_wait_timeout;
+      is_definition ? transaction.definition_lock_timeout.value_or(settings_.lock_wait_timeout)
+                    : transaction.row_lock_timeout.value_or(settings_.innodb_lock_wait_timeout);
   const bool woken = carrier_.wait && carrier_.wait(transaction.id, timeout);
   const LockTable::State now = locks_.state_of(transaction.id);
   if (now == LockTable::State::victim) return deadlock;

@@ -4,6 +4,7 @@
 #include "models/database/storage/engine.h"
 #include "models/database/values/key.h"
 #include "sim/base/format.h"
+#include "sim/base/hash.h"
 #include "sim/base/text.h"
 
 namespace logquake::database {
@@ -16,21 +17,13 @@ void Engine::log(const RedoRecord& record) {
 
 Bytes Engine::take_redo() { return std::exchange(redo_, {}); }
 
-void Engine::log_definition(RedoDefinition definition) {
-  log(definition);
-  const std::vector<EngineFact> facts = std::exchange(definition_facts_, {});
-  if (carrier_.make_durable) carrier_.make_durable(redo_end_);
-  for (const EngineFact& fact : facts)
-    state(fact, carrier_.cause ? carrier_.cause() : sim::EventId{});
-}
-
 void Engine::apply(const RedoCounter& counter) {
   // Counters only rise; a checkpoint may already hold a later value.
   Table* table = find(counter.table);
   if (table != nullptr && counter.next_id > table->next_id()) table->set_next_id(counter.next_id);
 }
 
-void Engine::apply(const RedoCommit& commit) {
+void Engine::apply_committed(const RedoCommit& commit) {
   for (const RedoRow& row : commit.rows) {
     Table* table = find(row.table);
     if (table == nullptr) continue;  // dropped later on
@@ -86,6 +79,25 @@ std::int64_t Engine::finish_recovery() {
     table->set_next_id(largest + 1);
   }
   return restated;
+}
+
+std::vector<TableSum> Engine::sums() const {
+  std::vector<TableSum> sums;
+  for (const auto& [database, tables] : databases_) {
+    for (const auto& [name, id] : tables) {
+      const Table& table = *tables_.at(id);
+      TableSum sum{table.schema().full_name(), 0,
+                   hash64(create_text(table.schema(), 1, settings_.character_set))};
+      for (const auto& [key, record] : table.records()) {
+        const auto row = record.newest_committed();
+        if (!row) continue;
+        ++sum.rows;
+        sum.checksum += hash64(to_text(image_of(table, *row)));  // in any order
+      }
+      sums.push_back(std::move(sum));
+    }
+  }
+  return sums;
 }
 
 std::vector<RedoRecord> Engine::snapshot() const {

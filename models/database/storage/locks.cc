@@ -108,6 +108,8 @@ bool LockTable::covers(const LockName& name, const Lock& wanted) const {
 bool LockTable::conflicts(const LockName& name, const Lock& wanted, const Lock& other) {
   if (other.who == wanted.who) return false;
   if (wanted.kind == LockKind::insert_intention) return has_gap(other.kind);
+  if (std::min(wanted.kind, other.kind) == LockKind::writing && wanted.kind != other.kind)
+    return true;
   return !name.is_end && has_record(wanted.kind) && has_record(other.kind) &&
          (wanted.mode == LockMode::exclusive || other.mode == LockMode::exclusive);
 }
@@ -279,7 +281,8 @@ std::int64_t LockTable::weight_of(TransactionId who) const {
   if (is_of_definition(*holder.waits_at)) {
     // Who is to change the definition is spared.
     return std::ranges::count_if(queues_.at(*holder.waits_at), [who](const Lock& lock) {
-      return lock.who == who && lock.is_waiting && lock.mode == LockMode::exclusive;
+      return lock.who == who && lock.is_waiting &&
+             (lock.mode == LockMode::exclusive || lock.kind == LockKind::freezing);
     });
   }
   std::int64_t weight = holder.changed_rows + std::ssize(holder.structures);

@@ -23,7 +23,8 @@ enum class LockKind : std::uint8_t {
   next_key,  // the record and the gap before it
   gap,       // keeps inserts out, and nothing else
   insert_intention,
-  writing,  // of a definition: its rows are going to be changed
+  writing,   // of a definition: its rows are going to be changed
+  freezing,  // of a definition: nobody may be writing
 };
 
 /// A row's key, a unique key's value, or a table's definition.
@@ -35,6 +36,10 @@ struct LockName {
   bool is_end = false;  // of the table: it has a gap before it, as a row has
   auto operator<=>(const LockName&) const = default;
 };
+
+// What FLUSH TABLES WITH READ LOCK freezes, one after the other (C-DB-36).
+inline LockName all_writes() { return {.table = {}, .index = LockName::definition, .key = "w"}; }
+inline LockName all_commits() { return {.table = {}, .index = LockName::definition, .key = "c"}; }
 
 /// The open interval between two keys of a table's primary order; an empty end is the table's end.
 struct Gap {

@@ -1,30 +1,25 @@
 #include "models/database/storage/redo_record.h"
 
-#include <algorithm>
-#include <array>
 #include <bit>
 
+#include "models/database/values/byte_stream.h"
 #include "sim/base/hash.h"
 
 namespace logquake::database {
 namespace {
 
-enum class RecordKind : std::uint8_t { definition = 1, counter = 2, commit = 3, initialised = 4 };
+enum class RecordKind : std::uint8_t {
+  definition = 1,
+  counter = 2,
+  commit = 3,
+  initialised = 4,
+  in_doubt = 5,
+  outcome = 6
+};
 constexpr std::size_t frame_header = 8;  // length and CRC
 
-class Writer {
+class Writer : public ByteWriter {
  public:
-  void number(std::uint64_t value, int bytes = 8) {
-    std::array<std::byte, 8> little{};
-    for (std::size_t i = 0; i < little.size(); ++i)
-      little[i] = static_cast<std::byte>(value >> (8 * i) & 0xff);
-    out_.insert(out_.end(), little.begin(), little.begin() + bytes);
-  }
-  void text(std::string_view text) {
-    number(text.size(), 4);
-    const ByteView bytes = view_of(text);
-    out_.insert(out_.end(), bytes.begin(), bytes.end());
-  }
   void value(const Value& value) {
     number(static_cast<std::uint64_t>(value.kind()), 1);
     switch (value.kind()) {
@@ -60,48 +55,11 @@ class Writer {
         break;
     }
   }
-  /// Fills the header that was left free in front.
-  Bytes framed() {
-    const ByteView payload = ByteView(out_).subspan(frame_header);
-    Writer header;
-    header.number(payload.size(), 4);
-    header.number(crc32c(payload), 4);
-    std::copy(header.out_.begin(), header.out_.end(), out_.begin());
-    return std::move(out_);
-  }
-
- private:
-  Bytes out_;
 };
 
-class RecordReader {
+class RecordReader : public ByteReader {
  public:
-  explicit RecordReader(ByteView bytes) : bytes_(bytes) {}
-  bool ok() const { return ok_; }
-  bool at_end() const { return bytes_.empty(); }
-  std::uint64_t number(std::size_t size = 8) {
-    if (bytes_.size() < size) {
-      ok_ = false;
-      bytes_ = {};
-      return 0;
-    }
-    std::uint64_t value = 0;
-    for (std::size_t i = 0; i < size; ++i)
-      value |= std::to_integer<std::uint64_t>(bytes_[i]) << (8 * i);
-    bytes_ = bytes_.subspan(size);
-    return value;
-  }
-  std::string text() {
-    const std::size_t size = number(4);
-    if (bytes_.size() < size) {
-      ok_ = false;
-      bytes_ = {};
-      return {};
-    }
-    std::string text(text_of(bytes_.first(size)));
-    bytes_ = bytes_.subspan(size);
-    return text;
-  }
+  using ByteReader::ByteReader;
   Value value() {
     switch (static_cast<Value::Kind>(number(1))) {
       case Value::Kind::null:
@@ -131,14 +89,10 @@ class RecordReader {
         return Value(DateTime{microseconds, static_cast<std::int8_t>(number(1))});
       }
     }
-    ok_ = false;
+    fail();
     return {};
   }
   TableId table() { return TableId(static_cast<std::int32_t>(number(4))); }
-
- private:
-  ByteView bytes_;
-  bool ok_ = true;
 };
 
 void write(Writer& out, const RedoDefinition& record) {
@@ -170,6 +124,15 @@ void write(Writer& out, const RedoCommit& record) {
 }
 void write(Writer& out, const RedoInitialised&) {
   out.number(static_cast<std::uint64_t>(RecordKind::initialised), 1);
+}
+
+void write(Writer& out, const RedoInDoubt& record) {
+  out.number(static_cast<std::uint64_t>(RecordKind::in_doubt), 1);
+  out.text(text_of(record.events));
+}
+void write(Writer& out, const RedoOutcome& record) {
+  out.number(static_cast<std::uint64_t>(RecordKind::outcome), 1);
+  out.number(record.committed ? 1 : 0, 1);
 }
 
 RedoDefinition read_definition(RecordReader& in) {
@@ -208,9 +171,12 @@ RedoCommit read_commit(RecordReader& in) {
 
 Bytes frame_of(const RedoRecord& record) {
   Writer out;
-  out.number(0, frame_header);
   std::visit([&out](const auto& kind) { write(out, kind); }, record);
-  return out.framed();
+  ByteWriter frame;
+  frame.number(out.bytes().size(), 4);
+  frame.number(crc32c(out.bytes()), 4);
+  frame.raw(out.bytes());
+  return frame.take();
 }
 
 std::optional<RedoRecord> RedoReader::next() {
@@ -236,6 +202,12 @@ std::optional<RedoRecord> RedoReader::next() {
       break;
     case RecordKind::initialised:
       record = RedoInitialised{};
+      break;
+    case RecordKind::in_doubt:
+      record = RedoInDoubt{to_bytes(in.text())};
+      break;
+    case RecordKind::outcome:
+      record = RedoOutcome{in.number(1) != 0};
       break;
   }
   if (!record || !in.ok()) return std::nullopt;

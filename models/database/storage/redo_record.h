@@ -43,8 +43,18 @@ struct RedoCommit {
 };
 /// The initial SQL is applied in full.
 struct RedoInitialised {};
+/// The commit or definition that follows is only prepared, and on its way into the binary log
+/// (C-DB-60).
+struct RedoInDoubt {
+  Bytes events{};  // of a commit its GtidEvent, of a definition all; none where it is not logged
+};
+/// What became of the oldest that is in doubt.
+struct RedoOutcome {
+  bool committed = true;
+};
 
-using RedoRecord = std::variant<RedoDefinition, RedoCounter, RedoCommit, RedoInitialised>;
+using RedoRecord = std::variant<RedoDefinition, RedoCounter, RedoCommit, RedoInitialised,
+                                RedoInDoubt, RedoOutcome>;
 
 /// One record with its length and CRC-32C in front.
 Bytes frame_of(const RedoRecord& record);

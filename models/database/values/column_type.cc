@@ -61,11 +61,15 @@ std::string_view name_of(TypeKind kind) {
       return "enum";
     case TypeKind::set:
       return "set";
+    case TypeKind::bit:
+      return "bit";
+    case TypeKind::year:
+      return "year";
   }
   return {};
 }
 
-bool is_integer(TypeKind kind) { return kind <= TypeKind::bigint; }
+bool is_integer(TypeKind kind) { return kind <= TypeKind::bigint || kind >= TypeKind::bit; }
 bool is_text(TypeKind kind) {
   return (kind >= TypeKind::character && kind <= TypeKind::longtext) || is_listed(kind);
 }
@@ -94,7 +98,7 @@ std::string to_string(const ColumnType& type) {
   } else if (is_temporal(type.kind) && type.scale > 0) {
     text += format("({})", type.scale);
   }
-  if (type.is_unsigned) text += " unsigned";
+  if (type.is_unsigned && type.kind < TypeKind::bit) text += " unsigned";
   return text;
 }
 

@@ -36,10 +36,13 @@ enum class TypeKind : std::uint8_t {
   null,  // of the literal NULL only; no column has it
   enumeration,
   set,
+  bit,   // an unsigned number of `length` bits
+  year,  // 0, or 1901 to 2155
 };
 /// "int", "varchar", as information_schema.columns.data_type says.
 std::string_view name_of(TypeKind kind);
 
+/// BIT and YEAR too: they are kept as unsigned numbers.
 bool is_integer(TypeKind kind);
 /// CHAR, VARCHAR, the TEXT family, ENUM and SET.
 bool is_text(TypeKind kind);

@@ -8,7 +8,7 @@ namespace logquake::database {
 namespace {
 
 bool is_exact(TypeKind kind) { return is_integer(kind) || kind == TypeKind::decimal; }
-bool is_numeric(TypeKind kind) { return kind <= TypeKind::real_double; }
+bool is_numeric(TypeKind kind) { return kind <= TypeKind::real_double || is_integer(kind); }
 bool has_date(TypeKind kind) { return is_temporal(kind) && kind != TypeKind::time; }
 
 /// How many characters its values have at most.
@@ -22,6 +22,10 @@ std::int64_t width_of(const ColumnType& type) {
 ColumnType common_number(const ColumnType& one, const ColumnType& other) {
   if (!is_exact(one.kind) || !is_exact(other.kind)) return {.kind = TypeKind::real_double};
   const TypeKind wider = std::max(one.kind, other.kind);
+  if (wider >= TypeKind::bit && one.kind != other.kind)
+    return {.kind = TypeKind::decimal,
+            .length = Decimal::max_digits,
+            .scale = std::max(one.scale, other.scale)};
   if (is_integer(wider) && one.is_unsigned == other.is_unsigned)
     return {.kind = wider,
             .is_unsigned = one.is_unsigned,

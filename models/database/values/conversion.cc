@@ -8,6 +8,7 @@
 #include "models/database/values/character_sets.h"
 #include "models/database/values/comparison.h"
 #include "models/database/values/member_list.h"
+#include "sim/base/bytes.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -21,6 +22,8 @@ class Store {
 
   SqlResult<Value> of(const Value& value) {
     const TypeKind kind = column_.type.kind;
+    if (kind == TypeKind::bit) return bits(value);
+    if (kind == TypeKind::year) return year(value);
     if (is_integer(kind)) return integer(value);
     if (kind == TypeKind::decimal) return decimal(value);
     if (kind == TypeKind::real_float || kind == TypeKind::real_double) return real(value);
@@ -36,6 +39,8 @@ class Store {
       return NearestValue{std::move(nearest),
                           SqlWarning{"Warning", why.code, std::move(why.message)}};
     };
+    if (kind == TypeKind::bit) return with(limit(false), out_of_range());
+    if (kind == TypeKind::year) return with(implicit_default(column_.type), error);
     if (is_listed(kind)) return with(Value(members_in(to_string(value), column_.type).text), error);
     if (is_text(kind) || is_binary(kind)) return with(cut(value, error), cut_short(error));
     if (is_temporal(kind)) {
@@ -171,6 +176,39 @@ class Store {
     if (value.kind() == Kind::text || value.kind() == Kind::binary)
       return number_in(to_string(value), what);
     return calendar_number(value);
+  }
+
+  /// Texts count by their bytes, not by their digits.
+  SqlResult<Value> bits(const Value& value) const {
+    const SqlError too_long = SqlError::of(
+        SqlErrorCode::data_too_long,
+        format("Data too long for column '{}' at row {}", column_.name, place_.row_number));
+    if (value.kind() != Kind::text && value.kind() != Kind::binary) {
+      auto number = integer(value);
+      return number ? std::move(number) : too_long;
+    }
+    std::uint64_t number = 0;
+    for (const char byte : to_string(value)) {
+      if (number >> 56U != 0) return too_long;
+      number = number << 8U | static_cast<unsigned char>(byte);
+    }
+    if (number > range_of(column_.type).most) return too_long;
+    return Value(number);
+  }
+
+  /// Two digits are a year from 1970 to 2069; 0 is none, unless it is written '0' or '00'.
+  SqlResult<Value> year(const Value& value) const {
+    const auto* date = value.as<Date>();
+    const auto* stamp = value.as<DateTime>();
+    if (date != nullptr || stamp != nullptr)
+      return year(Value::integer(civil_of((date != nullptr ? *date : stamp->date()).days).year));
+    auto stored = integer(value);
+    if (!stored) return stored;
+    std::uint64_t number = *stored->as<std::uint64_t>();
+    if (number == 0 && (value.kind() != Kind::text || to_string(value).size() == 4)) return stored;
+    if (number < 100) number += number < 70 ? 2000 : 1900;
+    if (number < 1901 || number > 2155) return out_of_range();
+    return Value(number);
   }
 
   SqlResult<Value> integer(const Value& value) const {
@@ -425,12 +463,21 @@ std::size_t character_position(std::string_view text, std::size_t count) {
   return text.size();
 }
 
+Value sent_value(const Value& value, const ColumnType& type) {
+  const auto* bits = value.as<std::uint64_t>();
+  if (type.kind != TypeKind::bit || bits == nullptr) return value;
+  Bytes bytes;
+  logquake::append_big_endian(bytes, *bits, static_cast<std::size_t>((type.length + 7) / 8));
+  return Value(Binary{std::string(text_of(bytes))});
+}
+
 IntegerRange range_of(const ColumnType& type) {
   int bits = 64;
   if (type.kind == TypeKind::tinyint) bits = 8;
   if (type.kind == TypeKind::smallint) bits = 16;
   if (type.kind == TypeKind::mediumint) bits = 24;
   if (type.kind == TypeKind::integer) bits = 32;
+  if (type.kind == TypeKind::bit) bits = static_cast<int>(type.length);
   if (type.is_unsigned) return {0, bits == 64 ? UINT64_MAX : (std::uint64_t{1} << bits) - 1};
   const auto most = (std::uint64_t{1} << (bits - 1)) - 1;
   return {-static_cast<std::int64_t>(most) - 1, most};

@@ -63,4 +63,7 @@ struct IntegerRange {
 };
 IntegerRange range_of(const ColumnType& type);
 
+/// A BIT leaves the server as its bytes, the most significant first; all else as it is.
+Value sent_value(const Value& value, const ColumnType& type);
+
 }  // namespace logquake::database

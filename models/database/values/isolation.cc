@@ -1,5 +1,7 @@
 #include "models/database/values/isolation.h"
 
+#include "sim/base/ascii.h"
+
 namespace logquake::database {
 
 std::string_view name_of(Isolation isolation) {
@@ -14,6 +16,14 @@ std::string_view name_of(Isolation isolation) {
       return "SERIALIZABLE";
   }
   return {};
+}
+
+std::optional<Isolation> isolation_named(std::string_view name) {
+  for (const auto isolation : {Isolation::read_uncommitted, Isolation::read_committed,
+                               Isolation::repeatable_read, Isolation::serializable}) {
+    if (name_of(isolation) == upper_case(name)) return isolation;
+  }
+  return std::nullopt;
 }
 
 }  // namespace logquake::database

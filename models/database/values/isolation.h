@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 namespace logquake::database {
@@ -15,5 +16,7 @@ enum class Isolation : std::uint8_t {
 };
 /// "READ-COMMITTED", as @@tx_isolation shows it.
 std::string_view name_of(Isolation isolation);
+/// By that name, in any case.
+std::optional<Isolation> isolation_named(std::string_view name);
 
 }  // namespace logquake::database

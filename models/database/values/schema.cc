@@ -147,6 +147,8 @@ std::string default_text(const Column& column) {
                   column.type.scale > 0 ? std::to_string(column.type.scale) : "");
   }
   const Value& value = column.default_value.value;
+  if (column.type.kind == TypeKind::bit && value.as<std::uint64_t>() != nullptr)
+    return format("b'{:b}'", *value.as<std::uint64_t>());
   const bool is_number = is_integer(column.type.kind) || column.type.kind == TypeKind::decimal ||
                          column.type.kind == TypeKind::real_float ||
                          column.type.kind == TypeKind::real_double;

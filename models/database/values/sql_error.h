@@ -111,6 +111,16 @@ enum class SqlErrorCode : std::uint16_t {
   is_a_view = 1965,
   unknown_view = 4092,
   constraint_failed = 4025,
+  row_not_found = 1032,
+  has_locked_tables = 1192,
+  command_failed = 1220,
+  has_read_lock = 1223,
+  cannot_read_binary_log = 1236,
+  unknown_binary_log = 1373,
+  no_binary_log = 1381,
+  column_types_differ = 1677,
+  log_switch_in_transaction = 1694,
+  same_server_id = 4052,
 };
 
 /// "42S02" for 1146, "HY000" where the server has nothing better.

@@ -96,6 +96,13 @@ std::optional<sim::MessageTitle> title_of(const sim::Payload& message) {
     return sim::MessageTitle{.name = std::string(name_of_query(query->what)), .text = query->table};
   if (const auto* answer = message.as<MetadataAnswer>())
     return sim::MessageTitle{.text = answer->error ? error_line(*answer->error) : ""};
+  if (const auto* dump = message.as<BinlogDump>())
+    return sim::MessageTitle{.name = "binlog dump", .text = dump->after.value_or(dump->file)};
+  if (const auto* events = message.as<BinlogEvents>()) {
+    return sim::MessageTitle{.name = "binlog events",
+                             .text = events->error ? error_line(*events->error)
+                                                   : format("{} bytes", events->events.size())};
+  }
   if (message.as<Ping>() != nullptr) return sim::MessageTitle{.name = "ping"};
   return std::nullopt;
 }

@@ -8,7 +8,9 @@
 
 #include "models/database/values/sql_error.h"
 #include "models/database/wire/result_set.h"
+#include "sim/base/bytes.h"
 #include "sim/base/fields.h"
+#include "sim/base/time.h"
 
 namespace logquake::database {
 
@@ -47,6 +49,23 @@ struct MetadataAnswer {
   std::vector<std::string> names{};
   std::vector<ColumnInfo> columns{};
   LOGQUAKE_FIELDS(error, names, columns);
+};
+
+/// Turns the connection into a stream of BinlogEvents. Source: C-DB-63, C-DBZ-45.
+struct BinlogDump {
+  std::uint32_t server_id = 0;  // of the reader
+  std::string file{};           // empty: the first
+  std::int64_t offset = 4;
+  std::optional<std::string> after{};  // GTIDs, in the place of file and offset
+  bool wants_annotations = false;
+  Duration heartbeat{};  // zero: none
+  LOGQUAKE_FIELDS(server_id, file, offset, after, wants_annotations, heartbeat);
+};
+/// Whole events, each file's first a RotateEvent; none is a heartbeat. An error ends the stream.
+struct BinlogEvents {
+  std::optional<SqlError> error{};
+  Bytes events{};
+  LOGQUAKE_FIELDS(error, events);
 };
 
 struct Ping {

@@ -1,0 +1,18 @@
+create table t (id int primary key, on_sale bit not null default b'0', flags bit(12) default 5, made year, sold year(4) default 2024);
+show create table t;
+describe t;
+insert into t (id, on_sale, flags, made) values (1, 1, b'101010', 1999), (2, true, 'a', '69'), (3, b'0', 0x0fff, 70), (4, false, null, '0');
+select id, on_sale + 0, flags + 0, hex(flags), made, sold from t;
+select id from t where on_sale;
+select id from t where on_sale = b'1' and made > 2000;
+insert into t (id, on_sale) values (5, 2);
+insert into t (id, on_sale) values (5, '1');
+insert into t (id, flags) values (5, -1);
+insert into t (id, made) values (5, 1900);
+insert into t (id, made) values (5, 'soon');
+insert ignore into t (id, flags, made) values (5, 5000, 2155);
+update t set on_sale = not on_sale, made = made - 1;
+select id, on_sale + 0, flags + 0, made from t order by made desc, id;
+select count(*), sum(on_sale), max(made) from t;
+select column_name, data_type, column_type, numeric_precision from information_schema.columns where table_name = 't' order by ordinal_position;
+create table u (a bit(65));
