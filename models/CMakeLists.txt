@@ -12,6 +12,7 @@ logquake_test(client_tools
 
 logquake_test(connect_worker
   SOURCES
+    connect_worker_group_test.cc
     connect_worker_rest_test.cc
     connect_worker_restart_test.cc
   LIBRARIES logquake::cluster logquake::sim_testing)

@@ -217,6 +217,7 @@ std::vector<std::string> Cluster::problems() const {
 connect::WorkerSettings Cluster::worker_settings() const {
   connect::WorkerSettings worker;
   worker.properties = worker_defaults(settings_.brokers) + settings_.connect_properties;
+  worker.is_one_of_several = settings_.connect_workers > 1;
   worker.resolve = [self = *this](std::string_view where) { return self.resolve_database(where); };
   worker.resolve_cluster = [self = *this](std::string_view where) {
     return self.resolve_brokers(where);
@@ -278,11 +279,30 @@ void Cluster::place(sim::Simulation& simulation) const {
                         },
                         {.group = "database"});
   }
+  place_workers(simulation);
+}
+
+void Cluster::place_workers(sim::Simulation& simulation) const {
+  std::map<std::string, std::shared_ptr<std::function<void()>>, std::less<>> switches;
   for (const auto& node : connect_nodes()) {
-    simulation.add_node(node, [worker = worker_settings()](sim::Node& self) {
-      connect::run_connect_worker(self, worker);
-    });
+    auto worker = worker_settings();
+    worker.stop_switch = switches[node] = std::make_shared<std::function<void()>>();
+    simulation.add_node(node,
+                        [worker](sim::Node& self) { connect::run_connect_worker(self, worker); });
   }
+  simulation.injector().add_action(
+      std::string(stop_worker_action), [&simulation, switches](std::string_view worker) -> Status {
+        const auto found = switches.find(worker);
+        if (found == switches.end())
+          return Error{ErrorCode::not_found, format("\"{}\" is no Connect worker", worker)};
+        sim::Node& node = simulation.node(worker);
+        if (simulation.state_of(node.id()) != sim::Simulation::NodeState::up || !*found->second)
+          return Error{ErrorCode::unreachable, format("{} does not run", worker)};
+        node.spawn("stop", [stop = found->second] {
+          if (*stop) (*stop)();
+        });
+        return {};
+      });
 }
 
 }  // namespace logquake

@@ -67,6 +67,9 @@ inline constexpr std::string_view stop_broker_action = "stop-broker";
 /// The same after its server.properties was edited: "broker-1 inter.broker.protocol.version=3.7".
 inline constexpr std::string_view reconfigure_broker_action = "reconfigure-broker";
 
+/// The same for a Connect worker.
+inline constexpr std::string_view stop_worker_action = "stop-worker";
+
 /// Names, addresses and what "localhost" means. A value; place() makes the nodes.
 class Cluster {
  public:
@@ -78,6 +81,7 @@ class Cluster {
   std::vector<std::string> connect_nodes() const;    // "connect-1" ...
   std::vector<sim::Address> bootstrap_servers() const;
 
+  connect::WorkerSettings worker_settings() const;
   /// Where the first worker takes requests, as its `listeners` say.
   sim::Address connect_address() const;
 
@@ -99,7 +103,7 @@ class Cluster {
 
  private:
   void place_brokers(sim::Simulation& simulation) const;
-  connect::WorkerSettings worker_settings() const;
+  void place_workers(sim::Simulation& simulation) const;
   ClusterSettings settings_;
 };
 

@@ -81,12 +81,13 @@ class Person {
   Person(sim::Node& node, std::string brokers) : node_(node), brokers_(std::move(brokers)) {}
   sim::Node& node() { return node_; }
 
+  std::string worker = "connect-1";  // whom it asks
+
   /// One request; sent again while nobody listens.
   HttpResponse call(std::string_view method, std::string_view path, std::string_view body = {}) {
     for (int attempt = 0; attempt < 300; ++attempt) {
-      const auto answer =
-          call_rest(node_, {"connect-1", 8083},
-                    {std::string(method), std::string(path), std::string(body)}, 100s);
+      const auto answer = call_rest(
+          node_, {worker, 8083}, {std::string(method), std::string(path), std::string(body)}, 100s);
       if (answer.ok()) return *answer;
       node_.sleep_for(500ms);
     }
@@ -218,6 +219,7 @@ struct PlatformOptions {
   std::string broker_properties = "offsets.topic.replication.factor=1\n";
   std::string connect_properties = "offset.flush.interval.ms=1000\n";
   sim::Options simulation;
+  int workers = 1;
 };
 
 class Platform {
@@ -227,7 +229,7 @@ class Platform {
     settings.brokers = options.brokers;
     settings.broker_properties = options.broker_properties;
     settings.databases = {{.databases = {{"mydb", std::string(users_table)}, {"copy", ""}}}};
-    settings.connect_workers = 1;
+    settings.connect_workers = options.workers;
     settings.connect_properties = options.connect_properties;
     const Cluster cluster(settings);
     for (const auto& address : cluster.bootstrap_servers())

@@ -79,6 +79,7 @@ constexpr auto layers = std::to_array<Layer>({
      "sim/base"},
     {"models/connect/stores",
      "models/connect models/connect/data models/client models/protocol sim sim/base"},
+    {"models/connect/group", "models/connect/stores models/connect/data sim/base"},
     {"models/connect/worker",
      "models/connect models/connect/* models/client models/protocol sim sim/base"},
     // Facts and catalogues: what its rooms share.

@@ -66,6 +66,7 @@ class GroupMembership {
 
   const std::string& member_id() const { return member_id_; }
   Generation generation() const { return generation_; }
+  bool knows_coordinator() const { return coordinator_.has_value(); }
   bool is_leader() const { return is_leader_; }
 
   /// Leaves the group, unless static (K-GRP-14). Blocks for at most `timeout`.

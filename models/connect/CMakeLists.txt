@@ -1,5 +1,6 @@
 add_library(logquake_connect
   facts.cc
+  group_facts.cc
   api/connector_plugin.cc
   data/civil_time.cc
   data/config_definition.cc
@@ -58,10 +59,14 @@ add_library(logquake_connect
   transforms/transform_settings.cc
   transforms/value_text.cc
   transforms/value_transforms.cc
+  group/assignors.cc
+  group/group_messages.cc
+  group/work.cc
   worker/assignment.cc
   worker/connector_runner.cc
   worker/dead_letters.cc
   worker/error_settings.cc
+  worker/forwarding.cc
   worker/herder.cc
   worker/message_title.cc
   worker/offset_requests.cc
@@ -76,6 +81,7 @@ add_library(logquake_connect
   worker/worker.cc
   worker/worker_config.cc
   worker/worker_config_table.cc
+  worker/worker_group.cc
   worker/worker_sink_task.cc
   worker/worker_source_task.cc)
 logquake_apart(worker/worker_config_table.cc)
@@ -91,6 +97,7 @@ logquake_test(connect
     data/json_converter_test.cc
     data/json_test.cc
     data/number_converter_test.cc
+    group/assignors_test.cc
     jdbc/columns_test.cc
     jdbc/jdbc_sink_fields_test.cc
     jdbc/jdbc_sink_modes_test.cc

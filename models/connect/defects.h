@@ -85,14 +85,38 @@ inline constexpr sim::Defect commit_before_dead_letters{
     .needs =
         "a record that the table refuses, and a topic for dead letters that is slow to take it"};
 
-inline constexpr std::array<sim::Defect, 9> connect_defects{commit_offset_before_send,
-                                                            offset_commit_waits_for_all_in_flight,
-                                                            commit_sink_offsets_before_put,
-                                                            keep_insert_after_delete,
-                                                            read_nothing,
-                                                            drop_everything,
-                                                            tolerate_always,
-                                                            forget_dead_letters,
-                                                            commit_before_dead_letters};
+inline constexpr sim::Defect keep_work_without_coordinator{
+    .name = "connect.keep-work-without-coordinator",
+    .about = "A worker that cannot reach its group's coordinator goes on with its tasks.",
+    .source = "KAFKA-9184 (D-C05)",
+    .breaks = "C-GRP-17, C-INV-40",
+    .needs = "one of several workers is cut off from the brokers for longer than its session"};
+
+inline constexpr sim::Defect ignore_revocations{
+    .name = "connect.ignore-revocations",
+    .about = "A worker says that it has let go of a revoked task, and leaves it running.",
+    .source = "logquake",
+    .breaks = "C-GRP-7, C-INV-40",
+    .needs = "a worker joins others that have more than their share"};
+
+inline constexpr sim::Defect forget_rebalance_delay{
+    .name = "connect.forget-rebalance-delay",
+    .about = "Nobody joins again when the delay for a lost worker is over.",
+    .source = "logquake",
+    .breaks = "C-GRP-16, C-INV-31",
+    .needs = "a worker dies that has tasks and does not lead"};
+
+inline constexpr std::array<sim::Defect, 12> connect_defects{commit_offset_before_send,
+                                                             offset_commit_waits_for_all_in_flight,
+                                                             commit_sink_offsets_before_put,
+                                                             keep_insert_after_delete,
+                                                             read_nothing,
+                                                             drop_everything,
+                                                             tolerate_always,
+                                                             forget_dead_letters,
+                                                             commit_before_dead_letters,
+                                                             keep_work_without_coordinator,
+                                                             ignore_revocations,
+                                                             forget_rebalance_delay};
 
 }  // namespace logquake::connect

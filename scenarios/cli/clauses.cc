@@ -159,6 +159,9 @@ constexpr std::array all_clauses{
     Clause{"C-INV-18", "No row arrives that the source never had."},
     Clause{"C-INV-20", "No stored source offset runs ahead of what Kafka has acknowledged."},
     Clause{"C-INV-21", "No sink commits an offset before its database has the rows."},
+    Clause{"C-INV-31",
+           "In the end each task is assigned to one worker, and they are shared evenly."},
+    Clause{"C-INV-40", "A worker in its group runs no tasks but its own."},
     Clause{"C-INV-60",
            "A table that is upserted by key has the last record of each key, and none that was "
            "deleted."},

@@ -49,8 +49,10 @@ add_library(logquake_kafka_scenarios
   checkers/stuck_followers.cc
   checkers/table_is_fold.cc
   checkers/tables_equal_log.cc
+  checkers/tasks_run_once.cc
   checkers/transactions_survive.cc
   checkers/vanished_clients.cc
+  checkers/worker_shares.cc
   checkers/zookeeper_promises.cc
   cluster_rehearsal.cc
   cluster_view.cc
@@ -188,6 +190,7 @@ logquake_test(kafka_checkers
     checkers/tables_equal_log_test.cc
     checkers/transactions_survive_test.cc
     checkers/vanished_clients_test.cc
+    checkers/worker_shares_test.cc
     checkers/zookeeper_promises_test.cc
     kafka_world_test.cc
   LIBRARIES logquake::kafka_scenarios)

@@ -261,6 +261,10 @@ CheckerFactory rows_follow_their_versions();
 /// (C-DB-62), sql_log_bin=0 (C-DBZ-59), a damaged disk.
 CheckerFactory tables_equal_their_log();
 
+/// C-INV-40: one of several Connect workers that has joined runs no task that it was not given, and
+/// none from before it lost its coordinator. That all is given out in the end the world awaits.
+CheckerFactory tasks_run_once();
+
 /// C-DB-15: a database never gives an id again that it has given before.
 /// K-INV-3: a batch that a follower copies is the one that its leader wrote at that offset in that
 /// epoch, and stands behind the same, committed or not.

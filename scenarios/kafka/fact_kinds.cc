@@ -5,6 +5,7 @@
 #include "models/broker/leader_facts.h"
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
+#include "models/connect/group_facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/facts.h"
 #include "scenarios/engine/scenario/thread_reader.h"
@@ -23,7 +24,8 @@ std::vector<sim::FactShape> kafka_facts() {
   auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
                               kafka::LeaderFacts, kafka::ReplicationFacts, kafka::StorageFacts,
                               kafka::TopicFacts, kafka::client::ClientFacts, connect::ConnectFacts,
-                              connect::JdbcFacts, database::DatabaseFacts, WorkloadFacts>();
+                              connect::WorkerGroupFacts, connect::JdbcFacts,
+                              database::DatabaseFacts, WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))
       facts.push_back(std::move(fact));  // no recipe runs here

@@ -251,6 +251,10 @@ constexpr auto action_table = std::to_array<Action>({
     {stop_broker_action,
      "argument: a broker's node; stops its process in order, and its supervisor restarts it",
      nullptr},
+    {stop_worker_action,
+     "argument: a Connect worker's node; it stops its tasks, leaves its group and ends, and its "
+     "supervisor restarts it",
+     nullptr},
     {reconfigure_broker_action,
      "argument: \"broker-1 inter.broker.protocol.version=3.7\"; writes that into its "
      "server.properties, and stops it likewise",

@@ -20,7 +20,14 @@ namespace logquake::scenario {
 namespace {
 
 /// The part of the platform whose every run a checker watches, whether asked for or not.
-enum class Watches : std::uint8_t { what_is_asked, brokers, databases, binary_logs, connect };
+enum class Watches : std::uint8_t {
+  what_is_asked,
+  brokers,
+  databases,
+  binary_logs,
+  connect,
+  workers
+};
 
 struct CheckerRow {
   std::string_view name;   // as `checker = "..."` has it, and the factory
@@ -217,6 +224,9 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {"failures-are-explained",
      "C-TSK-1, C-INV-62: a connector that has FAILED is told, and works again in the end",
      Watches::connect, plain<failures_are_explained>},
+    {"tasks-run-once",
+     "C-INV-40: of several workers each runs its own tasks, and none without its group",
+     Watches::workers, plain<tasks_run_once>},
     {.name = "answers-come-in-time",
      .about = "K-REP-26, K-API-1e: whom a leader could answer it answers, and in time",
      .keys = answer_keys,
@@ -298,6 +308,8 @@ bool is_there(Watches part, const ClusterSettings& cluster) {
       });
     case Watches::connect:
       return cluster.connect_workers > 0;
+    case Watches::workers:
+      return cluster.connect_workers > 1;
   }
   return false;
 }

@@ -59,8 +59,9 @@ std::vector<Choice> kafka_keys() {
         text_key("password", format("the connectors', else {}", server.password),
                  "that user's password")}},
       {"connect",
-       "[connect]: a Kafka Connect worker, `connect-1`",
-       {number_key("workers", 1, 1, "1", "how many workers"),
+       "[connect]: Kafka Connect workers, `connect-1` and so on",
+       {number_key("workers", 1, most_workers, "1",
+                   "how many workers share the connectors and tasks"),
         file_key("properties", "connect-distributed.properties"),
         boolean_key(
             "restarts_failed", operations.restarts_failed,

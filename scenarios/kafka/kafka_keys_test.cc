@@ -142,7 +142,9 @@ TEST(KafkaKeys, AreThoseOfThePage) {
 constexpr std::string_view platform = R"([cluster]
 [[database]]
 name = "d"
+my_cnf = "log_bin"
 [connect]
+workers = 2
 )";
 
 /// The keys that the reader of the last table asks for, as it tells them to whom has misspelt one.

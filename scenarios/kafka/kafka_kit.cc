@@ -109,6 +109,9 @@ class KafkaKit : public Kit {
   std::vector<Choice> roles() const override {
     return {{"leader-of:PARTITION", "the broker that leads the partition, leader-of:orders-0"},
             {"controller", "the broker that is the controller"},
+            {"connect-leader", "the Connect worker that leads"},
+            {"connect-follower", "the first Connect worker that does not"},
+            {"worker-of:TASK", "the Connect worker that runs the task, worker-of:my-sink-0"},
             {"zk-leader", "the ZooKeeper server that leads"}};
   }
   std::vector<Choice> actions() const override { return kafka_actions(); }

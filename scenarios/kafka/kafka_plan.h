@@ -49,6 +49,8 @@ struct KafkaPlan {
   bool judges_order = false;                // order-per-key is asked for
   /// How long a sink with topics.regex may take to hear of a new topic; zero without one.
   Duration topic_discovery{};
+  /// For how long the work of a lost Connect worker waits for it (C-GRP-12).
+  Duration lost_worker_delay{};
 };
 
 }  // namespace logquake::scenario

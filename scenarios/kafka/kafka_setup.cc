@@ -136,7 +136,8 @@ FaultTargets KafkaSetup::targets() const {
     for (std::size_t number = 1; number <= clients; ++number)
       add(format("{}-{}", type.client, number), type.client, all);
   }
-  targets.roles = {"leader-of:", "controller", "zk-leader"};
+  targets.roles = {"leader-of:",     "controller",       "zk-leader",
+                   "connect-leader", "connect-follower", "worker-of:"};
   for (const auto& action : kafka_actions()) targets.actions.push_back(action.name);
   add_swarm_targets(plan_, targets);
   return targets;

@@ -24,7 +24,9 @@ class KafkaSetup : public Setup {
   std::optional<CheckerFactory> checker(const std::string& name, TableReader& parameters) override;
   void finish(Problems& problems) override;
   void rehearse(const Value& document, Problems& problems) const override;
-  Duration further_settle() const override { return plan_.topic_discovery; }
+  Duration further_settle() const override {
+    return plan_.topic_discovery + plan_.lost_worker_delay;
+  }
   std::vector<CheckerFactory> checkers() const override;
   FaultTargets targets() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;

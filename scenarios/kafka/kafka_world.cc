@@ -59,6 +59,7 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
       inherited_shares_(listening(simulation, std::make_shared<InheritedShares>())),
       ailing_brokers_(listening(simulation, std::make_shared<AilingBrokers>())) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
+  if (plan.cluster.connect_workers > 0) listening(simulation, shares_);
   for (auto& type : workload_types()) loads_.push_back({std::move(type), {}});
   for (const auto& route : plan.routes)
     rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
@@ -108,6 +109,25 @@ void KafkaWorld::add_roles() {
   });
   injector.add_role("controller", [node_of, view = view_](std::string_view) {
     return node_of(view->controller());
+  });
+  injector.add_role("connect-leader", [this](std::string_view) {
+    const auto* node =
+        simulation_.find_node(plan_.cluster.connect_workers == 1 ? "connect-1" : shares_->leader());
+    return node == nullptr ? std::vector<sim::NodeId>{} : std::vector<sim::NodeId>{node->id()};
+  });
+  injector.add_role("connect-follower", [this](std::string_view) {
+    for (const auto& [node, worker] : shares_->workers()) {
+      if (worker.joined && node != shares_->leader())
+        return std::vector{simulation_.node(node).id()};
+    }
+    return std::vector<sim::NodeId>{};
+  });
+  injector.add_role("worker-of", [this](std::string_view task) {
+    std::vector<sim::NodeId> nodes;
+    for (const auto& [node, worker] : shares_->workers()) {
+      if (worker.running.contains(std::string(task))) nodes.push_back(simulation_.node(node).id());
+    }
+    return nodes;
   });
   injector.add_role("zk-leader", [&simulation = simulation_, view = view_](std::string_view) {
     const auto* node = simulation.find_node(view->zookeeper_leader());
@@ -230,6 +250,19 @@ void KafkaWorld::add_final_reader() {
 
 std::vector<Hopeless> KafkaWorld::hopeless() const {
   if (unready_) return {*unready_};
+  constexpr Duration round = 30s;  // chosen: to join, to start, and to catch up
+  if (const auto ends = shares_->delay_ends(); ends && simulation_.now() < *ends + round) {
+    std::vector<Hopeless> all;
+    for (const Pending& each : pending()) {
+      all.push_back({each.line,
+                     {},
+                     format("the work of a lost worker waits until {} "
+                            "(scheduled.rebalance.max.delay.ms): `settle` has to be longer",
+                            to_text(*ends)),
+                     true});
+    }
+    return all;
+  }
   return dead_ends({.plan = plan_,
                     .view = *view_,
                     .logs = history_->logs(),
@@ -280,6 +313,10 @@ std::vector<Pending> KafkaWorld::pending() const {
   if (serving.size() < expected)
     pending.push_back({format("{} of {} brokers serve", serving.size(), expected), "K-INV-80"});
   for (auto& line : ailing_brokers_->lines(gone_)) pending.push_back({std::move(line), "K-INV-80"});
+  if (plan_.cluster.connect_workers > 1) {
+    for (auto& line : shares_->unsettled(static_cast<std::size_t>(plan_.cluster.connect_workers)))
+      pending.push_back({std::move(line), "C-INV-31"});
+  }
   pending_rows(pending);
   for (auto& each : groups_behind()) {
     const auto obstacle = obstacles_->of_group(each.group);

@@ -17,6 +17,7 @@
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "scenarios/kafka/checkers/stuck_followers.h"
 #include "scenarios/kafka/checkers/vanished_clients.h"
+#include "scenarios/kafka/checkers/worker_shares.h"
 #include "scenarios/kafka/cluster_view.h"
 #include "scenarios/kafka/dead_ends.h"
 #include "scenarios/kafka/kafka_plan.h"
@@ -79,6 +80,7 @@ class KafkaWorld : public World {
   std::shared_ptr<const StuckFollowers> stuck_followers_;
   std::shared_ptr<const InheritedShares> inherited_shares_;
   std::shared_ptr<const AilingBrokers> ailing_brokers_;
+  std::shared_ptr<WorkerShares> shares_ = std::make_shared<WorkerShares>();
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();

@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "models/client/defects.h"
 #include "models/connect/defects.h"
 #include "models/connect/facts.h"
+#include "models/database/defects.h"
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/engine/scenario/scenario.h"
 #include "scenarios/kafka/kafka_kit.h"
@@ -102,6 +104,31 @@ TEST_F(PipelineDefects, ASinkOffsetRunsAheadOfTheDatabaseOnlyIfItIsCommittedBefo
 
   EXPECT_EQ(run_seed("users-table-to-replica", nullptr, 1).verdict, Verdict::passed);
   EXPECT_EQ(broken_by(wrong), std::set<std::string>{"C-INV-21"});
+}
+
+// C-INV-40.
+TEST_F(PipelineDefects, ATaskRunsOnTwoWorkersOnlyIfOneKeepsWhatItShouldGiveUp) {
+  for (const auto& [defect, seed] : {std::pair{&connect::keep_work_without_coordinator, 2U},
+                                     std::pair{&connect::ignore_revocations, 1U}}) {
+    EXPECT_EQ(run_seed("workers-swarm", nullptr, seed).verdict, Verdict::passed);
+    EXPECT_TRUE(broken_by(run_seed("workers-swarm", defect, seed)).contains("C-INV-40"));
+  }
+}
+
+// C-INV-31.
+TEST_F(PipelineDefects, ATaskStaysWithoutAWorkerOnlyIfNobodyAsksAgainAfterTheDelay) {
+  const auto story = stories + "worker-back-too-soon.toml";
+
+  EXPECT_EQ(run_seed(story, nullptr, 1).verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(run_seed(story, &connect::forget_rebalance_delay, 1)),
+            std::set<std::string>{"C-INV-31"});
+}
+
+// C-INV-80.
+TEST_F(PipelineDefects, TablesPartFromTheirLogOnlyIfCommitOrRecoveryBreakTheirOrder) {
+  EXPECT_EQ(run_seed("database-swarm", nullptr, 3).verdict, Verdict::passed);
+  for (const auto* defect : {&database::logs_before_prepare, &database::recovers_all_prepared})
+    EXPECT_TRUE(broken_by(run_seed("database-swarm", defect, 3)).contains("C-INV-80"));
 }
 
 /// Counts the offsets of the users that are stored while the orders wait for their leader.

@@ -202,8 +202,7 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
 void read_connect(TableReader& root, KafkaPlan& plan) {
   auto table = root.table("connect");
   if (!table) return;
-  // One worker: there is no group protocol between workers (docs/deviations.md).
-  plan.cluster.connect_workers = static_cast<int>(table->integer("workers", 1, 1, 1));
+  plan.cluster.connect_workers = static_cast<int>(table->integer("workers", 1, 1, most_workers));
   const auto properties = settings_text(*table, "properties");
   read_settings(*table, "properties", UnknownSetting::is_told, connect::check_worker_settings);
   const auto servers =
@@ -215,6 +214,18 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   plan.operations.restarts_failed = table->boolean("restarts_failed", true);
   if (plan.cluster.brokers == 0) root.fail("connect", "Connect needs a [cluster]");
   plan.operations.connect = Cluster(plan.cluster).connect_address();
+  const auto worker =
+      connect::WorkerConfig::from(Cluster(plan.cluster).worker_settings().properties);
+  if (!worker || plan.cluster.connect_workers == 1) return;
+  plan.lost_worker_delay = worker->is_eager ? Duration{} : worker->longest_rebalance_delay;
+  if (!worker->rest_host.empty()) {
+    const auto* entry = "rest.advertised.host.name";
+    properties.add_notice(root.problems(),
+                          read_properties(properties.text).find(entry)->key_place.offset,
+                          format("connect.properties: {}: all {} workers call themselves {}, so "
+                                 "that none can reach another; without it each has its own name",
+                                 entry, plan.cluster.connect_workers, worker->rest_host));
+  }
 }
 
 void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {

@@ -68,6 +68,10 @@ std::set<std::string> topics_of_sinks(const KafkaPlan& plan) {
 
 void add_offices(const KafkaPlan& plan, FaultTargets& targets) {
   targets.offices.emplace_back("controller");
+  if (plan.cluster.connect_workers > 1) {
+    targets.offices.emplace_back("connect-leader");
+    targets.offices.emplace_back("connect-follower");
+  }
   if (plan.cluster.zookeeper_servers > 1) targets.offices.emplace_back("zk-leader");
   for (const auto& topic : plan.operations.topics)
     add_topic(topic.name, std::max(topic.partitions, 1), targets);
@@ -129,6 +133,10 @@ void add_deeds(const KafkaPlan& plan, FaultTargets& targets) {
   for (const auto& broker : Cluster(plan.cluster).broker_nodes()) {
     targets.deeds.push_back({std::string(stop_broker_action), broker});
     targets.deeds.push_back({"expire-session", broker});
+  }
+  if (plan.cluster.connect_workers > 1) {
+    for (const auto& worker : Cluster(plan.cluster).connect_nodes())
+      targets.deeds.push_back({std::string(stop_worker_action), worker});
   }
   targets.deeds.push_back({"remove-znode", "/controller"});
   targets.deeds.push_back({"impersonate", broker_node(kafka::BrokerId(1))});  // is refused

@@ -19,6 +19,9 @@ class ConfigStore {
   Status start() { return log_.start(); }
   /// Errors: those of TopicLog::read_to_end. Blocks.
   Status refresh(Duration timeout) { return log_.read_to_end(timeout); }
+  void follow() { log_.follow(); }
+  /// How far the topic is read.
+  std::int64_t offset() const { return log_.offset(); }
   const ConfigFold& snapshot() const { return fold_; }
   bool has_unread_writes() const { return log_.has_unread_writes(); }
 

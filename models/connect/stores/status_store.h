@@ -18,6 +18,7 @@ class StatusStore {
 
   Status start() { return log_.start(); }
   Status refresh(Duration timeout) { return log_.read_to_end(timeout); }
+  void follow() { log_.follow(); }
 
   /// Fire and forget. A safe write is skipped where the known status is another worker's of a newer
   /// generation.

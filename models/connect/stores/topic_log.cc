@@ -1,6 +1,7 @@
 #include "models/connect/stores/topic_log.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/format.h"
 
@@ -37,14 +38,13 @@ Status TopicLog::read_to_end(Duration timeout) {
   return status;
 }
 
-Status TopicLog::read_new(Instant deadline) {
+Result<kafka::Consumer> TopicLog::open_consumer(std::vector<kafka::TopicPartition>& partitions) {
   const std::string action = "read " + settings_.topic;
   auto created = kafka::Consumer::create(node_, settings_.consumer);
   if (!created.ok()) return Error{ErrorCode::config, created.error().message};
   kafka::Consumer consumer = std::move(created).value();
   const auto count = consumer.partitions_for(settings_.topic);
   if (!count.ok()) return failure_of(action, count.error());
-  std::vector<kafka::TopicPartition> partitions;
   for (std::int32_t i = 0; i < count.value(); ++i) partitions.push_back({settings_.topic, i});
   if (auto assigned = consumer.assign(partitions); !assigned.ok())
     return failure_of(action, assigned.error());
@@ -54,6 +54,15 @@ Status TopicLog::read_new(Instant deadline) {
                                                : consumer.seek(partition, at->second);
     if (!sought.ok()) return failure_of(action, sought.error());
   }
+  return consumer;
+}
+
+Status TopicLog::read_new(Instant deadline) {
+  const std::string action = "read " + settings_.topic;
+  std::vector<kafka::TopicPartition> partitions;
+  auto opened = open_consumer(partitions);
+  if (!opened.ok()) return opened.error();
+  kafka::Consumer consumer = std::move(opened).value();
   const auto ends = consumer.end_offsets(partitions);
   if (!ends.ok()) return failure_of(action, ends.error());
   for (const auto& [partition, end] : ends.value()) {
@@ -68,6 +77,7 @@ Status TopicLog::read_new(Instant deadline) {
       const auto records = consumer.poll(poll_slice);
       if (!records.ok()) return failure_of(action, records.error());
       for (const auto& record : records.value()) {
+        if (is_followed_ && record.offset < positions_[record.partition]) continue;
         positions_[record.partition] = record.offset + 1;
         reader_(record);
       }
@@ -75,6 +85,37 @@ Status TopicLog::read_new(Instant deadline) {
   }
   consumer.close();
   return {};
+}
+
+void TopicLog::follow() {
+  is_followed_ = true;
+  node_.spawn("reader of " + settings_.topic, [this] {
+    while (!read_for_ever().ok()) node_.sleep_for(poll_slice);
+  });
+}
+
+Status TopicLog::read_for_ever() {
+  std::vector<kafka::TopicPartition> partitions;
+  auto consumer = open_consumer(partitions);
+  if (!consumer.ok()) return consumer.error();
+  std::map<kafka::TopicPartition, kafka::Offset> own;
+  while (true) {
+    const auto records = consumer->poll(1min);
+    if (!records.ok()) return failure_of("read " + settings_.topic, records.error());
+    for (const auto& record : records.value()) {
+      // Where this consumer goes back the log has lost its end, and is read anew; what is merely
+      // behind the position read_to_end() has had.
+      const bool is_anew = std::exchange(own[record.partition], record.offset + 1) > record.offset;
+      if (!is_anew && record.offset < positions_[record.partition]) continue;
+      positions_[record.partition] = record.offset + 1;
+      reader_(record);
+    }
+  }
+}
+
+std::int64_t TopicLog::offset() const {
+  const auto position = positions_.find({settings_.topic, 0});
+  return position == positions_.end() ? 0 : position->second.value();
 }
 
 kafka::SendHandle TopicLog::send(std::string_view key, const std::optional<std::string>& value,

@@ -1,6 +1,6 @@
 // A topic used as a log of keys and values: written by a producer, read from its beginning to its
-// present end. Source: Apache Kafka 3.7.0, KafkaBasedLog. Unlike the original, which reads all the
-// time, it reads when asked: with one worker every record is its own (docs/deviations.md).
+// present end. Source: Apache Kafka 3.7.0, KafkaBasedLog. The original reads all the time; this one
+// only after follow(), for a worker alone has written every record itself.
 #pragma once
 
 #include <functional>
@@ -25,7 +25,7 @@ class TopicLog {
     kafka::Config producer;
     kafka::Config consumer;
   };
-  /// `reader` is told of every record, in order within each Kafka partition, inside read_to_end().
+  /// `reader` is told of every record, in order within each Kafka partition; it must not block.
   TopicLog(sim::Node& node, Settings settings, Reader reader);
 
   /// Creates the producer. Errors: config.
@@ -33,6 +33,10 @@ class TopicLog {
   /// Reads everything that was acknowledged before the call. Blocks; one reader at a time, the
   /// others wait. Errors: timed_out (what was read stays read), connect.
   Status read_to_end(Duration timeout);
+  /// From now on a task of its own reads whatever comes.
+  void follow();
+  /// The offset behind the last record read of partition 0.
+  std::int64_t offset() const;
   /// Appends; the callback is told of the outcome and must not block. A null value is a tombstone.
   kafka::SendHandle send(std::string_view key, const std::optional<std::string>& value,
                          kafka::SendCallback callback = {});
@@ -43,7 +47,10 @@ class TopicLog {
   bool has_unread_writes() const;
 
  private:
+  /// One that is at the positions.
+  Result<kafka::Consumer> open_consumer(std::vector<kafka::TopicPartition>& partitions);
   Status read_new(Instant deadline);
+  Status read_for_ever();
 
   sim::Node& node_;
   Settings settings_;
@@ -52,6 +59,7 @@ class TopicLog {
   std::map<kafka::TopicPartition, kafka::Offset> positions_;  // read up to here
   std::map<kafka::TopicPartition, kafka::Offset> written_;    // acknowledged by write() up to here
   sim::Mutex reading_;
+  bool is_followed_ = false;
 };
 
 }  // namespace logquake::connect

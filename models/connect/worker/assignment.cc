@@ -4,7 +4,8 @@
 
 namespace logquake::connect {
 
-AssignmentPlan plan_assignment(const ConfigFold& fold, const Running& running) {
+AssignmentPlan plan_assignment(const ConfigFold& fold, const Running& running, const Work* own) {
+  const auto is_own = [own](const TaskId& job) { return own == nullptr || own->contains(job); };
   AssignmentPlan plan;
   std::set<std::string> wanted_connectors;
   std::map<TaskId, const Properties*> wanted_tasks;
@@ -25,12 +26,14 @@ AssignmentPlan plan_assignment(const ConfigFold& fold, const Running& running) {
   }
   for (const std::string& name : wanted_connectors) {
     const auto at = running.connectors.find(name);
+    if (!is_own(connector_job(name))) continue;
     if (at == running.connectors.end() || at->second != *fold.connector_config(name))
       plan.start_connectors.push_back(name);
   }
   for (const auto& [id, config] : wanted_tasks) {
     const auto at = running.tasks.find(id);
-    if (at == running.tasks.end() || at->second != *config) plan.start_tasks.push_back(id);
+    if (is_own(id) && (at == running.tasks.end() || at->second != *config))
+      plan.start_tasks.push_back(id);
   }
   return plan;
 }

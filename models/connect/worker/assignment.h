@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "models/connect/group/work.h"
 #include "models/connect/stores/config_fold.h"
 
 namespace logquake::connect {
@@ -30,7 +31,9 @@ struct AssignmentPlan {
   }
 };
 
-/// For a group of one: everything configured is this worker's.
-AssignmentPlan plan_assignment(const ConfigFold& fold, const Running& running);
+/// `own` is what the group has given to this worker; without it everything is its own. What it has
+/// taken away is stopped by then.
+AssignmentPlan plan_assignment(const ConfigFold& fold, const Running& running,
+                               const Work* own = nullptr);
 
 }  // namespace logquake::connect

@@ -7,12 +7,13 @@
 #include "models/connect/facts.h"
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/worker/assignment.h"
+#include "models/connect/worker/forwarding.h"
 #include "models/connect/worker/start_up.h"
 
 namespace logquake::connect {
 namespace {
 
-constexpr int generation = 1;  // of a group of one
+constexpr int lone_generation = 1;
 
 // C-HRD-5: exponential back-off of a connector whose task configurations could not be had or
 // written.
@@ -32,7 +33,7 @@ Herder::Herder(const WorkerEnvironment& environment)
                [this](const ConfigChange& change) { on_config_change(change); }),
       offsets_(environment.node, log_settings(environment, environment.config.offset_topic)),
       statuses_(environment.node, log_settings(environment, environment.config.status_topic)),
-      status_writer_(statuses_, environment.worker_id, generation),
+      status_writer_(statuses_, environment.worker_id, lone_generation),
       connectors_(environment, configs_.snapshot(), status_writer_,
                   [this](const std::string& name) {
                     later(Duration::zero(), [this, name] { reconfigure(name); });
@@ -54,6 +55,11 @@ Status Herder::load() {
   if (auto loaded = load(configs_); !loaded.ok()) return loaded;
   if (auto loaded = load(offsets_); !loaded.ok()) return loaded;
   is_loaded_ = true;
+  if (!environment_.is_one_of_several) return {};
+  statuses_.follow();
+  configs_.follow();
+  group_.emplace(environment_, configs_, work_, [this](const Work& work) { revoke(work); });
+  group_->start();
   return {};
 }
 
@@ -68,12 +74,14 @@ void Herder::later(Duration delay, std::function<void()> request) {
 
 void Herder::tick() {
   sim::Node& node = environment_.node;
+  if (group_) follow_group();
   stage_ = "processing requests";
   while (const auto request = requests_.take_due(node.now())) (*request)();
   if (assignment_is_old_) {
     stage_ = "performing rebalance actions";
     assignment_is_old_ = false;
-    apply_assignment();
+    apply_assignment(!expects_rebalance_);
+    if (expects_rebalance_) group_->request_rejoin();
     return;  // requests may have come meanwhile
   }
   stage_ = "waiting for work";
@@ -83,16 +91,60 @@ void Herder::tick() {
   };
   const auto has_work = [&] { return assignment_is_old_ || until_due() <= Duration::zero(); };
   if (has_work()) return;
-  // The original reads its topics all the time (KafkaBasedLog). Here nobody else writes this one,
-  // so that only what was acknowledged too early comes after a write has been read back.
+  if (group_) {
+    if (!group_->needs_round()) work_.wait(std::min(until_due(), group_->patience()));
+    return;
+  }
+  // Nobody else writes the config topic, so that only what was acknowledged too early comes after a
+  // write has been read back.
   const bool reads_on = configs_.has_unread_writes();
   work_.wait(reads_on ? std::min(until_due(), unread_interval) : until_due());
   if (reads_on && !has_work()) (void)configs_.refresh(read_budget);  // or else tried again
 }
 
+void Herder::follow_group() {
+  stage_ = "ensuring membership in the cluster";
+  if (!group_->ensure_active()) return;
+  // The assignment is for all that has been read.
+  expects_rebalance_ = false;
+  assignment_is_old_ = false;
+  status_writer_.set_generation(group_->generation());
+  stage_ = "starting connectors and tasks after a rebalance";
+  apply_assignment(true);
+}
+
+void Herder::revoke(const Work& work) {
+  std::vector<std::string> connectors;
+  std::vector<TaskId> tasks;
+  for (const TaskId& job : work) {
+    if (is_connector(job)) {
+      connectors.push_back(job.connector);
+    } else {
+      tasks.push_back(job);
+    }
+  }
+  tasks_.stop(tasks);
+  connectors_.stop(connectors);
+}
+
+void Herder::stop_in_order() {
+  Work running;
+  for (const auto& [name, instance] : connectors_.instances()) running.insert(connector_job(name));
+  for (const auto& [id, instance] : tasks_.instances()) running.insert(id);
+  revoke(running);
+  if (group_) group_->leave();
+  environment_.node.exit("Kafka Connect stopped");
+}
+
 void Herder::on_config_change(const ConfigChange& change) {
   assignment_is_old_ = true;
   work_.notify_all();
+  // C-HRD-3: a connector that is only configured anew starts again where it is.
+  const bool comes_or_goes = fold().contains(change.connector)
+                                 ? known_connectors_.insert(change.connector).second
+                                 : known_connectors_.erase(change.connector) > 0;
+  if (group_ && (comes_or_goes || change.kind == ConfigChange::Kind::tasks_committed))
+    expects_rebalance_ = true;
   switch (change.kind) {
     case ConfigChange::Kind::connector_changed: {
       const Properties& config = *fold().connector_config(change.connector);
@@ -128,12 +180,16 @@ void Herder::on_config_change(const ConfigChange& change) {
   }
 }
 
-void Herder::apply_assignment() {
+void Herder::apply_assignment(bool starts) {
   Running running;
   for (const auto& [name, instance] : connectors_.instances())
     running.connectors.emplace(name, instance->config);
   for (const auto& [id, instance] : tasks_.instances()) running.tasks.emplace(id, instance->config);
-  const AssignmentPlan plan = plan_assignment(fold(), running);
+  const Work nothing;
+  const AssignmentPlan plan = plan_assignment(fold(), running,
+                                              !group_  ? nullptr
+                                              : starts ? &group_->work()
+                                                       : &nothing);
   tasks_.stop(plan.stop_tasks);
   connectors_.stop(plan.stop_connectors);
   connectors_.follow_target_states();
@@ -142,7 +198,7 @@ void Herder::apply_assignment() {
   for (const TaskId& id : plan.start_tasks) tasks_.start(id);
   if (plan.empty()) return;
   Assigned fact;
-  fact.generation = generation;
+  fact.generation = group_ ? group_->generation() : lone_generation;
   for (const auto& [name, instance] : connectors_.instances()) fact.connectors.push_back(name);
   for (const auto& [id, instance] : tasks_.instances()) fact.tasks.push_back(to_string(id));
   environment_.node.record(fact);
@@ -156,20 +212,36 @@ void Herder::reconfigure(const std::string& connector) {
       at->second->paused || at->second->stop.raised())
     return;
   const auto instance = at->second;
-  const Status written = write_task_configs(connector, *instance);
-  if (written.ok()) {
-    instance->reconfigure_failures = 0;
+  auto configs = new_task_configs(connector, *instance);
+  if (!configs.ok() || !*configs) return retry_reconfiguration(connector, *instance, !configs.ok());
+  if (!group_ || group_->is_leader())
+    return retry_reconfiguration(connector, *instance,
+                                 !configs_.put_tasks(connector, **configs).ok());
+  // On a task of its own: the leader may be waiting for this worker to join.
+  environment_.node.spawn(
+      "task configs of " + connector,
+      [this, connector, instance, leader = group_->leader(), configs = std::move(**configs)] {
+        retry_reconfiguration(connector, *instance,
+                              !send_task_configs(environment_.node, leader, {connector, configs}));
+      });
+}
+
+void Herder::retry_reconfiguration(const std::string& connector, ConnectorInstance& instance,
+                                   bool has_failed) {
+  if (!has_failed) {
+    instance.reconfigure_failures = 0;
     return;
   }
   Duration backoff = first_reconfigure_backoff;
-  for (int i = 0; i < instance->reconfigure_failures && backoff < longest_reconfigure_backoff; ++i)
+  for (int i = 0; i < instance.reconfigure_failures && backoff < longest_reconfigure_backoff; ++i)
     backoff *= 2;
-  ++instance->reconfigure_failures;
+  ++instance.reconfigure_failures;
   later(std::min(backoff, longest_reconfigure_backoff),
         [this, connector] { reconfigure(connector); });
 }
 
-Status Herder::write_task_configs(const std::string& connector, ConnectorInstance& instance) {
+Result<std::optional<std::vector<Properties>>> Herder::new_task_configs(
+    const std::string& connector, ConnectorInstance& instance) {
   const auto parsed = common_definition(instance.plugin.type).parse(instance.config);
   if (!parsed.ok()) return parsed.error();
   auto made = instance.connector->task_configs(static_cast<int>(parsed->integer("tasks.max")));
@@ -184,7 +256,7 @@ Status Herder::write_task_configs(const std::string& connector, ConnectorInstanc
     const auto* stored = fold().task_config({connector, static_cast<int>(i)});
     same = stored != nullptr && *stored == configs[i];
   }
-  return same ? Status{} : configs_.put_tasks(connector, configs);
+  return same ? std::nullopt : std::optional(std::move(configs));
 }
 
 RestartPlan Herder::plan_restart(const std::string& connector, bool include_tasks,
@@ -201,19 +273,22 @@ void Herder::restart_as_requested(const ConfigChange& change) {
 void Herder::restart(const RestartPlan& plan) { restart(plan, false); }
 
 void Herder::restart(const RestartPlan& plan, bool writes_statuses) {
-  const bool with_connector = plan.connector && fold().contains(plan.name) &&
+  std::vector<TaskId> tasks = plan.tasks;
+  std::erase_if(tasks, [this](const TaskId& id) { return !owns(id); });
+  const bool with_connector = plan.connector && owns(connector_job(plan.name)) &&
+                              fold().contains(plan.name) &&
                               fold().target_state(plan.name) != TargetState::stopped;
   if (with_connector) {
     connectors_.stop({plan.name});
     if (writes_statuses) status_writer_.put_connector(plan.name, RunState::restarting);
   }
-  tasks_.stop(plan.tasks);
-  for (const TaskId& id : plan.tasks) {
+  tasks_.stop(tasks);
+  for (const TaskId& id : tasks) {
     if (writes_statuses && fold().task_config(id) != nullptr)
       status_writer_.put_task(id, RunState::restarting);
   }
   if (with_connector) connectors_.start(plan.name);
-  for (const TaskId& id : plan.tasks) tasks_.start(id);
+  for (const TaskId& id : tasks) tasks_.start(id);
 }
 
 }  // namespace logquake::connect

@@ -1,9 +1,9 @@
 // The herder: makes this worker run what the config topic says, one thing after another.
-// Source: C-HRD-1 to 7; Apache Kafka 3.7.0, DistributedHerder. A group of one: this worker is
-// always the leader and owns everything (docs/deviations.md).
+// Source: C-HRD-1 to 7; Apache Kafka 3.7.0, DistributedHerder.
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,6 +17,7 @@
 #include "models/connect/worker/status_writer.h"
 #include "models/connect/worker/task_runner.h"
 #include "models/connect/worker/worker_environment.h"
+#include "models/connect/worker/worker_group.h"
 #include "sim/schedule/sync.h"
 
 namespace logquake::connect {
@@ -36,6 +37,14 @@ class Herder {
   /// What the herder is at, for requests that time out: "waiting for work" (C-RST-4).
   const std::string& stage() const { return stage_; }
 
+  /// Stops all that runs, leaves the group and ends the process, within a tick (C-GRP-21).
+  void stop_in_order();
+
+  /// Null for a worker that is alone, and so leads and owns everything.
+  const WorkerGroup* group() const { return group_ ? &*group_ : nullptr; }
+  /// Whether a change of the configuration has been read, and its rebalance is yet to come.
+  bool expects_rebalance() const { return expects_rebalance_; }
+
   // For requests, which run within a tick.
   void enter(std::string stage) { stage_ = std::move(stage); }
   ConfigStore& configs() { return configs_; }
@@ -49,9 +58,17 @@ class Herder {
  private:
   void tick();
   void on_config_change(const ConfigChange& change);
-  void apply_assignment();
+  void follow_group();
+  void revoke(const Work& work);
+  bool owns(const TaskId& job) const { return !group_ || group_->work().contains(job); }
+  /// Without `starts` it only stops what is not to run so any more.
+  void apply_assignment(bool starts);
   void reconfigure(const std::string& connector);
-  Status write_task_configs(const std::string& connector, ConnectorInstance& instance);
+  /// Nothing where those that are stored are right.
+  Result<std::optional<std::vector<Properties>>> new_task_configs(const std::string& connector,
+                                                                  ConnectorInstance& instance);
+  void retry_reconfiguration(const std::string& connector, ConnectorInstance& instance,
+                             bool has_failed);
   /// A restart that the config topic asks for: the statuses say so.
   void restart_as_requested(const ConfigChange& change);
   void restart(const RestartPlan& plan, bool writes_statuses);
@@ -65,6 +82,9 @@ class Herder {
   TaskRunner tasks_;
   RequestQueue requests_;
   sim::Signal work_;  // requests_ or assignment_is_old_
+  std::optional<WorkerGroup> group_;
+  std::set<std::string> known_connectors_;
+  bool expects_rebalance_ = false;
   bool assignment_is_old_ = true;
   bool is_loaded_ = false;
   std::string stage_ = "starting";

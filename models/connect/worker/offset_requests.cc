@@ -34,7 +34,7 @@ HttpResponse OffsetRequests::show_group(const std::string& connector) {
                                     "{}: {}",
                                     connector, to_string(cause))});
   };
-  const Properties& config = *herder_.fold().connector_config(connector);
+  const Properties config = *herder_.fold().connector_config(connector);
   const TaskId reader{connector, 0};
   const TaskClients clients{environment_.config, environment_.bootstrap, reader, config};
   auto admin = kafka::Admin::create(environment_.node, clients.admin());

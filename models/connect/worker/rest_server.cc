@@ -1,5 +1,6 @@
 #include "models/connect/worker/rest_server.h"
 
+#include <array>
 #include <memory>
 #include <optional>
 #include <string>
@@ -7,6 +8,7 @@
 
 #include "models/connect/data/json.h"
 #include "models/connect/facts.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/schedule/sync.h"
 
@@ -14,6 +16,17 @@ namespace logquake::connect {
 namespace {
 
 constexpr Duration request_timeout = 90s;  // C-RST-4
+
+/// These read what the worker has at hand, also while it rebalances.
+bool is_answered_at_once(RestCall call) {
+  using enum RestCall;
+  return contains(std::array{root, plugins, list, status, task_status}, call);
+}
+
+bool needs_settled_group(RestCall call) {  // C-RST-3
+  using enum RestCall;
+  return contains(std::array{info, config, tasks, tasks_config, restart, restart_task}, call);
+}
 
 /// The "message" of an error body, for the fact.
 std::string message_of(const HttpResponse& response) {
@@ -49,6 +62,10 @@ void RestServer::serve(sim::Connection connection) {
   for (;;) {
     const auto received = connection.receive(sim::forever);
     if (!received.ok()) return;
+    if (const auto* configs = received->as<TaskConfigsRequest>()) {
+      (void)connection.send(write_task_configs(*configs));  // or else it comes again
+      return;
+    }
     const auto* request = received->as<HttpRequest>();
     if (request == nullptr) return;
     HttpResponse response = answer(*request);
@@ -65,6 +82,37 @@ void RestServer::serve(sim::Connection connection) {
 HttpResponse RestServer::answer(const HttpRequest& http) {
   const auto request = route(http);
   if (!request.ok()) return error_response(request.error());
+  const WorkerGroup* group = herder_.group();
+  if (group == nullptr)
+    return within_tick([this, call = request.value()] { return execute_(call); });
+  if (is_answered_at_once(request->call)) return execute_(request.value());
+  constexpr std::int32_t elsewhere = 307;  // never leaves this function
+  HttpResponse response = within_tick([this, group, call = request.value()] {
+    if (herder_.expects_rebalance() && needs_settled_group(call.call)) {
+      return error_response({ErrorCode::rebalance,
+                             "Cannot complete request momentarily due to stale configuration "
+                             "(typically caused by a concurrent config change)"});
+    }
+    const auto other = responsible_for(call, *group, herder_.fold());
+    return other ? HttpResponse{elsewhere, *other, {}} : execute_(call);
+  });
+  return response.status == elsewhere ? forward(node_, response.location, http) : response;
+}
+
+HttpResponse RestServer::write_task_configs(const TaskConfigsRequest& request) {
+  return within_tick([this, request] {
+    if (!herder_.group()->is_leader())
+      return error_response(
+          {ErrorCode::rebalance, "Only the leader may write task configurations."});
+    if (!herder_.fold().contains(request.connector))
+      return error_response(
+          {ErrorCode::not_found, format("Connector {} not found", request.connector)});
+    const Status written = herder_.configs().put_tasks(request.connector, request.configs);
+    return written.ok() ? HttpResponse{204, {}, {}} : error_response(written.error());
+  });
+}
+
+HttpResponse RestServer::within_tick(std::function<HttpResponse()> work) {
   struct Pending {
     explicit Pending(sim::Node& node) : answered(node, "the answer to a REST request") {}
     sim::Signal answered;
@@ -72,12 +120,11 @@ HttpResponse RestServer::answer(const HttpRequest& http) {
   };
   // Shared: the tick may come to it after we gave up.
   const auto pending = std::make_shared<Pending>(node_);
-  herder_.later(Duration::zero(),
-                [this, pending, request = request.value(), cause = node_.cause()] {
-                  node_.set_cause(cause);
-                  pending->response = execute_(request);
-                  pending->answered.notify_all();
-                });
+  herder_.later(Duration::zero(), [this, pending, work = std::move(work), cause = node_.cause()] {
+    node_.set_cause(cause);
+    pending->response = work();
+    pending->answered.notify_all();
+  });
   if (!pending->answered.wait_until([&pending] { return pending->response.has_value(); },
                                     request_timeout)) {
     return error_response(

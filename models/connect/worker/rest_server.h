@@ -4,6 +4,7 @@
 
 #include <functional>
 
+#include "models/connect/worker/forwarding.h"
 #include "models/connect/worker/herder.h"
 #include "models/connect/worker/rest.h"
 #include "sim/network/connection.h"
@@ -25,6 +26,9 @@ class RestServer {
  private:
   void serve(sim::Connection connection);
   HttpResponse answer(const HttpRequest& http);
+  HttpResponse write_task_configs(const TaskConfigsRequest& request);
+  /// Has the herder do it, and waits for that.
+  HttpResponse within_tick(std::function<HttpResponse()> work);
 
   sim::Node& node_;
   Herder& herder_;

@@ -14,6 +14,8 @@ class StatusWriter {
   StatusWriter(StatusStore& statuses, std::string worker_id, int generation)
       : statuses_(statuses), worker_id_(std::move(worker_id)), generation_(generation) {}
 
+  void set_generation(int generation) { generation_ = generation; }
+
   /// `trace` is that of a failure. None of these blocks.
   void put_connector(const std::string& name, RunState state, const std::string& trace = {}) {
     put(connector_status_key(name), state, trace);

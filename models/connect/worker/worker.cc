@@ -21,7 +21,8 @@ WorkerEnvironment environment_of(sim::Node& node, const WorkerSettings& settings
           .driver = settings.driver,
           .config = std::move(config),
           .bootstrap = std::move(bootstrap),
-          .worker_id = std::move(id)};
+          .worker_id = std::move(id),
+          .is_one_of_several = settings.is_one_of_several};
 }
 
 }  // namespace
@@ -54,6 +55,10 @@ Error Worker::run() {
   herder_.run();
 }
 
+void Worker::stop_in_order() {
+  herder_.later(Duration::zero(), [this] { herder_.stop_in_order(); });
+}
+
 void run_connect_worker(sim::Node& node, const WorkerSettings& settings) {
   const auto fail = [&node](std::string reason) {
     WorkerFailed fact;
@@ -79,6 +84,10 @@ void run_connect_worker(sim::Node& node, const WorkerSettings& settings) {
   // On the heap: the stacks of tasks are small.
   const auto worker =
       std::make_unique<Worker>(node, settings, std::move(config).value(), std::move(bootstrap));
+  // The switch goes with the worker, however that ends.
+  const auto release = [](std::function<void()>* held) { *held = nullptr; };
+  const std::unique_ptr<std::function<void()>, decltype(release)> stop(settings.stop_switch.get());
+  if (stop) *stop = [&worker] { worker->stop_in_order(); };
   const Error error = worker->run();
   fail(to_string(error));
 }

@@ -1,6 +1,5 @@
 // A Connect worker in distributed mode: the process. Source: C-WRK, C-HRD, C-TSK; Apache
-// Kafka 3.7.0, ConnectDistributed. A group of one: a second worker is refused by the scenario
-// (docs/deviations.md).
+// Kafka 3.7.0, ConnectDistributed.
 #pragma once
 
 #include <vector>
@@ -27,6 +26,8 @@ class Worker {
   /// Creates internal topics, reads them, then works for ever. Returns only with what went wrong at
   /// start.
   Error run();
+  /// Does not block: the herder ends the process when it comes to it.
+  void stop_in_order();
 
  private:
   Status start();

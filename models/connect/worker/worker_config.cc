@@ -7,6 +7,7 @@
 
 #include "models/connect/data/converter.h"
 #include "models/connect/worker/worker_config_table.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_binder.h"
 #include "sim/base/setting_values.h"
@@ -194,6 +195,14 @@ Result<WorkerConfig> WorkerConfig::from(std::string_view properties_text) {
   io("offset.flush.interval.ms", worker.offset_flush_interval);
   io("offset.flush.timeout.ms", worker.offset_flush_timeout);
   io("task.shutdown.graceful.timeout.ms", worker.graceful_shutdown_timeout);
+  io("session.timeout.ms", worker.session_timeout);
+  io("heartbeat.interval.ms", worker.heartbeat_interval);
+  io("rebalance.timeout.ms", worker.rebalance_timeout);
+  io("worker.sync.timeout.ms", worker.sync_timeout);
+  io("scheduled.rebalance.max.delay.ms", worker.longest_rebalance_delay);
+  std::string protocol;
+  io("connect.protocol", protocol);
+  worker.is_eager = lower_case(protocol) == "eager";
   io("rest.advertised.host.name", worker.rest_host);
   if (const auto* listeners = text.find("listeners"); listeners != nullptr)
     worker.rest_port = port_of(listeners->value).value_or(worker.rest_port);

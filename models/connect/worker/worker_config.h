@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,6 +42,13 @@ struct WorkerConfig {
   std::uint16_t rest_port = 8083;
   std::string rest_host;                      // advertised; empty: the node's name
   std::vector<std::string> unknown_settings;  // the real worker only warns of them
+  // Of its group.
+  bool is_eager = false;  // connect.protocol
+  Duration session_timeout = 10s;
+  Duration heartbeat_interval = 3s;
+  Duration rebalance_timeout = 60s;
+  Duration sync_timeout = 3s;
+  Duration longest_rebalance_delay = 5min;  // scheduled.rebalance.max.delay.ms
 
   /// Errors: config, in ConfigDef's words. What is wrong under "producer." and the like is found by
   /// the tasks that need it, and by check_worker_settings().
@@ -65,6 +73,10 @@ struct WorkerSettings {
   std::function<logquake::Result<std::vector<sim::Address>>(std::string_view host_and_port)>
       resolve_cluster;
   DriverSettings driver;
+  /// A worker that is known to be alone joins no group (docs/deviations.md).
+  bool is_one_of_several = false;
+  /// While the worker runs, it keeps here what stops it in order, as SIGTERM does. May be null.
+  std::shared_ptr<std::function<void()>> stop_switch{};
 };
 
 /// Everything that is to be said about a connect-distributed.properties: all problems and notices,

@@ -19,6 +19,7 @@ struct WorkerEnvironment {
   std::vector<sim::Address> bootstrap;  // the brokers
   std::string worker_id;                // "connect-1:8083"
   std::string kafka_cluster_id{};       // empty until the worker has found its brokers
+  bool is_one_of_several = false;
 };
 
 }  // namespace logquake::connect

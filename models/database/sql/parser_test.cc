@@ -61,7 +61,7 @@ TEST(Parser, RefusesWhatItLeavesOut) {
   for (const std::string_view sql :
        {"select 1 union select 2 intersect select 3", "alter table t order by c",
         "create table t(v int as (1))", "lock tables t as u write", "flush hosts",
-        "create table t(y year)", "create table t(b bit(1))",
+        "create table t(y year(2))", "create table t(u uuid)",
         "create trigger t before insert on t for each row set @a = 1", "select 1 & 2",
         "create table t(id int) engine=MyISAM", "with x as (select 1) select 1", "kill user root",
         "kill query id 5", "show processlist"}) {

@@ -287,11 +287,14 @@ class OneRun {
     for (const auto& each : world_->hopeless()) {
       const auto explains = [&each](const Pending& one) { return one.line == each.pending; };
       if (std::erase_if(unexplained, explains) == 0) continue;
-      findings.anomaly(each.clause, format("{}: {}", each.pending, each.why));
+      if (each.is_only_late) {
+        findings.unknown(format("{}: {}", each.pending, each.why));
+      } else {
+        findings.anomaly(each.clause, format("{}: {}", each.pending, each.why));
+      }
     }
     violated_ = violated_ || !findings.violations().empty();
-    if (!findings.anomalies().empty() || !findings.violations().empty())
-      own_findings_.push_back(std::move(findings));
+    if (unexplained.size() < pending_.size()) own_findings_.push_back(std::move(findings));
     return unexplained;
   }
 

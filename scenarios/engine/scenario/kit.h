@@ -111,9 +111,10 @@ struct Pending {
 
 /// Something pending that, by the system's own rules, can never happen any more.
 struct Hopeless {
-  std::string pending;  // the line of a Pending that it explains
-  std::string clause;   // the rule
-  std::string why;      // "broker-2, alone in sync, is gone"
+  std::string pending;        // the line of a Pending that it explains
+  std::string clause;         // the rule
+  std::string why;            // "broker-2, alone in sync, is gone"
+  bool is_only_late = false;  // it would come after the time to converge: the run proves nothing
 };
 
 /// What of a kit's keys can be made smaller without changing what a scenario is about: for the

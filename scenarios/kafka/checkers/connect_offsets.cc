@@ -20,17 +20,17 @@ class SourceOffsetsAreCovered : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* started = event.as<connect::TaskStarted>()) {
       // A new life of the task reads again from the stored offset.
-      std::erase_if(reads_,
+      std::erase_if(reads_[event.node],
                     [&](const auto& entry) { return entry.first.first == started->connector; });
     } else if (const auto* read = event.as<connect::RecordRead>()) {
       // Who reads a record again, a cancelled task for one, does not take it out of Kafka.
       const Source source{read->connector, read->source_partition};
-      reads_[source].push_back({read->source_offset, read->value,
-                                stored_[source].contains({read->source_offset, read->value}),
-                                event.id});
+      reads_[event.node][source].push_back(
+          {read->source_offset, read->value,
+           stored_[source].contains({read->source_offset, read->value}), event.id});
     } else if (const auto* produced = event.as<connect::RecordProduced>()) {
       const Source source{produced->connector, produced->source_partition};
-      auto& reads = reads_[source];
+      auto& reads = reads_[event.node][source];
       const auto record = std::find_if(reads.begin(), reads.end(), [&](const Read& each) {
         return !each.is_acknowledged && each.offset == produced->source_offset;
       });
@@ -43,12 +43,12 @@ class SourceOffsetsAreCovered : public Checker {
       }
     } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>()) {
       // Whether it may is for no-silent-drop to say.
-      for (Read& each : reads_[{skipped->connector, skipped->source_partition}]) {
+      for (Read& each : reads_[event.node][{skipped->connector, skipped->source_partition}]) {
         each.is_acknowledged = each.is_acknowledged || (each.offset == skipped->source_offset &&
                                                         each.value == skipped->value);
       }
     } else if (const auto* committed = event.as<connect::SourceOffsetsCommitted>()) {
-      commit(*committed, findings);
+      commit(*committed, event.node, findings);
     }
   }
   void at_end(const Ending&, Findings& findings) override {
@@ -65,9 +65,9 @@ class SourceOffsetsAreCovered : public Checker {
     sim::EventId fact;
   };
 
-  void commit(const connect::SourceOffsetsCommitted& fact, Findings& findings) {
+  void commit(const connect::SourceOffsetsCommitted& fact, sim::NodeId worker, Findings& findings) {
     ++commits_;
-    auto& reads = reads_[{fact.connector, fact.source_partition}];
+    auto& reads = reads_[worker][{fact.connector, fact.source_partition}];
     // Of rows with one offset, those of one instant (C-JSO-55) or of a table that is read whole, the
     // first one alone is covered: whoever begins there reads the others again.
     const auto covered = std::find_if(reads.begin(), reads.end(), [&](const Read& read) {
@@ -88,7 +88,7 @@ class SourceOffsetsAreCovered : public Checker {
     reads.erase(reads.begin(), end);
   }
 
-  std::map<Source, std::deque<Read>> reads_;
+  std::map<sim::NodeId, std::map<Source, std::deque<Read>>> reads_;         // by worker
   std::map<Source, std::set<std::pair<std::string, std::string>>> stored_;  // offsets and values
   std::int64_t commits_ = 0;
 };

@@ -1,0 +1,42 @@
+// Which of several Connect workers holds and runs what, by their facts. Source: C-INV-31, 40.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "models/connect/group_facts.h"
+#include "sim/trace/fact.h"
+
+namespace logquake::scenario {
+
+class WorkerShares {
+ public:
+  /// Of one life of its process.
+  struct Worker {
+    std::optional<connect::GroupJoined> joined;  // nothing while it is in no group
+    Instant joined_at{};
+    std::map<std::string, sim::EventId> running;  // tasks, and the facts of their starts
+    std::map<std::string, std::int32_t> tasks;    // how many each connector has, as it has read
+  };
+
+  void on_fact(const sim::TraceEvent& event);
+  const std::map<std::string, Worker, std::less<>>& workers() const { return workers_; }
+
+  /// How the work is not yet shared as it must be in the end among that many workers.
+  std::vector<std::string> unsettled(std::size_t workers) const;
+  /// When the delay for lost work ends, if there is one.
+  std::optional<Instant> delay_ends() const;
+  /// The node of the last generation's leader; empty before the first.
+  const std::string& leader() const { return leader_; }
+
+ private:
+  void on_fact_of_task(Worker& worker, const sim::TraceEvent& event);
+
+  std::map<std::string, Worker, std::less<>> workers_;  // by node
+  std::string leader_;
+};
+
+}  // namespace logquake::scenario
