@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/broker/controller/control_plane.h"
+#include "models/broker/controller/zookeeper_schema.h"
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
@@ -34,6 +35,7 @@ std::optional<kafka::BrokerId> broker_of_node(std::string_view node) {
 }
 
 void ClusterView::on_fact(const sim::TraceEvent& event) {
+  if (const auto* changed = event.as<zookeeper::ZnodeChanged>()) note_stored_state(*changed);
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];
     partition.high_watermark = std::max(partition.high_watermark, advanced->offset);
@@ -78,6 +80,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* controller = event.as<kafka::ControllerElected>()) {
     controller_ = controller->broker;
     in_office_.insert(controller->broker);
+    take_untold_elections();
     // The one before may have died between the last write of a move and telling of it.
     for (auto& [name, move] : assigned_) move.is_moving = move.is_moving && !move.has_arrived;
   } else if (const auto* resigned = event.as<kafka::ControllerResigned>()) {
@@ -110,6 +113,35 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   std::erase_if(partitions_, is_doomed);
   std::erase_if(assigned_, is_doomed);
   std::erase_if(losses_, is_doomed);
+  std::erase_if(stored_, is_doomed);
+}
+
+void ClusterView::note_stored_state(const zookeeper::ZnodeChanged& changed) {
+  constexpr std::string_view before = "/brokers/topics/";
+  constexpr std::string_view between = "/partitions/";
+  std::string_view path = changed.path;
+  // Each member of an ensemble tells of it, some much later.
+  if (changed.zxid <= stored_up_to_ || !path.starts_with(before) || !path.ends_with("/state"))
+    return;
+  stored_up_to_ = changed.zxid;
+  path = path.substr(before.size(), path.rfind('/') - before.size());
+  const auto middle = path.rfind(between);
+  if (middle != std::string_view::npos)
+    stored_[format("{}-{}", path.substr(0, middle), path.substr(middle + between.size()))] =
+        changed.data;
+}
+
+// The controller before may have died between its write and telling of it.
+void ClusterView::take_untold_elections() {
+  for (const auto& [name, data] : std::exchange(stored_, {})) {
+    const auto state = kafka::znode::read_state(data);
+    const auto known = partitions_.find(name);
+    if (!state || known == partitions_.end() || state->leader_epoch <= known->second.epoch)
+      continue;
+    known->second.leader = state->leader;
+    known->second.epoch = state->leader_epoch;
+    known->second.isr = state->isr;
+  }
 }
 
 // A leader may hear of its change when the controller has gone on to the next epoch.

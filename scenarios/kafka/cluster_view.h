@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "models/broker/facts.h"
+#include "models/quorum/facts.h"
 #include "scenarios/kafka/checkers/doomed_topics.h"
 #include "scenarios/kafka/unheard_settings.h"
 #include "sim/trace/fact.h"
@@ -89,6 +90,8 @@ class ClusterView {
 
   void note_isr(const std::string& partition, kafka::LeaderEpoch epoch,
                 const std::vector<kafka::BrokerId>& isr);
+  void note_stored_state(const zookeeper::ZnodeChanged& changed);
+  void take_untold_elections();
   void on_client_fact(const sim::TraceEvent& event);
   bool on_administration(const sim::TraceEvent& event);
   bool is_under_way(const std::string& partition, const std::set<kafka::BrokerId>& gone) const;
@@ -106,6 +109,9 @@ class ClusterView {
     bool has_arrived = false;  // all but the last write is done
   };
   std::map<std::string, Assigned> assigned_;
+  std::map<std::string, std::string>
+      stored_;  // states in ZooKeeper, since the last controller came
+  zookeeper::Zxid stored_up_to_{};
   UnheardSettings settings_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> delivered_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> read_before_loss_;

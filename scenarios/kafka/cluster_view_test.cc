@@ -273,5 +273,18 @@ TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
   EXPECT_TRUE(f.view.unheard_settings().empty());
 }
 
+TEST(ClusterView, KnowsOfAnElectionWhoseControllerDiedBeforeItCouldTell) {
+  Fixture cluster;
+  cluster.elect(0, {one, two});
+  cluster.simulation.record(zookeeper::ZnodeChanged{
+      .path = "/brokers/topics/t/partitions/0/state",
+      .zxid = zookeeper::Zxid(9),
+      .data = R"({"controller_epoch":1,"leader":-1,"version":1,"leader_epoch":1,"isr":[1]})"});
+
+  cluster.simulation.record(kafka::ControllerElected{.broker = two, .epoch = ControllerEpoch{2}});
+
+  EXPECT_TRUE(cluster.view.orphaned_by({one}).contains("t-0"));
+}
+
 }  // namespace
 }  // namespace logquake::scenario

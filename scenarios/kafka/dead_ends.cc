@@ -8,6 +8,7 @@
 #include "models/client/config.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/held_groups.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -213,7 +214,26 @@ class DeadEnds : PlatformAtEnd {
     for (const auto& [partition, state] : view.partitions()) {
       if (is_compacted_from(partition, state.high_watermark - 1))
         found_.push_back({std::string(unfinished_final_read), "K-INV-21", why(partition)});
+      if (unsettled_.contains(partition) && only_lack_compacted_end(partition, state))
+        found_.push_back({unsettled_.at(partition), "K-INV-21", why(partition)});
     }
+  }
+  /// Nor does a follower get there that a restart has put back to its last record.
+  bool only_lack_compacted_end(const std::string& partition,
+                               const ClusterView::Partition& state) const {
+    const auto logged = logs.partitions().find(partition);
+    if (logged == logs.partitions().end()) return false;
+    std::int64_t held_up = 0;
+    std::int64_t absent = 0;
+    for (const auto& [broker, log] : logged->second.replicas) {
+      if (contains(state.isr, broker)) continue;
+      if (gone.contains(broker)) {
+        ++absent;
+      } else if (is_compacted_from(partition, log.end)) {
+        ++held_up;
+      }
+    }
+    return held_up > 0 && std::ssize(state.isr) + held_up + absent >= state.replicas;
   }
   bool is_compacted_from(const std::string& partition, kafka::Offset offset) const {
     const auto* log = logs.find(partition, view.partitions().at(partition).leader);

@@ -55,6 +55,8 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
     epochs.erase(std::next(batch), epochs.upper_bound(last));
   } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
     if (delivered->partition.topic == topic_) skipped_.deliver(*delivered, *history_);
+  } else if (const auto* placed = event.as<kafka::client::PositionSet>()) {
+    if (placed->partition.topic == topic_) skipped_.place(*placed, *history_);
   } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
     note_put(*put);
   } else if (const auto* unsent = event.as<connect::SourceRecordSkipped>()) {

@@ -6,13 +6,7 @@ void SkippedRecords::deliver(const kafka::client::RecordDelivered& fact,
                              const CleanHistory& history) {
   if (!fact.group.starts_with("connect-")) return;
   const auto name = to_string(fact.partition);
-  // No new epoch tells the consumer of a tear: if the log has grown to its position, it goes on.
-  if (const auto tear = history.tear(name); tear.excuse && partitions_[name].torn != tear.excuse) {
-    auto& partition = partitions_[name];
-    partition.torn = tear.excuse;
-    for (auto offset = tear.from; offset < std::min(fact.offset, reached_[name]); ++offset)
-      partition.stale.insert_or_assign(offset, *tear.excuse);
-  }
+  go_on_at(name, fact.offset, history);
   reached_[name] = fact.offset + 1;
   if (const auto* lost = history.excuse(name, fact.offset, fact.leader_epoch)) {
     partitions_[name].stale.insert_or_assign(fact.offset, *lost);
@@ -20,6 +14,24 @@ void SkippedRecords::deliver(const kafka::client::RecordDelivered& fact,
     partition->second.stale.erase(fact.offset);
     partition->second.fresh = fact.offset;
   }
+}
+
+void SkippedRecords::place(const kafka::client::PositionSet& fact, const CleanHistory& history) {
+  if (!fact.group.starts_with("connect-") || fact.why != "truncation") return;
+  const auto name = to_string(fact.partition);
+  go_on_at(name, fact.offset, history);
+  partitions_[name].fresh = fact.offset - 1;
+}
+
+// No new epoch tells the consumer of a tear: if the log has grown to its position, it goes on.
+void SkippedRecords::go_on_at(const std::string& name, kafka::Offset position,
+                              const CleanHistory& history) {
+  const auto tear = history.tear(name);
+  if (!tear.excuse || partitions_[name].torn == tear.excuse) return;
+  auto& partition = partitions_[name];
+  partition.torn = tear.excuse;
+  for (auto offset = tear.from; offset < std::min(position, reached_[name]); ++offset)
+    partition.stale.insert_or_assign(offset, *tear.excuse);
 }
 
 std::optional<CleanHistory::Excuse> SkippedRecords::excuse(const std::string& partition,

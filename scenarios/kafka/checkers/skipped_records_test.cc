@@ -22,6 +22,13 @@ class Reading {
     fact.leader_epoch = kafka::LeaderEpoch(epoch);
     skipped_.deliver(fact, *history_);
   }
+  void place(int offset, const std::string& why) {
+    skipped_.place({.group = "connect-sink",
+                    .partition = {"t", 0},
+                    .offset = kafka::Offset(offset),
+                    .why = why},
+                   *history_);
+  }
   void lead(int epoch) {
     simulation_.record(kafka::BecameLeader{
         .partition = "t-0", .leader = broker_, .epoch = kafka::LeaderEpoch(epoch)});
@@ -70,6 +77,20 @@ TEST(SkippedRecords, AreThoseThatALeaderWritesAnewInItsOwnEpoch) {  // K-REP-37
 
   EXPECT_TRUE(is_excused(1));
   EXPECT_FALSE(is_excused(2)) << "validation must take it back there";
+}
+
+TEST(SkippedRecords, AreThoseBeforeTheEndOfAShorterLogAtWhichTheSinkIsPut) {  // K-REP-37
+  Reading sink(2);
+  sink.lead(1);
+  sink.deliver(2, 0);
+  sink.lose_the_log();
+  sink.lead(1);
+
+  sink.place(3, "committed");
+  EXPECT_FALSE(sink.is_excused(0)) << "it may notice yet";
+  sink.place(2, "truncation");
+  EXPECT_TRUE(sink.is_excused(1));
+  EXPECT_FALSE(sink.is_excused(2));
 }
 
 }  // namespace
