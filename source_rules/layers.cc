@@ -73,8 +73,12 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/connect/transforms", "models/connect/data sim/base"},
     {"models/connect/jdbc",
      "models/connect models/connect/api models/connect/data models/database/* sim sim/base"},
+    {"models/connect/cdc",
+     "models/connect models/connect/api models/connect/data models/connect/stores "
+     "models/connect/transforms models/client models/database/* sim sim/base"},
     {"models/connect/plugins",
-     "models/connect models/connect/jdbc models/connect/transforms models/connect/api "
+     "models/connect models/connect/cdc models/connect/jdbc models/connect/transforms "
+     "models/connect/api "
      "models/connect/data models/client sim "
      "sim/base"},
     {"models/connect/stores",

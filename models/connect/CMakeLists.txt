@@ -2,6 +2,18 @@ add_library(logquake_connect
   facts.cc
   group_facts.cc
   api/connector_plugin.cc
+  cdc/binlog_stream.cc
+  cdc/capture.cc
+  cdc/cdc_offset.cc
+  cdc/cdc_plugins.cc
+  cdc/cdc_settings.cc
+  cdc/cdc_task.cc
+  cdc/cdc_types.cc
+  cdc/change_events.cc
+  cdc/schema_history.cc
+  cdc/snapshot.cc
+  cdc/table_changes.cc
+  cdc/table_structures.cc
   data/civil_time.cc
   data/config_definition.cc
   data/converter.cc
@@ -51,6 +63,7 @@ add_library(logquake_connect
   transforms/date_pattern.cc
   transforms/field_transforms.cc
   transforms/header_transforms.cc
+  transforms/new_record_state.cc
   transforms/predicates.cc
   transforms/routers.cc
   transforms/structures.cc
@@ -94,6 +107,7 @@ target_link_libraries(logquake_connect
 
 logquake_test(connect
   SOURCES
+    cdc/cdc_task_test.cc
     data/json_converter_test.cc
     data/json_test.cc
     data/number_converter_test.cc

@@ -106,7 +106,21 @@ inline constexpr sim::Defect forget_rebalance_delay{
     .breaks = "C-GRP-16, C-INV-31",
     .needs = "a worker dies that has tasks and does not lead"};
 
-inline constexpr std::array<sim::Defect, 12> connect_defects{commit_offset_before_send,
+inline constexpr sim::Defect position_after_snapshot{
+    .name = "cdc.position-after-snapshot",
+    .about = "A log-based connector asks for the log's position only when it has read the rows.",
+    .source = "logquake",
+    .breaks = "C-DBZ-31, C-INV-64",
+    .needs = "a row changes while the snapshot is read"};
+
+inline constexpr sim::Defect skip_rest_of_transaction{
+    .name = "cdc.skip-rest-of-transaction",
+    .about = "A log-based connector that goes on within a transaction begins with the next one.",
+    .source = "logquake",
+    .breaks = "C-DBZ-20, C-INV-15",
+    .needs = "the task ends when Kafka has only a part of a transaction's rows"};
+
+inline constexpr std::array<sim::Defect, 14> connect_defects{commit_offset_before_send,
                                                              offset_commit_waits_for_all_in_flight,
                                                              commit_sink_offsets_before_put,
                                                              keep_insert_after_delete,
@@ -117,6 +131,8 @@ inline constexpr std::array<sim::Defect, 12> connect_defects{commit_offset_befor
                                                              commit_before_dead_letters,
                                                              keep_work_without_coordinator,
                                                              ignore_revocations,
-                                                             forget_rebalance_delay};
+                                                             forget_rebalance_delay,
+                                                             position_after_snapshot,
+                                                             skip_rest_of_transaction};
 
 }  // namespace logquake::connect

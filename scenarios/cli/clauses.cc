@@ -142,6 +142,8 @@ constexpr std::array all_clauses{
     Clause{"K-RET-1", "Old segments go as retention.ms and retention.bytes say."},
     // ---- Connect and databases ----
     Clause{"C-CFG-6", "A connector's tasks start when the settings of all of them are stored."},
+    Clause{"C-CNV-7",
+           "For a NULL the JSON converter writes and reads the field's default, where it has one."},
     Clause{"C-DB-15", "After a crash a table never has an id again that a committed row had."},
     Clause{"C-DB-61", "innodb_flush_log_at_trx_commit says when a commit is on the disk."},
     Clause{"C-DB-62",
@@ -151,11 +153,19 @@ constexpr std::array all_clauses{
     Clause{
         "C-DB-91",
         "A client that loses its power leaves its session and its locks until somebody ends it."},
+    Clause{"C-DBZ-54", "A log-based connector cannot get back what is gone from the binary log."},
     Clause{"C-DBZ-59", "Cascades, and changes under sql_log_bin=0, are not in the binary log."},
+    Clause{"C-DBZ-93",
+           "A deletion, its tombstone and a new key share one offset: a crash between them loses "
+           "the rest."},
     Clause{"C-ERR-2", "With errors.tolerance=all a connector goes on without a record that fails."},
     Clause{"C-ERR-5",
            "Commits wait only for the dead letters that a sink's own code has reported."},
     Clause{"C-INV-12", "Every row that a source connector could read reaches the target."},
+    Clause{"C-INV-15",
+           "Every row change in the binary log reaches Kafka at least once; after a crash not "
+           "always in order."},
+    Clause{"C-INV-17", "A row that is deleted between two snapshots may stay in the topic."},
     Clause{"C-INV-18", "No row arrives that the source never had."},
     Clause{"C-INV-20", "No stored source offset runs ahead of what Kafka has acknowledged."},
     Clause{"C-INV-21", "No sink commits an offset before its database has the rows."},
@@ -171,6 +181,9 @@ constexpr std::array all_clauses{
     Clause{"C-INV-63",
            "At the end the target has the rows of the source, as far as the connector's mode sees "
            "them."},
+    Clause{"C-INV-64",
+           "A table that follows a binary log by upserts and deletes is equal to its source in the "
+           "end."},
     Clause{"C-INV-65",
            "A connector leaves a record out only as its settings say, and with its dead letter."},
     Clause{"C-INV-80", "What a database has committed follows from what it had before."},
@@ -194,6 +207,8 @@ constexpr std::array all_clauses{
     Clause{
         "C-JSO-85",
         "With several partitions and no keys two versions of a row may arrive in the wrong order."},
+    Clause{"C-SMT-4",
+           "ExtractNewRecordState drops deletions and tombstones, unless it is told otherwise."},
     Clause{"C-SNK-8", "A record that a sink's transformation drops counts as consumed."},
     Clause{"C-SRC-4", "A worker stores regularly how far its sources have come."},
     Clause{"C-SRC-6", "A record that a source's transformation drops never gets to Kafka."},

@@ -5,7 +5,9 @@ add_library(logquake_kafka_scenarios
   ailing_brokers.cc
   checkers/acked_records_survive.cc
   checkers/answers_in_time.cc
+  checkers/captured_changes.cc
   checkers/carried_value.cc
+  checkers/changes_are_captured.cc
   checkers/clean_history.cc
   checkers/committed_offsets_exist.cc
   checkers/connect_offsets.cc
@@ -48,6 +50,8 @@ add_library(logquake_kafka_scenarios
   checkers/skipped_records.cc
   checkers/stuck_followers.cc
   checkers/table_is_fold.cc
+  checkers/table_is_mirrored.cc
+  checkers/table_rows.cc
   checkers/tables_equal_log.cc
   checkers/tasks_run_once.cc
   checkers/transactions_survive.cc
@@ -75,6 +79,7 @@ add_library(logquake_kafka_scenarios
   kafka_world.cc
   key_choices.cc
   load_rehearsal.cc
+  mirror_reader.cc
   operator.cc
   placed_connector.cc
   planned_sinks.cc
@@ -133,6 +138,7 @@ logquake_test(kafka_defects
   SOURCES
     broker_defects_test.cc
     control_defects_test.cc
+    mirrors_test.cc
     pipeline_defects_test.cc
     replication_defects_test.cc
   LIBRARIES logquake::kafka_scenarios

@@ -261,6 +261,15 @@ CheckerFactory rows_follow_their_versions();
 /// (C-DB-62), sql_log_bin=0 (C-DBZ-59), a damaged disk.
 CheckerFactory tables_equal_their_log();
 
+struct PlannedCapture;
+struct Mirror;
+/// C-INV-15: every row change that a binary log has of a captured table, behind the snapshot's
+/// position, reaches Kafka at least once.
+CheckerFactory changes_are_captured(std::vector<PlannedCapture> captures);
+/// C-INV-64: in the end the copy has the rows of its source, key by key; each difference has a clause
+/// that allows it.
+CheckerFactory table_is_mirrored(Mirror mirror);
+
 /// C-INV-40: one of several Connect workers that has joined runs no task that it was not given, and
 /// none from before it lost its coordinator. That all is given out in the end the world awaits.
 CheckerFactory tasks_run_once();

@@ -4,6 +4,7 @@
 #include "models/broker/follower_facts.h"
 #include "models/broker/leader_facts.h"
 #include "models/client/facts.h"
+#include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/facts.h"
 #include "models/connect/group_facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
@@ -24,7 +25,7 @@ std::vector<sim::FactShape> kafka_facts() {
   auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
                               kafka::LeaderFacts, kafka::ReplicationFacts, kafka::StorageFacts,
                               kafka::TopicFacts, kafka::client::ClientFacts, connect::ConnectFacts,
-                              connect::WorkerGroupFacts, connect::JdbcFacts,
+                              connect::WorkerGroupFacts, connect::JdbcFacts, connect::CdcFacts,
                               database::DatabaseFacts, WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))

@@ -11,6 +11,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/kafka_keys.h"
 #include "scenarios/kafka/key_choices.h"
+#include "scenarios/kafka/mirror_reader.h"
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/row_route_reader.h"
 #include "sim/base/format.h"
@@ -26,6 +27,7 @@ enum class Watches : std::uint8_t {
   databases,
   binary_logs,
   connect,
+  captures,
   workers
 };
 
@@ -134,6 +136,7 @@ std::vector<KeyChoice> route_keys() {
           text_key("to", needed_key, "where they must arrive, `database.table`"),
           text_key("key", RowRoute{}.key, "the column by which rows are known at both ends")};
 }
+std::vector<KeyChoice> mirror_keys() { return {route_keys()[0], route_keys()[1]}; }
 CheckerFactory read_rows_converge(TableReader& parameters, KafkaPlan& plan) {
   plan.routes.push_back(read_row_route(parameters, plan));
   return rows_converge(plan.routes.back());
@@ -224,6 +227,9 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {"failures-are-explained",
      "C-TSK-1, C-INV-62: a connector that has FAILED is told, and works again in the end",
      Watches::connect, plain<failures_are_explained>},
+    {"changes-are-captured",
+     "C-INV-15: every row change in a binary log reaches Kafka at least once", Watches::captures,
+     [](const KafkaPlan& plan) { return changes_are_captured(captures_of(plan)); }},
     {"tasks-run-once",
      "C-INV-40: of several workers each runs its own tasks, and none without its group",
      Watches::workers, plain<tasks_run_once>},
@@ -282,6 +288,15 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
            plan.folded_topics.push_back(parameters.required_text("topic"));
            return table_is_fold(plan.folded_topics.back(), parameters.required_text("table"));
          }},
+    {.name = "table-is-mirrored",
+     .about = "C-INV-64: a log-based connector and an upserting sink keep a table equal to another",
+     .keys = mirror_keys,
+     .read =
+         [](TableReader& parameters, KafkaPlan& plan) {
+           auto mirror = read_mirror(parameters, plan);
+           plan.folded_topics.push_back(mirror.topic);
+           return table_is_mirrored(std::move(mirror));
+         }},
     {.name = "ids-are-new",
      .about = "C-DB-15: a table never has an id again that an earlier row had",
      .keys = table_key,
@@ -294,7 +309,8 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
      .read = read_rows_converge},
 });
 
-bool is_there(Watches part, const ClusterSettings& cluster) {
+bool is_there(Watches part, const KafkaPlan& plan) {
+  const ClusterSettings& cluster = plan.cluster;
   switch (part) {
     case Watches::what_is_asked:
       return false;
@@ -308,6 +324,8 @@ bool is_there(Watches part, const ClusterSettings& cluster) {
       });
     case Watches::connect:
       return cluster.connect_workers > 0;
+    case Watches::captures:
+      return !captures_of(plan).empty();
     case Watches::workers:
       return cluster.connect_workers > 1;
   }
@@ -328,7 +346,7 @@ std::vector<Choice> kafka_checkers() {
 std::vector<CheckerFactory> standing_checkers(const KafkaPlan& plan) {
   std::vector<CheckerFactory> factories;
   for (const auto& row : checker_table) {
-    if (is_there(row.watches, plan.cluster)) factories.push_back(row.make(plan));
+    if (is_there(row.watches, plan)) factories.push_back(row.make(plan));
   }
   return factories;
 }
@@ -338,7 +356,7 @@ std::optional<CheckerFactory> read_checker(const std::string& name, TableReader&
   const auto* row = std::find_if(checker_table.begin(), checker_table.end(),
                                  [&name](const CheckerRow& each) { return each.name == name; });
   if (row != checker_table.end() && row->read != nullptr) return row->read(parameters, plan);
-  if (row != checker_table.end() && is_there(row->watches, plan.cluster)) return row->make(plan);
+  if (row != checker_table.end() && is_there(row->watches, plan)) return row->make(plan);
   parameters.fail("checker", format("\"{}\" has nothing to watch: expected a [cluster], a "
                                     "[[database]] or [connect] that it is about",
                                     name));

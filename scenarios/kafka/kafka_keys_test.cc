@@ -145,6 +145,15 @@ name = "d"
 my_cnf = "log_bin"
 [connect]
 workers = 2
+[[connector]]
+json = '''
+connector.class=MariaDbConnector
+database.hostname=localhost
+database.user=root
+database.server.id=7
+topic.prefix=cdc
+schema.history.internal.kafka.topic=history
+'''
 )";
 
 /// The keys that the reader of the last table asks for, as it tells them to whom has misspelt one.

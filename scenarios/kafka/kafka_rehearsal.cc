@@ -106,7 +106,8 @@ class Rehearsal {
   void try_connector(const PlacedConnector& connector) {
     try_login(connector);
     const auto database = connector.database();
-    if (database.empty() || databases_.is_broken(database)) return;
+    // A log-based connector's lists are patterns, and may mean what is made later.
+    if (database.empty() || databases_.is_broken(database) || connector.is_log_based()) return;
     if (!databases_.has_database(database)) {
       connector.fail(
           problems_, "connection.url",
@@ -119,14 +120,16 @@ class Rehearsal {
   }
 
   void try_login(const PlacedConnector& connector) {
-    const auto login = connect::connector_login(connector.config);
+    const auto login = connector.login();
     if (!login) return;
     const auto where = Cluster(plan_.cluster).resolve_database(login->host_and_port);
     if (!where) return;
     const auto refusal = refusal_of(*where, login->user, login->password);
     const bool has_key = connector.config.contains("connection.password");
-    if (!refusal.empty())
-      connector.fail(problems_, has_key ? "connection.password" : "connection.url", refusal);
+    const auto* key = connector.is_log_based() ? "database.password"
+                      : has_key                ? "connection.password"
+                                               : "connection.url";
+    if (!refusal.empty()) connector.fail(problems_, key, refusal);
   }
 
   void try_clients() {

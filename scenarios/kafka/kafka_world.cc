@@ -8,6 +8,7 @@
 #include "scenarios/kafka/held_start.h"
 #include "scenarios/kafka/idle_load.h"
 #include "scenarios/kafka/kafka_actions.h"
+#include "scenarios/kafka/mirror_reader.h"
 #include "scenarios/kafka/workloads/final_read.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
@@ -63,6 +64,8 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
   for (auto& type : workload_types()) loads_.push_back({std::move(type), {}});
   for (const auto& route : plan.routes)
     rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
+  for (const auto& capture : captures_of(plan))
+    captures_.push_back(shared_changes(capture).fed_by(simulation.trace()));
   simulation.trace().subscribe([exit = broker_exit_](const sim::TraceEvent& event) {
     const auto* exited = event.as<sim::NodeExited>();
     if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
@@ -341,6 +344,12 @@ void KafkaWorld::pending_rows(std::vector<Pending>& pending) const {
     if (count == 0) continue;
     pending.push_back({line_of_missing(*rows, missing.front(), count), "C-INV-63",
                        obstacles_->of_row(*rows, missing.front()).why});
+  }
+  for (const auto& changes : captures_) {
+    const auto lack = changes->lack();
+    if (!lack) continue;
+    const auto obstacle = obstacles_->of_named(changes->capture().connector);
+    pending.push_back({*lack, "C-INV-15", obstacle ? obstacle->why : std::string()});
   }
   for (const auto& [partition, line] : view_->sinks_behind(plan_.folded_topics)) {
     const auto obstacle = obstacles_->of_sink(partition.substr(0, partition.rfind('-')));

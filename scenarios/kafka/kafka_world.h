@@ -10,6 +10,7 @@
 
 #include "scenarios/engine/scenario/kit.h"
 #include "scenarios/kafka/ailing_brokers.h"
+#include "scenarios/kafka/checkers/captured_changes.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/copy_work.h"
 #include "scenarios/kafka/checkers/inherited_shares.h"
@@ -81,6 +82,7 @@ class KafkaWorld : public World {
   std::shared_ptr<const InheritedShares> inherited_shares_;
   std::shared_ptr<const AilingBrokers> ailing_brokers_;
   std::shared_ptr<WorkerShares> shares_ = std::make_shared<WorkerShares>();
+  std::vector<std::shared_ptr<const CapturedChanges>> captures_;
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();

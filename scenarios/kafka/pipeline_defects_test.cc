@@ -124,6 +124,24 @@ TEST_F(PipelineDefects, ATaskStaysWithoutAWorkerOnlyIfNobodyAsksAgainAfterTheDel
             std::set<std::string>{"C-INV-31"});
 }
 
+// C-INV-64, C-DBZ-31.
+TEST_F(PipelineDefects, RowsFallBetweenSnapshotAndStreamOnlyIfThePositionIsReadLast) {
+  const auto story = stories + "busy-snapshot.toml";
+
+  EXPECT_EQ(run_seed(story, nullptr, 1).verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(run_seed(story, &connect::position_after_snapshot, 1)),
+            std::set<std::string>{"C-INV-64"});
+}
+
+// C-INV-15.
+TEST_F(PipelineDefects, APartOfATransactionIsLostOnlyIfARestartSkipsToTheNext) {
+  const auto story = stories + "long-transaction.toml";
+
+  EXPECT_EQ(run_seed(story, nullptr, 1).verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(run_seed(story, &connect::skip_rest_of_transaction, 1)),
+            std::set<std::string>{"C-INV-15"});
+}
+
 // C-INV-80.
 TEST_F(PipelineDefects, TablesPartFromTheirLogOnlyIfCommitOrRecoveryBreakTheirOrder) {
   EXPECT_EQ(run_seed("database-swarm", nullptr, 3).verdict, Verdict::passed);

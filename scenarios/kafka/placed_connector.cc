@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "models/connect/jdbc/jdbc_login.h"
+#include "models/connect/cdc/cdc_settings.h"
 #include "models/connect/jdbc/jdbc_sink_fields.h"
 #include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/plugins/connector_request.h"
@@ -14,14 +14,6 @@
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
-namespace {
-
-std::optional<std::string> routed(const connect::Properties& config, const std::string& topic) {
-  const auto chain = connect::TransformChain::of(config);
-  return chain ? chain->course_of(topic).topic : std::nullopt;
-}
-
-}  // namespace
 
 std::string PlacedConnector::value(const std::string& key) const {
   const auto found = config.find(key);
@@ -29,18 +21,45 @@ std::string PlacedConnector::value(const std::string& key) const {
 }
 
 bool PlacedConnector::is_source() const {
-  return value("connector.class").find("Source") != std::string::npos;
+  return value("connector.class").find("Source") != std::string::npos || is_log_based();
+}
+
+bool PlacedConnector::is_log_based() const { return connect::is_cdc(config); }
+
+std::optional<connect::ConnectorLogin> PlacedConnector::login() const {
+  if (!is_log_based()) return connect::connector_login(config);
+  const auto settings = connect::CdcSettings::of(config);
+  if (!settings) return std::nullopt;
+  auto named = list_value(value("database.include.list"));
+  if (named.empty()) named = list_value(value("table.include.list"));
+  const auto database =
+      named.empty() ? std::string() : named.front().substr(0, named.front().find_first_of(".\\"));
+  return connect::ConnectorLogin{settings->host_and_port, database, settings->user,
+                                 settings->password};
+}
+
+std::optional<std::string> PlacedConnector::routed(const std::string& topic) const {
+  const auto chain = connect::TransformChain::of(config);
+  return chain ? chain->course_of(topic).topic : std::nullopt;
 }
 
 std::string PlacedConnector::database() const {
   if (auto pattern = value("catalog.pattern"); !pattern.empty()) return pattern;
-  const auto login = connect::connector_login(config);
-  return login ? login->database : std::string();
+  const auto where = login();
+  return where ? where->database : std::string();
 }
 
 std::vector<std::string> PlacedConnector::tables_read(const DatabaseTrial& databases) const {
   std::vector<std::string> names;
   if (!value("query").empty()) return names;
+  if (is_log_based()) {
+    names = databases.tables(database());
+    const auto settings = connect::CdcSettings::of(config);
+    std::erase_if(names, [&](const auto& table) {
+      return !settings || !settings->captures(database(), table);
+    });
+    return names;
+  }
   std::vector<connect::TableId> listed;
   for (auto& table : databases.tables(database()))
     listed.push_back({database(), "", std::move(table)});
@@ -51,7 +70,9 @@ std::vector<std::string> PlacedConnector::tables_read(const DatabaseTrial& datab
 }
 
 std::optional<std::string> PlacedConnector::topic_of(const std::string& table) const {
-  return routed(config, value("topic.prefix") + table);
+  if (!is_log_based()) return routed(value("topic.prefix") + table);
+  const auto settings = connect::CdcSettings::of(config);
+  return settings ? routed(settings->topic_of(database(), table)) : std::nullopt;
 }
 
 std::vector<std::string> PlacedConnector::topics_written(const DatabaseTrial& databases) const {
@@ -75,7 +96,7 @@ std::string PlacedConnector::table_of(const std::string& topic) const {
   connect::JdbcSinkSettings settings;
   if (const auto wanted = value("table.name.format"); !wanted.empty())
     settings.table_name_format = wanted;
-  const auto last = routed(config, topic);
+  const auto last = routed(topic);
   if (!last) return {};
   const auto table = connect::destination_table(settings, *last);
   if (!table) return {};

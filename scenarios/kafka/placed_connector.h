@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "models/connect/jdbc/jdbc_login.h"
 #include "scenarios/engine/document/table_reader.h"
 #include "scenarios/kafka/database_trial.h"
 #include "sim/base/properties_text.h"
@@ -27,7 +28,13 @@ struct PlacedConnector {
   /// The key's value; empty where it has none.
   std::string value(const std::string& key) const;
   bool is_source() const;
-  /// The database that it reads or writes; empty where it names none.
+  /// Whether it is a source that reads a binary log.
+  bool is_log_based() const;
+  /// Where and as whom it logs in; nothing where that cannot be read.
+  std::optional<connect::ConnectorLogin> login() const;
+  /// Where its transformations send a topic's records; nothing where they drop them, or nobody can say.
+  std::optional<std::string> routed(const std::string& topic) const;
+  /// The database that it reads or writes, of several the first; empty where it names none.
   std::string database() const;
   /// Of a source: those of its database's tables that it reads; empty for a query.
   std::vector<std::string> tables_read(const DatabaseTrial& databases) const;

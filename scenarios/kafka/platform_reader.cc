@@ -72,11 +72,15 @@ void read_server_settings(TableReader& table, ClusterDatabaseServer& server) {
 void call_server(ClusterSettings& cluster, const PlacedConnector& connector,
                  const connect::ConnectorLogin& login, Problems& problems) {
   auto* server = server_of(cluster, login.database);
+  const bool takes_any =
+      server == nullptr && connector.is_log_based() && cluster.databases.size() == 1;
+  if (takes_any) server = &cluster.databases.front();
   if (server == nullptr || Cluster(cluster).resolve_database(login.host_and_port)) return;
   server->aliases.push_back(login.host_and_port);
-  connector.tell(problems, "connection.url",
-                 format("{} is taken for {}, which has the database \"{}\"", login.host_and_port,
-                        server->node, login.database));
+  connector.tell(problems, connector.is_log_based() ? "database.hostname" : "connection.url",
+                 format("{} is taken for {}, {}", login.host_and_port, server->node,
+                        takes_any ? "the only server"
+                                  : format("which has the database \"{}\"", login.database)));
 }
 
 // What Connect itself would say against a connector that is posted to it.
@@ -239,7 +243,7 @@ void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
     if (text.source != nullptr && text.source->is_missing) continue;
     if (plan.cluster.connect_workers == 0) root.fail("connector", "a connector needs [connect]");
     const auto connector = read_connector(text, name, format("{}.json", table.path()));
-    if (const auto login = connect::connector_login(connector.config)) {
+    if (const auto login = connector.login()) {
       call_server(plan.cluster, connector, *login, table.problems());
       const auto where = Cluster(plan.cluster).resolve_database(login->host_and_port);
       for (auto& server : plan.cluster.databases) {

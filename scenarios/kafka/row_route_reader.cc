@@ -5,6 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include "scenarios/kafka/mirror_reader.h"
+#include "scenarios/kafka/placed_connector.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -53,6 +55,17 @@ RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan) {
                route.from, route.to, source_and_sink, found));
   }
   route = shaped_by(std::move(route), plan.operations.connectors);
+  const auto is_polled =
+      std::ranges::any_of(plan.operations.connectors, [&](const std::string& body) {
+        const auto connector = posted_connector(body);
+        return connector.is_source() && !connector.is_log_based() &&
+               (route.carriers.empty() || route.carriers.contains(connector.name));
+      });
+  if (!is_polled && !captures_of(plan).empty()) {
+    parameters.fail("checker",
+                    "\"rows-converge\" follows the rows of a JDBC source; for a log-based "
+                    "connector write \"table-is-mirrored\"");
+  }
   if (!route.obscured.empty()) {
     parameters.fail("checker",
                     format("rows of {} cannot be compared with those of {}: {}; without this "

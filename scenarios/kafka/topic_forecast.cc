@@ -87,7 +87,9 @@ void TopicForecast::add_source(const PlacedConnector& connector, const DatabaseT
                                std::int32_t default_partitions) {
   const auto names = connector.topics_written(databases);
   const bool has_query = !connector.value("query").empty();
-  if (names.size() < (has_query ? 1 : connector.tables_read(databases).size()))
+  // A log-based connector also writes those of its schemas, and of tables that are made later.
+  if (connector.is_log_based() ||
+      names.size() < (has_query ? 1 : connector.tables_read(databases).size()))
     is_complete_ = false;
   for (const auto& name : names) {
     auto& topic = topics_[name];

@@ -117,7 +117,7 @@ std::vector<RowRoute> unstated_routes(const KafkaPlan& plan, const DatabaseTrial
   std::vector<RowRoute> routes;
   const auto connectors = plain_connectors(plan, databases);
   for (const auto& source : connectors) {
-    if (!source.is_source() || !reads_soon(source)) continue;
+    if (!source.is_source() || source.is_log_based() || !reads_soon(source)) continue;
     for (const auto& table : source.tables_read(databases)) {
       if (plan.sql.empty() && !databases.has_rows(source.database(), table)) continue;
       const auto topic = source.topic_of(table);

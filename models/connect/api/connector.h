@@ -87,6 +87,7 @@ struct TaskContext {
 struct SourceTaskContext : TaskContext {
   /// The stored offsets of these source partitions, null where there is none (C-OFF-3). Blocks.
   std::function<Result<std::vector<Json>>(const std::vector<Json>& partitions)> stored_offsets;
+  std::string brokers{};  // the worker's bootstrap.servers
 };
 
 class SourceTask {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "models/connect/cdc/cdc_plugins.h"
 #include "models/connect/jdbc/jdbc_plugins.h"
 #include "sim/base/format.h"
 
@@ -12,6 +13,8 @@ namespace {
 constexpr ConnectorClass (*registered[])() = {
     jdbc_sink_class,
     jdbc_source_class,
+    mariadb_cdc_class,
+    mysql_cdc_class,
 };
 
 constexpr std::string_view connector_suffix = "Connector";

@@ -6,6 +6,7 @@
 
 #include "models/connect/transforms/field_transforms.h"
 #include "models/connect/transforms/header_transforms.h"
+#include "models/connect/transforms/new_record_state.h"
 #include "models/connect/transforms/predicates.h"
 #include "models/connect/transforms/routers.h"
 #include "models/connect/transforms/timestamp_converter.h"
@@ -34,12 +35,14 @@ std::vector<KnownClass> known_classes() {
   std::vector<KnownClass> known;
   for (const auto& family :
        {field_transformations(), value_transformations(), std::vector{timestamp_converter()},
-        header_transformations(), routers()}) {
+        header_transformations(), routers(), std::vector{new_record_state()}}) {
     for (const TransformationClass& each : family) {
       ConfigDefinition settings({key("predicate", ConfigType::string, std::nullopt),
                                  key("negate", ConfigType::boolean, "false")});
       settings.add(each.settings);
-      const auto name = format("{}{}", transforms_package, each.name);
+      const auto name = new_record_state_class.ends_with("." + each.name)
+                            ? std::string(new_record_state_class)
+                            : format("{}{}", transforms_package, each.name);
       if (each.has_sides) {
         known.push_back({name + "$Key", name + "$Key", settings, each, Side::key});
         known.push_back({name + "$Value", name + "$Value", settings, each, Side::value});
@@ -114,7 +117,10 @@ class Member {
     }
     const auto about = format("Invalid value {} for configuration {}: ", type_, name);
     if (type_.starts_with("io.debezium.") || type_.starts_with("io.confluent.")) {
-      return {name, about + "Not modelled by this simulation, which has those that come with Kafka",
+      return {name,
+              about +
+                  "Not modelled by this simulation, which has ExtractNewRecordState and those that "
+                  "come with Kafka",
               format("a class of {}*", transforms_package), true};
     }
     const auto simple = type_.substr(type_.rfind('.') + 1);

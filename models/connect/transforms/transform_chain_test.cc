@@ -146,10 +146,10 @@ TEST(TransformChain, SuggestsTheClassThatWasMeant) {
 }
 
 TEST(TransformChain, RefusesByNameWhatIsNotModelled) {
-  const Properties unwrap{{"transforms", "u"},
-                          {"transforms.u.type", "io.debezium.transforms.ExtractNewRecordState"}};
+  const Properties outbox{{"transforms", "o"},
+                          {"transforms.o.type", "io.debezium.transforms.outbox.EventRouter"}};
 
-  EXPECT_TRUE(transform_problems(unwrap).at(0).is_limit);
+  EXPECT_TRUE(transform_problems(outbox).at(0).is_limit);
   EXPECT_TRUE(transform_problems(settings_of("TimestampRouter timestamp.format=W")).at(0).is_limit);
 }
 

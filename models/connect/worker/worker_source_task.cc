@@ -55,6 +55,7 @@ Status WorkerSourceTask::run() {
   context.stored_offsets = [this](const std::vector<Json>& partitions) {
     return offsets_.read(settings_.id.connector, partitions, read_offsets_budget);
   };
+  context.brokers = settings_.producer["bootstrap.servers"];
   const auto task = make_source_task(settings_.plugin, context);
   if (auto started = task->start(settings_.config); !started.ok()) {
     task->stop();

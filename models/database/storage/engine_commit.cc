@@ -68,7 +68,7 @@ EventGroup Engine::prepare(std::vector<BinlogEvent> events, bool is_definition) 
       if (!before.group.empty()) last = gtid_of(before.group).sequence;
     }
     const std::uint32_t server = settings_.server_id;
-    const std::uint32_t time = is_definition ? events.front().time : seconds_now();
+    const std::uint32_t time = events.back().time;
     const GtidEvent begin{{0, server, last + 1}, is_definition, is_definition};
     events.insert(events.begin(), {begin, time, server});
     if (!is_definition) events.push_back({XidEvent{take_xid()}, time, server});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/facts.h"
@@ -24,6 +25,10 @@ void CopyWork::on_fact(const sim::TraceEvent& event) {
     task.has_query = query->table == connect::own_query;
     task.is_outdated = false;
     seen_[query->table] = query->seen_commit;
+  } else if (const auto* snapshot = event.as<connect::SnapshotTaken>()) {
+    ++sources_[snapshot->connector].queries;
+  } else if (const auto* stream = event.as<connect::StreamingBegan>()) {
+    ++sources_[stream->connector].queries;
   } else if (const auto* read = event.as<connect::RecordRead>()) {
     ++sources_[read->connector].records;
     auto& task = tasks_[{read->connector, read->task}];

@@ -5,6 +5,7 @@
 #include "models/broker/group_facts.h"
 #include "models/broker/topic_facts.h"
 #include "models/client/facts.h"
+#include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/protocol/internal_topics.h"
 #include "sim/base/format.h"
@@ -14,7 +15,8 @@
 namespace logquake::scenario {
 
 void Obstacles::on_fact(const sim::TraceEvent& event) {
-  if (event.kind().starts_with("connect.") || event.kind().starts_with("jdbc-")) {
+  if (event.kind().starts_with("connect.") || event.kind().starts_with("jdbc-") ||
+      event.kind().starts_with("cdc.")) {
     on_connect_fact(event);
   } else if (event.kind().starts_with("database.")) {
     if (event.as<database::ConnectionOpened>() != nullptr)
@@ -112,6 +114,11 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     troubled(unreachable->connector,
              format("connector {} cannot reach {}: {}", unreachable->connector, unreachable->url,
                     unreachable->reason));
+  } else if (const auto* interrupted = event.as<connect::CaptureInterrupted>()) {
+    troubled(interrupted->connector, interrupted->sentence());
+  } else if (const auto* stream = event.as<connect::StreamingBegan>()) {
+    connectors_[stream->connector].reads_log = true;
+    connectors_[stream->connector].silence.reset();
   } else if (const auto* unsent = event.as<connect::SendFailed>()) {
     troubled(unsent->connector, format("task {}-{} cannot send to topic {}: {}", unsent->connector,
                                        unsent->task, unsent->topic, unsent->reason));
@@ -154,6 +161,7 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
   } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
     if (!databases_.contains(dark->node)) return;
     for (auto& [name, connector] : connectors_) {
+      if (connector.reads_log) continue;  // it misses the server's heartbeats
       connector.silence =
           Obstacle{format("connector {} waits for ever for an answer of {}, which lost its power: "
                           "its connection.url has no socketTimeout (C-DB-90)",
@@ -267,6 +275,12 @@ std::optional<Obstacle> Obstacles::of_sources() const {
     if (connector.skips && connector.type == "source") return connector.skips;
   }
   return std::nullopt;
+}
+
+std::optional<Obstacle> Obstacles::of_named(const std::string& connector) const {
+  const auto found = connectors_.find(connector);
+  if (worker_ || found == connectors_.end()) return worker_;
+  return found->second.lacks_tasks ? found->second.lacks_tasks : found->second.trouble;
 }
 
 bool Obstacles::lacks_tasks(const std::string& connector) const {

@@ -33,6 +33,8 @@ class Obstacles {
   std::optional<Obstacle> of_sink(const std::string& topic) const;
   /// Why source connectors read nothing; nothing where no fact says.
   std::optional<Obstacle> of_sources() const;
+  /// Why the connector of that name does not get on.
+  std::optional<Obstacle> of_named(const std::string& connector) const;
   /// Whether the last commit of its tasks named some that do not stand before it (C-CFG-6).
   bool lacks_tasks(const std::string& connector) const;
   /// Connectors that have not been heard of since a database lost its power: by default a driver
@@ -45,7 +47,8 @@ class Obstacles {
 
  private:
   struct Connector {
-    std::string type;                 // "source" or "sink"
+    std::string type;  // "source" or "sink"
+    bool reads_log = false;
     std::set<std::string> tables;     // that it reads
     std::set<std::string> topics;     // that it reads
     std::optional<Obstacle> trouble;  // the last, until something succeeds

@@ -126,7 +126,8 @@ std::vector<Carrier> pairs_on(const RowRoute& route,
   const connect::TableId table{route.from.substr(0, dot), "", route.from.substr(dot + 1)};
   std::vector<Carrier> carriers;
   for (const auto& source : connectors) {
-    if (!source.is_source() || source.database() != table.database()) continue;
+    if (!source.is_source() || source.is_log_based() || source.database() != table.database())
+      continue;
     if (connect::filter_tables({table}, list_value(source.value("table.whitelist")),
                                list_value(source.value("table.blacklist")))
             .empty())

@@ -1,0 +1,38 @@
+#include "models/connect/cdc/capture.h"
+
+#include <utility>
+
+namespace logquake::connect {
+
+Error failure_of(const database::SqlError& error) {
+  const bool passes = error.is_connection_loss() ||
+                      error.code == database::SqlErrorCode::same_server_id ||
+                      error.code == database::SqlErrorCode::lock_wait_timeout ||
+                      error.code == database::SqlErrorCode::table_definition_changed;
+  return {passes ? ErrorCode::retriable : ErrorCode::connect, error.message};
+}
+
+Result<std::vector<database::Row>> Capture::ask(const std::string& sql) {
+  auto answer = client.execute(sql);
+  if (!answer) return failure_of(answer.error());
+  return std::move(answer->rows);
+}
+
+Status Capture::define(const std::string& database, const std::string& ddl) {
+  std::vector<StructureChange> changes = structures.apply(database, ddl);
+  std::erase_if(changes, [this](const StructureChange& change) {
+    return !change.database.empty() && !settings.captures(change.database);
+  });
+  if (changes.empty()) return {};
+  if (auto kept = history.add(events.offset, database, ddl); !kept) return kept;
+  events.now = context.node.wall_clock();
+  for (const StructureChange& change : changes) {
+    events.add_schema_change(change);
+    if (change.is_truncation && change.structure &&
+        settings.captures(change.database, change.table))
+      events.add_truncation(*change.structure);
+  }
+  return {};
+}
+
+}  // namespace logquake::connect

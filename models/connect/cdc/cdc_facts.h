@@ -1,0 +1,56 @@
+// What log-based connectors state. Kinds and field names are an interface.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "sim/base/format.h"
+#include "sim/trace/fact.h"
+#include "sim/trace/fact_list.h"
+
+namespace logquake::connect {
+
+/// The connector has read structures and rows; what the log has from that place on, it will stream.
+struct SnapshotTaken {
+  static constexpr std::string_view kind = "cdc.snapshot-taken";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string connector{};
+  std::string file{};
+  std::int64_t position = 0;
+  std::int64_t tables = 0;
+  std::int64_t rows = 0;
+  LOGQUAKE_FIELDS(connector, file, position, tables, rows);
+  std::string sentence() const {
+    return format("{} has a snapshot of {} rows in {} tables, at {}:{}", connector, rows, tables,
+                  file, position);
+  }
+};
+
+struct StreamingBegan {
+  static constexpr std::string_view kind = "cdc.streaming-began";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string connector{};
+  std::string file{};  // empty: from the log's beginning
+  std::int64_t position = 0;
+  LOGQUAKE_FIELDS(connector, file, position);
+  std::string sentence() const {
+    return format("{} reads the binary log from {}", connector,
+                  file.empty() ? "its beginning" : format("{}:{}", file, position));
+  }
+};
+
+/// The task begins anew from its stored offset, after retriable.restart.connector.wait.ms (C-DBZ-55).
+struct CaptureInterrupted {
+  static constexpr std::string_view kind = "cdc.interrupted";
+  static constexpr sim::Level level = sim::Level::warn;
+  std::string connector{};
+  std::string reason{};
+  LOGQUAKE_FIELDS(connector, reason);
+  std::string sentence() const { return format("{} will begin anew: {}", connector, reason); }
+};
+
+/// All that this file declares.
+using CdcFacts = sim::FactList<SnapshotTaken, StreamingBegan, CaptureInterrupted>;
+
+}  // namespace logquake::connect

@@ -1,0 +1,31 @@
+// How far a connector has read a binary log. Source: C-DBZ-46, 90, 91.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "models/connect/data/json.h"
+#include "models/database/binlog/binary_log.h"
+
+namespace logquake::connect {
+
+struct CdcOffset {
+  database::BinlogPosition start{};  // of the transaction that is being read, or behind the last
+  std::string gtids{};               // before that place
+  std::int64_t event = 0;            // of the transaction, which are done with
+  std::int64_t row = 0;              // likewise of the next event
+  std::uint32_t server = 0;
+  std::int64_t seconds = 0;
+  bool is_in_snapshot = false;
+  // With provide.transaction.metadata.
+  std::string transaction{};
+  std::vector<std::pair<std::string, std::int64_t>> counts{};  // of its records, by table
+
+  Json json() const;
+  /// What it lacks is as above.
+  static CdcOffset of(const Json& json);
+};
+
+}  // namespace logquake::connect

@@ -1,0 +1,182 @@
+#include "scenarios/kafka/checkers/captured_changes.h"
+
+#include <algorithm>
+
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/cdc/cdc_offset.h"
+#include "models/connect/facts.h"
+#include "models/database/binlog/row_events.h"
+#include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+
+std::vector<LoggedChange> logged_changes_of(const database::GroupLogged& group) {
+  using Kind = database::RowsEvent::Kind;
+  std::vector<LoggedChange> changes;
+  std::map<std::uint64_t, database::TableMapEvent> maps;
+  ByteView bytes = group.events ? ByteView(*group.events) : ByteView();
+  while (const auto event = database::take_event(bytes)) {
+    if (const auto* map = event->as<database::TableMapEvent>()) maps[map->table] = *map;
+    const auto* rows = event->as<database::RowsEvent>();
+    if (rows == nullptr) continue;
+    const auto& map = maps.at(rows->table);
+    const auto* letter = rows->kind == Kind::write ? "c" : rows->kind == Kind::update ? "u" : "d";
+    changes.push_back(
+        {map.database, map.name, letter, std::ssize(database::rows_of(*rows, map, {}).value())});
+  }
+  return changes;
+}
+
+sim::SharedView<CapturedChanges> shared_changes(PlannedCapture capture) {
+  auto name = capture.connector;
+  return {std::move(name), CapturedChanges(std::move(capture))};
+}
+
+void CapturedChanges::on_fact(const sim::TraceEvent& event) {
+  history_.on_fact(event);
+  has_struck_ = has_struck_ || event.as<sim::FaultStruck>() != nullptr;
+  if (event.node_name == capture_.server) {
+    on_server_fact(event);
+  } else {
+    on_connector_fact(event);
+  }
+}
+
+void CapturedChanges::on_server_fact(const sim::TraceEvent& event) {
+  if (const auto* opened = event.as<database::LogOpened>()) return take_up(*opened);
+  has_unlogged_ = has_unlogged_ || event.as<database::ChangeUnlogged>() != nullptr;
+  const auto* asked = event.as<database::LogRequested>();
+  if (asked != nullptr && asked->reader == capture_.settings.server_id && !asked->refusal.empty() &&
+      !excuse_)
+    excuse_ = Excuse{format("the binary log of {} no longer has {}", capture_.server, asked->from),
+                     "C-DBZ-54"};
+  const auto* group = event.as<database::GroupLogged>();
+  if (group == nullptr) return;
+  std::int64_t rows = 0;
+  for (const LoggedChange& change : logged_changes_of(*group)) {
+    if (capture_.settings.captures(change.database, change.table) &&
+        !capture_.settings.skips(change.operation))
+      rows += change.rows;
+  }
+  const database::BinlogPosition position{group->file, group->position};
+  groups_.insert_or_assign(position, Group{group->gtid, rows});
+  if (rows > 0) open_.insert(position);
+}
+
+// Groups behind the log's last are gone.
+void CapturedChanges::take_up(const database::LogOpened& opened) {
+  while (!groups_.empty()) {
+    const auto last = std::prev(groups_.end());
+    const auto sequence = database::parse_gtids(last->second.gtid).value().front().sequence;
+    if (opened.why == "start" && std::cmp_less_equal(sequence, opened.sequence)) return;
+    if (opened.why != "start" && life_ > 0) {
+      excuse_ = Excuse{format("the binary log of {} began anew", capture_.server), "C-DBZ-54"};
+    } else if (last->first <= reached_) {
+      excuse_ =
+          Excuse{format("{} lost the end of its binary log, which had been read", capture_.server),
+                 "C-DB-62"};
+    }
+    open_.erase(last->first);
+    groups_.erase(last);
+  }
+}
+
+void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
+  const auto own = [this](const auto* fact) {
+    return fact != nullptr && fact->connector == capture_.connector;
+  };
+  const auto answer = [&](const std::string& source_offset) {
+    if (event.node == worker_ && unanswered_ > 0) --unanswered_;
+    note(source_offset, true);
+  };
+  if (const auto* read = event.as<connect::RecordRead>(); own(read)) {
+    if (event.node == worker_) ++unanswered_;
+    may_overlap_ = may_overlap_ || event.node != worker_;
+    note(read->source_offset, false);
+  } else if (const auto* produced = event.as<connect::RecordProduced>(); own(produced)) {
+    answer(produced->source_offset);
+  } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>(); own(skipped)) {
+    answer(skipped->source_offset);
+  } else if (own(event.as<connect::TaskStarted>())) {
+    may_overlap_ = std::exchange(unanswered_, 0) > 0 || may_overlap_;
+    worker_ = event.node;
+    is_streaming_ = false;
+    ++life_;
+  } else if (own(event.as<connect::CaptureInterrupted>())) {
+    is_streaming_ = false;
+    ++life_;
+  } else if (const auto* snapshot = event.as<connect::SnapshotTaken>(); own(snapshot)) {
+    const database::BinlogPosition position{snapshot->file, snapshot->position};
+    snapshots_.insert(position);
+    const auto later = groups_.lower_bound(position);
+    if (later != groups_.begin()) reached_ = std::max(reached_, std::prev(later)->first);
+    open_.erase(open_.begin(), open_.lower_bound(position));
+  } else if (const auto* failed = event.as<connect::TaskFailed>(); own(failed)) {
+    const bool lacks_structure = failed->reason.find("history") != std::string::npos ||
+                                 failed->reason.find("schema") != std::string::npos;
+    if (lacks_structure && !excuse_) excuse_ = why_structures_lack();
+  } else if (own(event.as<connect::StreamingBegan>())) {
+    is_streaming_ = true;
+  } else if (own(event.as<connect::ConnectorRemoved>())) {
+    is_at_rest_ = true;
+  } else if (const auto* status = event.as<connect::StatusWritten>();
+             own(status) && !status->task) {
+    is_at_rest_ =
+        status->status == "PAUSED" || status->status == "STOPPED" || status->status == "DESTROYED";
+  }
+}
+
+std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() const {
+  const auto& history = capture_.settings.history;
+  const auto topic = connect::setting_in(history, "kafka.topic");
+  if (const auto* lost = history_->excuse(topic + "-0"))
+    return Excuse{"its schema history is not whole: " + lost->why, lost->clause};
+  if (has_unlogged_) return Excuse{"a session has worked with sql_log_bin=0", "C-DBZ-59"};
+  if (has_struck_ && (topic.empty() || connect::setting_in(history, "producer.acks") == "1"))
+    return Excuse{
+        "its schema history, in a file or written with acks=1, has not survived the faults",
+        "K-INV-1"};
+  return std::nullopt;
+}
+
+void CapturedChanges::note(const std::string& source_offset, bool is_done) {
+  const auto offset = connect::CdcOffset::of(connect::parse_json(source_offset).value());
+  const auto group = groups_.find(offset.start);
+  if (offset.row == 0 || offset.is_in_snapshot || group == groups_.end()) return;
+  reached_ = std::max(reached_, offset.start);
+  Records& records = group->second.changes[{offset.event, offset.row}];
+  if (!is_done) {
+    if (std::exchange(records.life, life_) != life_) records.read = 0;
+    ++records.read;
+    return;
+  }
+  if (++records.stored > 1) return;
+  ++captured_;
+  if (++group->second.stored >= group->second.rows) open_.erase(offset.start);
+}
+
+std::optional<std::string> CapturedChanges::lack() const {
+  const std::string& name = capture_.connector;
+  if (is_at_rest_ || excuse_) return std::nullopt;
+  if (unanswered_ > 0) return format("Kafka has yet to acknowledge what {} has read", name);
+  if (capture_.settings.snapshot_mode == "initial_only")
+    return !snapshots_.empty() ? std::nullopt : std::optional(format("{} has no snapshot", name));
+  if (!is_streaming_) return format("{} does not read the binary log of {}", name, capture_.server);
+  if (open_.empty()) return std::nullopt;
+  const Group& first = groups_.at(*open_.begin());
+  return format("{} has brought {} of the {} row changes of GTID {} to Kafka", name, first.stored,
+                first.rows, first.gtid);
+}
+
+std::int64_t CapturedChanges::half_told() const {
+  std::int64_t count = 0;
+  for (const auto& [position, group] : groups_) {
+    count += std::ranges::count_if(group.changes, [](const auto& change) {
+      return change.second.stored > 0 && change.second.stored < change.second.read;
+    });
+  }
+  return count;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,54 @@
+#include <memory>
+#include <vector>
+
+#include "scenarios/kafka/checkers.h"
+#include "scenarios/kafka/checkers/captured_changes.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+// What is lacking in the end the world tells: it has waited for it, and knows what is in the way.
+class ChangesAreCaptured : public Checker {
+ public:
+  explicit ChangesAreCaptured(const std::vector<PlannedCapture>& captures) {
+    for (const auto& capture : captures) views_.push_back(shared_changes(capture));
+  }
+
+  void on_fact(const sim::TraceEvent& event, Findings&) override {
+    for (auto& view : views_) view.on_fact(event);
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    for (const auto& view : views_) {
+      const auto& name = view->capture().connector;
+      if (const auto& excuse = view->excuse())
+        findings.anomaly(excuse->clause,
+                         format("changes may never get to {}: {}", name, excuse->why), 1);
+      if (view->lack()) continue;
+      if (const auto count = view->half_told(); count > 0 && ending.healed) {
+        findings.anomaly("C-DBZ-93",
+                         format("{} stored the offset of a deletion, and ended before Kafka had "
+                                "the tombstone or the new key",
+                                name),
+                         count);
+      }
+      findings.promise("C-INV-15",
+                       format("{} has brought {} row changes of the binary log to Kafka", name,
+                              view->captured()));
+    }
+  }
+
+ private:
+  std::vector<sim::SharedView<CapturedChanges>> views_;
+};
+
+}  // namespace
+
+CheckerFactory changes_are_captured(std::vector<PlannedCapture> captures) {
+  return {"changes-are-captured", [captures = std::move(captures)] {
+            return std::make_unique<ChangesAreCaptured>(captures);
+          }};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,238 @@
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "models/connect/cdc/table_structures.h"
+#include "models/connect/facts.h"
+#include "scenarios/kafka/checkers.h"
+#include "scenarios/kafka/checkers/mirror.h"
+#include "scenarios/kafka/checkers/row_images.h"
+#include "scenarios/kafka/checkers/row_tracker.h"
+#include "scenarios/kafka/checkers/table_rows.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// Whether the copy's column has the same text. Times arrive as numbers or in UTC, bits as bytes.
+bool keeps_its_text(const database::ColumnType& type) {
+  using Kind = database::TypeKind;
+  if (type.kind == Kind::bigint) return !type.is_unsigned;
+  return type.kind < Kind::bigint || type.kind == Kind::decimal ||
+         (type.kind >= Kind::character && type.kind <= Kind::longtext);
+}
+
+class TableIsMirrored : public Checker {
+ public:
+  explicit TableIsMirrored(Mirror mirror)
+      : mirror_(std::move(mirror)),
+        changes_(shared_changes(mirror_.capture)),
+        source_(mirror_.from),
+        target_(mirror_.to) {}
+
+  void on_fact(const sim::TraceEvent& event, Findings&) override {
+    changes_.on_fact(event);
+    history_.on_fact(event);
+    source_.on_fact(event);
+    target_.on_fact(event);
+    if (const auto* group = event.as<database::GroupLogged>()) {
+      if (event.node_name == mirror_.capture.server && group->events) follow(*group);
+    } else if (const auto* started = event.as<connect::TaskStarted>()) {
+      if (started->connector == mirror_.sink && !sink_tasks_.insert(started->task).second)
+        sinks_may_overlap_ = true;
+    }
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    if (!ending.healed || !ending.pending.empty()) return;  // the world tells what is on its way
+    if (source_.keys().empty())
+      return findings.unknown(format("no row was ever in {}", mirror_.from));
+    if (!has_plain_key_) {
+      return findings.unknown(
+          format("{} has no primary key of whole numbers or texts, by which rows are told apart",
+                 mirror_.from));
+    }
+    for (const auto& [key, versions] : source_.keys()) judge(key, versions, findings);
+    for (const auto& [key, versions] : target_.keys()) {
+      if (source_.keys().contains(key) || !versions.back().row) continue;
+      findings.violation("C-INV-64",
+                         format("{} has a row {} that {} never had", mirror_.to, key, mirror_.from),
+                         {versions.back().fact});
+    }
+    std::string aside;
+    for (const auto& name : route_.reshaped)
+      aside += (aside.empty() ? ", without the columns " : ", ") + name;
+    findings.promise("C-INV-64", format("{} keys of {} compared with {}{}", source_.keys().size(),
+                                        mirror_.from, mirror_.to, aside));
+  }
+
+ private:
+  using Excuse = CleanHistory::Excuse;
+  using Version = TableRows::Version;
+
+  void follow(const database::GroupLogged& group) {
+    for (const LoggedChange& change : logged_changes_of(group)) {
+      if (format("{}.{}", change.database, change.table) == mirror_.from)
+        logged_[group.commit] += change.rows;
+    }
+    if (group.commit.value() != 0) return;
+    ByteView bytes = *group.events;
+    while (const auto event = database::take_event(bytes)) {
+      const auto* query = event->as<database::QueryEvent>();
+      if (query == nullptr) continue;
+      for (const auto& change : structures_.apply(query->database, query->sql)) {
+        if (change.structure && change.structure->full_name() == mirror_.from)
+          define(*change.structure);
+      }
+    }
+  }
+
+  // A column that is defined anew changes in rows of which the log says nothing.
+  void define(const database::TableSchema& table) {
+    const auto& settings = mirror_.capture.settings;
+    for (const database::Column& column : table.columns) {
+      const auto first = types_.try_emplace(column.name, column.type).first;
+      const bool is_rounded =
+          column.type.kind == database::TypeKind::decimal && settings.decimal_mode == "double";
+      if (!keeps_its_text(column.type) || first->second != column.type || is_rounded ||
+          !settings.columns.passes(format("{}.{}", mirror_.from, column.name)))
+        route_.reshaped.insert(column.name);
+      if (!column.default_value.value.is_null()) with_default_.insert(column.name);
+    }
+    for (const auto& [name, type] : types_) {
+      if (std::ranges::count(table.columns, name, &database::Column::name) == 0)
+        route_.reshaped.insert(name);
+    }
+    has_plain_key_ = std::ranges::any_of(table.indexes, [&](const database::Index& index) {
+      return index.is_primary && std::ranges::all_of(index.columns, [&](std::size_t i) {
+               return keeps_its_text(table.columns[i].type);
+             });
+    });
+  }
+
+  bool is_copy(const Version& sent, const Version* found) const {
+    if (found == nullptr || !found->row) return !sent.row;
+    return sent.row && losses_on(route_, *sent.row, *found->row).has_value();
+  }
+
+  /// The version as it is without those of its NULLs for which a converter writes a default.
+  Version without_defaulted(Version version) const {
+    if (version.row) {
+      std::erase_if(*version.row, [this](const database::ColumnImage& column) {
+        return !column.value && with_default_.contains(column.column);
+      });
+    }
+    return version;
+  }
+
+  void judge(const std::string& key, const TableRows::Versions& versions,
+             Findings& findings) const {
+    const auto copies = target_.keys().find(key);
+    const Version* found = copies == target_.keys().end() ? nullptr : &copies->second.back();
+    const Version& last = versions.back();
+    if (is_copy(last, found)) return;
+    const bool is_there = found != nullptr && found->row;
+    std::vector<sim::EventId> facts{last.fact};
+    if (found != nullptr) facts.push_back(found->fact);
+    if (const auto excuse = excuse_for(key, versions, found)) {
+      const auto* how = !is_there  ? "lacks rows of"
+                        : last.row ? "has other values than"
+                                   : "keeps rows that are gone from";
+      return findings.anomaly(excuse->clause,
+                              format("{} {} {}: {}", mirror_.to, how, mirror_.from, excuse->why), 1,
+                              facts);
+    }
+    findings.violation("C-INV-64",
+                       format("of the key {}, {} has {}, and {} has {}", key, mirror_.from,
+                              last.row ? to_text(*last.row) : "no row", mirror_.to,
+                              is_there ? to_text(*found->row) : "none"),
+                       std::move(facts));
+  }
+
+  std::optional<Excuse> excuse_for(const std::string& key, const TableRows::Versions& versions,
+                                   const Version* found) const {
+    const Version& last = versions.back();
+    if (is_copy(without_defaulted(last), found))
+      return Excuse{
+          "the converter writes a column's default for its NULL (replace.null.with.default)",
+          "C-CNV-7"};
+    if (source_.loss() || target_.loss())
+      return Excuse{"a server lost its last commits with its power", "C-DB-62"};
+    if (target_.emptied()) return Excuse{"somebody emptied the copy", "C-DBZ-59"};
+    // Nothing below makes up a row: the copy has what the source had once.
+    const auto is_found = [&](const Version& each) {
+      return is_copy(without_defaulted(each), found);
+    };
+    if (found != nullptr && found->row && std::ranges::none_of(versions, is_found))
+      return std::nullopt;
+    if (last.fact == source_.emptied())
+      return Excuse{"no event tells of the rows that TRUNCATE or DROP takes", "C-DBZ-59"};
+    const auto logged = logged_.find(last.commit);
+    if (logged == logged_.end() || logged->second < source_.changed_by(last.commit))
+      return Excuse{
+          "the binary log has no rows of what a foreign key's action, or a session with "
+          "sql_log_bin=0, changes",
+          "C-DBZ-59"};
+    if (!last.row && !mirror_.carries_deletes)
+      return Excuse{
+          "deletions do not get through ExtractNewRecordState to a sink with delete.enabled",
+          "C-SMT-4"};
+    return excuse_by_faults(key, last);
+  }
+
+  std::optional<Excuse> excuse_by_faults(const std::string& key, const Version& last) const {
+    if (changes_->excuse()) return changes_->excuse();
+    for (const auto& [partition, logs] : history_->logs().partitions()) {
+      const auto* lost =
+          topic_of(partition) == mirror_.topic ? history_->excuse(partition) : nullptr;
+      if (lost != nullptr) return *lost;
+    }
+    if (!last.row && changes_->has_gap())
+      return Excuse{"they were deleted between two snapshots", "C-INV-17"};
+    if (changes_->half_told() > 0)
+      return Excuse{"the task ended between the records of one change", "C-DBZ-93"};
+    if (changes_->may_overlap() && was_overtaken(key))
+      return Excuse{"records of a task's earlier life may have come behind newer ones", "C-INV-15"};
+    if (sinks_may_overlap_ && was_overtaken(key))
+      return Excuse{"an older batch was written behind a newer one", "C-JSI-56"};
+    return std::nullopt;
+  }
+
+  /// Whether the last version was in the copy, before an earlier one took its place.
+  bool was_overtaken(const std::string& key) const {
+    const Version& last = source_.keys().at(key).back();
+    const auto copies = target_.keys().find(key);
+    if (copies == target_.keys().end()) return false;
+    if (!last.row) return last.fact < copies->second.back().fact;
+    return std::ranges::any_of(copies->second, [&](const Version& each) {
+      return is_copy(without_defaulted(last), &each);
+    });
+  }
+
+  Mirror mirror_;
+  sim::SharedView<CapturedChanges> changes_;
+  sim::SharedView<CleanHistory> history_;
+  TableRows source_;
+  TableRows target_;
+  connect::TableStructures structures_;
+  RowRoute route_;                                     // says which columns are compared
+  std::map<std::string, database::ColumnType> types_;  // as each column was first defined
+  std::set<std::string> with_default_;
+  std::map<database::CommitNumber, std::int64_t> logged_;  // rows of the table in the log
+  std::set<std::int32_t> sink_tasks_;
+  bool sinks_may_overlap_ = false;
+  bool has_plain_key_ = false;
+};
+
+}  // namespace
+
+CheckerFactory table_is_mirrored(Mirror mirror) {
+  return {"table-is-mirrored",
+          [mirror = std::move(mirror)] { return std::make_unique<TableIsMirrored>(mirror); }};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,50 @@
+// The rows of one table by their primary key, as its server's facts state them.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "models/database/facts.h"
+#include "sim/trace/fact.h"
+
+namespace logquake::scenario {
+
+class TableRows {
+ public:
+  /// What became of a key by one commit.
+  struct Version {
+    std::optional<database::RowImage> row;  // nothing: deleted
+    database::CommitNumber commit;
+    sim::EventId fact;
+  };
+  using Versions = std::vector<Version>;  // oldest first
+
+  explicit TableRows(std::string table) : table_(std::move(table)) {}
+  void on_fact(const sim::TraceEvent& event);
+
+  const std::string& table() const { return table_; }
+  const std::map<std::string, Versions>& keys() const { return keys_; }
+  /// How many of its rows the commit changed.
+  std::int64_t changed_by(database::CommitNumber commit) const { return changed_.at(commit); }
+  /// The fact of the last DROP or TRUNCATE that met rows.
+  std::optional<sim::EventId> emptied() const { return emptied_; }
+  /// The fact of a recovery that took back changes of its rows.
+  std::optional<sim::EventId> loss() const { return loss_; }
+
+ private:
+  void change(const std::string& key, Version version);
+
+  std::string table_;
+  sim::NodeId server_{};
+  std::map<std::string, Versions> keys_;
+  std::map<database::CommitNumber, std::int64_t> changed_;
+  std::set<database::CommitNumber> stated_;  // a recovery may state them again
+  std::optional<sim::EventId> emptied_;
+  std::optional<sim::EventId> loss_;
+};
+
+}  // namespace logquake::scenario
