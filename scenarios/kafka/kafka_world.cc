@@ -11,6 +11,7 @@
 #include "scenarios/kafka/mirror_reader.h"
 #include "scenarios/kafka/workloads/final_read.h"
 #include "sim/base/format.h"
+#include "sim/base/properties_text.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
@@ -253,6 +254,7 @@ void KafkaWorld::add_final_reader() {
 
 std::vector<Hopeless> KafkaWorld::hopeless() const {
   if (unready_) return {*unready_};
+  if (auto storm = endless_rebalances(); !storm.empty()) return storm;
   constexpr Duration round = 30s;  // chosen: to join, to start, and to catch up
   if (const auto ends = shares_->delay_ends(); ends && simulation_.now() < *ends + round) {
     std::vector<Hopeless> all;
@@ -280,7 +282,26 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
                     .gone = gone_});
 }
 
+// A worker that has read more of the config topic than it has now never agrees with the others
+// (C-GRP-4).
+std::vector<Hopeless> KafkaWorld::endless_rebalances() const {
+  if (!shares_->is_in_storm()) return {};
+  const auto named =
+      read_properties(plan_.cluster.connect_properties).values()["config.storage.topic"];
+  const auto* lost = history_->excuse((named.empty() ? "connect-configs" : named) + "-0");
+  if (lost == nullptr) return {};
+  std::vector<Hopeless> all;
+  for (const Pending& each : pending()) {
+    all.push_back({each.line, lost->clause,
+                   "the workers rebalance for ever, for their config topic has lost what one of "
+                   "them has read: " +
+                       lost->why});
+  }
+  return all;
+}
+
 bool KafkaWorld::is_settled() const {
+  if (!endless_rebalances().empty()) return true;  // each second of waiting would cost dearly
   const auto is_awaited = [](const auto& rows) { return rows->lacks_rows(); };
   return std::none_of(rows_.begin(), rows_.end(), is_awaited) && groups_behind(1).empty() &&
          pending().empty() && !is_copying();

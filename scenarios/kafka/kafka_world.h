@@ -67,6 +67,7 @@ class KafkaWorld : public World {
   std::optional<Hopeless> never_ready() const;
   /// Whether a connector has yet to begin, or rows that no promise compares are still on their way.
   bool is_copying() const;
+  std::vector<Hopeless> endless_rebalances() const;
   void pending_rows(std::vector<Pending>& pending) const;
   std::string why_producers_wait() const;
   std::vector<GroupBehind> groups_behind(std::size_t most = SIZE_MAX) const;

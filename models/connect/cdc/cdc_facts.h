@@ -20,7 +20,8 @@ struct SnapshotTaken {
   std::int64_t position = 0;
   std::int64_t tables = 0;
   std::int64_t rows = 0;
-  LOGQUAKE_FIELDS(connector, file, position, tables, rows);
+  std::string gtids{};  // where it has them it goes by these, which without a lock may be later
+  LOGQUAKE_FIELDS(connector, file, position, tables, rows, gtids);
   std::string sentence() const {
     return format("{} has a snapshot of {} rows in {} tables, at {}:{}", connector, rows, tables,
                   file, position);

@@ -122,7 +122,8 @@ Result<std::vector<SourceRecord>> CdcTask::poll() {
   if (capture_ == nullptr || capture_->events.records.empty()) {
     if (const Status status = go_on(); !status) {
       if (status.error().code != ErrorCode::retriable) return status.error();
-      context_.node.record(CaptureInterrupted{context_.id.connector, status.error().message});
+      if (!context_.stop.raised())
+        context_.node.record(CaptureInterrupted{context_.id.connector, status.error().message});
       stop();
     }
   }

@@ -165,9 +165,9 @@ class Snapshot {
       events_.records.back().source_offset = events_.offset.json();
     if (capture_.settings.heartbeat_interval > Duration::zero()) events_.add_heartbeat();
     if (what_ == SnapshotOf::lost_history) return;
-    capture_.context.node.record(
-        SnapshotTaken{capture_.context.id.connector, events_.offset.start.file,
-                      events_.offset.start.offset, std::ssize(tables_), total});
+    capture_.context.node.record(SnapshotTaken{
+        capture_.context.id.connector, events_.offset.start.file, events_.offset.start.offset,
+        std::ssize(tables_), total, events_.offset.gtids});
   }
 
   Capture& capture_;

@@ -69,7 +69,7 @@ std::size_t length_size(const ColumnFormat& format) {
 std::string to_latin1(std::string_view text) {
   std::string bytes;
   for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto lead = static_cast<unsigned char>(text[i]);
+    const unsigned lead = static_cast<unsigned char>(text[i]);
     const bool is_pair = lead >= 0x80 && i + 1 < text.size();
     bytes += is_pair
                  ? static_cast<char>(lead << 6U | (static_cast<unsigned char>(text[++i]) & 0x3fU))
@@ -163,7 +163,8 @@ std::int64_t clock_in(std::uint64_t packed) {
 std::uint64_t packed_day(Date date, std::int32_t months) {
   if (date.is_zero()) return 0;
   const CivilDate civil = civil_of(date.days);
-  return static_cast<std::uint64_t>((civil.year * months + civil.month) * 32 + civil.day);
+  return static_cast<std::uint64_t>((std::int64_t{civil.year} * months + civil.month) * 32 +
+                                    civil.day);
 }
 Date day_in(std::uint64_t packed, std::int32_t months) {
   if (packed == 0) return {Date::zero};

@@ -69,8 +69,9 @@ SqlStatus Engine::wait(Transaction& transaction, const LockName& name, bool is_i
       SqlErrorCode::deadlock, "Deadlock found when trying to get lock; try restarting transaction");
   if (answer == LockTable::Answer::deadlock) return deadlock;
   const bool is_definition = name.index == LockName::definition;
-  if (const Table* table = find(name.table)) {
-    state(LockWaited{transaction.connection, table->schema().full_name(),
+  const Table* table = find(name.table);
+  if (table != nullptr || name == all_writes() || name == all_commits()) {
+    state(LockWaited{transaction.connection, table != nullptr ? table->schema().full_name() : "*.*",
                      is_definition         ? "definition"
                      : is_insert_intention ? "gap"
                                            : "row",

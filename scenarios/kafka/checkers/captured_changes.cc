@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/cdc/cdc_offset.h"
 #include "models/connect/facts.h"
 #include "models/database/binlog/row_events.h"
@@ -10,6 +9,13 @@
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
+namespace {
+
+std::uint64_t sequence_of(const std::string& gtid) {
+  return database::parse_gtids(gtid).value().front().sequence;
+}
+
+}  // namespace
 
 std::vector<LoggedChange> logged_changes_of(const database::GroupLogged& group) {
   using Kind = database::RowsEvent::Kind;
@@ -68,7 +74,7 @@ void CapturedChanges::on_server_fact(const sim::TraceEvent& event) {
 void CapturedChanges::take_up(const database::LogOpened& opened) {
   while (!groups_.empty()) {
     const auto last = std::prev(groups_.end());
-    const auto sequence = database::parse_gtids(last->second.gtid).value().front().sequence;
+    const auto sequence = sequence_of(last->second.gtid);
     if (opened.why == "start" && std::cmp_less_equal(sequence, opened.sequence)) return;
     if (opened.why != "start" && life_ > 0) {
       excuse_ = Excuse{format("the binary log of {} began anew", capture_.server), "C-DBZ-54"};
@@ -103,20 +109,16 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
     worker_ = event.node;
     is_streaming_ = false;
     ++life_;
-  } else if (own(event.as<connect::CaptureInterrupted>())) {
+  } else if (own(event.as<connect::CaptureInterrupted>()) && event.node == worker_) {
     is_streaming_ = false;
     ++life_;
   } else if (const auto* snapshot = event.as<connect::SnapshotTaken>(); own(snapshot)) {
-    const database::BinlogPosition position{snapshot->file, snapshot->position};
-    snapshots_.insert(position);
-    const auto later = groups_.lower_bound(position);
-    if (later != groups_.begin()) reached_ = std::max(reached_, std::prev(later)->first);
-    open_.erase(open_.begin(), open_.lower_bound(position));
+    note_snapshot(*snapshot);
   } else if (const auto* failed = event.as<connect::TaskFailed>(); own(failed)) {
     const bool lacks_structure = failed->reason.find("history") != std::string::npos ||
                                  failed->reason.find("schema") != std::string::npos;
     if (lacks_structure && !excuse_) excuse_ = why_structures_lack();
-  } else if (own(event.as<connect::StreamingBegan>())) {
+  } else if (own(event.as<connect::StreamingBegan>()) && event.node == worker_) {
     is_streaming_ = true;
   } else if (own(event.as<connect::ConnectorRemoved>())) {
     is_at_rest_ = true;
@@ -124,6 +126,18 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
              own(status) && !status->task) {
     is_at_rest_ =
         status->status == "PAUSED" || status->status == "STOPPED" || status->status == "DESTROYED";
+  }
+}
+
+void CapturedChanges::note_snapshot(const connect::SnapshotTaken& snapshot) {
+  const database::BinlogPosition start{snapshot.file, snapshot.position};
+  snapshots_.insert(start);
+  for (const auto& [position, group] : groups_) {
+    if (snapshot.gtids.empty() ? position >= start
+                               : sequence_of(group.gtid) > sequence_of(snapshot.gtids))
+      return;
+    reached_ = std::max(reached_, position);
+    open_.erase(position);
   }
 }
 

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/cdc/cdc_settings.h"
 #include "models/database/binlog/binary_log.h"
 #include "models/database/facts.h"
@@ -72,6 +73,7 @@ class CapturedChanges {
   void on_connector_fact(const sim::TraceEvent& event);
   void take_up(const database::LogOpened& opened);
   std::optional<Excuse> why_structures_lack() const;
+  void note_snapshot(const connect::SnapshotTaken& snapshot);
   void note(const std::string& source_offset, bool is_done);
 
   PlannedCapture capture_;

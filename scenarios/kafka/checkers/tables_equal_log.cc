@@ -106,9 +106,9 @@ class TablesEqualTheirLog : public Checker {
       server.replay = std::make_unique<LogReplay>(
           database::EngineSettings{.character_set = summed.character_set});
     const bool is_safe = summed.flush_log_at_commit == 1 && summed.sync_binlog == 1;
-    const bool may_have_lost =
-        (std::exchange(server.has_restarted, false) && summed.flush_log_at_commit == 0) |
-        (std::exchange(server.has_lost_power, false) && !is_safe);
+    const bool may_have_lost = (server.has_restarted && summed.flush_log_at_commit == 0) ||
+                               (server.has_lost_power && !is_safe);
+    server.has_restarted = server.has_lost_power = false;
     const std::string difference = server.replay->difference(server.groups, summed.tables);
     if (difference.empty()) return;
     server.has_parted = true;

@@ -22,6 +22,7 @@ void WorkerShares::on_fact(const sim::TraceEvent& event) {
   if (const auto* joined = event.as<connect::GroupJoined>()) {
     worker.joined = *joined;
     worker.joined_at = event.at;
+    ++rounds_;
     if (joined->leader == joined->worker) leader_ = event.node_name;
   } else if (event.as<connect::CoordinatorLost>() != nullptr) {
     worker.joined.reset();
@@ -90,6 +91,11 @@ std::optional<Instant> WorkerShares::delay_ends() const {
   const auto& joined = leader->second.joined;
   if (!joined || joined->delay == Duration::zero()) return std::nullopt;
   return leader->second.joined_at + joined->delay;
+}
+
+bool WorkerShares::is_in_storm() const {
+  constexpr std::int32_t most_rounds = 1000;  // chosen: a storm has 200 in a second
+  return rounds_ > most_rounds;
 }
 
 }  // namespace logquake::scenario

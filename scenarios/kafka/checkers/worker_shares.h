@@ -29,6 +29,8 @@ class WorkerShares {
   std::vector<std::string> unsettled(std::size_t workers) const;
   /// When the delay for lost work ends, if there is one.
   std::optional<Instant> delay_ends() const;
+  /// Whether workers have joined more often than any faults explain.
+  bool is_in_storm() const;
   /// The node of the last generation's leader; empty before the first.
   const std::string& leader() const { return leader_; }
 
@@ -37,6 +39,7 @@ class WorkerShares {
 
   std::map<std::string, Worker, std::less<>> workers_;  // by node
   std::string leader_;
+  std::int64_t rounds_ = 0;  // of all workers
 };
 
 }  // namespace logquake::scenario
