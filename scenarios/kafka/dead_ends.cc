@@ -161,8 +161,24 @@ class DeadEnds : PlatformAtEnd {
         if (read == partition) found_.push_back({sink_line, excuse->clause, excuse->why});
       }
       of_refused_rows(partition, *excuse);
+      of_captures(topic_of(partition),
+                  {{}, excuse->clause, format("{} takes no records: {}", partition, excuse->why)});
       closed_.try_emplace(topic_of(partition), excuse->clause,
                           format("{} takes no records: {}", partition, excuse->why));
+    }
+  }
+
+  // A log-based connector waits for ever for a topic of its own that takes no records.
+  void of_captures(const std::string& topic, Hopeless reason) {
+    for (const auto& changes : captures) {
+      const auto& settings = changes->capture().settings;
+      const bool is_own = (topic + ".").starts_with(settings.prefix + ".") ||
+                          topic == settings.heartbeat_topic ||
+                          topic == connect::setting_in(settings.history, "kafka.topic");
+      const auto lack = changes->lack();
+      if (!is_own || !lack) continue;
+      reason.pending = *lack;
+      found_.push_back(reason);
     }
   }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/engine/scenario/kit.h"
+#include "scenarios/kafka/checkers/captured_changes.h"
 #include "scenarios/kafka/checkers/inherited_shares.h"
 #include "scenarios/kafka/checkers/obstacles.h"
 #include "scenarios/kafka/checkers/replica_logs.h"
@@ -41,6 +42,7 @@ struct PlatformAtEnd {
   std::vector<std::string> consumer_nodes;                  // likewise
   std::vector<GroupBehind> behind;
   const std::set<kafka::BrokerId>& gone;  // never to come back
+  std::vector<std::shared_ptr<const CapturedChanges>> captures{};
 };
 
 /// Each names the pending line that it explains.

@@ -279,7 +279,8 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
                     .consumers = clients("consume"),
                     .consumer_nodes = consumer_nodes(plan_),
                     .behind = groups_behind(),
-                    .gone = gone_});
+                    .gone = gone_,
+                    .captures = captures_});
 }
 
 // A worker that has read more of the config topic than it has now never agrees with the others

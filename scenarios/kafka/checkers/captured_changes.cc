@@ -55,8 +55,8 @@ void CapturedChanges::on_server_fact(const sim::TraceEvent& event) {
   const auto* asked = event.as<database::LogRequested>();
   if (asked != nullptr && asked->reader == capture_.settings.server_id && !asked->refusal.empty() &&
       !excuse_)
-    excuse_ = Excuse{format("the binary log of {} no longer has {}", capture_.server, asked->from),
-                     "C-DBZ-54"};
+    excuse_ =
+        Excuse{format("the binary log of {} lacks {}", capture_.server, asked->from), "C-DBZ-54"};
   const auto* group = event.as<database::GroupLogged>();
   if (group == nullptr) return;
   std::int64_t rows = 0;
@@ -115,6 +115,8 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
   } else if (const auto* snapshot = event.as<connect::SnapshotTaken>(); own(snapshot)) {
     note_snapshot(*snapshot);
   } else if (const auto* failed = event.as<connect::TaskFailed>(); own(failed)) {
+    // One that its settings keep from ever starting is for failures-are-explained to tell.
+    never_ran_ = life_ == 0 && !has_struck_;
     const bool lacks_structure = failed->reason.find("history") != std::string::npos ||
                                  failed->reason.find("schema") != std::string::npos;
     if (lacks_structure && !excuse_) excuse_ = why_structures_lack();
@@ -172,7 +174,7 @@ void CapturedChanges::note(const std::string& source_offset, bool is_done) {
 
 std::optional<std::string> CapturedChanges::lack() const {
   const std::string& name = capture_.connector;
-  if (is_at_rest_ || excuse_) return std::nullopt;
+  if (is_at_rest_ || excuse_ || (never_ran_ && life_ == 0)) return std::nullopt;
   if (unanswered_ > 0) return format("Kafka has yet to acknowledge what {} has read", name);
   if (capture_.settings.snapshot_mode == "initial_only")
     return !snapshots_.empty() ? std::nullopt : std::optional(format("{} has no snapshot", name));

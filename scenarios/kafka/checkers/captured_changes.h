@@ -91,6 +91,7 @@ class CapturedChanges {
   bool is_at_rest_ = false;  // paused, stopped or deleted
   bool may_overlap_ = false;
   bool has_struck_ = false;
+  bool never_ran_ = false;
   bool has_unlogged_ = false;
 };
 

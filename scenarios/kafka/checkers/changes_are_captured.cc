@@ -25,7 +25,7 @@ class ChangesAreCaptured : public Checker {
       if (const auto& excuse = view->excuse())
         findings.anomaly(excuse->clause,
                          format("changes may never get to {}: {}", name, excuse->why), 1);
-      if (view->lack()) continue;
+      if (view->lack() || view->captured() == 0) continue;
       if (const auto count = view->half_told(); count > 0 && ending.healed) {
         findings.anomaly("C-DBZ-93",
                          format("{} stored the offset of a deletion, and ended before Kafka had "
