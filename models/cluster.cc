@@ -8,6 +8,7 @@
 #include "models/broker/config.h"
 #include "models/broker/own_settings.h"
 #include "models/broker/server/broker.h"
+#include "models/connect/registry/schema_registry.h"
 #include "models/connect/worker/worker.h"
 #include "models/connect/worker/worker_config.h"
 #include "models/database/server/my_cnf.h"
@@ -137,6 +138,8 @@ database::ServerSettings server_settings_of(const ClusterDatabaseServer& server)
     settings.users.push_back({.name = account.user, .password = account.password});
   for (const auto& database : server.databases)
     settings.databases.push_back({database.name, database.sql});
+  settings.server_id = server.server_id;
+  settings.primary = {.host = server.primary, .delay_seconds = server.delay / 1s};
   database::read_my_cnf(server.my_cnf, settings);
   return settings;
 }
@@ -218,6 +221,7 @@ connect::WorkerSettings Cluster::worker_settings() const {
   connect::WorkerSettings worker;
   worker.properties = worker_defaults(settings_.brokers) + settings_.connect_properties;
   worker.is_one_of_several = settings_.connect_workers > 1;
+  worker.standalone_connectors = settings_.standalone_connectors;
   worker.resolve = [self = *this](std::string_view where) { return self.resolve_database(where); };
   worker.resolve_cluster = [self = *this](std::string_view where) {
     return self.resolve_brokers(where);
@@ -273,12 +277,20 @@ void Cluster::place(sim::Simulation& simulation) const {
   }
   place_brokers(simulation);
   for (const auto& each : settings_.databases) {
+    auto server = server_settings_of(each);
+    for (const auto& primary : settings_.databases) {
+      if (primary.node != each.primary) continue;
+      server.primary.port = primary.port;
+      server.primary.user = primary.user;
+      server.primary.password = primary.password;
+    }
     simulation.add_node(each.node,
-                        [server = server_settings_of(each)](sim::Node& self) {
-                          database::run_database(self, server);
-                        },
+                        [server](sim::Node& self) { database::run_database(self, server); },
                         {.group = "database"});
   }
+  if (settings_.has_schema_registry)
+    simulation.add_node(std::string(connect::registry_node), connect::run_schema_registry,
+                        {.group = "registry"});
   place_workers(simulation);
 }
 

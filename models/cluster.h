@@ -43,6 +43,9 @@ struct ClusterDatabaseServer {
   std::vector<ClusterAccount> accounts{};  // more of them; the SQL may make others
   std::vector<std::string> aliases{};      // as URLs call it besides: "mysql:3306"
   std::string my_cnf{};
+  std::uint32_t server_id = 1;  // where its my.cnf has none
+  std::string primary{};        // of a replica: the server that it follows from its first start
+  Duration delay{};             // MASTER_DELAY
 };
 /// What that server starts with. Its my.cnf is taken as far as it is fit.
 database::ServerSettings server_settings_of(const ClusterDatabaseServer& server);
@@ -60,6 +63,9 @@ struct ClusterSettings {
   bool follows_settings = true;
   /// Lines on top of `broker_properties`, by the broker's number (broker/own_settings.h).
   std::map<int, std::string> own_broker_properties{};
+  /// Where the one worker is standalone: what it creates at each start.
+  std::optional<std::vector<std::string>> standalone_connectors{};
+  bool has_schema_registry = false;
 };
 
 /// What `invoke` calls to stop a broker's process in order; its argument is the broker's node.

@@ -122,12 +122,7 @@ const Input inputs[] = {
     {"a worker with Avro", connect::check_worker_settings,
      "value.converter=io.confluent.connect.avro.AvroConverter\n"
      "value.converter.schema.registry.url=http://localhost:8081\n",
-     "1:17 Invalid value io.confluent.connect.avro.AvroConverter for configuration "
-     "value.converter: Class io.confluent.connect.avro.AvroConverter could not be found. Here are "
-     "the converters that come with Kafka, such as JsonConverter and StringConverter\n"
-     "2:1 value.converter.schema.registry.url: unknown setting; expected one of "
-     "\"decimal.format\", \"replace.null.with.default\", \"schemas.cache.size\", "
-     "\"schemas.enable\"\n"},
+     ""},
     {"a worker with secrets elsewhere", connect::check_worker_settings,
      "config.providers=file\n"
      "config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider\n"

@@ -45,8 +45,12 @@ constexpr auto layers = std::to_array<Layer>({
      "models/database models/database/binlog models/database/sql models/database/storage "
      "models/database/wire "
      "models/database/values sim sim/base"},
+    {"models/database/replication",
+     "models/database models/database/binlog models/database/client models/database/execution "
+     "models/database/storage models/database/wire models/database/values sim sim/base"},
     {"models/database/server",
      "models/database models/database/binlog models/database/execution models/database/sql "
+     "models/database/replication "
      "models/database/storage models/database/wire "
      "models/database/values sim sim/base"},
     {"models/database/client",
@@ -76,8 +80,13 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/connect/cdc",
      "models/connect models/connect/api models/connect/data models/connect/stores "
      "models/connect/transforms models/client models/database/* sim sim/base"},
+    {"models/connect/cdc_sink",
+     "models/connect models/connect/api models/connect/data models/connect/jdbc "
+     "models/connect/transforms models/database/* sim/base"},
+    {"models/connect/registry", "models/connect/api models/connect/data sim sim/base"},
     {"models/connect/plugins",
-     "models/connect models/connect/cdc models/connect/jdbc models/connect/transforms "
+     "models/connect models/connect/cdc models/connect/cdc_sink models/connect/jdbc "
+     "models/connect/transforms "
      "models/connect/api "
      "models/connect/data models/client sim "
      "sim/base"},

@@ -17,5 +17,10 @@
       <artifactId>debezium-connector-mariadb</artifactId>
       <version>2.7.0.Final</version>
     </dependency>
+    <dependency>
+      <groupId>io.debezium</groupId>
+      <artifactId>debezium-connector-jdbc</artifactId>
+      <version>2.7.0.Final</version>
+    </dependency>
   </dependencies>
 </project>

@@ -2,6 +2,7 @@ add_library(logquake_connect
   facts.cc
   group_facts.cc
   api/connector_plugin.cc
+  api/http.cc
   cdc/binlog_stream.cc
   cdc/capture.cc
   cdc/cdc_offset.cc
@@ -10,10 +11,16 @@ add_library(logquake_connect
   cdc/cdc_task.cc
   cdc/cdc_types.cc
   cdc/change_events.cc
+  cdc/incremental_snapshot.cc
   cdc/schema_history.cc
   cdc/snapshot.cc
   cdc/table_changes.cc
   cdc/table_structures.cc
+  cdc_sink/cdc_sink_settings.cc
+  cdc_sink/cdc_sink_task.cc
+  cdc_sink/sink_columns.cc
+  data/avro_converter.cc
+  data/avro_schema.cc
   data/civil_time.cc
   data/config_definition.cc
   data/converter.cc
@@ -53,14 +60,19 @@ add_library(logquake_connect
   plugins/connector_text.cc
   plugins/connector_validation.cc
   plugins/plugin_registry.cc
+  registry/schema_registry.cc
+  registry/subjects.cc
   stores/config_fold.cc
   stores/config_store.cc
+  stores/local_log.cc
   stores/offset_store.cc
   stores/status_record.cc
   stores/status_store.cc
   stores/submitted_records.cc
   stores/topic_log.cc
   transforms/date_pattern.cc
+  transforms/event_router.cc
+  transforms/expanded_json.cc
   transforms/field_transforms.cc
   transforms/header_transforms.cc
   transforms/new_record_state.cc
@@ -81,13 +93,16 @@ add_library(logquake_connect
   worker/error_settings.cc
   worker/forwarding.cc
   worker/herder.cc
+  worker/loggers.cc
   worker/message_title.cc
   worker/offset_requests.cc
+  worker/plugin_requests.cc
   worker/request_queue.cc
   worker/rest.cc
   worker/rest_requests.cc
   worker/rest_server.cc
   worker/restart_plan.cc
+  worker/sink_offsets.cc
   worker/start_up.cc
   worker/task_clients.cc
   worker/task_runner.cc
@@ -109,7 +124,9 @@ logquake_test(connect
   SOURCES
     cdc/cdc_task_test.cc
     data/json_converter_test.cc
+    data/avro_converter_test.cc
     data/json_test.cc
+    registry/subjects_test.cc
     data/number_converter_test.cc
     group/assignors_test.cc
     jdbc/columns_test.cc

@@ -120,7 +120,14 @@ inline constexpr sim::Defect skip_rest_of_transaction{
     .breaks = "C-DBZ-20, C-INV-15",
     .needs = "the task ends when Kafka has only a part of a transaction's rows"};
 
-inline constexpr std::array<sim::Defect, 14> connect_defects{commit_offset_before_send,
+inline constexpr sim::Defect keep_stale_window{
+    .name = "cdc.keep-stale-window",
+    .about = "An incremental snapshot sends a row of its chunk that has been changed meanwhile.",
+    .source = "logquake",
+    .breaks = "C-DBZ-72, C-INV-64",
+    .needs = "a row's last change between the reading of its chunk and the closing mark"};
+
+inline constexpr std::array<sim::Defect, 15> connect_defects{commit_offset_before_send,
                                                              offset_commit_waits_for_all_in_flight,
                                                              commit_sink_offsets_before_put,
                                                              keep_insert_after_delete,
@@ -133,6 +140,7 @@ inline constexpr std::array<sim::Defect, 14> connect_defects{commit_offset_befor
                                                              ignore_revocations,
                                                              forget_rebalance_delay,
                                                              position_after_snapshot,
-                                                             skip_rest_of_transaction};
+                                                             skip_rest_of_transaction,
+                                                             keep_stale_window};
 
 }  // namespace logquake::connect

@@ -38,6 +38,7 @@ add_library(logquake_database
   sql/plain_number_functions.cc
   sql/plain_text_functions.cc
   sql/query_parser.cc
+  sql/replica_parser.cc
   sql/select_parser.cc
   sql/session_parser.cc
   sql/statement_parts.cc
@@ -78,6 +79,8 @@ add_library(logquake_database
   execution/locked_tables.cc
   execution/log_applier.cc
   execution/query.cc
+  execution/replica_commands.cc
+  execution/replica_status.cc
   execution/row_order.cc
   execution/row_reader.cc
   execution/row_writer.cc
@@ -93,6 +96,9 @@ add_library(logquake_database
   execution/table_from_query.cc
   execution/table_renaming.cc
   execution/view_statements.cc
+  replication/relay_reader.cc
+  replication/replica.cc
+  replication/semi_sync.cc
   server/binlog_files.cc
   server/binlog_sender.cc
   server/my_cnf.cc
@@ -125,6 +131,7 @@ logquake_test(database
     server/binlog_sender_test.cc
     server/durability_test.cc
     server/my_cnf_test.cc
+    server/replication_test.cc
     server/server_test.cc
     server/stories_test.cc
   LIBRARIES logquake::database logquake::sim_testing rapidcheck rapidcheck_gtest)

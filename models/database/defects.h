@@ -42,8 +42,21 @@ inline constexpr sim::Defect recovers_all_prepared{
     .breaks = "C-DB-62, C-INV-80",
     .needs = "a crash between the two writes of a commit"};
 
-inline constexpr std::array<sim::Defect, 5> database_defects{
-    autoinc_persist_off, commit_without_sync, stores_nothing, logs_before_prepare,
-    recovers_all_prepared};
+inline constexpr sim::Defect replica_position_apart{
+    .name = "db.replica-position-apart",
+    .about = "a replica writes its position behind a transaction, and not within it",
+    .source = "logquake",
+    .breaks = "C-DB-70, C-INV-82",
+    .needs = "a crash of a replica that has just applied a group"};
+inline constexpr sim::Defect semi_sync_one_behind{
+    .name = "db.semi-sync-one-behind",
+    .about = "a semi-synchronous commit waits for the acknowledgement of the one before it",
+    .source = "logquake",
+    .breaks = "C-DB-72",
+    .needs = "a commit under semi-synchronous replication"};
+
+inline constexpr std::array<sim::Defect, 7> database_defects{
+    autoinc_persist_off,   commit_without_sync,    stores_nothing,      logs_before_prepare,
+    recovers_all_prepared, replica_position_apart, semi_sync_one_behind};
 
 }  // namespace logquake::database

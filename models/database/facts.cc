@@ -77,6 +77,8 @@ std::string TablesSummed::sentence() const {
   return format("sums up its {} tables", tables.size());
 }
 std::string ChangeUnlogged::sentence() const {
+  if (replicated)
+    return "applies a change that its own binary log does not get (log_slave_updates=OFF)";
   return "a session changes something with sql_log_bin=0: the binary log will not have it";
 }
 std::string LogRequested::sentence() const {

@@ -122,7 +122,8 @@ struct LogOpened {
   std::string file;
   std::int64_t sequence = 0;  // of the last group that it has
   std::string why;            // "first start", "start", "reset"
-  LOGQUAKE_FIELDS(file, sequence, why);
+  std::string gtid{};         // of that group
+  LOGQUAKE_FIELDS(file, sequence, why, gtid);
   std::string sentence() const;
 };
 /// What a table holds, in short.
@@ -145,12 +146,13 @@ struct TablesSummed {
   LOGQUAKE_FIELDS(tables, flush_log_at_commit, sync_binlog, character_set);
   std::string sentence() const;
 };
-/// A session with sql_log_bin=0 is about to change something.
+/// A session with sql_log_bin=0, or a replica without log_slave_updates, is about to change something.
 struct ChangeUnlogged {
   static constexpr std::string_view kind = "database.change-unlogged";
   static constexpr sim::Level level = sim::Level::info;
   CommitNumber commit;  // 0: a definition
-  LOGQUAKE_FIELDS(commit);
+  bool replicated = false;
+  LOGQUAKE_FIELDS(commit, replicated);
   std::string sentence() const;
 };
 /// A replica or a connector asks for the binary log.

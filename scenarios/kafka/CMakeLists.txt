@@ -36,7 +36,10 @@ add_library(logquake_kafka_scenarios
   checkers/replaced_members.cc
   checkers/replica_ends.cc
   checkers/replica_logs.cc
+  checkers/replica_lag.cc
   checkers/replicas_agree.cc
+  checkers/replicas_follow.cc
+  checkers/table_place.cc
   checkers/row_copies.cc
   checkers/row_images.cc
   checkers/row_route.cc
@@ -55,6 +58,7 @@ add_library(logquake_kafka_scenarios
   checkers/tables_equal_log.cc
   checkers/tasks_run_once.cc
   checkers/transactions_survive.cc
+  checkers/unwritten_changes.cc
   checkers/vanished_clients.cc
   checkers/worker_shares.cc
   checkers/zookeeper_promises.cc
@@ -84,6 +88,7 @@ add_library(logquake_kafka_scenarios
   placed_connector.cc
   planned_sinks.cc
   platform_reader.cc
+  replica_reader.cc
   row_route_reader.cc
   settings_text.cc
   swarm_targets.cc
@@ -95,6 +100,7 @@ add_library(logquake_kafka_scenarios
   workloads/command_workload.cc
   workloads/consume_load.cc
   workloads/consume_workload.cc
+  workloads/curl.cc
   workloads/final_read.cc
   workloads/produce_load.cc
   workloads/produce_workload.cc
@@ -195,6 +201,7 @@ logquake_test(kafka_checkers
     checkers/table_is_fold_test.cc
     checkers/tables_equal_log_test.cc
     checkers/transactions_survive_test.cc
+    checkers/unwritten_changes_test.cc
     checkers/vanished_clients_test.cc
     checkers/worker_shares_test.cc
     checkers/zookeeper_promises_test.cc

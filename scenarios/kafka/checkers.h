@@ -261,6 +261,12 @@ CheckerFactory rows_follow_their_versions();
 /// (C-DB-62), sql_log_bin=0 (C-DBZ-59), a damaged disk.
 CheckerFactory tables_equal_their_log();
 
+/// C-INV-82, C-DB-72: at the same GTID a replica has its primary's tables, its threads do not stop,
+/// and what a semi-synchronous primary takes for acknowledged a replica has. Excuses: a replica that
+/// was written to or moved (C-DB-71), a primary whose log has lost something (C-DB-62, 64). Tells
+/// what a failover leaves behind (C-DB-73).
+CheckerFactory replicas_follow();
+
 struct PlannedCapture;
 struct Mirror;
 /// C-INV-15: every row change that a binary log has of a captured table, behind the snapshot's

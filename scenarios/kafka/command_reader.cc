@@ -6,6 +6,8 @@
 
 #include "models/client/tools/tool.h"
 #include "scenarios/kafka/admin_deeds.h"
+#include "scenarios/kafka/placed_connector.h"
+#include "scenarios/kafka/workloads/curl.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -45,6 +47,24 @@ std::optional<std::pair<std::string, AdminOrder>> order_of(const TypedCommand& c
   return std::nullopt;
 }
 
+/// What it posts is no part of the plan, and what it steers is the typist's affair from then on.
+void prepare_for_curl(const TypedCommand& command, KafkaPlan& plan) {
+  constexpr std::string_view connectors = "/connectors/";
+  const auto call = read_curl(command);
+  if (call.problem) return;
+  const auto& [method, path, body] = call.request;
+  plan.cluster.has_schema_registry |= call.is_for_registry || names_avro(body);
+  if (method == "GET" || !path.starts_with("/connectors")) return;
+  const auto rest = path.substr(std::min(connectors.size(), path.size()));
+  const auto name = rest.substr(0, rest.find_first_of("/?"));
+  if (name.empty() || rest.ends_with("/config"))
+    plan.typed_connectors.push_back(read_connector({.text = body, .place = {}}, name, {}).body);
+  if (rest.ends_with("/pause") || rest.ends_with("/stop")) plan.halted.insert(name);
+  if (rest.ends_with("/resume")) plan.halted.erase(name);
+  if (method == "DELETE" || method == "PATCH" || rest.ends_with("/config"))
+    plan.operations.steered.insert(name);
+}
+
 }  // namespace
 
 std::vector<std::string> values_of(const TypedCommand& command, std::string_view option) {
@@ -64,6 +84,15 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
   for (const auto& notice : read.notices)
     text.add_notice(problems, notice.offset, told(notice.message));
   for (const auto& command : read.commands) {
+    if (command.tool == "curl") {
+      const auto call = read_curl(command);
+      if (call.problem) {
+        text.add_problem(problems, call.problem->offset, told(call.problem->message));
+      } else if (!call.is_for_registry && cluster.connect_workers == 0) {
+        text.add_problem(problems, command.offset, told("curl asks a worker: expected [connect]"));
+      }
+      continue;
+    }
     for (const auto& remark : kafka::tools::remarks_on(command)) {
       if (remark.is_refused) {
         text.add_problem(problems, remark.offset, told(remark.message));
@@ -106,6 +135,7 @@ void read_invoked_commands(const Value& document, KafkaPlan& plan, Problems& pro
 void prepare_for(const std::vector<TypedCommand>& commands, KafkaPlan& plan) {
   std::multimap<std::string, AdminOrder> orders;
   for (const auto& command : commands) {
+    if (command.tool == "curl") prepare_for_curl(command, plan);
     if (auto order = order_of(command)) orders.insert(std::move(*order));
   }
   const bool followed = plan.cluster.follows_settings;

@@ -9,6 +9,7 @@
 #include "models/connect/group_facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/facts.h"
+#include "models/database/replication_facts.h"
 #include "scenarios/engine/scenario/thread_reader.h"
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/workloads/command_workload.h"
@@ -26,7 +27,7 @@ std::vector<sim::FactShape> kafka_facts() {
                               kafka::LeaderFacts, kafka::ReplicationFacts, kafka::StorageFacts,
                               kafka::TopicFacts, kafka::client::ClientFacts, connect::ConnectFacts,
                               connect::WorkerGroupFacts, connect::JdbcFacts, connect::CdcFacts,
-                              database::DatabaseFacts, WorkloadFacts>();
+                              database::DatabaseFacts, database::ReplicaFacts, WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))
       facts.push_back(std::move(fact));  // no recipe runs here

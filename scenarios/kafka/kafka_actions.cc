@@ -10,6 +10,8 @@
 
 #include "models/connect/worker/rest.h"
 #include "models/database/client/database_client.h"
+#include "models/database/execution/script.h"
+#include "models/database/sql/parser.h"
 #include "models/quorum/client/zookeeper_client.h"
 #include "models/quorum/facts.h"
 #include "models/quorum/tree/session_tracker.h"
@@ -199,6 +201,41 @@ Status begin_drop(const Operations& on, std::string_view name, const std::string
                });
 }
 
+std::string run_sql(sim::Node& node, const database::ConnectionSettings& server,
+                    const std::string& script) {
+  auto client = database::DatabaseClient::connect(node, server);
+  if (!client) return to_string(client.error());
+  std::string outcome = "done";
+  for (const auto& part : database::split_script(script)) {
+    const auto answer = client->execute(part.sql);
+    if (!answer) return to_string(answer.error());
+    if (answer->has_columns()) outcome = database::printed(answer);
+  }
+  return outcome;
+}
+
+Status begin_sql(const Operations& on, std::string_view name, const std::string& argument) {
+  const auto& servers = on.plan.cluster.databases;
+  const auto colon = argument.find(':');
+  const auto server =
+      std::ranges::find(servers, argument.substr(0, colon), &ClusterDatabaseServer::node);
+  if (colon == std::string::npos || server == servers.end()) {
+    return Error{ErrorCode::not_found,
+                 format("expected \"SERVER: statements\" with a database server of this scenario, "
+                        "found \"{}\"",
+                        argument)};
+  }
+  const auto script = argument.substr(colon + 1);
+  for (const auto& part : database::split_script(script)) {
+    if (const auto parsed = database::parse_statement(part.sql); !parsed)
+      return Error{ErrorCode::not_found, to_string(parsed.error())};
+  }
+  return begin(on.simulation, name, argument,
+               [login = as_operator(*server), script](sim::Node& node) {
+                 return run_sql(node, login, script);
+               });
+}
+
 Status begin_removal(const Operations& on, std::string_view name, const std::string& path) {
   std::vector<sim::Address> servers;
   for (const auto& server : Cluster(on.plan.cluster).zookeeper_nodes())
@@ -246,6 +283,9 @@ Status begin_with_session(const Operations& on, std::string_view name, const std
 constexpr auto action_table = std::to_array<Action>({
     {"restart-connector", "argument: a connector; restarts it and its tasks", begin_restart},
     {"drop-table", "argument: DATABASE.TABLE; drops the table", begin_drop},
+    {"run-sql",
+     "argument: \"database-2: STOP SLAVE; RESET SLAVE ALL\", a server and statements for it",
+     begin_sql},
     {"expire-session", "argument: a node; closes the ZooKeeper session that it has now",
      begin_with_session<expire_session>},
     {stop_broker_action,

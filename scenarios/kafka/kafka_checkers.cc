@@ -9,6 +9,8 @@
 #include "models/client/config.h"
 #include "models/database/server/server.h"
 #include "scenarios/kafka/checkers.h"
+#include "scenarios/kafka/checkers/table_place.h"
+#include "scenarios/kafka/database_users.h"
 #include "scenarios/kafka/kafka_keys.h"
 #include "scenarios/kafka/key_choices.h"
 #include "scenarios/kafka/mirror_reader.h"
@@ -26,6 +28,7 @@ enum class Watches : std::uint8_t {
   brokers,
   databases,
   binary_logs,
+  replicas,
   connect,
   captures,
   workers
@@ -86,7 +89,9 @@ CheckerFactory read_sequences(TableReader&, KafkaPlan& plan) {
 
 CheckerFactory watch_drops(const KafkaPlan& plan) {
   std::set<std::string> tolerant;
-  for (const auto& body : plan.operations.connectors) {
+  auto bodies = plan.operations.connectors;
+  bodies.insert(bodies.end(), plan.typed_connectors.begin(), plan.typed_connectors.end());
+  for (const auto& body : bodies) {
     const auto connector = posted_connector(body);
     if (trimmed_value(connector.value("errors.tolerance")) == "all")
       tolerant.insert(connector.name);
@@ -140,6 +145,12 @@ std::vector<KeyChoice> mirror_keys() { return {route_keys()[0], route_keys()[1]}
 CheckerFactory read_rows_converge(TableReader& parameters, KafkaPlan& plan) {
   plan.routes.push_back(read_row_route(parameters, plan));
   return rows_converge(plan.routes.back());
+}
+
+CheckerFactory on_primary(CheckerFactory checker, const std::string& table, KafkaPlan& plan) {
+  const auto* server = server_of(plan.cluster, table.substr(0, table.find('.')));
+  if (!plan.has_replicas || server == nullptr) return checker;
+  return on_server(std::move(checker), table, server->node);
 }
 
 std::vector<KeyChoice> table_key() {
@@ -217,6 +228,9 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {"tables-equal-their-log",
      "C-INV-80: a server's tables are what a replay of its binary log makes", Watches::binary_logs,
      plain<tables_equal_their_log>},
+    {"replicas-follow",
+     "C-INV-82, C-DB-72: a replica has its primary's tables, and what it has acknowledged",
+     Watches::replicas, plain<replicas_follow>},
     {"source-offsets-are-covered", "C-INV-20: no stored source offset runs ahead of Kafka",
      Watches::connect, plain<source_offsets_are_covered>},
     {"sink-offsets-are-covered", "C-INV-21: no sink offset runs ahead of its database",
@@ -286,7 +300,8 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
      .read =
          [](TableReader& parameters, KafkaPlan& plan) {
            plan.folded_topics.push_back(parameters.required_text("topic"));
-           return table_is_fold(plan.folded_topics.back(), parameters.required_text("table"));
+           const auto table = parameters.required_text("table");
+           return on_primary(table_is_fold(plan.folded_topics.back(), table), table, plan);
          }},
     {.name = "table-is-mirrored",
      .about = "C-INV-64: a log-based connector and an upserting sink keep a table equal to another",
@@ -300,8 +315,11 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {.name = "ids-are-new",
      .about = "C-DB-15: a table never has an id again that an earlier row had",
      .keys = table_key,
-     .read = [](TableReader& parameters,
-                KafkaPlan&) { return ids_are_new(parameters.required_text("table")); }},
+     .read =
+         [](TableReader& parameters, KafkaPlan& plan) {
+           const auto table = parameters.required_text("table");
+           return on_primary(ids_are_new(table), table, plan);
+         }},
     {.name = "rows-converge",
      .about =
          "C-INV-12, 18, 61, 63: the rows of one table arrive in another, through the connectors",
@@ -322,6 +340,8 @@ bool is_there(Watches part, const KafkaPlan& plan) {
       return std::ranges::any_of(cluster.databases, [](const auto& server) {
         return server_settings_of(server).binlog.has_value();
       });
+    case Watches::replicas:
+      return plan.has_replicas;
     case Watches::connect:
       return cluster.connect_workers > 0;
     case Watches::captures:

@@ -58,11 +58,20 @@ std::vector<Choice> kafka_keys() {
                  "who may log in to that host, beside those whom the SQL makes"),
         text_key("password", format("the connectors', else {}", server.password),
                  "that user's password")}},
+      {"replica",
+       "[[replica]]: a database server that follows another from its first start, by GTID",
+       {text_key("of", server.node, "the server that it follows, which needs `log_bin`"),
+        text_key("server", "database-N", "its own host, as JDBC URLs name it"),
+        duration_key("delay", Duration{}, "`MASTER_DELAY`: how long it lets each transaction wait"),
+        file_key("my_cnf", "its option file: `read_only`, `log_slave_updates` and the others")}},
       {"connect",
        "[connect]: Kafka Connect workers, `connect-1` and so on",
        {number_key("workers", 1, most_workers, "1",
                    "how many workers share the connectors and tasks"),
-        file_key("properties", "connect-distributed.properties"),
+        boolean_key("standalone", false,
+                    "whether the one worker is `connect-standalone`: offsets in a file, connectors "
+                    "in its memory"),
+        file_key("properties", "connect-distributed.properties, or connect-standalone.properties"),
         boolean_key(
             "restarts_failed", operations.restarts_failed,
             "whether an operator restarts what has FAILED, once the load is over and all has "

@@ -143,6 +143,7 @@ constexpr std::string_view platform = R"([cluster]
 [[database]]
 name = "d"
 my_cnf = "log_bin"
+[[replica]]
 [connect]
 workers = 2
 [[connector]]

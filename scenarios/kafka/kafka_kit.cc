@@ -61,8 +61,8 @@ class KafkaKit : public Kit {
          "what was acknowledged or committed is gone, or never arrives: acks=1, unclean elections, "
          "power losses, retention, deleted topics, ids committed late, errors.tolerance=all",
          {"K-INV-1", "K-INV-21", "K-REP-3", "K-REP-26", "K-REP-41", "K-RET-1", "K-CTL-17",
-          "C-DB-62", "C-DBZ-54", "C-DBZ-59", "C-DBZ-93", "C-JSO-72", "C-JSO-73", "C-JSI-21",
-          "C-ERR-2", "C-ERR-5", "C-SRC-7"}},
+          "C-DB-62", "C-DB-73", "C-DBZ-54", "C-DBZ-59", "C-DBZ-93", "C-JSO-72", "C-JSO-73",
+          "C-JSI-21", "C-ERR-2", "C-ERR-5", "C-SRC-7"}},
         {"filtering", "a transformation drops records", {"C-SRC-6", "C-SNK-8"}},
         {"duplicates",
          "a record or a row is there twice, or is read again from the beginning",
@@ -75,8 +75,9 @@ class KafkaKit : public Kit {
          "a value arrives with less than it had: digits of a number, microseconds, a zone",
          {"C-CNV-7", "C-JSO-62", "C-JSO-63", "C-JSO-64", "C-JSI-63"}},
         {"divergence",
-         "replicas that never agree again until somebody else leads",
-         {"K-REP-17", "K-REP-37"}},
+         "replicas that never agree again until somebody else leads; of a database, one that "
+         "stops, is written to, or is waited for no more",
+         {"K-REP-17", "K-REP-37", "C-DB-64", "C-DB-71", "C-DB-72"}},
         {"outage",
          "something stands still until somebody comes: a partition without its last replica in "
          "sync, a client that knows only brokers that are gone, a group that its settings "

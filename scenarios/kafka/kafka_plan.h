@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -51,6 +52,16 @@ struct KafkaPlan {
   Duration topic_discovery{};
   /// For how long the work of a lost Connect worker waits for it (C-GRP-12).
   Duration lost_worker_delay{};
+  std::vector<std::string> typed_connectors{};  // that curl posts
+  std::set<std::string> halted{};               // that curl pauses or stops for good
+  bool has_replicas = false;
+  /// How long replicas may take to notice a lost connection, to connect again and to apply.
+  Duration replica_delay{};
+
+  /// Whether curl keeps that connector from doing what the scenario has set it up for.
+  bool is_taken_over(const std::string& connector) const {
+    return halted.contains(connector) || operations.steered.contains(connector);
+  }
 };
 
 }  // namespace logquake::scenario

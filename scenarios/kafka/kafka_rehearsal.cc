@@ -50,6 +50,12 @@ bool is_on(const PlacedConnector& connector, const std::string& key) {
   return boolean_value(connector.value(key)).value_or(false);
 }
 
+/// Whether a sink does what "auto.create" or "auto.evolve" asks for.
+bool may_define(const PlacedConnector& sink, const std::string& key) {
+  return sink.is_cdc_sink() ? lower_case(sink.value("schema.evolution")) == "basic"
+                            : is_on(sink, key);
+}
+
 class Rehearsal {
  public:
   Rehearsal(const KafkaPlan& plan, const Value& document, DatabaseTrial& databases,
@@ -74,7 +80,8 @@ class Rehearsal {
       const auto* key =
           missing == database::SqlErrorCode::table_missing ? "auto.create" : "auto.evolve";
       return std::any_of(connectors_.begin(), connectors_.end(), [&](const auto& connector) {
-        return !connector.is_source() && connector.database() == database && is_on(connector, key);
+        return !connector.is_source() && connector.database() == database &&
+               may_define(connector, key);
       });
     };
     rehearse_loads(plan_, document_, databases_, is_made_by_a_sink, problems_);
@@ -255,14 +262,16 @@ class Rehearsal {
       const auto database = table.substr(0, dot);
       const auto name = table.substr(dot + 1);
       if (databases_.has_table(database, name)) {
-        if (!is_on(connector, "auto.evolve") && connector.value("fields.whitelist").empty() &&
+        if (!may_define(connector, "auto.evolve") && connector.value("fields.whitelist").empty() &&
             connector.value("transforms").empty())
           try_columns(connector, topic, table, databases_.columns(database, name));
-      } else if (!is_on(connector, "auto.create")) {
+      } else if (!may_define(connector, "auto.create")) {
         connector.fail(problems_, "topics",
                        format("rows of \"{}\" go to the table {}, which does not exist; write "
-                              "\"auto.create\": \"true\", or make it in the database's sql",
-                              topic, table));
+                              "{}, or make it in the database's sql",
+                              topic, table,
+                              connector.is_cdc_sink() ? R"("schema.evolution": "basic")"
+                                                      : R"("auto.create": "true")"));
       }
     }
   }

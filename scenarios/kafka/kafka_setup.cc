@@ -5,6 +5,7 @@
 
 #include "models/connect/jdbc/jdbc_login.h"
 #include "models/connect/plugins/connector_request.h"
+#include "models/connect/registry/schema_registry.h"
 #include "models/connect/worker/worker_config.h"
 #include "models/database/execution/script.h"
 #include "models/database/sql/parser.h"
@@ -16,6 +17,7 @@
 #include "scenarios/kafka/kafka_world.h"
 #include "scenarios/kafka/planned_sinks.h"
 #include "scenarios/kafka/platform_reader.h"
+#include "scenarios/kafka/replica_reader.h"
 #include "scenarios/kafka/swarm_targets.h"
 #include "scenarios/kafka/unstated_routes.h"
 #include "sim/base/format.h"
@@ -23,9 +25,9 @@
 namespace logquake::scenario {
 
 std::vector<std::string> KafkaSetup::file_keys() {
-  return {"cluster.properties",    "cluster.zoo_cfg",    "topic.*.properties",
-          "database.*.sql",        "connect.properties", "connector.*.json",
-          "workload.*.properties", "workload.*.run",     "broker.*.properties"};
+  return {"cluster.properties",  "cluster.zoo_cfg",   "topic.*.properties",    "database.*.sql",
+          "connect.properties",  "connector.*.json",  "workload.*.properties", "workload.*.run",
+          "broker.*.properties", "database.*.my_cnf", "replica.*.my_cnf"};
 }
 
 std::vector<Shrinkable> KafkaSetup::shrinkable() {
@@ -50,6 +52,7 @@ std::vector<Shrinkable> KafkaSetup::shrinkable() {
       {.path = "connect", .way = Way::absent},
       {.path = "broker.*", .way = Way::absent},
       {.path = "topic.*", .way = Way::absent},
+      {.path = "replica.*", .way = Way::absent},
       {.path = "database.*", .way = Way::absent},
       {.path = "topic.*.partitions", .least = 1},
       {.path = "topic.*.replicas", .least = 1},
@@ -61,6 +64,7 @@ KafkaSetup::KafkaSetup(TableReader& root) {
   read_cluster(root, plan_);
   read_brokers(root, plan_);
   read_databases(root, plan_, users_, *trial_);
+  read_replicas(root, plan_);
   read_connect(root, plan_);
   read_topics(root, plan_);
   prepare_for(orders_in(root.table_value()), plan_);
@@ -127,6 +131,8 @@ FaultTargets KafkaSetup::targets() const {
   for (const auto& node : cluster.broker_nodes()) add(node, "broker", {});
   for (const auto& server : plan_.cluster.databases) add(server.node, "database", {});
   for (const auto& node : cluster.connect_nodes()) add(node, "connect", {});
+  if (plan_.cluster.has_schema_registry)
+    add(std::string(connect::registry_node), "registry", {"disk"});
   // Clients and the operator stand outside what is tested: a plan may name them, swarms leave them
   // alone.
   const std::vector<std::string> all{"network", "crash", "disk", "clock"};

@@ -71,6 +71,13 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
     const auto* exited = event.as<sim::NodeExited>();
     if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
   });
+  if (plan.has_replicas) {
+    replicas_ = sim::SharedView<ReplicaLag>().fed_by(simulation.trace());
+    operator_->are_replicas_ready = [this] {
+      return view_->started_databases().size() == plan_.cluster.databases.size() &&
+             replicas_->lagging().empty();
+    };
+  }
   operator_->lacks_tasks = [obstacles = obstacles_](const std::string& connector) {
     return obstacles->lacks_tasks(connector);
   };
@@ -341,6 +348,10 @@ std::vector<Pending> KafkaWorld::pending() const {
   if (plan_.cluster.connect_workers > 1) {
     for (auto& line : shares_->unsettled(static_cast<std::size_t>(plan_.cluster.connect_workers)))
       pending.push_back({std::move(line), "C-INV-31"});
+  }
+  if (replicas_) {
+    for (auto& [line, why] : replicas_->lagging())
+      pending.push_back({std::move(line), "C-INV-82", std::move(why)});
   }
   pending_rows(pending);
   for (auto& each : groups_behind()) {

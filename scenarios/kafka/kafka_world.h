@@ -15,6 +15,7 @@
 #include "scenarios/kafka/checkers/copy_work.h"
 #include "scenarios/kafka/checkers/inherited_shares.h"
 #include "scenarios/kafka/checkers/obstacles.h"
+#include "scenarios/kafka/checkers/replica_lag.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "scenarios/kafka/checkers/stuck_followers.h"
 #include "scenarios/kafka/checkers/vanished_clients.h"
@@ -84,6 +85,7 @@ class KafkaWorld : public World {
   std::shared_ptr<const AilingBrokers> ailing_brokers_;
   std::shared_ptr<WorkerShares> shares_ = std::make_shared<WorkerShares>();
   std::vector<std::shared_ptr<const CapturedChanges>> captures_;
+  std::shared_ptr<const ReplicaLag> replicas_;  // null without any
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();

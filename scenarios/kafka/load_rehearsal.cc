@@ -54,6 +54,11 @@ std::vector<Load> loads_of(const KafkaPlan& plan, const Value& document,
     const auto& workload = plan.sql[number++];
     const auto& database = workload.connection.database;
     if (!databases.has_database(database) || databases.is_broken(database)) continue;
+    // What a replica has and does by then only the run knows.
+    const auto& servers = plan.cluster.databases;
+    const auto server =
+        std::ranges::find(servers, workload.connection.address.host, &ClusterDatabaseServer::node);
+    if (server != servers.end() && !server->primary.empty()) continue;
     constexpr std::int64_t rounds = 3;  // chosen: what works for one id only shows in the second
     Load load{.load = {.database = database,
                        .statements = {},

@@ -7,6 +7,7 @@
 
 #include "models/connect/transforms/new_record_state.h"
 #include "scenarios/kafka/placed_connector.h"
+#include "scenarios/kafka/replica_reader.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -15,7 +16,9 @@ namespace logquake::scenario {
 namespace {
 
 std::optional<PlannedCapture> capture_by(const PlacedConnector& connector, const KafkaPlan& plan) {
-  if (!connector.is_log_based() || !connector.is_started) return std::nullopt;
+  if (!connector.is_log_based() || !connector.is_started ||
+      plan.operations.steered.contains(connector.name))
+    return std::nullopt;
   auto settings = connect::CdcSettings::of(connector.config);
   if (!settings) return std::nullopt;  // that is told
   const auto server = Cluster(plan.cluster).resolve_database(settings->host_and_port);
@@ -57,24 +60,26 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
   unwrapping.pass(source);
   unwrapping.pass(sink);
   if (!unwrapping.obstacle.empty()) return unwrapping.obstacle;
-  if (!unwrapping.deletes)
+  if (!unwrapping.deletes && !sink.is_cdc_sink())
     return format("neither connector has the transformation {}", connect::new_record_state_class);
   const auto& mode = settings.snapshot_mode;
-  if (mode != "initial" && mode != "always" && mode != "when_needed")
+  if (mode != "initial" && mode != "always" && mode != "when_needed" &&
+      settings.signal_table.empty())
     return format("{} has snapshot.mode={}", source.name, mode);
   if (settings.skips("c") || settings.skips("u") || settings.skips("d"))
     return format("{} has skipped.operations", source.name);
   const auto has = [&sink](const std::string& key, std::string_view value) {
     return lower_case(trimmed_value(sink.value(key))) == value;
   };
-  if (!has("insert.mode", "upsert") || !has("pk.mode", "record_key") ||
-      !has("fields.whitelist", ""))
-    return format("{} needs insert.mode=upsert, pk.mode=record_key and no fields.whitelist",
-                  sink.name);
+  const auto* key_mode = sink.is_cdc_sink() ? "primary.key.mode" : "pk.mode";
+  if (!has("insert.mode", "upsert") || !has(key_mode, "record_key") || !has("fields.whitelist", ""))
+    return format("{} needs insert.mode=upsert, {}=record_key and no fields.whitelist", sink.name,
+                  key_mode);
   mirror.carries_deletes =
       has("delete.enabled", "true") &&
-      (unwrapping.deletes->event == connect::DeleteHandling::Event::make_null ||
-       (unwrapping.deletes->keeps_tombstone && settings.has_tombstones));
+      (!unwrapping.deletes ||
+       unwrapping.deletes->event == connect::DeleteHandling::Event::make_null ||
+       (unwrapping.deletes->keeps_tombstone && settings.has_tombstones && !sink.is_cdc_sink()));
   return {};
 }
 
@@ -109,6 +114,7 @@ Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan) {
       if (sink.is_source() || !sink.reads(mirror.topic) || sink.table_of(mirror.topic) != mirror.to)
         continue;
       mirror.sink = sink.name;
+      mirror.to_server = server_of_connector(plan, sink.name);
       why = complete(mirror, source, sink);
       if (why.empty()) return mirror;
     }

@@ -31,6 +31,10 @@ class Operator {
       wait_for_brokers();
       for (const auto& topic : plan_.topics) create(topic);
     }
+    if (progress_.are_replicas_ready) {
+      begin("waits for the replicas");
+      while (!progress_.are_replicas_ready()) node_.sleep_for(look_again);
+    }
     for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
       post(plan_.connectors[at], plan_.names[at]);
     progress_.is_ready = progress_.refused.empty();
@@ -115,7 +119,7 @@ class Operator {
   // A configuration is a record in a topic: it goes where power losses took the topic's tail. Its
   // status is in another topic, and may still say that all is well.
   void look_after(const std::string& json, const std::string& name) {
-    if (look_at(name) == not_found) return post(json, name);
+    if (look_at(name) == not_found && !plan_.steered.contains(name)) return post(json, name);
     const auto status = connect::call_rest(
         node_, plan_.connect, {.method = "GET", .path = "/connectors/" + name + "/status"},
         call_patience);

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,7 @@ struct OperatorPlan {
   std::vector<std::string> connectors;  // JSON, as posted
   std::vector<std::string> names;       // of the connectors, in the same order
   bool restarts_failed = true;
+  std::set<std::string> steered{};  // connectors that somebody else changes or deletes
 };
 
 struct OperatorProgress {
@@ -46,6 +48,8 @@ struct OperatorProgress {
   /// Whether the worker's log says that the connector's tasks are incomplete. Its status need not:
   /// a worker that died has left RUNNING there.
   std::function<bool(const std::string& connector)> lacks_tasks{};
+  /// Whether replicas have what their primaries began with; null without any.
+  std::function<bool()> are_replicas_ready{};
   struct DeadSession {
     database::ConnectionSettings server;
     std::uint32_t connection = 0;

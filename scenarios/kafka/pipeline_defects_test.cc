@@ -149,6 +149,22 @@ TEST_F(PipelineDefects, TablesPartFromTheirLogOnlyIfCommitOrRecoveryBreakTheirOr
     EXPECT_TRUE(broken_by(run_seed("database-swarm", defect, 3)).contains("C-INV-80"));
 }
 
+// C-INV-82, C-DB-72.
+TEST_F(PipelineDefects, AReplicaPartsFromItsPrimaryOnlyIfItsPositionIsNotInItsTransactions) {
+  EXPECT_EQ(run_seed("replicas-swarm", nullptr, 4).verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(run_seed("replicas-swarm", &database::replica_position_apart, 4)),
+            std::set<std::string>{"C-INV-82"});
+  EXPECT_EQ(broken_by(run_seed("replicas-swarm", &database::semi_sync_one_behind, 1)),
+            std::set<std::string>{"C-DB-72"});
+}
+
+// C-DBZ-71, 72.
+TEST_F(PipelineDefects, AChunksRowOvertakesItsChangeOnlyIfTheWindowKeepsIt) {
+  EXPECT_EQ(run_seed("tables-incremental-snapshot", nullptr, 1).verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(run_seed("tables-incremental-snapshot", &connect::keep_stale_window, 1)),
+            std::set<std::string>{"C-INV-64"});
+}
+
 /// Counts the offsets of the users that are stored while the orders wait for their leader.
 class StoredMeanwhile : public Checker {
  public:

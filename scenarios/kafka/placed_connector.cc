@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/connect/cdc/cdc_settings.h"
+#include "models/connect/cdc_sink/cdc_sink_settings.h"
 #include "models/connect/jdbc/jdbc_sink_fields.h"
 #include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/plugins/connector_request.h"
@@ -25,6 +26,10 @@ bool PlacedConnector::is_source() const {
 }
 
 bool PlacedConnector::is_log_based() const { return connect::is_cdc(config); }
+
+bool PlacedConnector::is_cdc_sink() const {
+  return trimmed_value(value("connector.class")) == connect::cdc_sink_class_name;
+}
 
 std::optional<connect::ConnectorLogin> PlacedConnector::login() const {
   if (!is_log_based()) return connect::connector_login(config);
@@ -98,6 +103,10 @@ std::string PlacedConnector::table_of(const std::string& topic) const {
     settings.table_name_format = wanted;
   const auto last = routed(topic);
   if (!last) return {};
+  if (is_cdc_sink()) {
+    const auto name = connect::cdc_sink_table(config, *last);
+    return name.find('.') == std::string::npos ? format("{}.{}", database(), name) : name;
+  }
   const auto table = connect::destination_table(settings, *last);
   if (!table) return {};
   const auto& own = table->database();

@@ -15,6 +15,11 @@
 
 namespace logquake::scenario {
 
+/// Whether the settings of a worker or a connector ask for a schema registry.
+inline bool names_avro(std::string_view settings) {
+  return settings.find("AvroConverter") != std::string_view::npos;
+}
+
 struct PlacedConnector {
   PlacedText text;   // as the user wrote it, in whatever form
   std::string path;  // "connector.0.json"
@@ -30,6 +35,8 @@ struct PlacedConnector {
   bool is_source() const;
   /// Whether it is a source that reads a binary log.
   bool is_log_based() const;
+  /// Whether it is Debezium's JDBC sink.
+  bool is_cdc_sink() const;
   /// Where and as whom it logs in; nothing where that cannot be read.
   std::optional<connect::ConnectorLogin> login() const;
   /// Where its transformations send a topic's records; nothing where they drop them, or nobody can say.

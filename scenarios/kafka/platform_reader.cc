@@ -215,6 +215,13 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   if (read_properties(properties.text).find("bootstrap.servers") !=
       nullptr)  // the last line counts
     plan.cluster.connect_properties += "\nbootstrap.servers=" + addresses_text(servers) + "\n";
+  plan.cluster.has_schema_registry = names_avro(properties.text);
+  if (table->boolean("standalone", false)) {
+    plan.cluster.standalone_connectors.emplace();
+    if (plan.cluster.connect_workers > 1)
+      table->fail("workers", format("expected 1 beside standalone = true, found {}",
+                                    plan.cluster.connect_workers));
+  }
   plan.operations.restarts_failed = table->boolean("restarts_failed", true);
   if (plan.cluster.brokers == 0) root.fail("connect", "Connect needs a [cluster]");
   plan.operations.connect = Cluster(plan.cluster).connect_address();
@@ -232,6 +239,17 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   }
 }
 
+void let_in(const PlacedConnector& connector, KafkaPlan& plan, DatabaseUsers& users,
+            Problems& problems) {
+  const auto login = connector.login();
+  if (!login) return;
+  call_server(plan.cluster, connector, *login, problems);
+  const auto where = Cluster(plan.cluster).resolve_database(login->host_and_port);
+  for (auto& server : plan.cluster.databases) {
+    if (where && server.node == where->host) users.admit(server, login->user, login->password);
+  }
+}
+
 void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
   for (auto& table : root.tables("connector")) {
     const auto text = table.placed_text("json");
@@ -243,13 +261,9 @@ void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
     if (text.source != nullptr && text.source->is_missing) continue;
     if (plan.cluster.connect_workers == 0) root.fail("connector", "a connector needs [connect]");
     const auto connector = read_connector(text, name, format("{}.json", table.path()));
-    if (const auto login = connector.login()) {
-      call_server(plan.cluster, connector, *login, table.problems());
-      const auto where = Cluster(plan.cluster).resolve_database(login->host_and_port);
-      for (auto& server : plan.cluster.databases) {
-        if (where && server.node == where->host) users.admit(server, login->user, login->password);
-      }
-    }
+    let_in(connector, plan, users, table.problems());
+    plan.cluster.has_schema_registry |= names_avro(connector.body);
+    if (auto& own = plan.cluster.standalone_connectors) own->push_back(connector.body);
     judge(connector, name, plan.cluster, table.problems());
     plan.operations.connectors.push_back(connector.body);
     plan.operations.names.push_back(connector.name);

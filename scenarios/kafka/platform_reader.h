@@ -5,6 +5,7 @@
 #include "scenarios/kafka/database_trial.h"
 #include "scenarios/kafka/database_users.h"
 #include "scenarios/kafka/kafka_plan.h"
+#include "scenarios/kafka/placed_connector.h"
 
 namespace logquake::scenario {
 
@@ -16,5 +17,8 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
 void read_connect(TableReader& root, KafkaPlan& plan);                           // [connect]
 void read_topics(TableReader& root, KafkaPlan& plan);                            // [[topic]]
 void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users);  // [[connector]]
+/// Makes the database server that the connector means answer to its host, user and password.
+void let_in(const PlacedConnector& connector, KafkaPlan& plan, DatabaseUsers& users,
+            Problems& problems);
 
 }  // namespace logquake::scenario

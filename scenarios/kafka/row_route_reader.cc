@@ -7,6 +7,7 @@
 
 #include "scenarios/kafka/mirror_reader.h"
 #include "scenarios/kafka/placed_connector.h"
+#include "scenarios/kafka/replica_reader.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -54,7 +55,7 @@ RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan) {
                "[[connector]]s, found {}",
                route.from, route.to, source_and_sink, found));
   }
-  route = shaped_by(std::move(route), plan.operations.connectors);
+  route = with_servers(shaped_by(std::move(route), plan.operations.connectors), plan);
   const auto is_polled =
       std::ranges::any_of(plan.operations.connectors, [&](const std::string& body) {
         const auto connector = posted_connector(body);

@@ -9,6 +9,7 @@
 
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/planned_sinks.h"
+#include "scenarios/kafka/replica_reader.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -68,6 +69,7 @@ bool is_harmless(const std::string& name) {
 
 bool is_plain_jdbc(const PlacedConnector& connector, const DatabaseTrial& databases) {
   return connector.value("connector.class").find("Jdbc") != std::string::npos &&
+         !connector.is_cdc_sink() &&
          std::all_of(connector.config.begin(), connector.config.end(),
                      [](const auto& setting) { return is_harmless(setting.first); }) &&
          boolean_value(connector.value("delete.enabled")) != true &&
@@ -105,8 +107,9 @@ bool keeps_rows_apart(const PlacedConnector& sink, const std::string& key) {
 std::vector<PlacedConnector> plain_connectors(const KafkaPlan& plan,
                                               const DatabaseTrial& databases) {
   auto plain = posted_connectors(plan, databases);
-  std::erase_if(plain, [&databases](const PlacedConnector& connector) {
-    return !connector.is_started || !is_plain_jdbc(connector, databases);
+  std::erase_if(plain, [&](const PlacedConnector& connector) {
+    return !connector.is_started || plan.is_taken_over(connector.name) ||
+           !is_plain_jdbc(connector, databases);
   });
   return plain;
 }
@@ -129,7 +132,8 @@ std::vector<RowRoute> unstated_routes(const KafkaPlan& plan, const DatabaseTrial
                                 .to = sink.table_of(*topic),
                                 .key = key},
                                plan.operations.connectors);
-        if (!route.to.empty() && route.obscured.empty()) routes.push_back(std::move(route));
+        if (!route.to.empty() && route.obscured.empty())
+          routes.push_back(with_servers(std::move(route), plan));
       }
     }
   }

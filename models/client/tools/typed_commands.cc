@@ -44,8 +44,9 @@ constexpr std::array<std::string_view, 7> carriers{"docker", "docker-compose", "
                                                    "sudo",   "winpty",         "time"};
 constexpr std::array<std::string_view, 4> writers{"echo", "printf", "cat", "sleep"};
 /// What a tutorial does around its commands, and what means nothing here.
-constexpr std::array<std::string_view, 12> bystanders{
-    "cd", "export", "set", "clear", "mkdir", "ls", "tar", "wget", "curl", "exit", "jps", "ps"};
+constexpr std::array<std::string_view, 14> bystanders{"jq",    "json_pp", "cd",  "export", "set",
+                                                      "clear", "mkdir",   "ls",  "tar",    "wget",
+                                                      "curl",  "exit",    "jps", "ps"};
 /// Whatever these start runs in a scenario already.
 constexpr std::array<std::string_view, 4> starters{"kafka-server-start", "zookeeper-server-start",
                                                    "connect-distributed", "kafka-storage"};
@@ -207,9 +208,9 @@ class TextReader {
     const bool was_piped = std::exchange(is_piped_, read.ending == "|");
     if (read.words.empty()) return;
     const auto& first = read.words.front().text;
-    const auto tool = is_tool(first)               ? read.words.begin()
-                      : is_one_of(carriers, first) ? carried_tool(read.words)
-                                                   : read.words.end();
+    const auto tool = is_tool(first) || calls_platform(read.words) ? read.words.begin()
+                      : is_one_of(carriers, first)                 ? carried_tool(read.words)
+                                                                   : read.words.end();
     if (tool != read.words.end()) {
       for (auto& problem : read.problems) done_.problems.push_back(std::move(problem));
       read.words.erase(read.words.begin(), tool);
@@ -219,6 +220,17 @@ class TextReader {
     } else {
       done_.notices.push_back({begin, format("passed over: \"{}\" does nothing here", first)});
     }
+  }
+
+  /// Whether it is curl, and asks a worker or a schema registry: others fetch a download.
+  static bool calls_platform(const std::vector<ShellWord>& words) {
+    constexpr std::array<std::string_view, 4> signs{":8083", ":8081", "/connector", "/subjects"};
+    return words.front().text == "curl" && std::ranges::any_of(words, [&](const ShellWord& word) {
+             return !word.text.ends_with(".jar") && !word.text.ends_with("gz") &&
+                    !word.text.ends_with(".zip") && std::ranges::any_of(signs, [&](auto sign) {
+                      return word.text.find(sign) != std::string::npos;
+                    });
+           });
   }
 
   /// Containers have such names too, but options stand behind the tool alone.

@@ -25,8 +25,7 @@ std::optional<std::string> name_complaint(const std::string& name) {
 }
 
 std::optional<std::string> converter_complaint(const std::string& name) {
-  const auto found = Converter::from_properties({{"c.converter", name}}, "c.converter");
-  if (found.ok()) return std::nullopt;
+  if (!converter_settings(name).empty()) return std::nullopt;
   return format("Class {} could not be found.", name);
 }
 
@@ -43,7 +42,8 @@ void add_common(std::vector<ConfigKey>& keys) {
   keys.push_back(required_key("name", string).valid(name_complaint, "text that is not empty"));
   keys.push_back(required_key("connector.class", string));
   keys.push_back(key("tasks.max", int32, "1").at_least(1));
-  const std::string converters = "one of Kafka's own, such as JsonConverter or StringConverter";
+  const std::string converters =
+      "one of Kafka's own, such as JsonConverter or StringConverter, or Confluent's AvroConverter";
   keys.push_back(key("key.converter", klass, std::nullopt).valid(converter_complaint, converters));
   keys.push_back(
       key("value.converter", klass, std::nullopt).valid(converter_complaint, converters));

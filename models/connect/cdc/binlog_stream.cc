@@ -33,7 +33,7 @@ Status BinlogStream::begin() {
   if (!asked) return failure_of(asked.error());
   capture_.context.node.record(
       StreamingBegan{capture_.context.id.connector, offset.start.file, offset.start.offset});
-  return {};
+  return snapshot_.read_chunk();
 }
 
 Status BinlogStream::read(Duration timeout) {
@@ -139,7 +139,9 @@ Status BinlogStream::take_rows(const database::RowsEvent& rows) {
   }
   for (const database::LoggedRow& row : *changes) {
     events_.origin.row = offset.row++;
-    if (std::pair(offset.event, offset.row) > done_) events_.add_change(*table, row);
+    if (std::pair(offset.event, offset.row) <= done_) continue;
+    if (auto seen = snapshot_.see(*table, row); !seen) return seen;
+    events_.add_change(*table, row);
   }
   return {};
 }

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "models/connect/cdc/capture.h"
+#include "models/connect/cdc/incremental_snapshot.h"
 
 namespace logquake::connect {
 
@@ -26,6 +26,7 @@ class BinlogStream {
 
   Capture& capture_;
   ChangeEvents& events_;
+  IncrementalSnapshot snapshot_{capture_};
   struct Mistakes {
     bool skips_to_next_group = false;
   };

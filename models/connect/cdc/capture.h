@@ -24,6 +24,7 @@ struct Capture {
   const CdcSettings& settings;
   SchemaHistory& history;
   database::DatabaseClient client;
+  database::ConnectionSettings login;  // for a second connection
   TableStructures structures;
   ChangeEvents events;
 

@@ -51,7 +51,31 @@ struct CaptureInterrupted {
   std::string sentence() const { return format("{} will begin anew: {}", connector, reason); }
 };
 
+/// A signal has had all rows of a table read (C-DBZ-70, 76).
+struct TableSnapshotted {
+  static constexpr std::string_view kind = "cdc.table-snapshotted";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string connector{};
+  std::string table{};
+  LOGQUAKE_FIELDS(connector, table);
+  std::string sentence() const { return format("{} has read all of {}", connector, table); }
+};
+
+/// The real connector says so in its log alone.
+struct SignalIgnored {
+  static constexpr std::string_view kind = "cdc.signal-ignored";
+  static constexpr sim::Level level = sim::Level::warn;
+  std::string connector{};
+  std::string signal{};
+  std::string reason{};
+  LOGQUAKE_FIELDS(connector, signal, reason);
+  std::string sentence() const {
+    return format("{} does not do what the signal {} asks: {}", connector, signal, reason);
+  }
+};
+
 /// All that this file declares.
-using CdcFacts = sim::FactList<SnapshotTaken, StreamingBegan, CaptureInterrupted>;
+using CdcFacts = sim::FactList<SnapshotTaken, StreamingBegan, CaptureInterrupted, TableSnapshotted,
+                               SignalIgnored>;
 
 }  // namespace logquake::connect

@@ -4,6 +4,32 @@ namespace logquake::connect {
 namespace {
 
 constexpr std::string_view count_prefix = "transaction_data_collection_order_";
+constexpr auto tables_name = "incremental_snapshot_collections";
+constexpr auto table_name = "incremental_snapshot_collections_id";
+constexpr auto filter_name = "incremental_snapshot_collections_additional_condition";
+
+void add_progress(Json& json, const IncrementalProgress& progress) {
+  Json::Array tables;
+  for (const auto& [name, filter] : progress.tables) {
+    tables.emplace_back(Json::Object{{table_name, name},
+                                     {filter_name, filter.empty() ? Json() : Json(filter)},
+                                     {"incremental_snapshot_collections_surrogate_key", nullptr}});
+  }
+  json.set(tables_name, to_json_text(tables));
+  json.set("incremental_snapshot_correlation_id", progress.signal);
+  json.set("incremental_snapshot_maximum_key", progress.largest_key);
+  json.set("incremental_snapshot_primary_key", progress.last_key);
+}
+
+std::vector<IncrementalProgress::Table> waiting_tables_in(const std::string& text) {
+  std::vector<IncrementalProgress::Table> tables;
+  const auto list = parse_json(text);
+  if (!list || list->array() == nullptr) return tables;
+  for (const Json& each : *list->array()) {
+    tables.push_back({text_member(each, table_name), text_member(each, filter_name)});
+  }
+  return tables;
+}
 
 }  // namespace
 
@@ -14,6 +40,7 @@ Json CdcOffset::json() const {
   if (server > 0) json.set("server_id", std::int64_t{server});
   if (event > 0) json.set("event", event);
   if (is_in_snapshot) json.set("snapshot", true);
+  if (!incremental.tables.empty()) add_progress(json, incremental);
   if (transaction.empty()) return json;
   json.set("transaction_id", transaction);
   for (const auto& [table, count] : counts) json.set(std::string(count_prefix) + table, count);
@@ -33,6 +60,10 @@ CdcOffset CdcOffset::of(const Json& json) {
     if (name == "row") offset.row = number;
     if (name == "snapshot") offset.is_in_snapshot = value == Json(true);
     if (name == "transaction_id") offset.transaction = text;
+    if (name == tables_name) offset.incremental.tables = waiting_tables_in(text);
+    if (name == "incremental_snapshot_correlation_id") offset.incremental.signal = text;
+    if (name == "incremental_snapshot_maximum_key") offset.incremental.largest_key = text;
+    if (name == "incremental_snapshot_primary_key") offset.incremental.last_key = text;
     if (name.starts_with(count_prefix))
       offset.counts.emplace_back(name.substr(count_prefix.size()), number);
   }

@@ -11,6 +11,18 @@
 
 namespace logquake::connect {
 
+/// Of an incremental snapshot (C-DBZ-73). Keys are as SQL spells them.
+struct IncrementalProgress {
+  struct Table {
+    std::string name;  // "shop.users"
+    std::string filter;
+  };
+  std::vector<Table> tables{};  // the first is being read; none: it does not run
+  std::string signal{};
+  std::string last_key{};
+  std::string largest_key{};
+};
+
 struct CdcOffset {
   database::BinlogPosition start{};  // of the transaction that is being read, or behind the last
   std::string gtids{};               // before that place
@@ -22,6 +34,7 @@ struct CdcOffset {
   // With provide.transaction.metadata.
   std::string transaction{};
   std::vector<std::pair<std::string, std::int64_t>> counts{};  // of its records, by table
+  IncrementalProgress incremental{};
 
   Json json() const;
   /// What it lacks is as above.

@@ -122,6 +122,11 @@ ConfigDefinition cdc_definition() {
       key("connect.keep.alive.interval.ms", Type::int64, "60000").at_least(1),
       key("snapshot.lock.timeout.ms", Type::int64, "10000").at_least(0),
       key("retriable.restart.connector.wait.ms", Type::int64, "10000").at_least(0),
+      key("signal.data.collection", Type::string, ""),
+      key("incremental.snapshot.chunk.size", Type::int32, "1024").at_least(1),
+      left_out_key("incremental.snapshot.watermarking.strategy", "insert_insert"),
+      left_out_key("read.only", "false"),
+      left_out_key("signal.enabled.channels", "source"),
       left_out_key("bigint.unsigned.handling.mode", "long"),
       left_out_key("binary.handling.mode", "bytes"),
       left_out_key("errors.max.retries", "-1"),
@@ -130,7 +135,7 @@ ConfigDefinition cdc_definition() {
       left_out_key("schema.name.adjustment.mode", "none"),
       left_out_key("topic.delimiter", ".")};
   for (const char* name : {"converters", "heartbeat.action.query", "message.key.columns",
-                           "signal.data.collection", "snapshot.include.collection.list",
+                           "snapshot.include.collection.list",
                            "snapshot.select.statement.overrides", "topic.naming.strategy"})
     keys.push_back(left_out_key(name));
   for (const char* kind : {"database", "table", "column"}) {
@@ -218,6 +223,8 @@ Result<CdcSettings> CdcSettings::of(const Properties& config) {
   settings.locking_mode = parsed->text("snapshot.locking.mode");
   settings.decimal_mode = parsed->text("decimal.handling.mode");
   settings.skipped = parsed->list("skipped.operations");
+  settings.signal_table = parsed->text("signal.data.collection");
+  settings.chunk_size = parsed->integer("incremental.snapshot.chunk.size");
   settings.heartbeat_topic =
       format("{}.{}", parsed->text("topic.heartbeat.prefix"), settings.prefix);
   const bool is_in_file = parsed->text("schema.history.internal") == file_history;
@@ -243,7 +250,8 @@ bool CdcSettings::captures(const std::string& database) const {
 }
 
 bool CdcSettings::captures(const std::string& database, const std::string& table) const {
-  return captures(database) && tables.passes(format("{}.{}", database, table));
+  const auto name = format("{}.{}", database, table);
+  return captures(database) && (tables.passes(name) || name == signal_table);
 }
 
 std::string CdcSettings::topic_of(const std::string& database, const std::string& table) const {

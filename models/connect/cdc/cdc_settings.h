@@ -52,6 +52,8 @@ struct CdcSettings {
   std::string decimal_mode;
   std::vector<std::string> skipped;
   std::string heartbeat_topic;
+  std::string signal_table;  // "shop.debezium_signal"; empty: none
+  std::int64_t chunk_size = 0;
   Properties history;  // what stands behind "schema.history.internal."
   bool has_connect_times = false;
   bool has_tombstones = true;

@@ -26,15 +26,17 @@ void CdcTask::stop() {
 Status CdcTask::open() {
   const auto address = context_.resolve(settings_.host_and_port);
   if (!address) return connect_error(address.error().message);
-  auto client = database::DatabaseClient::connect(
-      context_.node, {.address = *address,
-                      .user = settings_.user,
-                      .password = settings_.password,
-                      .database = {},
-                      .connect_timeout = settings_.connect_timeout,
-                      .socket_timeout = settings_.connect_timeout + settings_.lock_timeout});
+  const database::ConnectionSettings login{
+      .address = *address,
+      .user = settings_.user,
+      .password = settings_.password,
+      .database = {},
+      .connect_timeout = settings_.connect_timeout,
+      .socket_timeout = settings_.connect_timeout + settings_.lock_timeout};
+  auto client = database::DatabaseClient::connect(context_.node, login);
   if (!client) return failure_of(client.error());
   capture_ = std::make_unique<Capture>(context_, settings_, history_.value(), std::move(*client));
+  capture_->login = login;
   if (auto checked = check_server(); !checked) return checked;
   const auto stored = context_.stored_offsets({capture_->events.partition()});
   if (!stored) return Error{ErrorCode::retriable, stored.error().message};

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <set>
 
+#include "models/connect/cdc_sink/cdc_sink_task.h"
 #include "models/connect/data/converter.h"
 #include "models/connect/jdbc/jdbc_testing.h"
 #include "models/connect/transforms/transform_chain.h"
@@ -39,16 +40,20 @@ class ChangePlayer {
       if (const Status started = task_.emplace(context_).start(config_); !started)
         printed_.push_back("  failed " + started.error().message);
     }
+    if (deed == "sink") sink_[rest.substr(0, rest.find('='))] = rest.substr(rest.find('=') + 1);
+    if (deed == "show") show(rest);
     for (int left = deed == "take" ? std::stoi(rest) : deed == "fails" ? 1 : 0; left > 0; --left)
       take();
+    if (deed == "take" && !sink_.empty()) put();
     return std::exchange(printed_, {});
   }
 
  private:
   void begin() {
     end();
-    for (const char* sql : {"drop database if exists shop", "reset master",
-                            "set timestamp = 1720064038", "create database shop", "use shop"})
+    for (const char* sql :
+         {"drop database if exists shop", "drop database if exists copy", "create database copy",
+          "reset master", "set timestamp = 1720064038", "create database shop", "use shop"})
       testing::sql(client_, sql);
     config_ = {{"connector.class", "MariaDbConnector"},
                {"database.hostname", "localhost"},
@@ -59,6 +64,7 @@ class ChangePlayer {
                {"schema.history.internal", "io.debezium.storage.file.history.FileSchemaHistory"},
                {"schema.history.internal.file.filename", "file"}};
     offset_ = {};
+    sink_.clear();
     schemas_.clear();
     (void)context_.node.disk().remove_folder("schema-history");
   }
@@ -83,7 +89,9 @@ class ChangePlayer {
                          .key = {read.key_schema, read.key},
                          .value = {read.value_schema, read.value},
                          .headers = read.headers};
-    if (TransformChain::of(config_).value().apply(record)) return printed_.push_back("  dropped");
+    const bool is_dropped = TransformChain::of(config_).value().apply(record).has_value();
+    if (!sink_.empty()) return is_dropped ? void() : batch_.push_back(carried(record));
+    if (is_dropped) return printed_.push_back("  dropped");
     std::vector<std::string> headers;
     for (const auto& [name, value] : record.headers)
       headers.push_back(name + "=" + value.value_or("null"));
@@ -91,6 +99,49 @@ class ChangePlayer {
     const std::string value = payload_of(record.value);
     printed_.push_back(without_clock(format("  {} {} {} {} {}", record.topic, to_json_text(offset_),
                                             list_text(headers), key, value)));
+  }
+
+  static SinkRecord carried(const ConnectRecord& record) {
+    const auto as_read = [](const SchemaAndValue& data) {
+      return Converter()
+          .to_connect(Converter().from_connect(data.schema, data.value).value())
+          .value();
+    };
+    const SchemaAndValue key = as_read(record.key);
+    const SchemaAndValue value = as_read(record.value);
+    return {.topic = record.topic,
+            .key_schema = key.schema,
+            .key = key.value,
+            .value_schema = value.schema,
+            .value = value.value};
+  }
+
+  void put() {
+    SinkTaskContext context{{context_.node, {"sink", 0}, testing::World::resolve, {}, stop_}};
+    CdcSinkTask sink(context);
+    sink_.insert({{"connection.url", "jdbc:mariadb://localhost:3306/copy"},
+                  {"connection.username", "root"},
+                  {"connection.password", ""}});
+    Status status = sink.start(sink_);
+    if (status) status = sink.put(batch_);
+    batch_.clear();
+    if (status) return;
+    const std::string& why = status.error().message;  // of a chain the recording has the last cause
+    printed_.push_back("  failed " + why.substr(why.find("Exception: ") == why.npos
+                                                    ? 0
+                                                    : why.find("Exception: ") + 11));
+  }
+
+  void show(const std::string& query) {
+    const auto answer = client_.execute(query);
+    if (!answer) return printed_.push_back("  failed " + answer.error().message);
+    for (const database::Row& row : answer->rows) {
+      std::string line;
+      for (const database::Value& value : row) line += "|" + to_string(value);
+      for (auto at = line.find('\n'); at != line.npos; at = line.find('\n'))
+        line.replace(at, line.find_first_not_of(' ', at + 1) - at, " ");
+      printed_.push_back("  " + line.substr(1));
+    }
   }
 
   std::string payload_of(const SchemaAndValue& data) {
@@ -107,6 +158,11 @@ class ChangePlayer {
     const Regex stamp = Regex::parse(R"re("ts_[a-z]+":(?!1720064038)([1-9]\d*))re").value();
     while (const auto match = stamp.find_in(text))
       text.replace(match->end - match->groups[1].size(), match->groups[1].size(), "0");
+    for (const char* chance : {"([0-9a-f-]{36})-(?:open|close)", "([0-9T:.-]{29}Z)",
+                               R"re(_(?:maximum|primary)_key":"([^"]+))re"}) {
+      while (const auto match = Regex::parse(chance).value().find_in(text))
+        text.erase(text.find(match->groups[1], match->begin), match->groups[1].size());
+    }
     return text;
   }
 
@@ -114,6 +170,8 @@ class ChangePlayer {
   SourceTaskContext context_;
   database::DatabaseClient client_;
   Properties config_;
+  Properties sink_;
+  std::vector<SinkRecord> batch_;
   Json offset_;
   std::optional<CdcTask> task_;
   std::deque<SourceRecord> polled_;

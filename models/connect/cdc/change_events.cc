@@ -12,17 +12,6 @@
 namespace logquake::connect {
 namespace {
 
-/// The primary key, or else the first unique one without NULLs.
-std::vector<std::size_t> key_columns_of(const database::TableSchema& table) {
-  const auto may_be_null = [&table](std::size_t column) {
-    return table.columns[column].is_nullable;
-  };
-  for (const database::Index& index : table.indexes) {
-    if (index.is_unique && std::ranges::none_of(index.columns, may_be_null)) return index.columns;
-  }
-  return {};
-}
-
 std::int64_t records_in(const CdcOffset& offset) {
   std::int64_t total = 0;
   for (const auto& [table, count] : offset.counts) total += count;
@@ -46,6 +35,16 @@ SchemaAndValue place_in_transaction(CdcOffset& offset, const std::string& table,
 }
 
 }  // namespace
+
+std::vector<std::size_t> key_columns_of(const database::TableSchema& table) {
+  const auto may_be_null = [&table](std::size_t column) {
+    return table.columns[column].is_nullable;
+  };
+  for (const database::Index& index : table.indexes) {
+    if (index.is_unique && std::ranges::none_of(index.columns, may_be_null)) return index.columns;
+  }
+  return {};
+}
 
 ChangeEvents::Shape& ChangeEvents::shape_of(const database::TableSchema& table) {
   const auto [known, is_new] = shapes_.try_emplace(table.full_name());

@@ -14,6 +14,9 @@
 
 namespace logquake::connect {
 
+/// The primary key, or else the first unique one without NULLs.
+std::vector<std::size_t> key_columns_of(const database::TableSchema& table);
+
 /// Where the next record comes from: its `source`.
 struct EventOrigin {
   std::string snapshot = "false";

@@ -89,4 +89,13 @@ const database::TableSchema* TableStructures::find(const std::string& database,
   return found == nullptr ? nullptr : &found->schema();
 }
 
+std::vector<const database::TableSchema*> TableStructures::tables() const {
+  std::vector<const database::TableSchema*> all;
+  for (const std::string& database : engine_->databases()) {
+    for (const std::string& table : engine_->tables_of(database))
+      all.push_back(find(database, table));
+  }
+  return all;
+}
+
 }  // namespace logquake::connect

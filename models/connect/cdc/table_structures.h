@@ -37,6 +37,8 @@ class TableStructures {
   std::vector<StructureChange> apply(const std::string& database, const std::string& ddl);
   /// Null for one that is unknown; good until the next apply().
   const database::TableSchema* find(const std::string& database, const std::string& table) const;
+  /// All, likewise.
+  std::vector<const database::TableSchema*> tables() const;
 
  private:
   void begin_anew(std::string character_set);

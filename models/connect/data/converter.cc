@@ -39,7 +39,8 @@ constexpr auto known_converters =
                                    {converters_package, "LongConverter", SchemaType::int64},
                                    {converters_package, "FloatConverter", SchemaType::float32},
                                    {converters_package, "DoubleConverter", SchemaType::float64},
-                                   {converters_package, "BooleanConverter", SchemaType::boolean}});
+                                   {converters_package, "BooleanConverter", SchemaType::boolean},
+                                   {"io.confluent.connect.avro.", "AvroConverter", {}}});
 
 const KnownConverter& known_converter(Converter::Kind kind) {
   return known_converters.at(static_cast<std::size_t>(kind));
@@ -65,6 +66,7 @@ std::vector<std::string> converter_settings(std::string_view class_name) {
   if (!kind) return {};
   std::vector<std::string> names = {"converter.type"};
   if (*kind == Converter::Kind::string) names.emplace_back("converter.encoding");
+  if (*kind == Converter::Kind::avro) names.emplace_back("schema.registry.url");
   if (*kind == Converter::Kind::json) {
     const ConfigDefinition definition = json_converter_definition();
     for (const ConfigKey& defined : definition.keys()) names.push_back(defined.name);
@@ -72,13 +74,24 @@ std::vector<std::string> converter_settings(std::string_view class_name) {
   return names;
 }
 
-Result<Converter> Converter::from_properties(const Properties& properties, std::string_view which) {
+Result<Converter> Converter::from_properties(const Properties& properties, std::string_view which,
+                                             const RegistryAccess& registry) {
   const std::string name = setting_in(properties, std::string(which));
   const auto kind = kind_of(name);
   if (!kind) {
     return Error{ErrorCode::config,
                  format("Invalid value {} for configuration {}: Class {} could not be found.", name,
                         which, name)};
+  }
+  if (*kind == Kind::avro) {
+    if (setting_in(properties, format("{}.schema.registry.url", which)).empty()) {
+      return Error{
+          ErrorCode::config,
+          "Missing required configuration \"schema.registry.url\" which has no default value."};
+    }
+    Converter converter(Kind::avro);
+    converter.avro_.emplace(std::string(which.substr(0, which.find('.'))), registry);
+    return converter;
   }
   if (*kind != Kind::json) return Converter(*kind);
   const std::string prefix = std::string(which) + ".";
@@ -99,7 +112,9 @@ std::string Converter::class_name() const {
   return format("{}{}", known_converter(kind_).package, known_converter(kind_).name);
 }
 
-Result<std::optional<Bytes>> Converter::from_connect(const SchemaRef& schema, const Value& value) {
+Result<std::optional<Bytes>> Converter::from_connect(const SchemaRef& schema, const Value& value,
+                                                     const std::string& topic) {
+  if (avro_) return avro_->from_connect(topic, {schema, value});
   switch (kind_) {
     case Kind::json: {
       auto text = json_.from_connect(schema, value);
@@ -127,7 +142,9 @@ Result<std::optional<Bytes>> Converter::from_connect(const SchemaRef& schema, co
   }
 }
 
-Result<SchemaAndValue> Converter::to_connect(const std::optional<Bytes>& bytes) {
+Result<SchemaAndValue> Converter::to_connect(const std::optional<Bytes>& bytes,
+                                             const std::string& topic) {
+  if (avro_) return avro_->to_connect(topic, bytes);
   switch (kind_) {
     case Kind::json:
       return bytes ? json_.to_connect(text_of(*bytes)) : json_.to_connect(std::nullopt);

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/connect/data/avro_converter.h"
 #include "models/connect/data/config_definition.h"
 #include "models/connect/data/json_converter.h"
 #include "models/connect/data/schema.h"
@@ -24,7 +25,8 @@ class Converter {
     int64,
     float32,
     float64,
-    boolean
+    boolean,
+    avro
   };
 
   /// JsonConverter with the given settings.
@@ -34,17 +36,21 @@ class Converter {
   /// Reads `<which>` ("key.converter" or "value.converter") and its `<which>.` properties from a
   /// worker's or a connector's properties. Errors: config, for a class that is no converter here,
   /// naming those that are.
-  static Result<Converter> from_properties(const Properties& properties, std::string_view which);
+  static Result<Converter> from_properties(const Properties& properties, std::string_view which,
+                                           const RegistryAccess& registry = {});
 
   Kind kind() const { return kind_; }
   std::string class_name() const;
-  /// The record's bytes, or none for null. Errors: data.
-  Result<std::optional<Bytes>> from_connect(const SchemaRef& schema, const Value& value);
-  Result<SchemaAndValue> to_connect(const std::optional<Bytes>& bytes);
+  /// The record's bytes, or none for null. Avro's may block for the registry. Errors: data.
+  Result<std::optional<Bytes>> from_connect(const SchemaRef& schema, const Value& value,
+                                            const std::string& topic = {});
+  Result<SchemaAndValue> to_connect(const std::optional<Bytes>& bytes,
+                                    const std::string& topic = {});
 
  private:
   Kind kind_ = Kind::json;
   JsonConverter json_;
+  std::optional<AvroConverter> avro_;
 };
 
 /// What a converter of this class reads behind "value.converter.", as JsonConverter reads

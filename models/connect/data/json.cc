@@ -298,4 +298,14 @@ std::string double_text(double value) {
   return format("{}{}.{}E{}", sign, digits.substr(0, 1), whole(digits.substr(1)), exponent - 1);
 }
 
+Json json_or_null(std::string_view text) {
+  auto json = parse_json(text);
+  return json ? std::move(json).value() : Json();
+}
+
+std::string text_member(const Json& object, std::string_view name) {
+  const Json* member = object.find(name);
+  return member == nullptr || member->text() == nullptr ? std::string() : *member->text();
+}
+
 }  // namespace logquake::connect

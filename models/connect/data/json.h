@@ -103,7 +103,11 @@ inline constexpr std::size_t max_json_bytes = 16U << 20U;
 
 /// Reads one JSON document. Errors: where and why it is none.
 logquake::Result<Json, JsonError> parse_json(std::string_view text);
-/// The same for a value out of a document, which stands there within `depth` others.
+/// Null for what is none.
+Json json_or_null(std::string_view text);
+/// The text that an object has under that name; empty where it has none.
+std::string text_member(const Json& object, std::string_view name);
+/// As parse_json(), for a value out of a document, which stands there within `depth` others.
 logquake::Result<Json, JsonError> parse_nested_json(std::string_view text, int depth);
 
 /// One line without white space, member order kept, numbers as Java prints them.

@@ -8,8 +8,11 @@ namespace logquake::connect {
 std::optional<ConnectorLogin> connector_login(const Properties& config) {
   const auto url = parse_jdbc_url(setting_in(config, "connection.url"), driver_properties(config));
   if (!url.ok()) return std::nullopt;
+  const auto* user = config.contains("connection.username") && !config.contains("connection.user")
+                         ? "connection.username"
+                         : "connection.user";
   return ConnectorLogin{url->host_and_port(), url->database,
-                        url->user.value_or(setting_in(config, "connection.user")),
+                        url->user.value_or(setting_in(config, user)),
                         url->password.value_or(setting_in(config, "connection.password"))};
 }
 

@@ -146,7 +146,7 @@ ConfigDefinition jdbc_source_definition() {
   keys.push_back(quoting_key());
   keys.push_back(isolation_key());
   // Any text is taken, and the driver finds nothing of a type that it does not know.
-  keys.push_back(key("table.types", list, "TABLE").only({"TABLE"}));
+  keys.push_back(key("table.types", list, "TABLE"));
   keys.push_back(key("poll.interval.ms", int32, "5000"));
   keys.push_back(key("batch.max.rows", int32, "100"));
   keys.push_back(key("table.monitoring.startup.polling.limit.ms", int64, "10000"));

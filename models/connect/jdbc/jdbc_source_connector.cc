@@ -4,9 +4,30 @@
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/jdbc/jdbc_settings.h"
 #include "models/connect/jdbc/jdbc_validation.h"
+#include "models/database/values/schema.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
+namespace {
+
+/// Those of the kinds that `table.types` lists.
+database::SqlResult<std::vector<std::string>> names_in(database::DatabaseClient& client,
+                                                       const std::string& database,
+                                                       const std::string& kinds) {
+  const auto types = split_list(kinds.empty() ? "TABLE" : upper_case(kinds));
+  database::SqlResult<std::vector<std::string>> names = std::vector<std::string>();
+  if (contains(types, "TABLE")) names = client.tables(database);
+  if (!names || !contains(types, "VIEW")) return names;
+  const auto views =
+      client.execute(format("SHOW FULL TABLES{} WHERE Table_type = 'VIEW'",
+                            database.empty() ? "" : " IN " + database::quoted_name(database)));
+  if (!views) return views.error();
+  for (const database::Row& row : views->rows) names->push_back(to_string(row.front()));
+  return names;
+}
+
+}  // namespace
 
 JdbcSourceConnector::JdbcSourceConnector(ConnectorContext& context)
     : context_(context),
@@ -80,7 +101,7 @@ Result<bool> JdbcSourceConnector::update_tables() {
     databases = std::move(all).value();
   }
   for (const std::string& database : databases) {
-    auto names = client.value()->tables(database);
+    auto names = names_in(*client.value(), database, setting_in(properties_, "table.types"));
     if (!names.ok()) {
       connection_->close();
       return false;

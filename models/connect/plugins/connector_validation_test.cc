@@ -80,8 +80,8 @@ TEST(ConnectorValidation, AnswersAsTheRealWorkerDid) {
 
 TEST(ConnectorValidation, RefusesByNameWhatIsNotModelled) {
   for (const auto* directive :
-       {"source db.timezone=Asia/Thimphu", "source table.types=VIEW",
-        "source quote.sql.identifiers=never", "source transaction.isolation.mode=READ_COMMITTED",
+       {"source db.timezone=Asia/Thimphu", "source quote.sql.identifiers=never",
+        "source transaction.isolation.mode=READ_COMMITTED",
         "source connection.url=jdbc:mysql://localhost/shop?sessionVariables=a=1",
         "source connection.nullCatalogMeansCurrent=false", "sink table.types=table,view",
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "models/connect/cdc/cdc_plugins.h"
+#include "models/connect/cdc_sink/cdc_sink_task.h"
 #include "models/connect/jdbc/jdbc_plugins.h"
 #include "sim/base/format.h"
 
@@ -11,10 +12,7 @@ namespace {
 
 /// Every connector class, in the order of the names. Another one is another row.
 constexpr ConnectorClass (*registered[])() = {
-    jdbc_sink_class,
-    jdbc_source_class,
-    mariadb_cdc_class,
-    mysql_cdc_class,
+    jdbc_sink_class, jdbc_source_class, cdc_sink_class, mariadb_cdc_class, mysql_cdc_class,
 };
 
 constexpr std::string_view connector_suffix = "Connector";

@@ -47,12 +47,12 @@ Status OffsetStore::write(std::string_view connector, const std::vector<Partitio
   round->open = offsets.size();
   for (const auto& [partition, offset] : offsets) {
     const auto value = offset.is_null() ? std::nullopt : std::optional(to_json_text(offset));
-    log_.send(offset_key(connector, partition), value,
-              [round](const kafka::Outcome<kafka::RecordMetadata>& outcome) {
-                if (!outcome.ok()) round->failure = outcome.error();
-                --round->open;
-                round->changed.notify_all();
-              });
+    log_.put(offset_key(connector, partition), value,
+             [round](const kafka::Outcome<kafka::RecordMetadata>& outcome) {
+               if (!outcome.ok()) round->failure = outcome.error();
+               --round->open;
+               round->changed.notify_all();
+             });
   }
   const auto is_over = [&round] { return round->open == 0 || round->failure.has_value(); };
   if (!round->changed.wait_until(is_over, timeout)) {

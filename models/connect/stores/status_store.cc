@@ -1,10 +1,22 @@
 #include "models/connect/stores/status_store.h"
 
+#include "models/connect/data/json.h"
 #include "models/connect/facts.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
 namespace logquake::connect {
+namespace {
+
+// "status-topic-orders:connector-sink" (C-STA-1).
+constexpr std::string_view topic_key_head = "status-topic-";
+constexpr std::string_view topic_key_middle = ":connector-";
+
+std::string topic_status_key(const std::string& topic, const std::string& connector) {
+  return format("{}{}{}{}", topic_key_head, topic, topic_key_middle, connector);
+}
+
+}  // namespace
 
 StatusStore::StatusStore(sim::Node& node, TopicLog::Settings settings)
     : node_(node), log_(node, std::move(settings), [this](const kafka::ConsumerRecord& record) {
@@ -16,6 +28,14 @@ void StatusStore::read(const kafka::ConsumerRecord& consumed) {
   const auto& record = consumed.record;
   if (!record.key) return;
   const std::string key(text_of(*record.key));
+  if (const auto middle = key.find(topic_key_middle);
+      key.starts_with(topic_key_head) && middle != std::string::npos) {
+    auto& topics = topics_[key.substr(middle + topic_key_middle.size())];
+    const auto topic = key.substr(topic_key_head.size(), middle - topic_key_head.size());
+    topics.erase(topic);
+    if (record.value) topics.insert(topic);
+    return;
+  }
   const auto status = record.value ? parse_status(text_of(*record.value)) : std::nullopt;
   if (!status) {
     known_.erase(key);
@@ -48,7 +68,26 @@ void StatusStore::put(const std::string& key, const StatusRecord& record, bool s
   fact.connector = subject.connector;
   fact.task = subject.task;
   node_.record(fact);
-  log_.send(key, status_value(record));
+  log_.put(key, status_value(record));
+}
+
+void StatusStore::put_topic(const TaskId& task, const std::string& topic) {
+  if (!topics_[task.connector].insert(topic).second) return;
+  const Json status = Json::Object{{"name", topic},
+                                   {"connector", task.connector},
+                                   {"task", task.task},
+                                   {"discoverTimestamp", unix_milliseconds(node_.wall_clock())}};
+  log_.put(topic_status_key(topic, task.connector), to_json_text(Json::Object{{"topic", status}}));
+}
+
+void StatusStore::forget_topics(const std::string& connector) {
+  for (const std::string& topic : std::exchange(topics_[connector], {}))
+    log_.put(topic_status_key(topic, connector), std::nullopt);
+}
+
+std::set<std::string> StatusStore::topics_of(const std::string& connector) const {
+  const auto known = topics_.find(connector);
+  return known == topics_.end() ? std::set<std::string>() : known->second;
 }
 
 const StatusRecord* StatusStore::find(const std::string& key) const {

@@ -4,9 +4,11 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "models/connect/data/task_id.h"
 #include "models/connect/stores/status_record.h"
 #include "models/connect/stores/topic_log.h"
 
@@ -27,11 +29,17 @@ class StatusStore {
   /// Statuses of the connector's tasks, by task.
   std::map<int, StatusRecord> tasks_of(std::string_view connector) const;
 
+  /// The task has written or read the topic; only the first time is kept. Fire and forget.
+  void put_topic(const TaskId& task, const std::string& topic);
+  void forget_topics(const std::string& connector);
+  std::set<std::string> topics_of(const std::string& connector) const;
+
  private:
   void read(const kafka::ConsumerRecord& record);
 
   sim::Node& node_;
   std::map<std::string, StatusRecord> known_;
+  std::map<std::string, std::set<std::string>> topics_;  // by connector
   TopicLog log_;
 };
 

@@ -24,6 +24,12 @@ TopicLog::TopicLog(sim::Node& node, Settings settings, Reader reader)
       reading_(node, "the reading of a topic") {}
 
 Status TopicLog::start() {
+  if (settings_.file) {
+    const auto kept = local_.emplace(node_, *settings_.file).load();
+    if (!kept) return kept.error();
+    for (const auto& [key, value] : *kept) echo(key, value);
+    return {};
+  }
   auto producer = kafka::Producer::create(node_, settings_.producer);
   if (!producer.ok()) return Error{ErrorCode::config, producer.error().message};
   producer_.emplace(std::move(producer).value());
@@ -31,6 +37,7 @@ Status TopicLog::start() {
 }
 
 Status TopicLog::read_to_end(Duration timeout) {
+  if (local_) return {};
   const Instant deadline = deadline_after(node_.now(), timeout);
   reading_.lock();
   const Status status = read_new(deadline);
@@ -128,6 +135,32 @@ kafka::SendHandle TopicLog::send(std::string_view key, const std::optional<std::
   return producer_->send(std::move(record), std::move(callback));
 }
 
+void TopicLog::echo(std::string_view key, const std::optional<std::string>& value) {
+  kafka::ConsumerRecord consumed;
+  consumed.partition = {settings_.topic, 0};
+  consumed.offset = positions_[consumed.partition];
+  positions_[consumed.partition] = consumed.offset + 1;
+  consumed.record.key = to_bytes(key);
+  if (value) consumed.record.value = to_bytes(*value);
+  reader_(consumed);
+}
+
+void TopicLog::put(std::string_view key, const std::optional<std::string>& value,
+                   kafka::SendCallback callback) {
+  if (!local_) {
+    send(key, value, std::move(callback));
+    return;
+  }
+  const Status kept = local_->put(std::string(key), value);
+  echo(key, value);
+  if (!callback) return;
+  if (!kept)
+    return callback(kafka::Error{kafka::ErrorCode::kafka_storage_error, kept.error().message});
+  kafka::RecordMetadata stored;
+  stored.partition = {settings_.topic, 0};
+  callback(stored);
+}
+
 Status TopicLog::write(std::string_view key, const std::optional<std::string>& value,
                        Duration timeout) {
   struct Fate {
@@ -137,7 +170,7 @@ Status TopicLog::write(std::string_view key, const std::optional<std::string>& v
   };
   // Shared: the acknowledgement may come after we gave up.
   const auto fate = std::make_shared<Fate>(node_);
-  send(key, value, [fate](const kafka::Outcome<kafka::RecordMetadata>& outcome) {
+  put(key, value, [fate](const kafka::Outcome<kafka::RecordMetadata>& outcome) {
     fate->outcome.emplace(outcome);
     fate->changed.notify_all();
   });

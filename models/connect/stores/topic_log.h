@@ -12,6 +12,7 @@
 #include "models/client/consumer.h"
 #include "models/client/producer.h"
 #include "models/connect/data/error.h"
+#include "models/connect/stores/local_log.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"
 
@@ -24,6 +25,8 @@ class TopicLog {
     std::string topic;
     kafka::Config producer;
     kafka::Config consumer;
+    /// Of a standalone worker, in the place of the topic; empty: its memory.
+    std::optional<std::string> file{};
   };
   /// `reader` is told of every record, in order within each Kafka partition; it must not block.
   TopicLog(sim::Node& node, Settings settings, Reader reader);
@@ -40,6 +43,9 @@ class TopicLog {
   /// Appends; the callback is told of the outcome and must not block. A null value is a tombstone.
   kafka::SendHandle send(std::string_view key, const std::optional<std::string>& value,
                          kafka::SendCallback callback = {});
+  /// The same for a log of any place; one in a file blocks.
+  void put(std::string_view key, const std::optional<std::string>& value,
+           kafka::SendCallback callback = {});
   /// Appends and waits for the acknowledgement. Errors: timed_out (it may still arrive), connect.
   Status write(std::string_view key, const std::optional<std::string>& value, Duration timeout);
   /// Whether a record that write() saw acknowledged is yet to be read. Brokers acknowledge before
@@ -51,11 +57,14 @@ class TopicLog {
   Result<kafka::Consumer> open_consumer(std::vector<kafka::TopicPartition>& partitions);
   Status read_new(Instant deadline);
   Status read_for_ever();
+  /// Hands the reader what a local log has got.
+  void echo(std::string_view key, const std::optional<std::string>& value);
 
   sim::Node& node_;
   Settings settings_;
   Reader reader_;
   std::optional<kafka::Producer> producer_;
+  std::optional<LocalLog> local_;
   std::map<kafka::TopicPartition, kafka::Offset> positions_;  // read up to here
   std::map<kafka::TopicPartition, kafka::Offset> written_;    // acknowledged by write() up to here
   sim::Mutex reading_;

@@ -116,7 +116,8 @@ DeleteHandling DeleteHandling::of(const ParsedConfig& config) {
 }
 
 TransformationClass new_record_state() {
-  return {"ExtractNewRecordState", false,
+  return {"ExtractNewRecordState",
+          false,
           ConfigDefinition({key("delete.tombstone.handling.mode", ConfigType::string, std::nullopt)
                                 .one_of({"drop", "tombstone", "rewrite", "rewrite-with-tombstone"}),
                             key("delete.handling.mode", ConfigType::string, "drop")
@@ -131,7 +132,9 @@ TransformationClass new_record_state() {
             return Transformation(NewRecordState{DeleteHandling::of(config),
                                                  envelope_fields(config, "add.fields"),
                                                  envelope_fields(config, "add.headers")});
-          }};
+          },
+          false,
+          "io.debezium.transforms."};
 }
 
 }  // namespace logquake::connect

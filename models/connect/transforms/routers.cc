@@ -37,7 +37,28 @@ Result<std::size_t> take_group(std::string_view& rest, const Regex& regex, std::
   return group;
 }
 
-/// C-SMT-5. That all of it matches decides; what is replaced is the first match, which may be less.
+void fill_in(std::string& text, std::string_view mark, const std::string& value) {
+  for (auto at = text.find(mark); at != std::string::npos; at = text.find(mark, at + value.size()))
+    text.replace(at, mark.size(), value);
+}
+
+Result<Transformation> make_timestamp_router(const ParsedConfig& config, Side /*side*/) {
+  // A pattern that is none shows only with the first record.
+  return Transformation([form = config.text("topic.format"),
+                         pattern = DatePattern::parse(config.text("timestamp.format"))](
+                            ConnectRecord& record) -> Status {
+    if (!record.timestamp) return data_error("Timestamp missing on record of " + record.topic);
+    if (!pattern) return pattern.error();
+    std::string topic = form;
+    fill_in(topic, "${topic}", record.topic);
+    fill_in(topic, "${timestamp}", pattern->write(*record.timestamp));
+    record.topic = std::move(topic);
+    return {};
+  });
+}
+
+}  // namespace
+
 Status route_by_regex(std::string& topic, const Regex& regex, std::string_view replacement) {
   const auto match = regex.matches(topic) ? regex.find_in(topic) : std::nullopt;
   if (!match) return {};
@@ -61,28 +82,6 @@ Status route_by_regex(std::string& topic, const Regex& regex, std::string_view r
   topic.replace(match->begin, match->end - match->begin, made);
   return {};
 }
-
-void fill_in(std::string& text, std::string_view mark, const std::string& value) {
-  for (auto at = text.find(mark); at != std::string::npos; at = text.find(mark, at + value.size()))
-    text.replace(at, mark.size(), value);
-}
-
-Result<Transformation> make_timestamp_router(const ParsedConfig& config, Side /*side*/) {
-  // A pattern that is none shows only with the first record.
-  return Transformation([form = config.text("topic.format"),
-                         pattern = DatePattern::parse(config.text("timestamp.format"))](
-                            ConnectRecord& record) -> Status {
-    if (!record.timestamp) return data_error("Timestamp missing on record of " + record.topic);
-    if (!pattern) return pattern.error();
-    std::string topic = form;
-    fill_in(topic, "${topic}", record.topic);
-    fill_in(topic, "${timestamp}", pattern->write(*record.timestamp));
-    record.topic = std::move(topic);
-    return {};
-  });
-}
-
-}  // namespace
 
 std::vector<TransformationClass> routers() {
   return {

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "models/connect/transforms/event_router.h"
 #include "models/connect/transforms/field_transforms.h"
 #include "models/connect/transforms/header_transforms.h"
 #include "models/connect/transforms/new_record_state.h"
@@ -35,14 +36,12 @@ std::vector<KnownClass> known_classes() {
   std::vector<KnownClass> known;
   for (const auto& family :
        {field_transformations(), value_transformations(), std::vector{timestamp_converter()},
-        header_transformations(), routers(), std::vector{new_record_state()}}) {
+        header_transformations(), routers(), std::vector{new_record_state(), event_router()}}) {
     for (const TransformationClass& each : family) {
       ConfigDefinition settings({key("predicate", ConfigType::string, std::nullopt),
                                  key("negate", ConfigType::boolean, "false")});
       settings.add(each.settings);
-      const auto name = new_record_state_class.ends_with("." + each.name)
-                            ? std::string(new_record_state_class)
-                            : format("{}{}", transforms_package, each.name);
+      const auto name = each.package + each.name;
       if (each.has_sides) {
         known.push_back({name + "$Key", name + "$Key", settings, each, Side::key});
         known.push_back({name + "$Value", name + "$Value", settings, each, Side::value});
@@ -119,7 +118,8 @@ class Member {
     if (type_.starts_with("io.debezium.") || type_.starts_with("io.confluent.")) {
       return {name,
               about +
-                  "Not modelled by this simulation, which has ExtractNewRecordState and those that "
+                  "Not modelled by this simulation, which has EventRouter, ExtractNewRecordState "
+                  "and those that "
                   "come with Kafka",
               format("a class of {}*", transforms_package), true};
     }
@@ -193,7 +193,8 @@ Result<TransformChain::Stage> TransformChain::stage_of(const Properties& connect
   const TransformationClass& kind = known.transformation.value();
   auto transform = kind.make(*config, known.side);
   if (!transform) return transform.error();
-  Stage stage{alias, known.name, std::move(transform).value(), kind.only_routes};
+  Stage stage{alias, known.name, std::move(transform).value(), kind.only_routes,
+              kind.routes_by_content};
   const auto guard_alias = config->maybe("predicate");
   if (!guard_alias) return stage;
   if (std::ranges::count(split_list(setting_in(connector, "predicates")), *guard_alias) == 0)
@@ -235,6 +236,7 @@ TransformChain::Course TransformChain::course_of(const std::string& topic) const
     course.is_certain = course.is_certain && !stage.asks_for_header;
     if (!stage.meets(sample)) continue;
     course.aliases.push_back(stage.alias);
+    if (stage.routes_by_content) course.is_certain = false;
     if (!stage.only_routes) continue;
     // The sample has no time stamp, so that it fails where the topic depends on one.
     if (!stage.transform(sample)) course.is_certain = false;

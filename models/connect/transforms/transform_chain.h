@@ -45,6 +45,7 @@ class TransformChain {
     std::string class_name;
     Transformation transform;
     bool only_routes = false;
+    bool routes_by_content = false;
     Predicate guard{};  // may be empty
     bool is_negated = false;
     bool asks_for_header = false;

@@ -146,10 +146,10 @@ TEST(TransformChain, SuggestsTheClassThatWasMeant) {
 }
 
 TEST(TransformChain, RefusesByNameWhatIsNotModelled) {
-  const Properties outbox{{"transforms", "o"},
-                          {"transforms.o.type", "io.debezium.transforms.outbox.EventRouter"}};
+  const Properties zones{{"transforms", "z"},
+                         {"transforms.z.type", "io.debezium.transforms.TimezoneConverter"}};
 
-  EXPECT_TRUE(transform_problems(outbox).at(0).is_limit);
+  EXPECT_TRUE(transform_problems(zones).at(0).is_limit);
   EXPECT_TRUE(transform_problems(settings_of("TimestampRouter timestamp.format=W")).at(0).is_limit);
 }
 

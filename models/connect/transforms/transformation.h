@@ -43,6 +43,8 @@ struct TransformationClass {
   std::function<Result<Transformation>(const ParsedConfig&, Side)> make;
   /// It changes where a record goes, and nothing else.
   bool only_routes = false;
+  std::string package = "org.apache.kafka.connect.transforms.";
+  bool routes_by_content = false;
 };
 
 struct PredicateClass {

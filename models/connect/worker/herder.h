@@ -51,6 +51,7 @@ class Herder {
   const ConfigFold& fold() const { return configs_.snapshot(); }
   OffsetStore& offsets() { return offsets_; }
   const StatusStore& statuses() const { return statuses_; }
+  void forget_topics(const std::string& connector) { statuses_.forget_topics(connector); }
   RestartPlan plan_restart(const std::string& connector, bool include_tasks,
                            bool only_failed) const;
   void restart(const RestartPlan& plan);

@@ -4,6 +4,7 @@
 
 #include "models/client/admin.h"
 #include "models/client/consumer.h"
+#include "models/connect/worker/sink_offsets.h"
 #include "models/connect/worker/task_clients.h"
 #include "sim/base/format.h"
 
@@ -16,6 +17,15 @@ HttpResponse answer_with(std::string body) {
   HttpResponse response;
   response.body = std::move(body);
   return response;
+}
+
+HttpResponse changed(std::string_view done) {
+  const auto text = format(
+      "The Connect framework-managed offsets for this connector have been {0} successfully. "
+      "However, if this connector manages offsets externally, they will need to be manually {0} in "
+      "the system that the connector uses.",
+      done);
+  return answer_with(to_json_text(Json::Object{{"message", text}}));
 }
 
 }  // namespace
@@ -44,16 +54,15 @@ HttpResponse OffsetRequests::show_group(const std::string& connector) {
   std::vector<PartitionOffset> offsets;
   for (const auto& [partition, offset] : committed.value()) {
     PartitionOffset each;
-    each.partition = Json::Object{{"kafka_topic", partition.topic},
-                                  {"kafka_partition", static_cast<int>(partition.partition)}};
+    each.partition = Json::Object{{"kafka_partition", static_cast<int>(partition.partition)},
+                                  {"kafka_topic", partition.topic}};
     each.offset = Json::Object{{"kafka_offset", offset.value()}};
     offsets.push_back(std::move(each));
   }
   return answer_with(offsets_json(offsets));
 }
 
-std::optional<Error> OffsetRequests::refusal(const std::string& connector,
-                                             std::string_view change) const {
+std::optional<Error> OffsetRequests::refusal(const std::string& connector) const {
   const ConfigFold& fold = herder_.fold();
   if (fold.target_state(connector) != TargetState::stopped || fold.task_count(connector) != 0) {
     return Error{
@@ -63,22 +72,22 @@ std::optional<Error> OffsetRequests::refusal(const std::string& connector,
                "'/connectors/{}/stop' endpoint",
                connector)};
   }
-  if (type_of(fold, connector) == ConnectorType::sink) {
-    return Error{ErrorCode::connect,
-                 format("Failed to {} consumer group offsets for connector {}", change, connector)};
-  }
   return std::nullopt;
 }
 
 HttpResponse OffsetRequests::alter(const std::string& connector, std::string_view body) {
   const auto wanted = read_offsets(body);
   if (!wanted.ok()) return error_response(wanted.error());
-  if (const auto refused = refusal(connector, "alter")) return error_response(*refused);
+  if (const auto refused = refusal(connector)) return error_response(*refused);
+  if (type_of(herder_.fold(), connector) == ConnectorType::sink)
+    return change_group(connector, wanted.value());
   return write(connector, wanted.value(), "altered");
 }
 
 HttpResponse OffsetRequests::reset(const std::string& connector) {
-  if (const auto refused = refusal(connector, "reset")) return error_response(*refused);
+  if (const auto refused = refusal(connector)) return error_response(*refused);
+  if (type_of(herder_.fold(), connector) == ConnectorType::sink)
+    return change_group(connector, std::nullopt);
   const auto read = herder_.offsets().read(connector, {}, offsets_budget);
   if (!read.ok()) return error_response(read.error());
   auto offsets = herder_.offsets().known(connector);
@@ -91,12 +100,23 @@ HttpResponse OffsetRequests::write(const std::string& connector,
                                    std::string_view done) {
   const auto written = herder_.offsets().write(connector, offsets, offsets_budget);
   if (!written.ok()) return error_response(written.error());
-  const auto text = format(
-      "The Connect framework-managed offsets for this connector have been {0} successfully. "
-      "However, if this connector manages offsets externally, they will need to be manually {0} in "
-      "the system that the connector uses.",
-      done);
-  return answer_with(to_json_text(Json::Object{{"message", text}}));
+  return changed(done);
+}
+
+HttpResponse OffsetRequests::change_group(
+    const std::string& connector, const std::optional<std::vector<PartitionOffset>>& offsets) {
+  const Properties config = *herder_.fold().connector_config(connector);
+  const TaskId writer{connector, 0};
+  const TaskClients clients{environment_.config, environment_.bootstrap, writer, config};
+  auto admin = kafka::Admin::create(environment_.node, clients.admin());
+  const Status status =
+      admin.ok() ? change_sink_offsets(*admin, clients.consumer().at("group.id"), offsets)
+                 : connect_error(admin.error().message);
+  if (status) return changed(offsets ? "altered" : "reset");
+  if (status.error().code == ErrorCode::bad_request) return error_response(status.error());
+  return error_response(
+      connect_error(format("Failed to {} consumer group offsets for connector {}: {}",
+                           offsets ? "alter" : "reset", connector, status.error().message)));
 }
 
 }  // namespace logquake::connect

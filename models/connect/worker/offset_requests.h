@@ -26,8 +26,11 @@ class OffsetRequests {
 
  private:
   HttpResponse show_group(const std::string& connector);
-  /// Why the offsets of the connector cannot be changed now, as `change` ("alter") is told.
-  std::optional<Error> refusal(const std::string& connector, std::string_view change) const;
+  /// Why the offsets of the connector cannot be changed now.
+  std::optional<Error> refusal(const std::string& connector) const;
+  /// Without `offsets` all are reset.
+  HttpResponse change_group(const std::string& connector,
+                            const std::optional<std::vector<PartitionOffset>>& offsets);
   HttpResponse write(const std::string& connector, const std::vector<PartitionOffset>& offsets,
                      std::string_view done);
 

@@ -56,6 +56,11 @@ struct Route {
 constexpr std::array routes{
     Route{"GET", "", RestCall::root},
     Route{"GET", "connector-plugins", RestCall::plugins},
+    Route{"GET", "connector-plugins/{c}/config", RestCall::plugin_settings},
+    Route{"PUT", "connector-plugins/{c}/config/validate", RestCall::validate},
+    Route{"GET", "admin/loggers", RestCall::loggers},
+    Route{"GET", "admin/loggers/{c}", RestCall::loggers},
+    Route{"PUT", "admin/loggers/{c}", RestCall::set_logger},
     Route{"GET", "connectors", RestCall::list},
     Route{"POST", "connectors", RestCall::create},
     Route{"GET", "connectors/{c}", RestCall::info},
@@ -74,7 +79,7 @@ constexpr std::array routes{
     Route{"GET", "connectors/{c}/tasks/{t}/status", RestCall::task_status},
     Route{"POST", "connectors/{c}/tasks/{t}/restart", RestCall::restart_task},
     Route{"GET", "connectors/{c}/topics", RestCall::topics},
-    Route{"PUT", "connectors/{c}/topics/reset", RestCall::topics},
+    Route{"PUT", "connectors/{c}/topics/reset", RestCall::reset_topics},
     Route{"GET", "connectors/{c}/offsets", RestCall::offsets},
     Route{"PATCH", "connectors/{c}/offsets", RestCall::alter_offsets},
     Route{"DELETE", "connectors/{c}/offsets", RestCall::reset_offsets},
@@ -165,6 +170,7 @@ Result<RestRequest> route(const HttpRequest& http) {
     request.expands = query.starts_with("expand") || query.find("&expand") != query.npos;
     request.expands_status = query_has(query, "expand=status");
     request.expands_info = query_has(query, "expand=info");
+    request.is_for_cluster = query_has(query, "scope=cluster");
     return request;
   }
   if (is_known) return Error{ErrorCode::method_not_allowed, "HTTP 405 Method Not Allowed"};
@@ -283,20 +289,6 @@ Result<std::vector<PartitionOffset>> read_offsets(std::string_view body) {
     offsets.push_back({std::move(members), offset == nullptr ? Json() : *offset});
   }
   return offsets;
-}
-
-logquake::Result<HttpResponse> call_rest(sim::Node& node, const sim::Address& worker,
-                                         const HttpRequest& request, Duration timeout) {
-  const Instant deadline = deadline_after(node.now(), timeout);
-  auto connection = node.connect(worker, timeout);
-  if (!connection.ok()) return connection.error();
-  if (auto sent = connection->send(request); !sent.ok()) return sent.error();
-  auto answer = connection->receive(deadline - node.now());
-  if (!answer.ok()) return answer.error();
-  const auto* response = answer->as<HttpResponse>();
-  if (response == nullptr)
-    return logquake::Error{logquake::ErrorCode::corrupt, "an answer that is no HTTP response"};
-  return *response;
 }
 
 }  // namespace logquake::connect

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/connect/api/connector_plugin.h"
+#include "models/connect/api/http.h"
 #include "models/connect/stores/config_fold.h"
 #include "models/connect/stores/status_record.h"
 #include "models/connect/stores/submitted_records.h"
@@ -17,20 +18,6 @@
 #include "sim/node.h"
 
 namespace logquake::connect {
-
-struct HttpRequest {
-  std::string method;  // "GET"
-  std::string path;    // "/connectors/src/status", with its query
-  std::string body;    // JSON or empty
-  LOGQUAKE_FIELDS(method, path, body);
-};
-
-struct HttpResponse {
-  std::int32_t status = 200;
-  std::string location;  // of a 201
-  std::string body;      // JSON or empty
-  LOGQUAKE_FIELDS(status, location, body);
-};
 
 enum class RestCall : std::uint8_t {
   root,
@@ -49,18 +36,23 @@ enum class RestCall : std::uint8_t {
   task_status,
   restart_task,
   tasks_config,
-  topics,    // or their reset: refused alike
+  topics,
   internal,  // between workers, signed
   offsets,
   alter_offsets,
   reset_offsets,
-  plugins
+  plugins,
+  reset_topics,
+  plugin_settings,
+  validate,
+  loggers,
+  set_logger
 };
 
 /// A request that a worker knows.
 struct RestRequest {
   RestCall call{};
-  std::string connector;
+  std::string connector;  // or the plugin, or the logger
   int task = 0;
   bool include_tasks = false;
   bool only_failed = false;
@@ -68,6 +60,7 @@ struct RestRequest {
   bool expands_status = false;
   bool expands_info = false;
   std::string body;
+  bool is_for_cluster = false;  // scope=cluster
 };
 
 /// Errors: not_found for an unknown path, method_not_allowed for a path that is known with other
@@ -95,10 +88,5 @@ std::string plugins_json();
 std::string offsets_json(const std::vector<PartitionOffset>& offsets);
 /// Reads the body of PATCH .../offsets; a null offset erases. Errors: bad_request, internal.
 Result<std::vector<PartitionOffset>> read_offsets(std::string_view body);
-
-/// Sends one request over a connection of its own and waits for the answer. Blocks. For workloads
-/// and tests. Errors: those of Node::connect and Connection::receive.
-logquake::Result<HttpResponse> call_rest(sim::Node& node, const sim::Address& worker,
-                                         const HttpRequest& request, Duration timeout);
 
 }  // namespace logquake::connect

@@ -8,6 +8,7 @@
 #include "models/connect/plugins/connector_request.h"
 #include "models/connect/plugins/connector_validation.h"
 #include "models/connect/plugins/plugin_registry.h"
+#include "models/connect/worker/plugin_requests.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -83,8 +84,17 @@ HttpResponse RestRequests::execute(const RestRequest& request) {
       return connector_status(request);
     case RestCall::task_status:
       return task_status(request);
-    case RestCall::topics:  // C-RST-24
-      return error_response({ErrorCode::forbidden, "Topic tracking is disabled."});
+    case RestCall::topics:
+    case RestCall::reset_topics:
+      return active_topics(request);
+    case RestCall::plugin_settings:
+      return plugin_settings(request);
+    case RestCall::validate:
+      return validate_settings(request, environment_.config.group_id);
+    case RestCall::loggers:
+      return loggers_.show(request);
+    case RestCall::set_logger:
+      return loggers_.set(request, environment_.node.wall_clock());
     case RestCall::internal:  // C-GRP-19
       return error_response(
           {ErrorCode::bad_request, "Internal request missing required signature"});
@@ -111,6 +121,7 @@ HttpResponse RestRequests::execute_for_connector(const RestRequest& request) {
     case RestCall::remove: {
       const auto removed = herder_.configs().remove_connector(name);
       if (!removed.ok()) return error_response(removed.error());
+      herder_.forget_topics(name);
       return ok(204);
     }
     case RestCall::pause:
@@ -225,6 +236,21 @@ HttpResponse RestRequests::restart_task(const RestRequest& request) {
   if (herder_.fold().task_config(id) == nullptr) return not_found(format("Unknown task: {}", id));
   herder_.restart({.name = request.connector, .tasks = {id}});
   return ok(204);
+}
+
+// C-RST-24.
+HttpResponse RestRequests::active_topics(const RestRequest& request) {
+  if (!environment_.config.tracks_topics)
+    return error_response({ErrorCode::forbidden, "Topic tracking is disabled."});
+  if (request.call == RestCall::reset_topics) {
+    if (!environment_.config.allows_topic_reset)
+      return error_response({ErrorCode::forbidden, "Topic tracking reset is disabled."});
+    herder_.forget_topics(request.connector);
+    return ok(202);
+  }
+  const auto topics = herder_.statuses().topics_of(request.connector);
+  const Json list = Json::Object{{"topics", Json::Array(topics.begin(), topics.end())}};
+  return ok(200, to_json_text(Json::Object{{request.connector, list}}));
 }
 
 // C-RST-11.

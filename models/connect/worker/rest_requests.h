@@ -6,6 +6,7 @@
 #include <string>
 
 #include "models/connect/worker/herder.h"
+#include "models/connect/worker/loggers.h"
 #include "models/connect/worker/offset_requests.h"
 #include "models/connect/worker/rest.h"
 #include "models/connect/worker/worker_environment.h"
@@ -32,12 +33,14 @@ class RestRequests {
   HttpResponse restart_task(const RestRequest& request);
   HttpResponse connector_status(const RestRequest& request) const;
   HttpResponse task_status(const RestRequest& request) const;
+  HttpResponse active_topics(const RestRequest& request);
   HttpResponse list(const RestRequest& request) const;
   std::string status_json(const std::string& name, const StatusRecord& status) const;
 
   const WorkerEnvironment& environment_;
   Herder& herder_;
   OffsetRequests offsets_;
+  Loggers loggers_;
 };
 
 }  // namespace logquake::connect

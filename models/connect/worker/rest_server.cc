@@ -20,7 +20,9 @@ constexpr Duration request_timeout = 90s;  // C-RST-4
 /// These read what the worker has at hand, also while it rebalances.
 bool is_answered_at_once(RestCall call) {
   using enum RestCall;
-  return contains(std::array{root, plugins, list, status, task_status}, call);
+  return contains(std::array{root, plugins, list, status, task_status, topics, reset_topics,
+                             plugin_settings, validate, loggers, set_logger},
+                  call);
 }
 
 bool needs_settled_group(RestCall call) {  // C-RST-3

@@ -79,6 +79,8 @@ TopicLog::Settings log_settings(const WorkerEnvironment& environment, const Stor
       format("{}-{}", config.group_id, topic.property.substr(0, topic.property.find('.')));
   TopicLog::Settings log;
   log.topic = topic.name;
+  if (environment.standalone_connectors)
+    log.file = &topic == &config.offset_topic ? "connect.offsets" : "";
   // What stands under "producer." and the like is for the connectors' clients. Source: Apache Kafka
   // 3.7.0, KafkaConfigBackingStore, KafkaBasedLog.
   log.producer = config.client_config(environment.bootstrap, client_id,

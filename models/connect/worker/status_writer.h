@@ -23,6 +23,7 @@ class StatusWriter {
   void put_task(const TaskId& id, RunState state, const std::string& trace = {}) {
     put(task_status_key(id), state, trace);
   }
+  void put_topic(const TaskId& id, const std::string& topic) { statuses_.put_topic(id, topic); }
 
  private:
   void put(const std::string& key, RunState state, const std::string& trace) {

@@ -51,11 +51,11 @@ kafka::Config TaskClients::consumer() const {
                    connector, "consumer.override.");
 }
 
-Result<TaskConverters> TaskClients::converters() const {
+Result<TaskConverters> TaskClients::converters(const RegistryAccess& registry) const {
   // Naming the class resets the properties that the worker has for it.
-  const auto converter = [this](const std::string& which) {
+  const auto converter = [&](const std::string& which) {
     return Converter::from_properties(connector.contains(which) ? connector : worker.properties,
-                                      which);
+                                      which, registry);
   };
   auto key = converter("key.converter");
   if (!key.ok()) return key.error();

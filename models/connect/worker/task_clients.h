@@ -44,7 +44,7 @@ struct TaskClients {
   /// Of whoever makes topics for a task, or asks for its offsets.
   kafka::Config admin() const;
   /// Errors: config.
-  Result<TaskConverters> converters() const;
+  Result<TaskConverters> converters(const RegistryAccess& registry = {}) const;
   /// Nothing where the connector has no such settings or the worker forbids it. Errors: config.
   Result<std::optional<TopicCreation>> topic_creation() const;
 };

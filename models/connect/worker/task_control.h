@@ -13,7 +13,8 @@ struct Control {
   const bool& paused;
   const bool& cancelled;  // no more offsets, no more status (C-TSK-3)
   std::function<void()> on_started;
-  std::function<void(bool paused)> on_pause_or_resume;  // when the task itself has come to it
+  std::function<void(bool paused)> on_pause_or_resume;       // when the task itself has come to it
+  std::function<void(const std::string& topic)> on_topic{};  // of each record; may be null
 
   /// A task that is paused is not started before it is resumed (C-TSK-1). Blocks; looks every
   /// `interval`. Whether it is to start: a stop may come first.

@@ -5,6 +5,7 @@
 #include "models/connect/facts.h"
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/probes.h"
+#include "models/connect/registry/schema_registry.h"
 #include "models/connect/worker/worker_sink_task.h"
 #include "models/connect/worker/worker_source_task.h"
 #include "sim/base/format.h"
@@ -74,13 +75,16 @@ TaskControl TaskRunner::control_of(TaskInstance& instance, ConnectorType type) {
     environment_.node.record(fact);
     put_state(instance.paused);
   };
-  return {instance.stop, instance.paused, instance.cancelled, on_started, put_state};
+  const auto on_topic = [this, &instance](const std::string& topic) {
+    if (environment_.config.tracks_topics) statuses_.put_topic(instance.id, topic);
+  };
+  return {instance.stop, instance.paused, instance.cancelled, on_started, put_state, on_topic};
 }
 
 // Both kinds of tasks live on the heap: the stacks of simulated tasks are small.
 Status TaskRunner::run_source(TaskInstance& instance, const ConnectorPlugin& plugin,
                               const TaskClients& clients) {
-  auto converters = clients.converters();
+  auto converters = clients.converters(registry_access(environment_.node));
   if (!converters.ok()) return converters.error();
   auto topic_creation = clients.topic_creation();
   if (!topic_creation.ok()) return topic_creation.error();
@@ -111,7 +115,7 @@ Status TaskRunner::run_source(TaskInstance& instance, const ConnectorPlugin& plu
 
 Status TaskRunner::run_sink(TaskInstance& instance, const ConnectorPlugin& plugin,
                             const TaskClients& clients) {
-  auto converters = clients.converters();
+  auto converters = clients.converters(registry_access(environment_.node));
   if (!converters.ok()) return converters.error();
   auto transforms = TransformChain::of(clients.connector);
   if (!transforms.ok()) return transforms.error();

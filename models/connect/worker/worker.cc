@@ -22,7 +22,8 @@ WorkerEnvironment environment_of(sim::Node& node, const WorkerSettings& settings
           .config = std::move(config),
           .bootstrap = std::move(bootstrap),
           .worker_id = std::move(id),
-          .is_one_of_several = settings.is_one_of_several};
+          .is_one_of_several = settings.is_one_of_several,
+          .standalone_connectors = settings.standalone_connectors};
 }
 
 }  // namespace
@@ -40,7 +41,12 @@ Status Worker::start() {
   auto cluster = find_cluster_id(environment_);
   if (!cluster.ok()) return cluster.error();
   environment_.kafka_cluster_id = std::move(cluster).value();
-  if (auto ensured = ensure_internal_topics(environment_); !ensured.ok()) return ensured;
+  const auto& own = environment_.standalone_connectors;
+  if (auto ensured = own ? Status() : ensure_internal_topics(environment_); !ensured.ok())
+    return ensured;
+  for (const std::string& body : own.value_or(std::vector<std::string>()))
+    herder_.later(Duration::zero(),
+                  [this, body] { requests_.execute({.call = RestCall::create, .body = body}); });
   return herder_.load();
 }
 

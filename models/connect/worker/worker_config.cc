@@ -36,6 +36,7 @@ SettingsReport check_admin(const PropertiesText& text) { return kafka::check_adm
 constexpr SettingRow converter_rows[] = {
     {"decimal.format", SettingType::text, "BASE64", "(case insensitive) [NUMERIC, BASE64]"},
     {"replace.null.with.default", SettingType::boolean, "true"},
+    {"schema.registry.url", SettingType::list, ""},
     {"schemas.cache.size", SettingType::int32, "1000", "[0,...]", SettingUse::without_effect,
      "schemas are converted each time"},
     {"schemas.enable", SettingType::boolean, "true"},
@@ -108,11 +109,11 @@ void check_converter_class(SettingsReport& report, const PropertiesText& text,
   const auto* entry = text.find(key);
   if (entry == nullptr) return;
   const std::string name(trimmed_value(entry->value));
-  if (Converter::from_properties({{key, name}}, key).ok()) return;
+  if (!converter_settings(name).empty()) return;
   report.problems.push_back(
       {Kind::unfit, key, entry->value_place,
        format("Class {} could not be found. Here are the converters that come with Kafka, such as "
-              "JsonConverter and StringConverter",
+              "JsonConverter and StringConverter, and Confluent's AvroConverter",
               name),
        name});
 }
@@ -200,6 +201,8 @@ Result<WorkerConfig> WorkerConfig::from(std::string_view properties_text) {
   io("rebalance.timeout.ms", worker.rebalance_timeout);
   io("worker.sync.timeout.ms", worker.sync_timeout);
   io("scheduled.rebalance.max.delay.ms", worker.longest_rebalance_delay);
+  io("topic.tracking.enable", worker.tracks_topics);
+  io("topic.tracking.allow.reset", worker.allows_topic_reset);
   std::string protocol;
   io("connect.protocol", protocol);
   worker.is_eager = lower_case(protocol) == "eager";

@@ -42,6 +42,8 @@ struct WorkerConfig {
   std::uint16_t rest_port = 8083;
   std::string rest_host;                      // advertised; empty: the node's name
   std::vector<std::string> unknown_settings;  // the real worker only warns of them
+  bool tracks_topics = true;
+  bool allows_topic_reset = true;
   // Of its group.
   bool is_eager = false;  // connect.protocol
   Duration session_timeout = 10s;
@@ -77,6 +79,8 @@ struct WorkerSettings {
   bool is_one_of_several = false;
   /// While the worker runs, it keeps here what stops it in order, as SIGTERM does. May be null.
   std::shared_ptr<std::function<void()>> stop_switch{};
+  /// Of a standalone worker: what it creates at each start, as bodies of POST /connectors.
+  std::optional<std::vector<std::string>> standalone_connectors{};
 };
 
 /// Everything that is to be said about a connect-distributed.properties: all problems and notices,

@@ -1,6 +1,7 @@
 // What every part of a worker is given.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct WorkerEnvironment {
   std::string worker_id;                // "connect-1:8083"
   std::string kafka_cluster_id{};       // empty until the worker has found its brokers
   bool is_one_of_several = false;
+  std::optional<std::vector<std::string>> standalone_connectors{};
 };
 
 }  // namespace logquake::connect

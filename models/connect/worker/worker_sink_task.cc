@@ -150,10 +150,12 @@ Status WorkerSinkTask::convert(const kafka::ConsumerRecord& consumed) {
     return handle(consumed, {std::move(stage), converter.class_name(), error},
                   converter.class_name());
   };
-  auto key = settings_.key_converter.to_connect(consumed.record.key);
+  auto key = settings_.key_converter.to_connect(consumed.record.key, consumed.partition.topic);
   if (!key.ok()) return fail("KEY_CONVERTER", settings_.key_converter, key.error());
-  auto value = settings_.value_converter.to_connect(consumed.record.value);
+  auto value =
+      settings_.value_converter.to_connect(consumed.record.value, consumed.partition.topic);
   if (!value.ok()) return fail("VALUE_CONVERTER", settings_.value_converter, value.error());
+  if (control_.on_topic) control_.on_topic(consumed.partition.topic);
   ConnectRecord record{.topic = consumed.partition.topic,
                        .partition = consumed.partition.partition,
                        .offset = consumed.offset.value(),

@@ -190,9 +190,11 @@ Result<std::optional<kafka::ProducerRecord>> WorkerSourceTask::convert(const Sou
                         .headers = record.headers};
   if (const auto stop = settings_.transforms.apply(changed))
     return skip("TRANSFORMATION", stop->alias, stop->error);
-  auto key = settings_.key_converter.from_connect(changed.key.schema, changed.key.value);
+  auto key =
+      settings_.key_converter.from_connect(changed.key.schema, changed.key.value, changed.topic);
   if (!key.ok()) return skip("KEY_CONVERTER", settings_.key_converter.class_name(), key.error());
-  auto value = settings_.value_converter.from_connect(changed.value.schema, changed.value.value);
+  auto value = settings_.value_converter.from_connect(changed.value.schema, changed.value.value,
+                                                      changed.topic);
   if (!value.ok())
     return skip("VALUE_CONVERTER", settings_.value_converter.class_name(), value.error());
   kafka::ProducerRecord produced{.topic = std::move(changed.topic),
@@ -212,6 +214,7 @@ Status WorkerSourceTask::send(const SourceRecord& record) {
   if (!produced) return {};
   const std::string topic = produced->topic;
   if (auto ensured = ensure_topic(topic); !ensured.ok()) return ensured;
+  if (control_.on_topic) control_.on_topic(topic);
 
   std::optional<SourceRecordSkipped> tolerated;  // what is said if Kafka refuses it
   if (settings_.errors.tolerates) tolerated = skipped(record);

@@ -154,7 +154,7 @@ SqlResult<BinlogPosition> BinaryLog::start_after(const Gtids& seen) const {
         format("Error: connecting slave requested to start from GTID {}, which is not in the "
                "master's binlog{}",
                to_string(gtid),
-               last->sequence <= gtid.sequence
+               last->sequence < gtid.sequence
                    ? ""
                    : ". Since the master's binlog contains GTIDs with higher sequence numbers, it "
                      "probably means that the slave has diverged due to executing extra erroneous "

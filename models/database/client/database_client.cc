@@ -71,6 +71,11 @@ SqlStatus DatabaseClient::request_binlog(const BinlogDump& dump) {
   return sent.ok() ? SqlStatus() : SqlStatus(lost(sent.error()));
 }
 
+SqlStatus DatabaseClient::acknowledge(std::uint64_t sequence) {
+  const auto sent = connection_.send(BinlogReceipt{sequence});
+  return sent.ok() ? SqlStatus() : SqlStatus(lost(sent.error()));
+}
+
 SqlResult<std::optional<std::vector<BinlogEvent>>> DatabaseClient::read_binlog(Duration timeout) {
   std::optional<std::vector<BinlogEvent>> events;
   const auto message = connection_.receive(timeout);

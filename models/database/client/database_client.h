@@ -67,6 +67,8 @@ class DatabaseClient {
   /// The next events; none for a heartbeat, nothing where nothing came within `timeout`. Errors:
   /// 1236; 4052 where another reader has come with the same server id; 08S01.
   SqlResult<std::optional<std::vector<BinlogEvent>>> read_binlog(Duration timeout);
+  /// Tells a semi-synchronous primary that all groups up to that one have come. Errors: 08S01.
+  SqlStatus acknowledge(std::uint64_t sequence);
 
   /// Whether the server answers within `timeout` (JDBC: isValid).
   bool is_valid(Duration timeout);

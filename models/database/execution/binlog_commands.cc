@@ -114,8 +114,7 @@ std::optional<Value> binlog_variable(const Engine& engine, std::string_view name
   if (same_name(name, "binlog_expire_logs_seconds")) return Value(settings.expire_seconds);
   if (same_name(name, "sync_binlog")) return Value(settings.groups_between_syncs);
   if (same_name(name, "gtid_binlog_state")) return Value(to_string(log->state()));
-  if (same_name(name, "gtid_binlog_pos") || same_name(name, "gtid_current_pos"))
-    return Value(to_string(log->position()));
+  if (same_name(name, "gtid_binlog_pos")) return Value(to_string(log->position()));
   return std::nullopt;
 }
 

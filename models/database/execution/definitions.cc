@@ -255,7 +255,7 @@ SqlResult<ResultSet> define(StatementContext& session, const Statement& statemen
                                    .zone_offset_seconds = session.view.zone_offset_seconds,
                                    .next_table = session.first_table,
                                    .sql_mode = session.mode.text()},
-                                  query);
+                                  query, session.transaction.relay);
   }
   if (!rows && rows.error().code == SqlErrorCode::deadlock)
     session.transaction.rollback("deadlock");

@@ -5,10 +5,12 @@
 
 #include "models/database/execution/column_facts.h"
 #include "models/database/execution/information_schema.h"
+#include "models/database/execution/replica_status.h"
 #include "models/database/execution/row_reader.h"
 #include "models/database/sql/system_variables.h"
 #include "models/database/sql/text_functions.h"
 #include "models/database/values/character_sets.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -122,6 +124,16 @@ SqlResult<ResultSet> show_variables(const SessionView& session, const Show& show
   return result;
 }
 
+SqlResult<ResultSet> show_counters(const Engine& engine, const Show& show) {
+  ResultSet result = replication_counters(engine.replication());
+  std::erase_if(result.rows, [&show](const Row& row) {
+    return show.has_like &&
+           !matches_like(lower_case(to_string(row.front())), lower_case(show.like));
+  });
+  if (result.rows.empty()) return not_modelled("SHOW STATUS of other things than replication");
+  return result;
+}
+
 ResultSet show_warnings(const std::vector<SqlWarning>& warnings) {
   constexpr std::size_t most_kept = 64;  // max_error_count
   ResultSet result;
@@ -163,6 +175,8 @@ SqlResult<ResultSet> unfiltered(StatementContext& session, const Show& show) {
       return show_create_database(session.engine, show.table.database);
     case What::variables:
       return show_variables(session.view, show);
+    case What::status:
+      return show_counters(session.engine, show);
     case What::warnings:
       return show_warnings(session.warnings);
   }
@@ -235,6 +249,7 @@ std::vector<ColumnInfo> column_infos(Engine& engine, const std::string& database
 SqlResult<std::vector<std::string>> primary_key(Engine& engine, const std::string& database,
                                                 const std::string& table) {
   const Table* found = engine.find(database, table);
+  if (engine.find_view(database, table) != nullptr) return std::vector<std::string>();
   if (found == nullptr) {
     return SqlError::of(SqlErrorCode::table_missing,
                         format("Table '{}.{}' doesn't exist", database, table));

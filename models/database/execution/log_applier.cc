@@ -4,6 +4,7 @@
 
 #include "models/database/binlog/row_events.h"
 #include "models/database/execution/row_writer.h"
+#include "models/database/sql/parser.h"
 #include "models/database/values/conversion.h"
 #include "models/database/values/key.h"
 #include "sim/base/format.h"
@@ -55,6 +56,22 @@ SqlStatus apply_row(StatementContext& session, Table& table, const LoggedRow& ro
   return writer.change(table, *key, table.widened(*stored), *row.after);
 }
 
+bool is_in_the_way(SqlErrorCode code) {
+  return code == SqlErrorCode::table_exists || code == SqlErrorCode::database_exists;
+}
+
+/// The statement that takes away what this one makes.
+std::optional<std::string> drop_for(const std::string& sql) {
+  const auto statement = parse_statement(sql);
+  if (const auto* create = std::get_if<CreateDatabase>(&*statement))
+    return "DROP DATABASE " + quoted_name(create->name);
+  const auto* create = std::get_if<CreateTable>(&*statement);
+  if (create == nullptr) return std::nullopt;
+  const auto& [database, table] = create->table;
+  return format("DROP TABLE {}{}", database.empty() ? "" : quoted_name(database) + ".",
+                quoted_name(table));
+}
+
 }  // namespace
 
 SqlStatus LogApplier::run(std::string_view sql, std::vector<Value> parameters) {
@@ -82,13 +99,21 @@ SqlStatus LogApplier::apply(const BinlogEvent& event) {
 }
 
 SqlStatus LogApplier::apply_query(const QueryEvent& query, std::uint32_t time) {
-  return session_.execute_as(
-      query.sql, {.database = query.database,
-                  .start = WallTime(std::chrono::seconds(time) +
-                                    std::chrono::microseconds(query.microseconds.value_or(0))),
-                  .time_zone = query.time_zone,
-                  .mode = SqlMode::of_bits(query.sql_mode),
-                  .checks_foreign_keys = query.checks_foreign_keys});
+  const Session::Origin origin{
+      .database = query.database,
+      .start = WallTime(std::chrono::seconds(time) +
+                        std::chrono::microseconds(query.microseconds.value_or(0))),
+      .time_zone = query.time_zone,
+      .mode = SqlMode::of_bits(query.sql_mode),
+      .checks_foreign_keys = query.checks_foreign_keys};
+  SqlStatus status = session_.execute_as(query.sql, origin);
+  if (status.ok() || query.error != 0) return status;
+  // slave_ddl_exec_mode=IDEMPOTENT: what is in the way goes, and what is to go need not be there.
+  const SqlErrorCode code = status.error().code;
+  if (code == SqlErrorCode::unknown_table || code == SqlErrorCode::cannot_drop_database) return {};
+  const auto drop = is_in_the_way(code) ? drop_for(query.sql) : std::nullopt;
+  if (!drop || !session_.execute_as(*drop, origin, false).ok()) return status;
+  return session_.execute_as(query.sql, origin);
 }
 
 SqlStatus LogApplier::apply_rows(const RowsEvent& rows) {

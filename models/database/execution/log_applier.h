@@ -11,11 +11,16 @@ namespace logquake::database {
 class LogApplier {
  public:
   /// Must be destroyed before the engine.
-  explicit LogApplier(Engine& engine) : session_(engine, {.connection = 0, .database = {}}) {}
+  explicit LogApplier(Engine& engine, std::uint32_t connection = 0)
+      : session_(engine, {.connection = connection, .database = {}}) {}
 
   /// The next event. Errors: those of its statement; 1032 for a row that is not there, 1677 for a
   /// table that has other columns. The group is rolled back then.
   SqlStatus apply(const BinlogEvent& event);
+  /// The events to come are those of this group of a relay log, which is lent until the next.
+  void relay(const RelayedGroup* group, bool commits_position) {
+    session_.relay({group, commits_position});
+  }
 
  private:
   SqlStatus run(std::string_view sql, std::vector<Value> parameters = {});

@@ -9,6 +9,7 @@
 #include "models/database/execution/insert_statement.h"
 #include "models/database/execution/joined_changes.h"
 #include "models/database/execution/query.h"
+#include "models/database/execution/replica_commands.h"
 #include "models/database/execution/statement_events.h"
 #include "models/database/execution/table_from_query.h"
 #include "models/database/sql/parser.h"
@@ -159,6 +160,10 @@ SqlResult<ResultSet> Session::run(Statement& statement) {
                 context_.locked_tables.lock_everything(transaction.definition_lock_timeout));
           },
           [&](BinlogCommand& command) { return run_binlog_command(context_, std::move(command)); },
+          [&](const ReplicaCommand& command) {
+            if (command.what != ReplicaCommand::What::status) transaction.commit();
+            return run_replica_command(context_.engine, command);
+          },
           [&](const Kill& kill) {
             return answer(context_.engine.kill(kill.connection, kill.only_query));
           },
@@ -199,7 +204,7 @@ SqlStatus Session::lock_tables(const LockTables& lock) {
                                      context_.transaction.definition_lock_timeout);
 }
 
-SqlStatus Session::execute_as(std::string_view sql, const Origin& origin) {
+SqlStatus Session::execute_as(std::string_view sql, const Origin& origin, bool ends_group) {
   auto statement = parse_statement(sql);
   if (!statement) return statement.error();
   SessionView& view = context_.view;
@@ -213,7 +218,9 @@ SqlStatus Session::execute_as(std::string_view sql, const Origin& origin) {
   context_.sql = std::string(sql);
   context_.mode = origin.mode;
   context_.checks_foreign_keys = origin.checks_foreign_keys;
+  context_.transaction.relay.is_prelude = !ends_group;
   const auto result = run(*statement);
+  context_.transaction.relay.is_prelude = false;
   return result ? SqlStatus() : SqlStatus(result.error());
 }
 

@@ -36,7 +36,13 @@ class Session {
     SqlMode mode;
     bool checks_foreign_keys = true;
   };
-  SqlStatus execute_as(std::string_view sql, const Origin& origin);
+  /// What does not end its group only prepares for what does.
+  SqlStatus execute_as(std::string_view sql, const Origin& origin, bool ends_group = true);
+  /// What follows is this group, which a replica has from its primary; lent until the next.
+  void relay(Relay relay) {
+    context_.is_logged = false;
+    context_.transaction.relay = relay;
+  }
   /// Changes rows of a table, as one statement.
   SqlStatus change(const TableName& name,
                    const std::function<SqlStatus(StatementContext&, Table&)>& work);

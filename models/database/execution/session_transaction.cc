@@ -33,6 +33,7 @@ Transaction& SessionTransaction::current() {
     next_isolation_.reset();
     next_read_only_.reset();
     open_ = &engine_.begin(connection_, isolation, read_only);
+    open_->relay = relay;
   }
   open_->row_lock_timeout = row_lock_timeout;
   open_->definition_lock_timeout = definition_lock_timeout;

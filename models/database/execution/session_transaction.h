@@ -50,6 +50,7 @@ class SessionTransaction {
 
   /// Called after each statement that succeeded, with where its changes begin.
   std::function<void(std::size_t first_change)> after_statement;
+  Relay relay{};
   // The variables innodb_lock_wait_timeout and lock_wait_timeout.
   Duration row_lock_timeout;
   Duration definition_lock_timeout;

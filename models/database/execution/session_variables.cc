@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/database/execution/binlog_commands.h"
+#include "models/database/execution/replica_commands.h"
 #include "models/database/values/character_sets.h"
 #include "models/database/values/time_zone.h"
 #include "sim/base/format.h"
@@ -74,8 +75,9 @@ SqlResult<Value> SessionVariables::value_for(const SetVariable& variable) {
   if (!is_own) {
     const bool exists = !known.name.empty() || is_private_variable(name);
     if (!exists) return unknown_variable(variable.name);
-    if (variable.global) return not_modelled("SET GLOBAL " + name);
-    if (known.scope == Scope::global) {
+    if (variable.global && (variable.value.empty() || !replication_variable(session_.engine, name)))
+      return not_modelled("SET GLOBAL " + name);
+    if (known.scope == Scope::global && !variable.global) {
       return SqlError::of(SqlErrorCode::global_variable,
                           format("Variable '{}' is a GLOBAL variable and should be set with SET "
                                  "GLOBAL",
@@ -95,6 +97,7 @@ SqlStatus SessionVariables::set_one(const SetVariable& variable, Value value) {
     own_[name] = std::move(value);
     return {};
   }
+  if (variable.global) return set_replication_variable(session_.engine, name, value);
   const SystemVariable known = find_system_variable(name);
   const bool to_default = variable.value.empty();
   if (value.is_null() && !to_default) return wrong_value(name, value);
@@ -259,6 +262,7 @@ std::optional<Value> SessionVariables::value_of(std::string_view name) const {
   if (same_name(name, "identity") || same_name(name, "last_insert_id"))
     return Value(session_.view.last_insert_id);
   const EngineSettings& settings = session_.engine.settings();
+  if (auto value = replication_variable(session_.engine, name)) return value;
   if (auto value = binlog_variable(session_.engine, name)) return value;
   if (same_name(name, "warning_count"))
     return Value::integer(static_cast<std::int64_t>(session_.warnings.size()));

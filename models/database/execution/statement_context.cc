@@ -72,6 +72,11 @@ SqlResult<Table*> StatementContext::open_table(const TableName& name) {
 }
 
 SqlStatus StatementContext::begin_writing() {
+  if (engine.replication().settings.is_read_only && !view.user.starts_with("root@")) {
+    return SqlError::of(SqlErrorCode::server_is_read_only,
+                        "The MariaDB server is running with the --read-only option so it cannot "
+                        "execute this statement");
+  }
   if (locked_tables.has_everything()) {
     return SqlError::of(SqlErrorCode::has_read_lock,
                         "Can't execute the query because you have a conflicting read lock");

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "models/database/execution/replica_commands.h"
 #include "models/database/execution/sql_mode.h"
 #include "models/database/sql/system_variables.h"
 #include "models/database/values/character_sets.h"
@@ -49,7 +50,17 @@ constexpr auto not_modelled_options =
                                      "max_statement_time",
                                      "networking",
                                      "port",
-                                     "rpl_semi_sync_master_enabled",
+                                     "replicate_do_db",
+                                     "replicate_do_table",
+                                     "replicate_ignore_db",
+                                     "replicate_ignore_table",
+                                     "replicate_rewrite_db",
+                                     "replicate_wild_do_table",
+                                     "replicate_wild_ignore_table",
+                                     "rpl_semi_sync_master_wait_no_slave",
+                                     "slave_ddl_exec_mode",
+                                     "slave_exec_mode",
+                                     "slave_skip_errors",
                                      "wait_timeout",
                                      "wsrep_on"});
 
@@ -144,7 +155,9 @@ class OptionFile {
     const bool is_loose = option.name.starts_with("loose_");
     if (is_loose) option.name.erase(0, std::string_view("loose_").size());
     report_.settings[option.name] = option.value;
-    if (take_number(option) || take_word(option) || take_text_rule(option)) return;
+    if (take_number(option) || take_word(option) || take_text_rule(option) ||
+        take_replication(option))
+      return;
     const SystemVariable known = find_system_variable(option.name);
     if (contains(not_modelled_options, option.name)) {
       const auto on = option_switch(option);
@@ -228,6 +241,22 @@ class OptionFile {
       return false;
     }
     return true;
+  }
+
+  bool take_replication(const Option& option) {
+    if (option.name == "slave_start") {  // without its "skip_"
+      settings_.replication.starts_itself = false;
+      return true;
+    }
+    const auto is_fit = set_replication_option(settings_.replication, option.name,
+                                               option.has_value ? option.value : "ON");
+    if (is_fit == false) {
+      refuse(RemarkKind::unfit, option,
+             option.name.ends_with("timeout") ? "expected a whole number from 1 on"
+             : option.name.ends_with("point") ? "expected AFTER_COMMIT or AFTER_SYNC"
+                                              : "expected ON or OFF");
+    }
+    return is_fit.has_value();
   }
 
   bool take_text_rule(const Option& option) {

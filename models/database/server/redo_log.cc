@@ -96,6 +96,7 @@ SqlStatus RedoLog::apply(const RedoRecord& record, bool& initialised) {
   if (const auto* definition = std::get_if<RedoDefinition>(&record)) {
     if (definition->next_table != TableId{}) engine_.set_next_table(definition->next_table);
     engine_.note_replayed();
+    if (definition->position) engine_.replication().applied = *definition->position;
     return Session(engine_, {.connection = 0, .database = {}}).replay(*definition);
   }
   if (const auto* counter = std::get_if<RedoCounter>(&record)) {
@@ -106,6 +107,9 @@ SqlStatus RedoLog::apply(const RedoRecord& record, bool& initialised) {
     engine_.apply(*doubt);
   } else if (const auto* outcome = std::get_if<RedoOutcome>(&record)) {
     engine_.apply(*outcome);
+  } else if (const auto* replica = std::get_if<RedoReplica>(&record)) {
+    engine_.replication().link = replica->link;
+    engine_.replication().applied = replica->position;
   } else {
     initialised = true;
   }

@@ -7,6 +7,8 @@
 #include "models/database/execution/session.h"
 #include "models/database/facts.h"
 #include "models/database/probes.h"
+#include "models/database/replication/replica.h"
+#include "models/database/replication/semi_sync.h"
 #include "models/database/server/binlog_sender.h"
 #include "models/database/wire/messages.h"
 #include "sim/base/format.h"
@@ -21,7 +23,9 @@ class Server {
         settings_(settings),
         mistakes_{.flushes_never = node.has(commit_without_sync)},
         engine_(engine_settings(), carrier()),
-        redo_(node, engine_, settings.flush_log) {
+        redo_(node, engine_, settings.flush_log),
+        replica_(node, engine_, next_connection_),
+        semi_sync_(node, engine_) {
     if (settings.binlog) binlog_.emplace(node, *engine_.binlog());
   }
 
@@ -33,6 +37,7 @@ class Server {
           format("cannot listen at port {}: {}", settings_.port, to_string(listener.error())));
     node_.spawn("flush", [this] { flush_for_ever(); });
     state_started();
+    resume_replica();
     while (true) {
       auto connection = listener->accept();
       if (!connection) node_.exit("the listener was closed");
@@ -72,6 +77,14 @@ class Server {
       if (!started_) return;
       if (syncs) redo_.flush();
       binlog_->write(syncs);
+    };
+    carrier.await_replica = [this](const Gtid& gtid) {
+      if (started_) semi_sync_.await(gtid);
+    };
+    carrier.steer_replica = [this] {
+      if (!started_) return;
+      replica_.steer();
+      redo_.flush();
     };
     carrier.kill = [this](std::uint32_t id, bool only_query) { return kill(id, only_query); };
     carrier.state = [this](const EngineFact& fact, sim::EventId cause) {
@@ -119,6 +132,7 @@ class Server {
     auto found = redo_.recover();
     if (!found) node_.exit(format("recovery failed: {}", to_string(found.error())));
     fresh_ = found->fresh;
+    if (fresh_ && !settings_.primary.host.empty()) wait_for_primary();
     if (binlog_) {
       binlog_->recover(fresh_);
       engine_.open_binlog(fresh_ ? "first start" : "start");
@@ -129,6 +143,10 @@ class Server {
         const SqlError& error = applied.error();
         LOGQUAKE_CHECK(false, format("initial SQL, line {}, column {}: {}", error.line,
                                      error.column, to_string(error)));
+      }
+      if (!settings_.primary.host.empty()) {
+        engine_.replication().link = settings_.primary;
+        engine_.log_replica();
       }
       if (binlog_) binlog_->write(true);
       engine_.log(RedoInitialised{});
@@ -151,6 +169,21 @@ class Server {
     node_.record(
         ServerStarted{engine_.databases(), static_cast<std::int32_t>(settings_.flush_log), fresh_});
     if (binlog_) state_sums();
+  }
+
+  /// As a script does that sets a replica up: its I/O thread would try again only after a minute.
+  void wait_for_primary() {
+    const sim::Address primary{settings_.primary.host,
+                               static_cast<std::uint16_t>(settings_.primary.port)};
+    while (!node_.connect(primary, 1s)) node_.sleep_for(100ms);
+  }
+
+  void resume_replica() {
+    ReplicationState& state = engine_.replication();
+    if (!state.is_replica()) return;
+    state.forget_relay_log();
+    state.reader.runs = state.applier.runs = state.settings.starts_itself;
+    replica_.steer();
   }
 
   void state_sums() {
@@ -178,6 +211,7 @@ class Server {
       if (!mistakes_.flushes_never) redo_.flush();
       redo_.checkpoint_beyond(settings_.checkpoint_bytes);
       if (binlog_) sum_if_due();
+      replica_.sum_if_due();
     }
   }
 
@@ -296,9 +330,20 @@ class Server {
     readers_[dump.server_id] = id;
     binlog_->progress().notify_all();
     clients_.at(id)->is_idle = true;
-    return BinlogSender(node_, *engine_.binlog(), *binlog_, connection, dump).run([&] {
+    bool is_listening = dump.acknowledges;
+    if (is_listening) {
+      node_.spawn(format("acknowledgements-{}", id), [&] {
+        semi_sync_.listen(connection);
+        is_listening = false;
+        binlog_->progress().notify_all();
+      });
+    }
+    std::string why = BinlogSender(node_, *engine_.binlog(), *binlog_, connection, dump).run([&] {
       return dump.server_id != 0 && readers_[dump.server_id] != id;
     });
+    if (is_listening) connection.close();
+    binlog_->progress().wait_until([&] { return !is_listening; });
+    return why;
   }
 
   std::string reply(sim::Connection& connection, sim::Payload payload) {
@@ -340,6 +385,9 @@ class Server {
   std::map<TransactionId, sim::Signal*> waiters_;
   Engine engine_;
   RedoLog redo_;
+  std::uint32_t next_connection_ = 1;
+  Replica replica_;
+  SemiSync semi_sync_;
   std::optional<BinlogFiles> binlog_;
   std::map<std::uint32_t, std::uint32_t> readers_;  // by server id: the connection
   struct {
@@ -348,8 +396,7 @@ class Server {
   } summed_;
   std::int64_t groups_a_second_ago_ = 0;
   std::map<std::uint32_t, sim::Connection> connections_;  // accepted, not yet served
-  std::uint32_t next_connection_ = 1;
-  std::map<std::uint32_t, Client*> clients_;  // with an open session
+  std::map<std::uint32_t, Client*> clients_;              // with an open session
   bool started_ = false;
   bool fresh_ = false;
 };
@@ -372,7 +419,8 @@ EngineSettings engine_settings_of(const ServerSettings& settings) {
           .zone_offset_seconds = settings.zone_offset_seconds,
           .sql_mode = settings.sql_mode,
           .server_id = settings.server_id,
-          .binlog = settings.binlog};
+          .binlog = settings.binlog,
+          .replication = settings.replication};
 }
 
 void run_database(sim::Node& node, const ServerSettings& settings) { Server(node, settings).run(); }

@@ -40,14 +40,16 @@ struct ServerSettings {
   std::optional<std::string> sql_mode{};
   std::uint32_t server_id = 1;
   std::optional<BinlogSettings> binlog{};  // nothing: log_bin is off
+  ReplicationSettings replication{};
+  /// Whom it follows from its first start, as by CHANGE MASTER TO and START SLAVE.
+  PrimaryLink primary{};
 };
 
 /// Those of the settings that the engine obeys.
 EngineSettings engine_settings_of(const ServerSettings& settings);
 
 /// Runs a MariaDB-like server until the process dies. Initial SQL that fails is a failed check: see
-/// check_initial(). Facts: facts.h. Source: C-DB-1 to 64 and
-/// 80 to 89, less what docs/deviations.md lists.
+/// check_initial(). Facts: facts.h. Source: C-DB-1 to 89, less what docs/deviations.md lists.
 void run_database(sim::Node& node, const ServerSettings& settings);
 
 }  // namespace logquake::database

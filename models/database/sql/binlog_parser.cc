@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "models/database/sql/expression_parser.h"
+#include "models/database/sql/replica_parser.h"
 #include "models/database/sql/statement_parts.h"
 
 namespace logquake::database {
@@ -51,6 +52,7 @@ bool parse_purge(TokenStream& in, Statement& statement) {
 }
 
 bool parse_reset(TokenStream& in, Statement& statement) {
+  if (is_at_replica(in)) return parse_replica_command(in, statement, ReplicaCommand::What::reset);
   if (!in.take_word("MASTER")) return in.refuse("RESET " + in.peek().text);
   if (in.peek_word("TO")) return in.refuse("RESET MASTER TO");
   return give(statement, BinlogCommand{BinlogCommand::What::reset});

@@ -9,6 +9,7 @@
 #include "models/database/sql/definition_parser.h"
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/query_parser.h"
+#include "models/database/sql/replica_parser.h"
 #include "models/database/sql/select_parser.h"
 #include "models/database/sql/session_parser.h"
 #include "models/database/sql/statement_parser.h"
@@ -19,11 +20,11 @@ namespace logquake::database {
 namespace {
 
 // What the real server would execute and this model does not.
-constexpr std::array<std::string_view, 28> left_out{
-    "ANALYZE",  "BACKUP",   "BINLOG",  "CACHE",  "CALL",     "CHANGE",    "CHECK",
-    "CHECKSUM", "DO",       "EXECUTE", "GET",    "HANDLER",  "HELP",      "INSTALL",
-    "LOAD",     "OPTIMIZE", "PREPARE", "REPAIR", "RESIGNAL", "REVOKE",    "SHUTDOWN",
-    "SIGNAL",   "STOP",     "VALUES",  "WITH",   "XA",       "UNINSTALL", "DEALLOCATE"};
+constexpr std::array<std::string_view, 26> left_out{
+    "ANALYZE",  "BACKUP",  "BINLOG", "CACHE",     "CALL",      "CHECK",    "CHECKSUM",
+    "DO",       "EXECUTE", "GET",    "HANDLER",   "HELP",      "INSTALL",  "LOAD",
+    "OPTIMIZE", "PREPARE", "REPAIR", "RESIGNAL",  "REVOKE",    "SHUTDOWN", "SIGNAL",
+    "VALUES",   "WITH",    "XA",     "UNINSTALL", "DEALLOCATE"};
 
 }  // namespace
 
@@ -53,6 +54,18 @@ SqlResult<Statement> StatementParser::parse() {
   return std::move(result_);
 }
 
+// Drivers set their query time-outs so. Only those are taken that no lock wait of the usual length
+// reaches.
+bool StatementParser::limited_statement() {
+  constexpr std::uint64_t out_of_reach = 600;
+  std::uint64_t seconds = 0;
+  if (!in_.take_word("max_statement_time") || !in_.take_symbol("=") ||
+      !in_.expect_unsigned(seconds) || seconds < out_of_reach || !in_.take_word("FOR") ||
+      in_.peek_word("SET"))
+    return in_.refuse("SET STATEMENT");
+  return statement();
+}
+
 bool StatementParser::statement() {
   if (is_at_query(in_)) return parse_select(in_, result_);
   if (in_.take_word("INSERT")) return parse_insert(in_, result_, false);
@@ -65,7 +78,8 @@ bool StatementParser::statement() {
   if (in_.take_word("TRUNCATE")) return parse_truncate(in_, result_);
   if (in_.take_word("RENAME")) return parse_rename(in_, result_);
   if (in_.take_word("SHOW")) return parse_show(in_, result_);
-  if (in_.take_word("SET")) return parse_set(in_, result_);
+  if (in_.take_word("SET"))
+    return in_.take_word("STATEMENT") ? limited_statement() : parse_set(in_, result_);
   if (in_.take_word("BEGIN")) {
     in_.take_word("WORK");
     return give(result_, Begin{});
@@ -100,6 +114,8 @@ bool StatementParser::statement() {
   if (in_.take_word("GRANT")) return parse_grant(in_, result_);
   if (in_.take_word("FLUSH")) return parse_flush(in_, result_);
   if (in_.take_word("PURGE")) return parse_purge(in_, result_);
+  if (in_.take_word("CHANGE")) return parse_change_master(in_, result_);
+  if (in_.take_word("STOP")) return parse_replica_command(in_, result_, ReplicaCommand::What::stop);
   if (in_.take_word("RESET")) return parse_reset(in_, result_);
   if (in_.peek_word("DELIMITER")) {
     return in_.fail(in_.lexer().syntax_error(

@@ -7,6 +7,7 @@
 #include "models/database/sql/account_parser.h"
 #include "models/database/sql/binlog_parser.h"
 #include "models/database/sql/expression_parser.h"
+#include "models/database/sql/replica_parser.h"
 #include "models/database/sql/statement_parts.h"
 #include "models/database/sql/text_options.h"
 #include "models/database/values/character_sets.h"
@@ -66,8 +67,7 @@ bool parse_shown_table(TokenStream& in, TableName& name) {
 
 bool parse_begin(TokenStream& in, Statement& statement) {
   in.take();  // START
-  if (in.peek_word("SLAVE") || in.peek_word("REPLICA") || in.peek_word("ALL"))
-    return in.refuse("START SLAVE");
+  if (is_at_replica(in)) return parse_replica_command(in, statement, ReplicaCommand::What::start);
   if (!in.expect_word("TRANSACTION")) return false;
   Begin begin;
   if (in.at_end()) return give(statement, begin);
@@ -102,8 +102,7 @@ bool parse_set(TokenStream& in, Statement& statement) {
     return in.expect_word("SET") && parse_set_names(in, statement, true);
   if (in.peek_word("TRANSACTION")) return parse_set_transaction(in, statement, Scope::next);
   if (in.take_word("PASSWORD")) return parse_set_password(in, statement);
-  if (in.peek_word("ROLE") || in.peek_word("STATEMENT") || in.peek_word("DEFAULT"))
-    return in.refuse_next();
+  if (in.peek_word("ROLE") || in.peek_word("DEFAULT")) return in.refuse_next();
   SetVariables set;
   do {
     SetVariable variable;
@@ -216,10 +215,11 @@ bool parse_show(TokenStream& in, Statement& statement) {
   using What = Show::What;
   if (in.peek_word("MASTER") || in.peek_word("BINARY") || in.peek_word("BINLOG"))
     return parse_show_binlog(in, statement);
+  if (is_at_replica(in)) return parse_replica_command(in, statement, ReplicaCommand::What::status);
   Show show;
   const bool full = in.take_word("FULL");
   if (!full && (in.take_word("SESSION") || in.take_word("GLOBAL") || in.take_word("LOCAL"))) {
-    if (!in.peek_word("VARIABLES")) return in.refuse("SHOW STATUS");
+    if (!in.peek_word("VARIABLES") && !in.peek_word("STATUS")) return in.fail();
   }
   if (in.take_word("TABLES")) {
     show.what = full ? What::full_tables : What::tables;
@@ -246,6 +246,8 @@ bool parse_show(TokenStream& in, Statement& statement) {
     return parse_table_name(in, show.table) && give(statement, std::move(show));
   } else if (in.take_word("VARIABLES")) {
     show.what = What::variables;
+  } else if (in.take_word("STATUS")) {
+    show.what = What::status;
   } else if (in.take_word("WARNINGS")) {
     show.what = What::warnings;
     return give(statement, std::move(show));

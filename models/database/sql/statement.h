@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -172,6 +173,7 @@ struct Show {
     variables,
     warnings,
     create_database,
+    status,
     indexes
   };
   What what{};
@@ -239,6 +241,16 @@ struct BinlogCommand {
   std::optional<std::uint64_t> limit{};
   Expression before{};
 };
+/// What steers or shows a replica.
+struct ReplicaCommand {
+  enum class What : std::uint8_t { change, start, stop, reset, reset_all, status };
+  What what{};
+  bool of_reader = true;   // IO_THREAD
+  bool of_applier = true;  // SQL_THREAD
+  // What CHANGE MASTER TO says, by "master_host" and the like.
+  std::map<std::string, std::string> texts{};
+  std::map<std::string, std::uint64_t> numbers{};
+};
 struct UnlockTables {};
 
 struct CreateUser {
@@ -264,11 +276,12 @@ struct Nothing {
   bool commits = false;
 };
 
-using Statement = std::variant<CreateDatabase, DropDatabase, CreateTable, CreateTableLike,
-                               DropTable, TruncateTable, AlterTable, Insert, Update, Delete, Select,
-                               Show, Use, Begin, Commit, Rollback, Savepoint, ReleaseSavepoint,
-                               SetVariables, SetTransaction, SetNames, UnlockTables, LockTables,
-                               AlterDatabase, CreateUser, AlterUser, DropUser, Grant, Nothing, Kill,
-                               CreateView, DropView, RenameTables, LockEverything, BinlogCommand>;
+using Statement =
+    std::variant<CreateDatabase, DropDatabase, CreateTable, CreateTableLike, DropTable,
+                 TruncateTable, AlterTable, Insert, Update, Delete, Select, Show, Use, Begin,
+                 Commit, Rollback, Savepoint, ReleaseSavepoint, SetVariables, SetTransaction,
+                 SetNames, UnlockTables, LockTables, AlterDatabase, CreateUser, AlterUser, DropUser,
+                 Grant, Nothing, Kill, CreateView, DropView, RenameTables, LockEverything,
+                 BinlogCommand, ReplicaCommand>;
 
 }  // namespace logquake::database

@@ -20,6 +20,7 @@ class StatementParser {
  private:
   /// False after a failure, which the stream then holds.
   bool statement();
+  bool limited_statement();
 
   TokenStream in_;
   Statement result_;

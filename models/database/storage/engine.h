@@ -14,8 +14,10 @@
 
 #include "models/database/binlog/binary_log.h"
 #include "models/database/facts.h"
+#include "models/database/replication_facts.h"
 #include "models/database/storage/locks.h"
 #include "models/database/storage/redo_record.h"
+#include "models/database/storage/replication_state.h"
 #include "models/database/storage/table.h"
 #include "models/database/values/account.h"
 #include "models/database/values/isolation.h"
@@ -27,7 +29,7 @@ namespace logquake::database {
 /// What the engine states; the carrier records it as it is.
 using EngineFact = std::variant<RowInserted, RowUpdated, RowDeleted, TransactionCommitted,
                                 TransactionRolledBack, TableCreated, TableAltered, TableEmptied,
-                                LockWaited, GroupLogged, LogOpened, ChangeUnlogged>;
+                                LockWaited, GroupLogged, LogOpened, ChangeUnlogged, ReplicaWritten>;
 
 /// What the engine asks of whoever runs it. Without `wait` every lock wait times out at once;
 /// without `make_durable` commits are durable at once: that is how scripts are checked without a
@@ -47,6 +49,10 @@ struct EngineCarrier {
   /// Blocks until the files are as the binary log is now, and as durable as the settings ask; with
   /// `syncs` durable in any case, and the redo log before them.
   std::function<void(bool syncs)> write_binlog{};
+  /// Blocks until a replica has the group, or is waited for no more.
+  std::function<void(const Gtid&)> await_replica{};
+  /// Blocks until a replica's threads do as the ReplicationState says, and that is durable.
+  std::function<void()> steer_replica{};
 };
 
 struct EngineSettings {
@@ -69,6 +75,7 @@ struct EngineSettings {
   std::optional<std::string> sql_mode{};  // nothing: the server's own
   std::uint32_t server_id = 1;
   std::optional<BinlogSettings> binlog{};  // nothing: log_bin is off
+  ReplicationSettings replication{};
   /// Defects of the same names.
   bool logs_before_prepare = false;
   bool recovers_all_prepared = false;
@@ -83,6 +90,13 @@ struct RowChange {
   std::shared_ptr<const Row> after;   // null: deleted
   sim::EventId cause{};               // what the statement came from
   bool is_cascade = false;            // which the binary log does not tell (C-DB-45)
+};
+
+/// Tells that a change is a replica's, and comes from its primary.
+struct Relay {
+  const RelayedGroup* group = nullptr;
+  bool commits_position = true;  // false only by a defect
+  bool is_prelude = false;       // it only clears the way for the group's own statement
 };
 
 struct Transaction {
@@ -107,6 +121,7 @@ struct Transaction {
 
   /// For the binary log, of the statements that are complete.
   std::vector<BinlogEvent> events;
+  Relay relay;
   std::optional<Duration> row_lock_timeout;  // in the place of the server's
   std::optional<Duration> definition_lock_timeout;
 
@@ -165,7 +180,8 @@ class Engine {
 
   /// Writes a definition into the redo log and waits until it is durable. The number for the next
   /// table is that of before the change.
-  void log_definition(RedoDefinition definition, std::optional<BinlogEvent> query = {});
+  void log_definition(RedoDefinition definition, std::optional<BinlogEvent> query = {},
+                      Relay relay = {});
   TableId next_table() const { return TableId(next_table_); }
 
   // ---- views ----
@@ -244,6 +260,14 @@ class Engine {
   std::uint32_t seconds_now() const { return seconds_of(now()); }
   std::uint64_t take_xid() { return next_xid_++; }
 
+  // ---- replication ----
+  ReplicationState& replication() { return replication_; }
+  const ReplicationState& replication() const { return replication_; }
+  /// After a statement has changed that state. Blocks as the carrier does.
+  void steer_replica();
+  /// Puts link and position into the redo log.
+  void log_replica() { log(RedoReplica{replication_.link, replication_.applied}); }
+
   // ---- redo ----
   /// Bytes appended since the last call, for the carrier to write.
   Bytes take_redo();
@@ -278,6 +302,7 @@ class Engine {
     CommitNumber number;
     Transaction* transaction = nullptr;  // null: a definition
     EventGroup group{};                  // until the binary log has it
+    std::optional<Gtid> gtid{};
   };
   struct Doubt {
     EventGroup group;
@@ -297,7 +322,10 @@ class Engine {
   SqlStatus wait(Transaction& transaction, const LockName& name, bool is_insert_intention,
                  LockTable::Answer answer);
   /// The events as a group with the next GTID, which is logged as in doubt.
-  EventGroup prepare(std::vector<BinlogEvent> events, bool is_definition);
+  EventGroup prepare(std::vector<BinlogEvent> events, bool is_definition, Relay relay);
+  std::uint64_t next_sequence() const;
+  /// States what a change is to the binary log and to a primary; the position that it brings.
+  std::optional<ReplicaPosition> announce(CommitNumber commit, bool is_unlogged, Relay relay);
   /// Blocks until the redo up to there is durable, and what it prepared is logged and visible.
   void see_through(std::int64_t redo_end);
   void append_groups_up_to(std::int64_t redo_end);
@@ -333,6 +361,7 @@ class Engine {
   std::int64_t redo_end_ = 0;
   std::vector<RedoCommit> unstated_;  // while recovering
   std::optional<BinaryLog> binlog_;
+  ReplicationState replication_{.settings = settings_.replication};
   std::deque<Doubt> doubts_;  // while recovering
   bool is_next_in_doubt_ = false;
   std::uint64_t next_xid_ = 1;

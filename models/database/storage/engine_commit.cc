@@ -10,6 +10,9 @@ namespace logquake::database {
 namespace {
 
 const Gtid& gtid_of(const EventGroup& group) { return group.front().as<GtidEvent>()->gtid; }
+std::optional<Gtid> id_of(const EventGroup& group) {
+  return group.empty() ? std::nullopt : std::optional(gtid_of(group));
+}
 
 }  // namespace
 
@@ -32,12 +35,13 @@ void Engine::commit(Transaction& transaction) {
     const auto& row = find(table)->find(key)->newest();
     record.rows.push_back({table, key, row ? std::optional(*row) : std::nullopt});
   }
-  EventGroup group = prepare(std::move(transaction.events), false);
+  EventGroup group = prepare(std::move(transaction.events), false, transaction.relay);
   const bool is_unlogged = binlog_ && group.empty();
-  if (is_unlogged) state(ChangeUnlogged{next_commit_}, {});
+  record.position = announce(next_commit_, is_unlogged, transaction.relay);
   log(std::move(record));
   transaction.cause = carrier_.cause ? carrier_.cause() : sim::EventId{};
-  pending_.push_back({redo_end_, next_commit_, &transaction, std::move(group)});
+  const auto gtid = id_of(group);
+  pending_.push_back({redo_end_, next_commit_, &transaction, std::move(group), gtid});
   ++next_commit_;
   see_through(redo_end_);
   LOGQUAKE_CHECK(transaction.is_committed, "a commit is complete when its redo is durable");
@@ -46,32 +50,62 @@ void Engine::commit(Transaction& transaction) {
   finish(transaction);
 }
 
-void Engine::log_definition(RedoDefinition definition, std::optional<BinlogEvent> query) {
+void Engine::log_definition(RedoDefinition definition, std::optional<BinlogEvent> query,
+                            Relay relay) {
   EventGroup group;
-  if (query) group = prepare({std::move(*query)}, true);
-  if (binlog_ && !query && !definition_facts_.empty()) state(ChangeUnlogged{}, {});
+  if (query) group = prepare({std::move(*query)}, true, {});
+  if (relay.group != nullptr && !relay.is_prelude && replication_.settings.logs_updates)
+    group = prepare({}, true, relay);
+  if (!relay.is_prelude)
+    definition.position =
+        announce({}, binlog_ && group.empty() && !definition_facts_.empty(), relay);
+  if (definition.position) replication_.applied = *definition.position;
   log(definition);
   const std::vector<EngineFact> facts = std::exchange(definition_facts_, {});
-  if (!group.empty())
-    pending_.push_back({.redo_end = redo_end_, .number = {}, .group = std::move(group)});
+  if (const auto gtid = id_of(group))
+    pending_.push_back({redo_end_, {}, nullptr, std::move(group), gtid});
   see_through(redo_end_);
   for (const EngineFact& fact : facts)
     state(fact, carrier_.cause ? carrier_.cause() : sim::EventId{});
 }
 
-EventGroup Engine::prepare(std::vector<BinlogEvent> events, bool is_definition) {
+std::optional<ReplicaPosition> Engine::announce(CommitNumber commit, bool is_unlogged,
+                                                Relay relay) {
+  const bool is_relayed = relay.group != nullptr;
+  if (is_unlogged) state(ChangeUnlogged{commit, is_relayed}, {});
+  if (!is_relayed && replication_.is_replica()) state(ReplicaWritten{replication_.link.host}, {});
+  if (!is_relayed || !relay.commits_position) return std::nullopt;
+  return replication_.behind(*relay.group);
+}
+
+// Higher than any that the server has seen, whoever gave it.
+std::uint64_t Engine::next_sequence() const {
+  std::uint64_t last = 0;
+  for (const Gtid& gtid : binlog_->state()) last = std::max(last, gtid.sequence);
+  for (const Gtid& gtid : replication_.applied.gtids) last = std::max(last, gtid.sequence);
+  for (const Pending& before : pending_)
+    last = std::max(last, before.gtid.value_or(Gtid{}).sequence);
+  return last + 1;
+}
+
+void Engine::steer_replica() {
+  log_replica();
+  if (carrier_.steer_replica) carrier_.steer_replica();
+}
+
+EventGroup Engine::prepare(std::vector<BinlogEvent> events, bool is_definition, Relay relay) {
   if (!binlog_) return {};
   RedoInDoubt doubt;
-  if (!events.empty()) {
-    std::uint64_t last = binlog_->last_sequence();
-    for (const Pending& before : pending_) {
-      if (!before.group.empty()) last = gtid_of(before.group).sequence;
-    }
+  if (relay.group != nullptr && replication_.settings.logs_updates) {
+    events = relay.group->events;
+  } else if (!events.empty()) {
     const std::uint32_t server = settings_.server_id;
     const std::uint32_t time = events.back().time;
-    const GtidEvent begin{{0, server, last + 1}, is_definition, is_definition};
+    const GtidEvent begin{{0, server, next_sequence()}, is_definition, is_definition};
     events.insert(events.begin(), {begin, time, server});
     if (!is_definition) events.push_back({XidEvent{take_xid()}, time, server});
+  }
+  if (!events.empty()) {
     for (std::size_t i = 0; i < (is_definition ? events.size() : 1); ++i) {
       const Bytes bytes = bytes_of(events[i], 0);
       doubt.events.insert(doubt.events.end(), bytes.begin(), bytes.end());
@@ -87,10 +121,17 @@ void Engine::see_through(std::int64_t redo_end) {
     append_groups_up_to(redo_end);
     if (carrier_.write_binlog) carrier_.write_binlog(false);
   };
+  std::optional<Gtid> awaited;
+  const ReplicationSettings replication = replication_.settings;
+  for (const Pending& each : pending_) {
+    if (replication.awaits_replicas && carrier_.await_replica && each.gtid) awaited = each.gtid;
+  }
   if (settings_.logs_before_prepare) write_groups();
   if (carrier_.make_durable) carrier_.make_durable(redo_end);
   write_groups();
+  if (awaited && replication.awaits_before_commit) carrier_.await_replica(*awaited);
   complete_up_to(redo_end);
+  if (awaited && !replication.awaits_before_commit) carrier_.await_replica(*awaited);
 }
 
 void Engine::append_groups_up_to(std::int64_t redo_end) {
@@ -111,9 +152,10 @@ void Engine::append_group(const EventGroup& group, CommitNumber commit, sim::Eve
 void Engine::open_binlog(std::string why) {
   if (why == "reset") binlog_->reset();
   binlog_->open(seconds_now());
-  state(LogOpened{binlog_->end().file, static_cast<std::int64_t>(binlog_->last_sequence()),
-                  std::move(why)},
-        {});
+  state(
+      LogOpened{binlog_->end().file, static_cast<std::int64_t>(binlog_->last_sequence()),
+                std::move(why), binlog_->state().empty() ? "" : to_string(binlog_->state().back())},
+      {});
 }
 
 void Engine::complete_up_to(std::int64_t redo_end) {
@@ -130,6 +172,8 @@ void Engine::complete_up_to(std::int64_t redo_end) {
       find(table)->commit(key, done.number);
       history_.push_back({done.number, table, key});
     }
+    if (transaction.relay.group != nullptr && transaction.relay.commits_position)
+      replication_.applied = replication_.behind(*transaction.relay.group);
     visible_ = done.number;
     stated_up_to_ = done.number;
     transaction.is_committed = true;

@@ -37,6 +37,7 @@ void Engine::apply_committed(const RedoCommit& commit) {
   // The rows before the change are gone after pruning, so what may have to be stated keeps them.
   stated_up_to_ = std::max(stated_up_to_, commit.stated_up_to);
   unstated_.push_back(commit);
+  if (commit.position) replication_.applied = *commit.position;
   visible_ = commit.number;
   next_commit_ = commit.number + 1;
 }
@@ -132,6 +133,7 @@ std::vector<RedoRecord> Engine::snapshot() const {
                                      quoted_name(schema.name), joined(names), query)});
   }
   records.push_back(std::move(rows));
+  records.emplace_back(RedoReplica{replication_.link, replication_.applied});
   records.push_back(RedoInitialised{});
   return records;
 }

@@ -14,7 +14,8 @@ enum class RecordKind : std::uint8_t {
   commit = 3,
   initialised = 4,
   in_doubt = 5,
-  outcome = 6
+  outcome = 6,
+  replica = 7
 };
 constexpr std::size_t frame_header = 8;  // length and CRC
 
@@ -95,6 +96,39 @@ class RecordReader : public ByteReader {
   TableId table() { return TableId(static_cast<std::int32_t>(number(4))); }
 };
 
+/// Stands last in its record, or not at all.
+void write_position(Writer& out, const std::optional<ReplicaPosition>& position) {
+  if (!position) return;
+  out.text(to_string(position->gtids));
+  out.text(position->end.file);
+  out.number(static_cast<std::uint64_t>(position->end.offset));
+}
+std::optional<ReplicaPosition> read_position(RecordReader& in) {
+  if (in.at_end()) return std::nullopt;
+  ReplicaPosition position{parse_gtids(in.text()).value_or(Gtids{})};
+  position.end.file = in.text();
+  position.end.offset = static_cast<std::int64_t>(in.number());
+  return position;
+}
+
+void write(Writer& out, const RedoReplica& record) {
+  const PrimaryLink& link = record.link;
+  out.number(static_cast<std::uint64_t>(RecordKind::replica), 1);
+  for (const auto& text : {link.host, link.user, link.password}) out.text(text);
+  for (const auto number : {link.port, link.connect_retry_seconds, link.delay_seconds})
+    out.number(static_cast<std::uint64_t>(number));
+  out.number(static_cast<std::uint64_t>(link.use_gtid), 1);
+  write_position(out, record.position);
+}
+RedoReplica read_replica(RecordReader& in) {
+  PrimaryLink link;
+  for (auto* text : {&link.host, &link.user, &link.password}) *text = in.text();
+  for (auto* number : {&link.port, &link.connect_retry_seconds, &link.delay_seconds})
+    *number = static_cast<std::int64_t>(in.number());
+  link.use_gtid = static_cast<PrimaryLink::UseGtid>(in.number(1));
+  return {link, read_position(in).value_or(ReplicaPosition{})};
+}
+
 void write(Writer& out, const RedoDefinition& record) {
   out.number(static_cast<std::uint64_t>(RecordKind::definition), 1);
   out.text(record.database);
@@ -103,6 +137,7 @@ void write(Writer& out, const RedoDefinition& record) {
   out.number(static_cast<std::uint64_t>(record.zone_offset_seconds));
   out.number(static_cast<std::uint32_t>(record.next_table.value()), 4);
   out.text(record.sql_mode);
+  write_position(out, record.position);
 }
 void write(Writer& out, const RedoCounter& record) {
   out.number(static_cast<std::uint64_t>(RecordKind::counter), 1);
@@ -121,6 +156,7 @@ void write(Writer& out, const RedoCommit& record) {
     if (!row.row) continue;
     for (const Value& value : *row.row) out.value(value);
   }
+  write_position(out, record.position);
 }
 void write(Writer& out, const RedoInitialised&) {
   out.number(static_cast<std::uint64_t>(RecordKind::initialised), 1);
@@ -143,6 +179,7 @@ RedoDefinition read_definition(RecordReader& in) {
   record.zone_offset_seconds = static_cast<std::int64_t>(in.number());
   record.next_table = in.table();
   record.sql_mode = in.text();
+  record.position = read_position(in);
   return record;
 }
 RedoCounter read_counter(RecordReader& in) {
@@ -164,6 +201,7 @@ RedoCommit read_commit(RecordReader& in) {
     row.row.emplace();
     for (std::uint64_t i = 1; i < width && in.ok(); ++i) row.row->push_back(in.value());
   }
+  record.position = read_position(in);
   return record;
 }
 
@@ -205,6 +243,9 @@ std::optional<RedoRecord> RedoReader::next() {
       break;
     case RecordKind::in_doubt:
       record = RedoInDoubt{to_bytes(in.text())};
+      break;
+    case RecordKind::replica:
+      record = read_replica(in);
       break;
     case RecordKind::outcome:
       record = RedoOutcome{in.number(1) != 0};

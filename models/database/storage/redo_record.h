@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "models/database/storage/replication_state.h"
 #include "models/database/storage/table.h"
 #include "sim/base/bytes.h"
 #include "sim/base/time.h"
@@ -21,7 +22,8 @@ struct RedoDefinition {
   WallTime statement_start{};
   std::int64_t zone_offset_seconds = 0;
   TableId next_table{};
-  std::string sql_mode{};  // the session's
+  std::string sql_mode{};                     // the session's
+  std::optional<ReplicaPosition> position{};  // to which it brings a replica
 };
 /// The next AUTO_INCREMENT value of a table; written when a value is taken, made durable by whoever
 /// syncs next (C-DB-15).
@@ -40,6 +42,7 @@ struct RedoCommit {
   CommitNumber number{};
   CommitNumber stated_up_to{};
   std::vector<RedoRow> rows{};
+  std::optional<ReplicaPosition> position{};  // to which it brings a replica
 };
 /// The initial SQL is applied in full.
 struct RedoInitialised {};
@@ -52,9 +55,14 @@ struct RedoInDoubt {
 struct RedoOutcome {
   bool committed = true;
 };
+/// Whom a replica follows, and how far it has come.
+struct RedoReplica {
+  PrimaryLink link{};
+  ReplicaPosition position{};
+};
 
 using RedoRecord = std::variant<RedoDefinition, RedoCounter, RedoCommit, RedoInitialised,
-                                RedoInDoubt, RedoOutcome>;
+                                RedoInDoubt, RedoOutcome, RedoReplica>;
 
 /// One record with its length and CRC-32C in front.
 Bytes frame_of(const RedoRecord& record);

@@ -103,6 +103,9 @@ std::optional<sim::MessageTitle> title_of(const sim::Payload& message) {
                              .text = events->error ? error_line(*events->error)
                                                    : format("{} bytes", events->events.size())};
   }
+  if (const auto* receipt = message.as<BinlogReceipt>())
+    return sim::MessageTitle{.name = "binlog receipt",
+                             .text = format("up to {}", receipt->sequence)};
   if (message.as<Ping>() != nullptr) return sim::MessageTitle{.name = "ping"};
   return std::nullopt;
 }

@@ -58,8 +58,14 @@ struct BinlogDump {
   std::int64_t offset = 4;
   std::optional<std::string> after{};  // GTIDs, in the place of file and offset
   bool wants_annotations = false;
-  Duration heartbeat{};  // zero: none
-  LOGQUAKE_FIELDS(server_id, file, offset, after, wants_annotations, heartbeat);
+  Duration heartbeat{};       // zero: none
+  bool acknowledges = false;  // with BinlogReceipts
+  LOGQUAKE_FIELDS(server_id, file, offset, after, wants_annotations, heartbeat, acknowledges);
+};
+/// A semi-synchronous replica has all groups up to this one.
+struct BinlogReceipt {
+  std::uint64_t sequence = 0;
+  LOGQUAKE_FIELDS(sequence);
 };
 /// Whole events, each file's first a RotateEvent; none is a heartbeat. An error ends the stream.
 struct BinlogEvents {

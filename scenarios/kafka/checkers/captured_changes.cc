@@ -74,8 +74,7 @@ void CapturedChanges::on_server_fact(const sim::TraceEvent& event) {
 void CapturedChanges::take_up(const database::LogOpened& opened) {
   while (!groups_.empty()) {
     const auto last = std::prev(groups_.end());
-    const auto sequence = sequence_of(last->second.gtid);
-    if (opened.why == "start" && std::cmp_less_equal(sequence, opened.sequence)) return;
+    if (opened.why == "start" && last->second.gtid == opened.gtid) return;
     if (opened.why != "start" && life_ > 0) {
       excuse_ = Excuse{format("the binary log of {} began anew", capture_.server), "C-DBZ-54"};
     } else if (last->first <= reached_) {
@@ -123,11 +122,10 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
   } else if (own(event.as<connect::StreamingBegan>()) && event.node == worker_) {
     is_streaming_ = true;
   } else if (own(event.as<connect::ConnectorRemoved>())) {
-    is_at_rest_ = true;
+    is_streaming_ = false;  // by the operator, who posts it again
   } else if (const auto* status = event.as<connect::StatusWritten>();
              own(status) && !status->task) {
-    is_at_rest_ =
-        status->status == "PAUSED" || status->status == "STOPPED" || status->status == "DESTROYED";
+    is_at_rest_ = status->status == "PAUSED" || status->status == "STOPPED";
   }
 }
 
@@ -185,14 +183,21 @@ std::optional<std::string> CapturedChanges::lack() const {
                 first.rows, first.gtid);
 }
 
+std::int64_t CapturedChanges::Group::half_told() const {
+  return std::ranges::count_if(changes, [](const auto& change) {
+    return change.second.stored > 0 && change.second.stored < change.second.read;
+  });
+}
+
 std::int64_t CapturedChanges::half_told() const {
   std::int64_t count = 0;
-  for (const auto& [position, group] : groups_) {
-    count += std::ranges::count_if(group.changes, [](const auto& change) {
-      return change.second.stored > 0 && change.second.stored < change.second.read;
-    });
-  }
+  for (const auto& [position, group] : groups_) count += group.half_told();
   return count;
+}
+
+bool CapturedChanges::is_half_told(const database::BinlogPosition& transaction) const {
+  const auto group = groups_.find(transaction);
+  return group != groups_.end() && group->second.half_told() > 0;
 }
 
 }  // namespace logquake::scenario

@@ -51,6 +51,12 @@ class CapturedChanges {
   const std::optional<Excuse>& excuse() const { return excuse_; }
   /// Row changes of whose several records Kafka has not all (C-DBZ-93).
   std::int64_t half_told() const;
+  /// Whether the transaction that begins there has one.
+  bool is_half_told(const database::BinlogPosition& transaction) const;
+  /// Whether the log still has, or had until it was purged, the transaction that began there.
+  bool is_logged(const database::BinlogPosition& transaction) const {
+    return groups_.contains(transaction);
+  }
   /// Whether changes between two snapshots were never streamed (C-INV-17).
   bool has_gap() const { return snapshots_.size() > 1; }
   /// A life of the task ended with records on their way, which may arrive behind newer ones.
@@ -67,6 +73,7 @@ class CapturedChanges {
     std::int64_t rows = 0;
     std::int64_t stored = 0;
     std::map<std::pair<std::int64_t, std::int64_t>, Records> changes{};  // by event and row
+    std::int64_t half_told() const;
   };
 
   void on_server_fact(const sim::TraceEvent& event);
@@ -88,7 +95,7 @@ class CapturedChanges {
   std::set<database::BinlogPosition> snapshots_;
   std::int64_t captured_ = 0;
   bool is_streaming_ = false;
-  bool is_at_rest_ = false;  // paused, stopped or deleted
+  bool is_at_rest_ = false;  // paused or stopped
   bool may_overlap_ = false;
   bool has_struck_ = false;
   bool never_ran_ = false;

@@ -13,6 +13,7 @@ struct Mirror {
   PlannedCapture capture{};
   std::string topic{};
   std::string sink{};
+  std::string to_server{};       // where replicas have the copy too
   bool carries_deletes = false;  // by the settings of both connectors
 };
 

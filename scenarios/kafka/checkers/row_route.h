@@ -31,6 +31,9 @@ struct RowRoute {
   std::set<std::string> carriers{};
   /// Why a row of the target cannot be told by one of the source; empty where it can.
   std::string obscured{};
+  /// Where replicas have the tables too: the servers that the connectors log in at.
+  std::string from_server{};
+  std::string to_server{};
 };
 
 /// The route as the connectors' settings shape it. Of `connectors`, JSON as posted, those count

@@ -7,6 +7,7 @@
 #include "models/database/values/schema.h"
 #include "scenarios/kafka/checkers/row_images.h"
 #include "scenarios/kafka/checkers/skip_reasons.h"
+#include "scenarios/kafka/checkers/table_place.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -36,16 +37,18 @@ sim::SharedView<RowTracker> shared_rows(RowRoute route) {
 void RowTracker::on_fact(const sim::TraceEvent& event) {
   history_.on_fact(event);
   on_connect_fact(event);
-  on_row_fact(event);
+  if (!is_elsewhere(event, route_.from, route_.from_server) &&
+      !is_elsewhere(event, route_.to, route_.to_server))
+    on_row_fact(event);
 }
 
 // ---- on the way ----
 
 void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
   if (const auto* read = event.as<connect::RecordRead>()) {
-    note_read(*read);
+    if (is_carrier(read->connector)) note_read(*read);
   } else if (const auto* produced = event.as<connect::RecordProduced>()) {
-    note_produced(*produced, event.id);
+    if (is_carrier(produced->connector)) note_produced(*produced, event.id);
   } else if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
     // Where offsets are given out anew, the batches that began among them are no more.
     auto& epochs = epochs_[acknowledged->partition];
@@ -66,7 +69,7 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
       unwritten_.insert_or_assign({unwritten->partition, unwritten->offset},
                                   excuse_for(*unwritten));
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
-    if (query->table == route_.from) note_query(*query);
+    if (query->table == route_.from && is_carrier(query->connector)) note_query(*query);
   } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
     deleted_topics_[deleted->topic] = event.id;
   } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {

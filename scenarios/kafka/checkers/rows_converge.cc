@@ -9,6 +9,7 @@
 #include "scenarios/kafka/checkers/obstacles.h"
 #include "scenarios/kafka/checkers/row_copies.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
+#include "scenarios/kafka/checkers/table_place.h"
 #include "scenarios/kafka/checkers/vanished_clients.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
@@ -25,6 +26,7 @@ class RowsConverge : public Checker {
     rows_.on_fact(event);
     obstacles_.on_fact(event);
     vanished_clients_.on_fact(event);
+    if (is_elsewhere(event, rows_->route().to, rows_->route().to_server)) return;
     if (const auto* inserted = event.as<database::RowInserted>()) {
       if (inserted->table == rows_->route().to) check_invention(inserted->key, findings);
     } else if (const auto* updated = event.as<database::RowUpdated>()) {

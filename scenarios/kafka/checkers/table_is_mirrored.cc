@@ -12,7 +12,9 @@
 #include "scenarios/kafka/checkers/mirror.h"
 #include "scenarios/kafka/checkers/row_images.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
+#include "scenarios/kafka/checkers/table_place.h"
 #include "scenarios/kafka/checkers/table_rows.h"
+#include "scenarios/kafka/checkers/unwritten_changes.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -31,16 +33,21 @@ class TableIsMirrored : public Checker {
   explicit TableIsMirrored(Mirror mirror)
       : mirror_(std::move(mirror)),
         changes_(shared_changes(mirror_.capture)),
+        unwritten_(mirror_),
         source_(mirror_.from),
         target_(mirror_.to) {}
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     changes_.on_fact(event);
     history_.on_fact(event);
-    source_.on_fact(event);
-    target_.on_fact(event);
+    unwritten_.on_fact(event);
+    if (!is_elsewhere(event, mirror_.from, mirror_.capture.server)) source_.on_fact(event);
+    if (!is_elsewhere(event, mirror_.to, mirror_.to_server)) target_.on_fact(event);
     if (const auto* group = event.as<database::GroupLogged>()) {
       if (event.node_name == mirror_.capture.server && group->events) follow(*group);
+    } else if (const auto* read = event.as<connect::TableSnapshotted>()) {
+      was_read_whole_ |=
+          read->connector == mirror_.capture.connector && read->table == mirror_.from;
     } else if (const auto* started = event.as<connect::TaskStarted>()) {
       if (started->connector == mirror_.sink && !sink_tasks_.insert(started->task).second)
         sinks_may_overlap_ = true;
@@ -51,6 +58,12 @@ class TableIsMirrored : public Checker {
     if (!ending.healed || !ending.pending.empty()) return;  // the world tells what is on its way
     if (source_.keys().empty())
       return findings.unknown(format("no row was ever in {}", mirror_.from));
+    const auto& mode = mirror_.capture.settings.snapshot_mode;
+    if (mode != "initial" && mode != "always" && mode != "when_needed" && !was_read_whole_) {
+      return findings.unknown(
+          format("{} has snapshot.mode={}, and no signal has had it read all of {}",
+                 mirror_.capture.connector, mode, mirror_.from));
+    }
     if (!has_plain_key_) {
       return findings.unknown(
           format("{} has no primary key of whole numbers or texts, by which rows are told apart",
@@ -75,6 +88,7 @@ class TableIsMirrored : public Checker {
   using Version = TableRows::Version;
 
   void follow(const database::GroupLogged& group) {
+    places_[group.commit] = {group.file, group.position};
     for (const LoggedChange& change : logged_changes_of(group)) {
       if (format("{}.{}", change.database, change.table) == mirror_.from)
         logged_[group.commit] += change.rows;
@@ -160,7 +174,7 @@ class TableIsMirrored : public Checker {
       return Excuse{
           "the converter writes a column's default for its NULL (replace.null.with.default)",
           "C-CNV-7"};
-    if (source_.loss() || target_.loss())
+    if (source_.has_lost(key) || target_.has_lost(key))
       return Excuse{"a server lost its last commits with its power", "C-DB-62"};
     if (target_.emptied()) return Excuse{"somebody emptied the copy", "C-DBZ-59"};
     // Nothing below makes up a row: the copy has what the source had once.
@@ -186,14 +200,19 @@ class TableIsMirrored : public Checker {
 
   std::optional<Excuse> excuse_by_faults(const std::string& key, const Version& last) const {
     if (changes_->excuse()) return changes_->excuse();
+    const database::BinlogPosition& place = places_.at(last.commit);
+    if (!changes_->is_logged(place))
+      return Excuse{"their change went with the end of the binary log", "C-DB-62"};
+    const bool is_unwritten =
+        unwritten_.has_any(unwritten_.knows(place) ? place : database::BinlogPosition{});
     for (const auto& [partition, logs] : history_->logs().partitions()) {
       const auto* lost =
           topic_of(partition) == mirror_.topic ? history_->excuse(partition) : nullptr;
-      if (lost != nullptr) return *lost;
+      if (lost != nullptr && (is_unwritten || was_overtaken(key))) return *lost;
     }
     if (!last.row && changes_->has_gap())
       return Excuse{"they were deleted between two snapshots", "C-INV-17"};
-    if (changes_->half_told() > 0)
+    if (changes_->is_half_told(place))
       return Excuse{"the task ended between the records of one change", "C-DBZ-93"};
     if (changes_->may_overlap() && was_overtaken(key))
       return Excuse{"records of a task's earlier life may have come behind newer ones", "C-INV-15"};
@@ -216,6 +235,7 @@ class TableIsMirrored : public Checker {
   Mirror mirror_;
   sim::SharedView<CapturedChanges> changes_;
   sim::SharedView<CleanHistory> history_;
+  UnwrittenChanges unwritten_;
   TableRows source_;
   TableRows target_;
   connect::TableStructures structures_;
@@ -223,9 +243,11 @@ class TableIsMirrored : public Checker {
   std::map<std::string, database::ColumnType> types_;  // as each column was first defined
   std::set<std::string> with_default_;
   std::map<database::CommitNumber, std::int64_t> logged_;  // rows of the table in the log
+  std::map<database::CommitNumber, database::BinlogPosition> places_;
   std::set<std::int32_t> sink_tasks_;
   bool sinks_may_overlap_ = false;
   bool has_plain_key_ = false;
+  bool was_read_whole_ = false;
 };
 
 }  // namespace

@@ -27,7 +27,9 @@ void TableRows::on_fact(const sim::TraceEvent& event) {
     for (auto& [key, versions] : keys_) versions.push_back({{}, versions.back().commit, event.id});
   } else if (const auto* recovered = event.as<database::Recovered>()) {
     const auto lost = stated_.upper_bound(recovered->last_commit);
-    if (lost != stated_.end()) loss_ = event.id;
+    for (const auto& [key, versions] : keys_) {
+      if (versions.back().commit > recovered->last_commit) lost_.insert(key);
+    }
     stated_.erase(lost, stated_.end());
   }
 }

@@ -32,8 +32,8 @@ class TableRows {
   std::int64_t changed_by(database::CommitNumber commit) const { return changed_.at(commit); }
   /// The fact of the last DROP or TRUNCATE that met rows.
   std::optional<sim::EventId> emptied() const { return emptied_; }
-  /// The fact of a recovery that took back changes of its rows.
-  std::optional<sim::EventId> loss() const { return loss_; }
+  /// Whether a recovery took back a change of that key.
+  bool has_lost(const std::string& key) const { return lost_.contains(key); }
 
  private:
   void change(const std::string& key, Version version);
@@ -44,7 +44,7 @@ class TableRows {
   std::map<database::CommitNumber, std::int64_t> changed_;
   std::set<database::CommitNumber> stated_;  // a recovery may state them again
   std::optional<sim::EventId> emptied_;
-  std::optional<sim::EventId> loss_;
+  std::set<std::string> lost_;
 };
 
 }  // namespace logquake::scenario

@@ -57,8 +57,9 @@ class TablesEqualTheirLog : public Checker {
     } else if (const auto* opened = event.as<database::LogOpened>()) {
       take_up(servers_[event.node], *opened);
       servers_[event.node].is_damaged |= damage_.has_struck(event.node_name);
-    } else if (event.as<database::ChangeUnlogged>() != nullptr) {
+    } else if (const auto* unlogged = event.as<database::ChangeUnlogged>()) {
       servers_[event.node].unlogged = event.id;
+      servers_[event.node].has_parted |= unlogged->replicated;  // by design (C-DB-70)
     } else if (const auto* summed = event.as<database::TablesSummed>()) {
       judge(servers_[event.node], *summed, event, findings);
     } else if (event.as<sim::NodeLostPower>() != nullptr) {
@@ -90,9 +91,7 @@ class TablesEqualTheirLog : public Checker {
     if (opened.why == "reset") server.before_reset = server.groups.size();
     if (opened.why != "start") return;
     server.has_restarted = true;
-    while (server.groups.size() > server.before_reset &&
-           std::cmp_greater(database::parse_gtids(server.groups.back().gtid)->front().sequence,
-                            opened.sequence)) {
+    while (server.groups.size() > server.before_reset && server.groups.back().gtid != opened.gtid) {
       server.groups.pop_back();
       server.replay.reset();
     }

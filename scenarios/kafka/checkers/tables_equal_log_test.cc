@@ -25,7 +25,8 @@ Clauses broken_by_a_log_up_to(std::int64_t sequence, std::int64_t sync_binlog, b
                     before_insert),
              "");
   if (loses_power) witness.state(sim::NodeLostPower{.node = "node-1"});
-  witness.state(database::LogOpened{"mysqld-bin.000002", sequence, "start"});
+  witness.state(
+      database::LogOpened{"mysqld-bin.000002", sequence, "start", format("0-1-{}", sequence)});
   return witness.state(database::TablesSummed{engine.sums(), 1, sync_binlog}).end().broken();
 }
 

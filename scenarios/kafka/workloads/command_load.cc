@@ -5,6 +5,7 @@
 #include "scenarios/kafka/command_reader.h"
 #include "scenarios/kafka/kafka_workloads.h"
 #include "scenarios/kafka/key_choices.h"
+#include "scenarios/kafka/platform_reader.h"
 
 namespace logquake::scenario {
 namespace {
@@ -20,7 +21,7 @@ std::vector<KeyChoice> command_keys() {
                        "after how long Ctrl-C ends a command that would go on for ever")};
 }
 
-void read_terminal(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
+void read_terminal(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
   CommandWorkload workload{.cluster = plan.cluster};
   parameters.required_text("run");
   workload.commands = read_commands(parameters.placed_text("run"), parameters.path() + ".run",
@@ -28,7 +29,14 @@ void read_terminal(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.after = parameters.duration("after", workload.after);
   workload.every = parameters.duration("every", workload.every);
   workload.ctrl_c = parameters.duration("ctrl_c", workload.ctrl_c, 1s);
+  const auto known = plan.typed_connectors.size();
   prepare_for(workload.commands, plan);
+  for (auto at = known; at < plan.typed_connectors.size(); ++at) {
+    auto connector = posted_connector(plan.typed_connectors[at]);
+    connector.text = parameters.placed_text("run");
+    connector.path = parameters.path() + ".run";
+    let_in(connector, plan, users, parameters.problems());
+  }
   plan.commands.push_back(std::move(workload));
 }
 
@@ -46,7 +54,7 @@ std::vector<LoadClient> terminals(const KafkaPlan& plan) {
 
 WorkloadType command_load() {
   return {.name = "commands",
-          .about = "somebody at a terminal types the commands of Kafka's own tools",
+          .about = "somebody at a terminal types the commands of Kafka's own tools, and curl",
           .keys = command_keys(),
           .client = "terminal",
           .counts = "commands run",

@@ -6,6 +6,7 @@
 
 #include "models/client/tools/tool.h"
 #include "scenarios/kafka/bootstrap_servers.h"
+#include "scenarios/kafka/workloads/curl.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
@@ -53,9 +54,11 @@ CommandRan run_command(sim::Node& node, const kafka::tools::TypedCommand& comman
           },
       .is_interrupted = [&node, ends_at,
                          progress] { return progress->is_stopped || node.now() >= ends_at; }};
-  auto answer = kafka::tools::run_tool(command, terminal);
+  const bool is_curl = command.tool == "curl";
+  auto answer = is_curl ? run_curl(node, read_curl(command), at.cluster)
+                        : kafka::tools::run_tool(command, terminal);
   std::string printed;
-  for (const auto& line : command.input) printed += format(">{}\n", line);
+  for (const auto& line : command.input) printed += is_curl ? "" : format(">{}\n", line);
   printed += answer.printed;
   CommandRan ran{command.shown, std::move(printed), answer.exit_code};
   node.record(ran);

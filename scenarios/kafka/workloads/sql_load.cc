@@ -16,6 +16,7 @@ std::vector<KeyChoice> sql_keys() {
   const SqlWorkload usual;
   return {
       text_key("database", needed_key, "the `[[database]]` in which the statements are executed"),
+      text_key("server", "the database's", "a `[[replica]]` to execute them on instead"),
       text_key("statement", needed_key,
                "the SQL of each round; `{n}` is the round's number, from 1"),
       {"statements", "a list of texts", "", "several instead, executed one after another"},
@@ -78,6 +79,16 @@ void read_sql(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
   connection.database = parameters.required_text("database");
   const ClusterDatabaseServer nobody;
   auto* server = server_of(plan.cluster, connection.database);
+  if (const auto replica = parameters.optional_text("server"); replica && server != nullptr) {
+    auto& servers = plan.cluster.databases;
+    const auto found = std::ranges::find(servers, *replica, &ClusterDatabaseServer::node);
+    if (found != servers.end() && (&*found == server || !found->primary.empty())) {
+      server = &*found;
+    } else {
+      parameters.fail("server", format("expected {} or the `server` of a [[replica]], found \"{}\"",
+                                       server->node, *replica));
+    }
+  }
   if (server != nullptr) {
     connection.address = {server->node, server->port};
   } else if (parameters.has("database")) {

@@ -1,0 +1,259 @@
+#include "models/connect/cdc/incremental_snapshot.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/data/civil_time.h"
+#include "models/connect/defects.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::connect {
+namespace {
+
+/// "(1, 'a')".
+std::string key_in_sql(const database::TableSchema& table, const database::Row& row) {
+  std::vector<std::string> values;
+  for (const std::size_t column : key_columns_of(table)) {
+    const database::Value& value = row[column];
+    const bool is_quoted = value.kind() >= database::Value::Kind::text &&
+                           value.kind() <= database::Value::Kind::date_time;
+    values.push_back(is_quoted ? database::quoted_text(to_string(value)) : to_string(value));
+  }
+  return format("({})", joined(values));
+}
+
+std::string select_all_of(const database::TableSchema& table, const std::string& filter) {
+  std::vector<std::string> columns;
+  for (const database::Column& column : table.columns)
+    columns.push_back(database::quoted_name(column.name));
+  return format("SELECT {} FROM {}.{} WHERE ({})", joined(columns),
+                database::quoted_name(table.database), database::quoted_name(table.name),
+                filter.empty() ? "TRUE" : filter);
+}
+
+Json::Array list_in(const Json& object, std::string_view name) {
+  const Json* member = object.find(name);
+  return member != nullptr && member->array() != nullptr ? *member->array() : Json::Array();
+}
+
+bool is_named_by(const Json& request, const std::string& table) {
+  return std::ranges::any_of(list_in(request, "data-collections"), [&table](const Json& pattern) {
+    const auto regex = Regex::parse(pattern.text() == nullptr ? "" : *pattern.text());
+    return regex && regex->matches(table);
+  });
+}
+
+/// As java.time.Instant prints itself.
+std::string instant_text(WallTime time) {
+  const Duration since = time.time_since_epoch();
+  std::string text = date_time_text(civil_of_milliseconds(since / 1ms), 0);
+  text[text.find(' ')] = 'T';
+  return format("{}.{:09}Z", text, (since % 1s) / 1ns);
+}
+
+}  // namespace
+
+IncrementalSnapshot::IncrementalSnapshot(Capture& capture)
+    : capture_(capture),
+      progress_(capture.events.offset.incremental),
+      mistakes_{.keeps_stale_rows = capture.context.node.has(keep_stale_window)} {}
+
+const database::TableSchema* IncrementalSnapshot::structure_of(const std::string& name) const {
+  const auto dot = name.find('.');
+  return capture_.structures.find(name.substr(0, dot), name.substr(dot + 1));
+}
+
+database::SqlResult<std::vector<database::Row>> IncrementalSnapshot::ask(const std::string& sql) {
+  if (!client_) {
+    auto connected = database::DatabaseClient::connect(capture_.context.node, capture_.login);
+    if (!connected) return connected.error();
+    client_.emplace(std::move(*connected));
+    if (auto set = client_->execute("SET time_zone = '+00:00'"); !set) return set.error();
+  }
+  auto answer = client_->execute(sql);
+  if (!answer) return answer.error();
+  return std::move(answer->rows);
+}
+
+Status IncrementalSnapshot::see(const database::TableSchema& table,
+                                const database::LoggedRow& row) {
+  if (table.full_name() == capture_.settings.signal_table) {
+    if (row.before || row.after->size() != 3) return {};
+    return obey(to_string((*row.after)[0]), to_string((*row.after)[1]), to_string((*row.after)[2]));
+  }
+  if (!is_open_ || mistakes_.keeps_stale_rows || table.full_name() != table_.full_name()) return {};
+  if (table.columns.size() != table_.columns.size()) return {};  // the chunk will be read again
+  for (const auto* image : {&row.before, &row.after}) {
+    if (!*image) continue;
+    const std::string key = key_in_sql(table_, **image);
+    std::erase_if(window_,
+                  [&](const database::Row& read) { return key_in_sql(table_, read) == key; });
+  }
+  return {};
+}
+
+Status IncrementalSnapshot::obey(const std::string& id, const std::string& type,
+                                 const std::string& data) {
+  if (type == "snapshot-window-open" && id == chunk_ + "-open") is_open_ = true;
+  if (type == "snapshot-window-close" && id == chunk_ + "-close") return close_window();
+  if (type.starts_with("snapshot-window-") || type == "log") return {};
+  const auto request = parse_json(data);
+  if (request && type == "execute-snapshot") return begin(id, *request);
+  if (request && type == "stop-snapshot") {
+    const auto is_meant = [&](const IncrementalProgress::Table& each) {
+      return request->find("data-collections") == nullptr || is_named_by(*request, each.name);
+    };
+    if (progress_.tables.empty()) return {};
+    if (is_meant(progress_.tables.front())) progress_.last_key = progress_.largest_key = "";
+    std::erase_if(progress_.tables, is_meant);
+    return read_chunk();
+  }
+  capture_.context.node.record(
+      SignalIgnored{capture_.context.id.connector, id,
+                    request ? format("the type {} is not modelled", type) : "its data is no JSON"});
+  return {};
+}
+
+Status IncrementalSnapshot::begin(const std::string& id, const Json& request) {
+  const bool was_running = !progress_.tables.empty();
+  const bool blocks = lower_case(text_member(request, "type")) == "blocking";
+  bool names_any = false;
+  for (const database::TableSchema* table : capture_.structures.tables()) {
+    const std::string name = table->full_name();
+    if (!is_named_by(request, name) || !capture_.settings.captures(table->database, table->name))
+      continue;
+    names_any = true;
+    std::string filter = text_member(request, "additional-condition");
+    for (const Json& condition : list_in(request, "additional-conditions")) {
+      if (text_member(condition, "data-collection") == name)
+        filter = text_member(condition, "filter");
+    }
+    if (!blocks) {
+      progress_.tables.push_back({name, filter});
+      continue;
+    }
+    // C-DBZ-76: here a filter is a whole query.
+    const auto rows = ask(filter.empty() ? select_all_of(*table, "") : filter);
+    if (!rows) return failure_of(rows.error());
+    capture_.events.origin.snapshot = "true";
+    for (const database::Row& row : *rows) {
+      if (row.size() == table->columns.size()) capture_.events.add_read(*table, row);
+    }
+    capture_.events.origin.snapshot = "false";
+    capture_.context.node.record(TableSnapshotted{capture_.context.id.connector, name});
+  }
+  if (!names_any) {
+    capture_.context.node.record(SignalIgnored{capture_.context.id.connector, id,
+                                               "its data-collections name no captured table"});
+  }
+  if (was_running || progress_.tables.empty()) return {};
+  progress_.signal = id;
+  return read_chunk();
+}
+
+Status IncrementalSnapshot::close_window() {
+  // C-DBZ-74: rows of another structure than the present one are read again.
+  const database::TableSchema* table = structure_of(table_.full_name());
+  if (table != nullptr && !window_end_.empty() &&
+      select_all_of(*table, "") == select_all_of(table_, "")) {
+    capture_.events.origin.snapshot = "incremental";
+    for (const database::Row& row : window_) {
+      progress_.last_key = key_in_sql(table_, row);
+      capture_.events.add_read(*table, row);
+    }
+    capture_.events.origin.snapshot = "false";
+    progress_.last_key = window_end_;
+  }
+  return read_chunk();
+}
+
+Status IncrementalSnapshot::mark(std::string_view edge, const std::string& data) {
+  // Letter for letter as its driver sends it, for the text stands in the log and moves positions.
+  const std::string& table = capture_.settings.signal_table;
+  const auto dot = table.find('.');
+  const auto done =
+      ask(format("SET STATEMENT max_statement_time=600 FOR INSERT INTO {0}.{1} VALUES "
+                 "('{2}-{3}', 'snapshot-window-{3}', '{{{4}}}')",
+                 database::quoted_name(table.substr(0, dot)),
+                 database::quoted_name(table.substr(dot + 1)), chunk_, edge, data));
+  return done ? Status() : failure_of(done.error());
+}
+
+Status IncrementalSnapshot::read_chunk() {
+  sim::Node& node = capture_.context.node;
+  is_open_ = false;
+  window_.clear();
+  window_end_.clear();
+  chunk_.clear();
+  if (progress_.tables.empty()) return {};
+  const std::uint64_t high = node.random().next();
+  const std::uint64_t low = node.random().next();
+  chunk_ = format("{:016x}{:016x}", high, low);
+  for (const std::size_t dash : {8U, 13U, 18U, 23U}) chunk_.insert(dash, "-");
+  const auto stamp = [&node](std::string_view edge) {
+    return format(R"(\"{}WindowTimestamp\": \"{}\")", edge, instant_text(node.wall_clock()));
+  };
+  const std::string opened = stamp("open");
+  if (auto marked = mark("open", opened); !marked) return marked;
+  while (!progress_.tables.empty()) {
+    const database::TableSchema* table = structure_of(progress_.tables.front().name);
+    const auto has_more = table == nullptr ? Result<bool>(false) : fill_window(*table);
+    if (!has_more) return has_more.error();
+    if (*has_more) break;
+    end_table();
+  }
+  return mark("close", opened + ", " + stamp("close"));
+}
+
+void IncrementalSnapshot::end_table() {
+  progress_.tables.erase(progress_.tables.begin());
+  progress_.last_key = progress_.largest_key = "";
+}
+
+Result<bool> IncrementalSnapshot::fill_window(const database::TableSchema& table) {
+  const auto& [name, filter] = progress_.tables.front();
+  const auto pass_over = [&, &name = name](const std::string& why) {
+    capture_.context.node.record(SignalIgnored{capture_.context.id.connector, progress_.signal,
+                                               format("{} is passed over: {}", name, why)});
+    return false;
+  };
+  std::vector<std::string> keys;
+  for (const std::size_t column : key_columns_of(table))
+    keys.push_back(database::quoted_name(table.columns[column].name));
+  if (keys.empty()) return pass_over("it has no key");
+  table_ = table;
+  const std::string select = select_all_of(table, filter);
+  database::SqlResult<std::vector<database::Row>> rows = std::vector<database::Row>();
+  if (progress_.largest_key.empty()) {
+    rows = ask(format("{} ORDER BY {} DESC LIMIT 1", select, joined(keys, " DESC, ")));
+    if (rows && !rows->empty()) progress_.largest_key = key_in_sql(table, rows->front());
+  }
+  if (!progress_.largest_key.empty()) {
+    const std::string key = format("({})", joined(keys));
+    const auto& last = progress_.last_key;
+    rows = ask(format("{}{} AND {} <= {} ORDER BY {} LIMIT {}", select,
+                      last.empty() ? "" : format(" AND {} > {}", key, last), key,
+                      progress_.largest_key, joined(keys), capture_.settings.chunk_size));
+  }
+  if (!rows) {
+    const Error failure = failure_of(rows.error());
+    if (failure.code == ErrorCode::retriable) return failure;
+    // The table may have changed ahead of the stream, which will have come that far by the next time.
+    if (++refusals_ == 1) return true;
+    refusals_ = 0;
+    return pass_over(failure.message);
+  }
+  refusals_ = 0;
+  window_ = std::move(*rows);
+  if (!window_.empty()) {
+    window_end_ = key_in_sql(table, window_.back());
+    return true;
+  }
+  if (filter.empty())
+    capture_.context.node.record(TableSnapshotted{capture_.context.id.connector, name});
+  return false;
+}
+
+}  // namespace logquake::connect

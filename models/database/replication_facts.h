@@ -1,0 +1,105 @@
+// What primaries and replicas state about replication.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "models/database/facts.h"
+#include "sim/base/format.h"
+
+namespace logquake::database {
+
+/// After a start, and after each statement that steers a replica.
+struct ReplicaSteered {
+  static constexpr std::string_view kind = "database.replica-steered";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string primary;   // empty: it has none any more
+  bool runs = false;     // both of its threads
+  std::string position;  // @@gtid_slave_pos
+  bool moved = false;    // somebody has said where it is to go on
+  LOGQUAKE_FIELDS(primary, runs, position, moved);
+  std::string sentence() const {
+    const auto where = position.empty() ? std::string("the beginning") : "GTID " + position;
+    if (primary.empty()) return format("is a replica no more, and has come to {}", where);
+    return runs ? format("follows {} from {}", primary, where)
+                : format("is a replica of {} that stands at {}", primary, where);
+  }
+};
+struct GroupRelayed {
+  static constexpr std::string_view kind = "database.group-relayed";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string gtid;
+  LOGQUAKE_FIELDS(gtid);
+  std::string sentence() const { return format("has GTID {} in its relay log", gtid); }
+};
+struct GroupApplied {
+  static constexpr std::string_view kind = "database.group-applied";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string gtid;
+  bool skipped = false;  // by sql_slave_skip_counter
+  LOGQUAKE_FIELDS(gtid, skipped);
+  std::string sentence() const {
+    return format("has {} GTID {}", skipped ? "skipped" : "applied", gtid);
+  }
+};
+struct ReplicaFailed {
+  static constexpr std::string_view kind = "database.replica-failed";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string part;  // "I/O", "SQL"
+  std::int32_t number = 0;
+  std::string message;
+  bool stops = false;  // else it tries again
+  LOGQUAKE_FIELDS(part, number, message, stops);
+  std::string sentence() const {
+    return format("its {} thread {} error {}: {}", part, stops ? "stops with" : "meets", number,
+                  message);
+  }
+};
+/// A client changes a replica's data.
+struct ReplicaWritten {
+  static constexpr std::string_view kind = "database.replica-written";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string primary;
+  LOGQUAKE_FIELDS(primary);
+  std::string sentence() const { return format("takes a change that {} does not have", primary); }
+};
+/// A replica's tables between two groups, now and then (C-INV-82).
+struct ReplicaSummed {
+  static constexpr std::string_view kind = "database.replica-summed";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string position;
+  std::vector<TableSum> tables;
+  LOGQUAKE_FIELDS(position, tables);
+  std::string sentence() const {
+    return format("has {} tables at GTID {}", tables.size(), position);
+  }
+};
+/// Under semi-synchronous replication a commit goes on.
+struct CommitReleased {
+  static constexpr std::string_view kind = "database.commit-released";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string gtid;
+  bool acknowledged = false;
+  LOGQUAKE_FIELDS(gtid, acknowledged);
+  std::string sentence() const {
+    return format("lets GTID {} go on, which {} replica has acknowledged", gtid,
+                  acknowledged ? "a" : "no");
+  }
+};
+struct SemiSyncSwitched {
+  static constexpr std::string_view kind = "database.semi-sync-switched";
+  static constexpr sim::Level level = sim::Level::info;
+  bool on = false;
+  LOGQUAKE_FIELDS(on);
+  std::string sentence() const {
+    return on ? "waits for a replica at each commit again"
+              : "has waited for a replica in vain, and commits without one from here on";
+  }
+};
+
+using ReplicaFacts = sim::FactList<ReplicaSteered, GroupRelayed, GroupApplied, ReplicaFailed,
+                                   ReplicaWritten, ReplicaSummed, CommitReleased, SemiSyncSwitched>;
+
+}  // namespace logquake::database
