@@ -158,9 +158,11 @@ class Operator {
   void look_for_tasks(const std::string& name, std::string_view status) {
     constexpr std::string_view runs = "\"RUNNING\"";
     const auto tasks = status.find("\"tasks\":");
-    const bool has_none = status.find(runs, tasks) == std::string_view::npos ||
-                          (progress_.lacks_tasks && progress_.lacks_tasks(name));
-    const bool is_idle = status.find(runs) < tasks && has_none;
+    const bool is_told = progress_.lacks_tasks && progress_.lacks_tasks(name);
+    const bool has_none = status.find(runs, tasks) == std::string_view::npos || is_told;
+    // Of two workers that both ran it, the one that let go may have had the last word (C-STA-4).
+    const bool is_idle = (status.find(runs) < tasks && has_none) ||
+                         (status.find("\"UNASSIGNED\"") < tasks && is_told);
     int& rounds = idle_rounds_[name];
     rounds = is_idle ? rounds + 1 : 0;
     if (rounds <= most_idle_rounds) return;
