@@ -205,13 +205,13 @@ std::string run_sql(sim::Node& node, const database::ConnectionSettings& server,
                     const std::string& script) {
   auto client = database::DatabaseClient::connect(node, server);
   if (!client) return to_string(client.error());
-  std::string outcome = "done";
   for (const auto& part : database::split_script(script)) {
     const auto answer = client->execute(part.sql);
     if (!answer) return to_string(answer.error());
-    if (answer->has_columns()) outcome = database::printed(answer);
+    if (answer->has_columns())
+      node.record(CommandRan{"mariadb -h " + server.address.host, database::printed(answer)});
   }
-  return outcome;
+  return "done";
 }
 
 Status begin_sql(const Operations& on, std::string_view name, const std::string& argument) {
