@@ -215,25 +215,11 @@ std::string run_sql(sim::Node& node, const database::ConnectionSettings& server,
 }
 
 Status begin_sql(const Operations& on, std::string_view name, const std::string& argument) {
-  const auto& servers = on.plan.cluster.databases;
-  const auto colon = argument.find(':');
-  const auto server =
-      std::ranges::find(servers, argument.substr(0, colon), &ClusterDatabaseServer::node);
-  if (colon == std::string::npos || server == servers.end()) {
-    return Error{ErrorCode::not_found,
-                 format("expected \"SERVER: statements\" with a database server of this scenario, "
-                        "found \"{}\"",
-                        argument)};
-  }
-  const auto script = argument.substr(colon + 1);
-  for (const auto& part : database::split_script(script)) {
-    if (const auto parsed = database::parse_statement(part.sql); !parsed)
-      return Error{ErrorCode::not_found, to_string(parsed.error())};
-  }
+  const auto server = server_for_sql(on.plan, argument);
+  if (!server) return server.error();
   return begin(on.simulation, name, argument,
-               [login = as_operator(*server), script](sim::Node& node) {
-                 return run_sql(node, login, script);
-               });
+               [login = as_operator(**server), script = argument.substr(argument.find(':') + 1)](
+                   sim::Node& node) { return run_sql(node, login, script); });
 }
 
 Status begin_removal(const Operations& on, std::string_view name, const std::string& path) {
@@ -283,7 +269,7 @@ Status begin_with_session(const Operations& on, std::string_view name, const std
 constexpr auto action_table = std::to_array<Action>({
     {"restart-connector", "argument: a connector; restarts it and its tasks", begin_restart},
     {"drop-table", "argument: DATABASE.TABLE; drops the table", begin_drop},
-    {"run-sql",
+    {run_sql_action,
      "argument: \"database-2: STOP SLAVE; RESET SLAVE ALL\", a server and statements for it",
      begin_sql},
     {"expire-session", "argument: a node; closes the ZooKeeper session that it has now",
@@ -332,6 +318,25 @@ constexpr auto action_table = std::to_array<Action>({
 });
 
 }  // namespace
+
+Result<const ClusterDatabaseServer*> server_for_sql(const KafkaPlan& plan,
+                                                    const std::string& argument) {
+  const auto& servers = plan.cluster.databases;
+  const auto colon = argument.find(':');
+  const auto server =
+      std::ranges::find(servers, argument.substr(0, colon), &ClusterDatabaseServer::node);
+  if (colon == std::string::npos || server == servers.end()) {
+    return Error{ErrorCode::not_found,
+                 format("expected \"SERVER: statements\" with a database server of this scenario, "
+                        "found \"{}\"",
+                        argument.substr(0, colon))};
+  }
+  for (const auto& part : database::split_script(std::string_view(argument).substr(colon + 1))) {
+    if (const auto parsed = database::parse_statement(part.sql); !parsed)
+      return Error{ErrorCode::not_found, to_string(parsed.error())};
+  }
+  return &*server;
+}
 
 std::vector<Choice> kafka_actions() {
   std::vector<Choice> choices;

@@ -22,6 +22,12 @@ struct OperatorActed {
   std::string sentence() const { return format("{} {}: {}", action, argument, outcome); }
 };
 
+inline constexpr std::string_view run_sql_action = "run-sql";
+/// The server that its argument, "database-2: STOP SLAVE", names. Errors: not_found, for another
+/// server than the plan has and for a statement that does not parse.
+Result<const ClusterDatabaseServer*> server_for_sql(const KafkaPlan& plan,
+                                                    const std::string& argument);
+
 /// All of them, for lists and suggestions.
 std::vector<Choice> kafka_actions();
 

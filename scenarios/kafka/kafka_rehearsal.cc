@@ -14,6 +14,7 @@
 #include "scenarios/kafka/admin_deeds.h"
 #include "scenarios/kafka/cluster_rehearsal.h"
 #include "scenarios/kafka/database_trial.h"
+#include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/load_rehearsal.h"
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/planned_sinks.h"
@@ -428,6 +429,9 @@ class Rehearsal {
       const auto& names = plan_.operations.names;
       if (std::find(names.begin(), names.end(), argument) == names.end())
         fail(format("no connector is called \"{}\"{}", argument, suggestion(argument, names)));
+    } else if (action == run_sql_action) {
+      if (const auto server = server_for_sql(plan_, argument); !server)
+        fail(server.error().message);
     } else if (action == reconfigure_broker_action) {
       if (const auto fits = Cluster(plan_.cluster).try_reconfiguration(argument); !fits)
         fail(fits.error().message);

@@ -67,10 +67,14 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
     rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
   for (const auto& capture : captures_of(plan))
     captures_.push_back(shared_changes(capture).fed_by(simulation.trace()));
-  simulation.trace().subscribe([exit = broker_exit_](const sim::TraceEvent& event) {
-    const auto* exited = event.as<sim::NodeExited>();
-    if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
-  });
+  simulation.trace().subscribe(
+      [exit = broker_exit_, failed = failed_sql_](const sim::TraceEvent& event) {
+        const auto* acted = event.as<OperatorActed>();
+        if (acted != nullptr && acted->action == run_sql_action && acted->outcome != "done")
+          *failed = acted->outcome;
+        const auto* exited = event.as<sim::NodeExited>();
+        if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
+      });
   if (plan.has_replicas) {
     replicas_ = sim::SharedView<ReplicaLag>().fed_by(simulation.trace());
     operator_->are_replicas_ready = [this] {
@@ -404,6 +408,8 @@ bool KafkaWorld::has_load() const {
 
 std::vector<std::string> KafkaWorld::idle() const {
   if (unready_) return {format("nothing could begin: {}: {}", unready_->pending, unready_->why)};
+  if (!failed_sql_->empty())
+    return {format("{} did not do what it was to: {}", run_sql_action, *failed_sql_)};
   return idle_parts({.plan = plan_,
                      .view = *view_,
                      .obstacles = *obstacles_,

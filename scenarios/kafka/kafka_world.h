@@ -93,6 +93,7 @@ class KafkaWorld : public World {
   std::set<kafka::BrokerId> gone_;   // never to come back
   std::optional<Hopeless> unready_;  // why no load was started
   /// What the last broker said whose program ended by itself.
+  std::shared_ptr<std::string> failed_sql_ = std::make_shared<std::string>();  // of run-sql
   std::shared_ptr<std::string> broker_exit_ = std::make_shared<std::string>();
 };
 
