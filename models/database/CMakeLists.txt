@@ -95,6 +95,7 @@ add_library(logquake_database
   execution/table_draft.cc
   execution/table_from_query.cc
   execution/table_renaming.cc
+  execution/view_changes.cc
   execution/view_statements.cc
   replication/relay_reader.cc
   replication/replica.cc

@@ -82,19 +82,13 @@ ConfigKey written_types_key() {
       return is_one_case && types.find("/" + lower_case(type) + "/") != std::string_view::npos;
     });
   };
-  ConfigKey made = key("table.types", string, "TABLE")
-                       .valid(
-                           [all_of](const std::string& types) -> std::optional<std::string> {
-                             if (all_of(types, "/table/view/partitioned table/"))
-                               return std::nullopt;
-                             return "Invalid enumerator";
-                           },
-                           "table");
-  made.limits.push_back([all_of](const std::string& types) -> std::optional<std::string> {
-    if (all_of(types, "/table/")) return std::nullopt;
-    return "Not modelled by this simulation, which has: table";
-  });
-  return made;
+  return key("table.types", string, "TABLE")
+      .valid(
+          [all_of](const std::string& types) -> std::optional<std::string> {
+            if (all_of(types, "/table/view/partitioned table/")) return std::nullopt;
+            return "Invalid enumerator";
+          },
+          "table");
 }
 
 /// The connector compares it in any case.

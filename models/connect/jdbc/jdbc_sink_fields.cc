@@ -209,6 +209,9 @@ Result<JdbcSinkSettings> JdbcSinkSettings::from(const Properties& properties) {
                           PrimaryKeyMode::record_value}) {
     if (pk_mode == name_of(mode)) settings.pk_mode = mode;
   }
+  const auto types = split_list(lower_case(config.text("table.types")));
+  settings.sees_tables = contains(types, "table");
+  settings.sees_views = contains(types, "view");
   settings.pk_fields = config.list("pk.fields");
   settings.fields_whitelist = config.list("fields.whitelist");
   settings.table_name_format = config.text("table.name.format");

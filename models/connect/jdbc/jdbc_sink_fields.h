@@ -39,6 +39,8 @@ struct JdbcSinkSettings {
   bool delete_enabled = false;
   bool auto_create = false;
   bool auto_evolve = false;
+  bool sees_tables = true;  // by table.types
+  bool sees_views = false;
   database::TimeZone zone{};
 
   /// Errors: config.

@@ -45,10 +45,15 @@ database::SqlResult<std::optional<SinkTables::Columns>> SinkTables::refresh(
     databases = std::move(all).value();
   }
   Columns names;
+  views_.erase(table);
   for (const std::string& database : databases) {
     auto columns = client.columns(table.table, database);
     if (!columns.ok()) return columns.error();
-    for (auto& column : *columns) names.push_back(std::move(column.name));
+    for (auto& column : *columns) {
+      if (!(column.is_of_view ? settings_.sees_views : settings_.sees_tables)) continue;
+      if (column.is_of_view) views_.insert(table);
+      names.push_back(std::move(column.name));
+    }
   }
   columns_.erase(table);
   if (names.empty()) return std::optional<Columns>();
@@ -95,6 +100,10 @@ Written SinkTables::amend(database::DatabaseClient& client, const TableId& table
     if (!columns.ok()) return WriteError::of(columns.error());
     const auto missing = missing_fields(fields, columns.value().value_or(Columns{}));
     if (missing.empty()) return {};
+    if (views_.contains(table)) {
+      return table_error(format("View {} is missing fields ({}) and ALTER VIEW is unsupported",
+                                table, to_text(missing)));
+    }
     for (const SinkField& field : missing) {
       if (field.is_optional() || field.schema->default_value) continue;
       return table_error(format(

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -56,6 +57,7 @@ class SinkTables {
   SinkTaskContext& context_;
   const JdbcSinkSettings& settings_;
   std::map<TableId, Columns> columns_;
+  std::set<TableId> views_;  // of them
 };
 
 }  // namespace logquake::connect

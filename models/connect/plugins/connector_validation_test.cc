@@ -83,8 +83,7 @@ TEST(ConnectorValidation, RefusesByNameWhatIsNotModelled) {
        {"source db.timezone=Asia/Thimphu", "source quote.sql.identifiers=never",
         "source transaction.isolation.mode=READ_COMMITTED",
         "source connection.url=jdbc:mysql://localhost/shop?sessionVariables=a=1",
-        "source connection.nullCatalogMeansCurrent=false", "sink table.types=table,view",
-
+        "source connection.nullCatalogMeansCurrent=false",
         "source producer.override.transactional.id=t", "source exactly.once.support=required",
         "source timestamp.granularity=nanos_long"}) {
     const Properties config = changed(directive);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "models/database/execution/row_order.h"
+#include "models/database/execution/view_statements.h"
 #include "models/database/sql/parser.h"
 #include "models/database/values/common_type.h"
 #include "sim/base/format.h"
@@ -28,13 +29,6 @@ void combine(std::vector<Row>& rows, std::vector<Row> more, SetPart::Kind kind,
   std::erase_if(rows, [&](const Row& row) {
     return (partners[row]-- > 0) == (kind == SetPart::Kind::except);
   });
-}
-
-SqlError invalid(const View& view) {
-  return SqlError::of(SqlErrorCode::invalid_view,
-                      format("View '{}' references invalid table(s) or column(s) or function(s) or "
-                             "definer/invoker of view lack rights to use them",
-                             view.schema.full_name()));
 }
 
 }  // namespace
@@ -68,13 +62,13 @@ SqlResult<std::unique_ptr<DerivedTable>> DerivedTable::of(StatementContext& sess
                                                           const View& view) {
   const View own = view;  // it may be dropped while a table is waited for
   auto statement = parse_statement(own.query);
-  if (!statement) return invalid(own);
+  if (!statement) return invalid_view(own);
   const auto select = std::make_shared<const Select>(std::get<Select>(std::move(*statement)));
   const auto database = std::exchange(session.view.database, own.default_database);
   auto table = of(session, {{.select = select}}, session.scope(nullptr));
   session.view.database = database;
   if (table.is(SqlErrorCode::table_missing) || table.is(SqlErrorCode::unknown_column))
-    return invalid(own);
+    return invalid_view(own);
   if (!table) return table;
   // A star means the columns that were there when the view was made.
   const auto found = std::exchange((*table)->columns_, {});
@@ -83,7 +77,7 @@ SqlResult<std::unique_ptr<DerivedTable>> DerivedTable::of(StatementContext& sess
     auto place = found.begin() + std::min(std::ssize((*table)->places_), std::ssize(found));
     if (found.size() != own.schema.columns.size())
       place = std::ranges::find(found, column.name, &ResultColumn::label);
-    if (place == found.end()) return invalid(own);
+    if (place == found.end()) return invalid_view(own);
     (*table)->places_.push_back(static_cast<std::size_t>(place - found.begin()));
     (*table)->columns_.push_back(*place);
     (*table)->columns_.back().label = column.name;

@@ -240,7 +240,8 @@ std::vector<ColumnInfo> column_infos(Engine& engine, const std::string& database
                        .is_primary_key = in_primary,
                        .has_default = column.default_value.kind != ColumnDefault::Kind::none,
                        .default_text = default_text(column),
-                       .position = static_cast<int>(i) + 1});
+                       .position = static_cast<int>(i) + 1,
+                       .is_of_view = engine.find_view(database, name) != nullptr});
     }
   }
   return infos;

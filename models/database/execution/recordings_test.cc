@@ -92,6 +92,7 @@ TEST(Recordings, GroupsAndSubqueriesYieldWhatTheRealServerYields) {
 TEST(Recordings, UnionsViewsAndCopiesAreThoseOfTheRealServer) {
   compare_with_recording("unions_and_views");
 }
+TEST(Recordings, ChangesGoThroughViewsAsOnTheRealServer) { compare_with_recording("view_changes"); }
 TEST(Recordings, TheInformationSchemaTellsWhatTheRealServerTells) {
   compare_with_recording("information");
 }

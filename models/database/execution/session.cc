@@ -12,6 +12,7 @@
 #include "models/database/execution/replica_commands.h"
 #include "models/database/execution/statement_events.h"
 #include "models/database/execution/table_from_query.h"
+#include "models/database/execution/view_changes.h"
 #include "models/database/sql/parser.h"
 #include "models/database/values/conversion.h"
 #include "models/database/values/time_zone.h"
@@ -69,7 +70,9 @@ SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Valu
   seed.fold(++statements_);
   seed.fold(static_cast<std::uint64_t>(view.current_time.time_since_epoch().count()));
   context_.random = seed.value();
-  SqlResult<ResultSet> result = statement ? run(*statement) : statement.error();
+  const auto through = statement ? aim_at_table(context_, *statement) : statement.error();
+  SqlResult<ResultSet> result = through ? run(*statement) : through.error();
+  if (!result && through && *through) result = seen_through(**through, result.error());
   context_.parameters = {};
   if (!result) {
     context_.warn("Error", result.error().code, result.error().message);

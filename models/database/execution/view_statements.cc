@@ -35,6 +35,13 @@ SqlResult<std::vector<Column>> view_columns(StatementContext& session, const Cre
 
 }  // namespace
 
+SqlError invalid_view(const View& view) {
+  return SqlError::of(SqlErrorCode::invalid_view,
+                      format("View '{}' references invalid table(s) or column(s) or function(s) or "
+                             "definer/invoker of view lack rights to use them",
+                             view.schema.full_name()));
+}
+
 SqlStatus create_view(StatementContext& session, const CreateView& create) {
   Engine& engine = session.engine;
   const auto database = session.database_of(create.view);

@@ -10,4 +10,7 @@ SqlStatus create_view(StatementContext& session, const CreateView& create);
 /// Those that are there go in any case. Errors: 4092.
 SqlStatus drop_views(StatementContext& session, const DropView& drop);
 
+/// Of a view whose tables or columns are gone.
+SqlError invalid_view(const View& view);
+
 }  // namespace logquake::database

@@ -75,6 +75,7 @@ struct ColumnInfo {
   bool has_default = false;
   std::string default_text;  // of the default's expression; meaningful with has_default
   int position = 0;          // from 1
+  bool is_of_view = false;
 
   template <class Io>
   void io(Io& io) {
@@ -88,6 +89,7 @@ struct ColumnInfo {
     io("has_default", has_default);
     io("default", default_text);
     io("position", position);
+    if (is_of_view) io("of_view", is_of_view);
   }
 };
 
