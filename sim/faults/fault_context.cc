@@ -25,6 +25,10 @@ ChoiceKey FaultContext::next_choice(std::string_view label) const {
   return injector().next_choice(label, step_);
 }
 
+void FaultContext::miss(const std::string& what, const std::string& why) const {
+  simulation_.record(FaultMissed{step_, what, why}, cause_);
+}
+
 void FaultContext::each(const Target& target, const std::function<void(NodeId)>& action) const {
   for (const NodeId id : resolve(target)) action(id);
 }
@@ -37,7 +41,7 @@ void FaultContext::each_allowed(const Target& target, const std::string& what,
     if (why.empty()) {
       action(id);
     } else {
-      simulation_.record(FaultMissed{step_, what, why}, cause_);
+      miss(what, why);
     }
   });
 }

@@ -30,6 +30,9 @@ class FaultContext {
   /// The fact.struck that led here: the cause of whatever the fault brings about.
   EventId cause() const { return cause_; }
 
+  /// States that this step, whose sentence is `what`, could not do it.
+  void miss(const std::string& what, const std::string& why) const;
+
   /// Calls `action` with every node that the target means.
   void each(const Target& target, const std::function<void(NodeId)>& action) const;
   /// The same for a fault that `refused` may keep from a node: it says why, or nothing. A miss is

@@ -23,10 +23,7 @@ void Invoke::strike(const FaultContext& context) const {
   const Status done = found == actions.end()
                           ? Status(Error{ErrorCode::not_found, "no model registered this action"})
                           : found->second(argument);
-  if (!done) {
-    context.simulation().record(FaultMissed{-1, sentence(), to_string(done.error())},
-                                context.cause());
-  }
+  if (!done) context.miss(sentence(), to_string(done.error()));
 }
 
 std::string Hold::sentence() const {

@@ -32,8 +32,11 @@ std::vector<std::string> missed_steps(const sim::FaultPlan& plan, std::uint64_t 
     const auto& step = plan.steps[at];
     const int number = numbers[at];
     const auto is_it = [number](const sim::StruckFault& fault) { return fault.step == number; };
-    if (std::any_of(struck.begin(), struck.end(), is_it)) continue;
     const auto is_missed = [number](const sim::FaultMissed& miss) { return miss.step == number; };
+    // Whether an action can begin is known only when it has been invoked.
+    const bool did_nothing =
+        std::holds_alternative<sim::Invoke>(step.what) && std::ranges::any_of(misses, is_missed);
+    if (!did_nothing && std::ranges::any_of(struck, is_it)) continue;
     // What only undoes others' work has missed nothing where nothing is left to undo.
     if (sim::only_undoes(step.what) && std::any_of(misses.begin(), misses.end(), is_missed))
       continue;
