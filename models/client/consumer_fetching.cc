@@ -32,17 +32,24 @@ ListOffsetsRequest list_offsets_request(const ClusterClient& cluster,
 }  // namespace
 
 void ConsumerCore::keep_metadata() {
+  const auto lacks_a_leader = [this] {
+    return std::ranges::any_of(positions_.assigned(), [this](const auto& partition) {
+      return !cluster_.metadata().leader(partition);
+    });
+  };
+  bool was_leader_missing = false;
   while (!is_closed_) {
-    const auto assigned = positions_.assigned();
-    const bool is_leader_missing =
-        std::any_of(assigned.begin(), assigned.end(),
-                    [&](const auto& partition) { return !cluster_.metadata().leader(partition); });
-    if (!is_leader_missing && !cluster_.wants_refresh()) {
+    if (!lacks_a_leader() && !cluster_.wants_refresh()) {
+      if (std::exchange(was_leader_missing, false)) {  // another call has learnt of it meanwhile
+        follow_metadata();
+        wake();
+      }
       cluster_.wait_for_request(config_.client.metadata_max_age);
       continue;
     }
     if (cluster_.refresh()) follow_metadata();
     wake();
+    was_leader_missing = lacks_a_leader();
     node_.sleep_for(config_.client.retry_backoff);  // never asks more often
     // A subscribed topic that does not exist yet is asked for until it does.
     for (const auto& topic : topics_) {

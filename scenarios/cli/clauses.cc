@@ -153,6 +153,8 @@ constexpr std::array all_clauses{
     Clause{
         "C-DB-91",
         "A client that loses its power leaves its session and its locks until somebody ends it."},
+    Clause{"C-DBZ-32",
+           "What is committed while a snapshot begins is in the snapshot and in the stream."},
     Clause{"C-DBZ-54", "A log-based connector cannot get back what is gone from the binary log."},
     Clause{"C-DBZ-59", "Cascades, and changes under sql_log_bin=0, are not in the binary log."},
     Clause{"C-DBZ-93",

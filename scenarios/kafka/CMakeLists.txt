@@ -44,6 +44,7 @@ add_library(logquake_kafka_scenarios
   checkers/row_images.cc
   checkers/row_route.cc
   checkers/row_tracker.cc
+  checkers/query_rows.cc
   checkers/row_versions.cc
   checkers/rows_converge.cc
   checkers/sends_end.cc
@@ -84,6 +85,7 @@ add_library(logquake_kafka_scenarios
   key_choices.cc
   load_rehearsal.cc
   mirror_reader.cc
+  misled_workers.cc
   operator.cc
   placed_connector.cc
   planned_sinks.cc
@@ -144,7 +146,7 @@ logquake_test(kafka_defects
   SOURCES
     broker_defects_test.cc
     control_defects_test.cc
-    mirrors_test.cc
+    mirrors_test.cc named_anomalies_test.cc
     pipeline_defects_test.cc
     replication_defects_test.cc
   LIBRARIES logquake::kafka_scenarios

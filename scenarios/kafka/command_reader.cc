@@ -9,8 +9,10 @@
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/workloads/curl.h"
 #include "sim/base/ascii.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -20,6 +22,8 @@ using kafka::tools::TypedCommand;
 bool names_servers(std::string_view option) {
   return option == "--bootstrap-server" || option == "--broker-list";
 }
+
+bool is_own_machine(std::string_view host) { return host == "localhost" || host == "127.0.0.1"; }
 
 /// The same as an action of `invoke`, as far as it makes a cluster less safe.
 std::optional<std::pair<std::string, AdminOrder>> order_of(const TypedCommand& command) {
@@ -90,6 +94,17 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
         text.add_problem(problems, call.problem->offset, told(call.problem->message));
       } else if (!call.is_for_registry && cluster.connect_workers == 0) {
         text.add_problem(problems, command.offset, told("curl asks a worker: expected [connect]"));
+      } else if (!call.is_for_registry && !is_own_machine(call.host) &&
+                 !contains(Cluster(cluster).connect_nodes(), call.host)) {
+        if (call.host.starts_with("connect-") && parse_number<int>(call.host.substr(8))) {
+          text.add_problem(
+              problems, command.offset,
+              told(format("expected one of the workers {}, found {}",
+                          logquake::joined(Cluster(cluster).connect_nodes()), call.host)));
+        } else {
+          text.add_notice(problems, command.offset,
+                          told(format("{} is taken for connect-1", call.host)));
+        }
       }
       continue;
     }

@@ -180,6 +180,13 @@ bool DatabaseTrial::has_table(const std::string& database, const std::string& ta
   return find(database, table) != nullptr;
 }
 
+bool DatabaseTrial::is_view(const std::string& name) const {
+  const auto dot = name.find('.');
+  const auto database = name.substr(0, dot);
+  const auto* engine = engine_of(database);
+  return engine != nullptr && engine->find_view(database, name.substr(dot + 1)) != nullptr;
+}
+
 bool DatabaseTrial::has_rows(const std::string& database, const std::string& table) const {
   const auto* found = find(database, table);
   return found != nullptr && found->live_rows() > 0;

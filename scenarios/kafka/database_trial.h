@@ -73,6 +73,8 @@ class DatabaseTrial {
   bool is_broken(const std::string& database) const { return broken_.contains(database); }
   /// Names compare as the server's do.
   bool has_table(const std::string& database, const std::string& table) const;
+  /// Of a name such as "shop.users".
+  bool is_view(const std::string& name) const;
   std::vector<std::string> tables(const std::string& database) const;
   /// Nothing where there is no such table.
   std::vector<std::string> columns(const std::string& database, const std::string& table) const;

@@ -72,10 +72,9 @@ std::vector<Choice> kafka_keys() {
                     "whether the one worker is `connect-standalone`: offsets in a file, connectors "
                     "in its memory"),
         file_key("properties", "connect-distributed.properties, or connect-standalone.properties"),
-        boolean_key(
-            "restarts_failed", operations.restarts_failed,
-            "whether an operator restarts what has FAILED, once the load is over and all has "
-            "healed")}},
+        boolean_key("restarts_failed", operations.restarts_failed,
+                    "whether an operator restarts what has FAILED, and workers that have read what "
+                    "the config topic then lost, once the load is over and all has healed")}},
       {"connector",
        "[[connector]]: posted to the worker before the load begins",
        {{"json", "a text, or a file's name", std::string(needed_key),

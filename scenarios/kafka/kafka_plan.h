@@ -50,6 +50,8 @@ struct KafkaPlan {
   bool judges_order = false;                // order-per-key is asked for
   /// How long a sink with topics.regex may take to hear of a new topic; zero without one.
   Duration topic_discovery{};
+  /// How long a log-based connector may take to notice that its server is gone, and to begin anew.
+  Duration capture_delay{};
   /// For how long the work of a lost Connect worker waits for it (C-GRP-12).
   Duration lost_worker_delay{};
   std::vector<std::string> typed_connectors{};  // that curl posts

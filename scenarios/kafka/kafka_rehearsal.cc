@@ -90,6 +90,7 @@ class Rehearsal {
     for (const auto& connector : connectors_) try_connector(connector);
     try_clients();
     rehearse_topics(plan_, document_, problems_);
+    try_compared_views();
     try_routes();
     const TopicForecast forecast(plan_, connectors_, databases_);
     try_topics(forecast);
@@ -266,6 +267,14 @@ class Rehearsal {
         if (!may_define(connector, "auto.evolve") && connector.value("fields.whitelist").empty() &&
             connector.value("transforms").empty())
           try_columns(connector, topic, table, databases_.columns(database, name));
+      } else if (databases_.is_view(table)) {
+        if (connector.is_cdc_sink() ||
+            lower_case(connector.value("table.types")).find("view") != std::string::npos)
+          continue;
+        connector.fail(problems_, "topics",
+                       format("rows of \"{}\" go to {}, which is a view, and the sink looks for "
+                              "tables only; write \"table.types\": \"VIEW\"",
+                              topic, table));
       } else if (!may_define(connector, "auto.create")) {
         connector.fail(problems_, "topics",
                        format("rows of \"{}\" go to the table {}, which does not exist; write "
@@ -335,6 +344,21 @@ class Rehearsal {
       if (text_of(table, "checker") != "rows-converge") continue;
       try_end(table, path, "from", read, "no source connector reads");
       if (!has_unknown_tables()) try_end(table, path, "to", written, "no sink connector writes to");
+    }
+  }
+
+  /// Facts are about the rows of tables, so a checker would see nothing in a view.
+  void try_compared_views() {
+    std::size_t at = 0;
+    for (const auto& table : tables_of(document_, "expect")) {
+      const auto path = format("expect.{}", at++);
+      for (const char* key : {"from", "to", "table"}) {
+        if (!databases_.is_view(text_of(table, key))) continue;
+        problems_.add(table.find(key)->place,
+                      format("{}.{}: expected a table, found the view {}, whose rows are not "
+                             "compared; `run-sql` shows them",
+                             path, key, text_of(table, key)));
+      }
     }
   }
 

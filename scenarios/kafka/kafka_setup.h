@@ -25,7 +25,8 @@ class KafkaSetup : public Setup {
   void finish(Problems& problems) override;
   void rehearse(const Value& document, Problems& problems) const override;
   Duration further_settle() const override {
-    return plan_.topic_discovery + plan_.lost_worker_delay + plan_.replica_delay;
+    return plan_.topic_discovery + plan_.capture_delay + plan_.lost_worker_delay +
+           plan_.replica_delay;
   }
   std::vector<CheckerFactory> checkers() const override;
   FaultTargets targets() const override;

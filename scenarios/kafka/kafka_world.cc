@@ -62,6 +62,13 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
       ailing_brokers_(listening(simulation, std::make_shared<AilingBrokers>())) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
   if (plan.cluster.connect_workers > 0) listening(simulation, shares_);
+  if (plan.cluster.connect_workers > 1) {
+    const auto named =
+        read_properties(plan.cluster.connect_properties).values()["config.storage.topic"];
+    misled_workers_ = listening(
+        simulation,
+        std::make_shared<MisledWorkers>(named.empty() ? "connect-configs" : named, history_));
+  }
   for (auto& type : workload_types()) loads_.push_back({std::move(type), {}});
   for (const auto& route : plan.routes)
     rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
@@ -229,8 +236,10 @@ std::set<std::string> KafkaWorld::expendable(sim::Random& random) const {
 
 void KafkaWorld::healed(const std::set<std::string>& gone) {
   operator_->restarts_now = plan_.operations.restarts_failed;
-  operator_->treat_brokers = [&simulation = simulation_, brokers = ailing_brokers_](
-                                 sim::Node& terminal) { brokers->treat(simulation, terminal); };
+  operator_->treat_machines = [this](sim::Node& terminal) {
+    ailing_brokers_->treat(simulation_, terminal);
+    if (misled_workers_ && operator_->restarts_now) misled_workers_->treat(simulation_, terminal);
+  };
   for (const auto& node : gone) {
     if (const auto broker = broker_of_node(node)) gone_.insert(*broker);
   }
@@ -295,12 +304,10 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
 }
 
 // A worker that has read more of the config topic than it has now never agrees with the others
-// (C-GRP-4).
+// (C-GRP-4), where nobody restarts it.
 std::vector<Hopeless> KafkaWorld::endless_rebalances() const {
-  if (!shares_->is_in_storm()) return {};
-  const auto named =
-      read_properties(plan_.cluster.connect_properties).values()["config.storage.topic"];
-  const auto* lost = history_->excuse((named.empty() ? "connect-configs" : named) + "-0");
+  if (!misled_workers_ || plan_.operations.restarts_failed || !shares_->is_in_storm()) return {};
+  const auto* lost = misled_workers_->loss();
   if (lost == nullptr) return {};
   std::vector<Hopeless> all;
   for (const Pending& each : pending()) {

@@ -24,6 +24,7 @@
 #include "scenarios/kafka/dead_ends.h"
 #include "scenarios/kafka/kafka_plan.h"
 #include "scenarios/kafka/kafka_workloads.h"
+#include "scenarios/kafka/misled_workers.h"
 #include "scenarios/kafka/operator.h"
 #include "scenarios/kafka/workloads/progress.h"
 
@@ -83,6 +84,7 @@ class KafkaWorld : public World {
   std::shared_ptr<const StuckFollowers> stuck_followers_;
   std::shared_ptr<const InheritedShares> inherited_shares_;
   std::shared_ptr<const AilingBrokers> ailing_brokers_;
+  std::shared_ptr<const MisledWorkers> misled_workers_;  // null unless there are several
   std::shared_ptr<WorkerShares> shares_ = std::make_shared<WorkerShares>();
   std::vector<std::shared_ptr<const CapturedChanges>> captures_;
   std::shared_ptr<const ReplicaLag> replicas_;  // null without any
@@ -92,8 +94,8 @@ class KafkaWorld : public World {
   std::vector<Load> loads_;          // one for each type
   std::set<kafka::BrokerId> gone_;   // never to come back
   std::optional<Hopeless> unready_;  // why no load was started
-  /// What the last broker said whose program ended by itself.
   std::shared_ptr<std::string> failed_sql_ = std::make_shared<std::string>();  // of run-sql
+  /// What the last broker said whose program ended by itself.
   std::shared_ptr<std::string> broker_exit_ = std::make_shared<std::string>();
 };
 

@@ -1,6 +1,7 @@
 #include "scenarios/kafka/mirror_reader.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <string>
 #include <utility>
@@ -26,6 +27,14 @@ std::optional<PlannedCapture> capture_by(const PlacedConnector& connector, const
   return PlannedCapture{connector.name, server->host, std::move(settings).value()};
 }
 
+/// Whether shape() knows what the transformation does to a row.
+bool is_followed(std::string_view type) {
+  constexpr auto types = std::to_array<std::string_view>(
+      {".ReplaceField$Value", ".MaskField$Value", ".InsertField$Value", ".Cast$Value",
+       ".TimestampConverter$Value", ".HeaderFrom$Value", ".InsertHeader", ".DropHeaders"});
+  return std::ranges::any_of(types, [type](std::string_view each) { return type.ends_with(each); });
+}
+
 /// What the transformations of a source and its sink do to change events.
 struct Unwrapping {
   std::optional<connect::DeleteHandling> deletes;  // nothing: the envelope stays
@@ -37,7 +46,9 @@ struct Unwrapping {
     for (const auto& alias : list_value(connector.value("transforms"))) {
       const auto prefix = format("transforms.{}.", alias);
       const auto type = connector.value(prefix + "type");
-      if (type.ends_with("RegexRouter")) continue;
+      if (type.ends_with("RegexRouter") ||
+          (deletes && is_followed(type) && connector.value(prefix + "predicate").empty()))
+        continue;
       if (!type.ends_with("ExtractNewRecordState") ||
           !connector.value(prefix + "predicate").empty()) {
         obstacle = format("{} has the transformation {}", connector.name, alias);
@@ -72,9 +83,19 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
     return lower_case(trimmed_value(sink.value(key))) == value;
   };
   const auto* key_mode = sink.is_cdc_sink() ? "primary.key.mode" : "pk.mode";
-  if (!has("insert.mode", "upsert") || !has(key_mode, "record_key") || !has("fields.whitelist", ""))
-    return format("{} needs insert.mode=upsert, {}=record_key and no fields.whitelist", sink.name,
-                  key_mode);
+  if (has("insert.mode", "update"))
+    return format("{} has insert.mode=update, and so makes no rows", sink.name);
+  const auto fields =
+      list_value(sink.value(sink.is_cdc_sink() ? "primary.key.fields" : "pk.fields"));
+  const bool upserts = has("insert.mode", "upsert");
+  mirror.is_by_key = upserts && has(key_mode, "record_key");
+  mirror.upserted_fields =
+      upserts && has(key_mode, "record_value") ? fields : std::vector<std::string>();
+  mirror.columns = {.from = mirror.from, .to = mirror.to, .key = "(known from the log)"};
+  const auto dot = mirror.from.find('.');
+  shape(mirror.columns, source,
+        settings.topic_of(mirror.from.substr(0, dot), mirror.from.substr(dot + 1)));
+  shape(mirror.columns, sink, mirror.topic);
   mirror.carries_deletes =
       has("delete.enabled", "true") &&
       (!unwrapping.deletes ||

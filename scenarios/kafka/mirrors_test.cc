@@ -31,6 +31,12 @@ class Mirrors : public ::testing::Test {
   void without_cascades() {
     replace(", foreign key (user_id) references users(id) on delete cascade", "");
   }
+  void without_tombstones() {
+    replace(R"(drop.tombstones": "false")", R"(drop.tombstones": "true")");
+  }
+  void with_copy(const std::string& sql) {
+    replace("name = \"copy\"", "name = \"copy\"\nsql = '" + sql + "'");
+  }
   void add_statement(const std::string& sql) {
     replace("{n} - 5\",", "{n} - 5\", \"" + sql + "\",");
   }
@@ -70,7 +76,7 @@ TEST_F(Mirrors, KeepTruncatedRows) {  // C-DBZ-59
 
 TEST_F(Mirrors, KeepDeletedRowsWithoutTombstones) {  // C-SMT-4
   without_cascades();
-  replace(R"(drop.tombstones": "false")", R"(drop.tombstones": "true")");
+  without_tombstones();
   EXPECT_EQ(said(), Said{"C-SMT-4"});
 }
 
@@ -83,15 +89,55 @@ TEST_F(Mirrors, HaveTheDefaultForANull) {  // C-CNV-7
 
 TEST_F(Mirrors, AreBrokenByWhoeverElseWritesTheCopy) {  // C-INV-64
   without_cascades();
-  replace("name = \"copy\"",
-          "name = \"copy\"\nsql = 'create table users(id int primary key, name varchar(20))'");
+  with_copy("create table users(id int primary key, name varchar(20))");
   add_statement("update copy.users set name = 'other' where id = 1002");
   EXPECT_EQ(said(), Said{"!C-INV-64"});
 }
 
+TEST_F(Mirrors, HaveARowForEachVersionWhereTheSinkInserts) {  // C-JSI-64, C-SMT-4
+  without_cascades();
+  without_tombstones();
+  replace(R"("upsert", "pk.mode": "record_key", "delete.enabled": "true")", R"("insert")");
+  EXPECT_EQ(said(), (Said{"C-JSI-64", "C-SMT-4"}));
+  add_statement("insert into copy.users values (1002, 'other')");
+  with_copy("create table users(id int, name varchar(20))");
+  EXPECT_TRUE(said().contains("!C-INV-64"));
+}
+
+TEST_F(Mirrors, AreUpsertedByFieldsOfTheValue) {  // C-INV-64
+  without_cascades();
+  without_tombstones();
+  replace(R"("record_key", "delete.enabled": "true")", R"("record_value", "pk.fields": "id")");
+  EXPECT_EQ(said(), Said{"C-SMT-4"});
+}
+
+TEST_F(Mirrors, FollowAColumnThatIsRenamed) {  // C-INV-64, C-SMT-2
+  without_cascades();
+  replace(R"("unwrap,table",)",
+          R"("unwrap,rename,table", "transforms.rename.renames": "name:called",
+      "transforms.rename.type": "org.apache.kafka.connect.transforms.ReplaceField$Value",)");
+  EXPECT_EQ(said(), Said{});
+  with_copy("create table users(id int primary key, called varchar(20))");
+  add_statement("update copy.users set called = 'other' where id = 1002");
+  EXPECT_EQ(said(), Said{"!C-INV-64"});
+}
+
+TEST_F(Mirrors, HaveTheirDatesCompared) {  // C-INV-64
+  without_cascades();
+  replace("not null);\ncreate table orders",
+          "not null, born date, seen datetime(3));\ncreate table orders");
+  replace("'kim'), (1002, 'lee')",
+          "'kim', null, null), (1002, 'lee', '1969-02-03', '2024-07-04 03:33:58.25')");
+  replace("'u{n}')", "'u{n}', curdate(), now(3))");
+  with_copy("create table users(id int primary key, name varchar(20), born int, seen bigint)");
+  EXPECT_EQ(said(), Said{});
+  add_statement("update copy.users set seen = seen + 1 where id = 1002");
+  EXPECT_EQ(said(), Said{"!C-INV-64"});
+}
+
 TEST_F(Mirrors, AreRefusedWhereNoSettingPromisesThem) {
-  replace("\"upsert\"", "\"insert\"");
-  EXPECT_NE(said().begin()->find("sink needs insert.mode=upsert"), std::string::npos);
+  replace("\"upsert\"", "\"update\"");
+  EXPECT_NE(said().begin()->find("sink has insert.mode=update"), std::string::npos);
   replace("table-is-mirrored", "rows-converge");
   EXPECT_NE(said().begin()->find("write \"table-is-mirrored\""), std::string::npos);
 }

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/data/json.h"
 #include "models/connect/worker/rest.h"
 #include "sim/base/format.h"
 
@@ -40,7 +42,7 @@ class Operator {
     progress_.is_ready = progress_.refused.empty();
     for (;;) {
       node_.sleep_for(restart_round);
-      if (progress_.treat_brokers) progress_.treat_brokers(node_);
+      if (progress_.treat_machines) progress_.treat_machines(node_);
       if (!progress_.restarts_now) continue;
       for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
         look_after(plan_.connectors[at], plan_.names[at]);
@@ -126,11 +128,24 @@ class Operator {
     if (!status || status->status != found) return;
     if (status->body.find("\"FAILED\"") == std::string::npos)
       return look_for_tasks(name, status->body);
+    if (status->body.find(connect::missing_history) != std::string::npos)
+      recover_history(json, name);
     (void)connect::call_rest(
         node_, plan_.connect,
         {.method = "POST",
          .path = "/connectors/" + name + "/restart?includeTasks=true&onlyFailed=true"},
         call_patience);
+  }
+
+  // As the connector's own message advises (C-DBZ-30, C-DBZ-57).
+  void recover_history(const std::string& json, const std::string& name) {
+    connect::Json config = *connect::parse_json(json).value().find("config");
+    config.set("snapshot.mode", "recovery");
+    (void)connect::call_rest(node_, plan_.connect,
+                             {.method = "PUT",
+                              .path = "/connectors/" + name + "/config",
+                              .body = connect::to_json_text(config)},
+                             call_patience);
   }
 
   // It says RUNNING, and nothing comes: whoever sees that for a while restarts it with its tasks.

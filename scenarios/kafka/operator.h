@@ -1,6 +1,7 @@
-// The person at the keyboard: creates topics, posts connectors, and once all has healed restarts
-// what has FAILED, posts again what has gone, makes anew what has no tasks, ends the database
-// sessions of clients that are gone, and restarts brokers that ail.
+// The person at the keyboard: creates topics and posts connectors. Once all has healed, restarts
+// what has FAILED, posts again what has gone, has a lost schema history recovered, makes anew what
+// has no tasks, ends the database sessions of clients that are gone, and restarts brokers that ail
+// and workers that were misled.
 #pragma once
 
 #include <cstdint>
@@ -56,8 +57,8 @@ struct OperatorProgress {
   };
   /// Likewise: those that hold what others wait for, though their clients are gone.
   std::function<std::vector<DeadSession>()> dead_sessions{};
-  /// Likewise, when all has healed: restarts the brokers that need it.
-  std::function<void(sim::Node&)> treat_brokers{};
+  /// Likewise, when all has healed: restarts the brokers and workers that need it.
+  std::function<void(sim::Node&)> treat_machines{};
 };
 
 /// Works until its node dies; nothing that it does is taken back by a fault, for its machine is

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "scenarios/kafka/command_reader.h"
+#include "scenarios/kafka/mirror_reader.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
 
@@ -53,6 +54,10 @@ void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases) {
     plan.sinks.push_back({connector.name, std::move(tables)});
     if (has_pattern)
       plan.topic_discovery = std::max(plan.topic_discovery, metadata_age(connector, plan));
+  }
+  for (const auto& capture : captures_of(plan)) {
+    plan.capture_delay =
+        std::max(plan.capture_delay, capture.settings.keep_alive + capture.settings.restart_wait);
   }
 }
 

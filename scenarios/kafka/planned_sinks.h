@@ -17,7 +17,7 @@ std::set<std::string> topics_beside_sources(const KafkaPlan& plan);
 std::vector<PlacedConnector> posted_connectors(const KafkaPlan& plan,
                                                const DatabaseTrial& databases);
 
-/// Fills in the plan's `sinks` and `topic_discovery`, once all connectors and loads are read.
+/// Fills in the plan's `sinks`, `topic_discovery` and `capture_delay`, once all connectors and loads are read.
 void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases);
 
 }  // namespace logquake::scenario

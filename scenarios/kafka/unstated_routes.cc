@@ -132,7 +132,7 @@ std::vector<RowRoute> unstated_routes(const KafkaPlan& plan, const DatabaseTrial
                                 .to = sink.table_of(*topic),
                                 .key = key},
                                plan.operations.connectors);
-        if (!route.to.empty() && route.obscured.empty())
+        if (!route.to.empty() && route.obscured.empty() && !databases.is_view(route.to))
           routes.push_back(with_servers(std::move(route), plan));
       }
     }

@@ -11,6 +11,11 @@
 
 namespace logquake::connect {
 
+/// What a task fails of that has an offset and no schema history.
+inline constexpr std::string_view missing_history =
+    "The db history topic is missing. You may attempt to recover it by reconfiguring the connector "
+    "to recovery.";
+
 /// The connector has read structures and rows; what the log has from that place on, it will stream.
 struct SnapshotTaken {
   static constexpr std::string_view kind = "cdc.snapshot-taken";

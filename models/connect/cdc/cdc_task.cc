@@ -84,9 +84,7 @@ Status CdcTask::plan(const Json& stored) {
   } else if (mode == "recovery") {
     snapshot_ = SnapshotOf::lost_history;
   } else {
-    return connect_error(
-        "The db history topic is missing. You may attempt to recover it by reconfiguring the "
-        "connector to recovery.");
+    return connect_error(std::string(missing_history));
   }
   return {};
 }

@@ -103,16 +103,19 @@ Result<CdcSinkTask::Change> CdcSinkTask::change_of(const SinkRecord& record) con
         "`topics.regex` to exclude schema change topic.");
   }
   const Struct* row = record.value.structure();
+  const Struct* gone = nullptr;
   if (row != nullptr && kind.ends_with("Envelope")) {
     if (*row->find("op") == Value("t")) {
       if (config_.flag("truncate.enabled")) change.deed = "truncate";
       return change;
     }
+    gone = row->find("before")->structure();
     row = row->find("after")->structure();
   }
   if (row == nullptr && !config_.flag("delete.enabled")) return change;
   change.deed = row == nullptr ? "delete" : lower_case(config_.text("insert.mode"));
-  if (row != nullptr) change.others = fields_of(*row);
+  // A table that is made for a deletion has all columns of its envelope.
+  if (row != nullptr || gone != nullptr) change.others = fields_of(row != nullptr ? *row : *gone);
   const std::string& mode = config_.text("primary.key.mode");
   const std::vector<std::string> named = config_.list("primary.key.fields");
   if (mode == "record_value") {
@@ -219,6 +222,7 @@ Status CdcSinkTask::write(const Change& change) {
   } else if (change.deed == "delete") {
     if (change.keys.empty()) return connect_error("A deletion has none of the primary.key.fields");
     statement = format("DELETE FROM {}{}", table, where);
+    values = change.keys;
   } else if (change.deed == "truncate") {
     statement = "TRUNCATE TABLE " + table;
   }

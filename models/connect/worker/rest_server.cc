@@ -84,12 +84,13 @@ void RestServer::serve(sim::Connection connection) {
 HttpResponse RestServer::answer(const HttpRequest& http) {
   const auto request = route(http);
   if (!request.ok()) return error_response(request.error());
-  const WorkerGroup* group = herder_.group();
-  if (group == nullptr)
-    return within_tick([this, call = request.value()] { return execute_(call); });
-  if (is_answered_at_once(request->call)) return execute_(request.value());
+  if (herder_.group() != nullptr && is_answered_at_once(request->call))
+    return execute_(request.value());
   constexpr std::int32_t elsewhere = 307;  // never leaves this function
-  HttpResponse response = within_tick([this, group, call = request.value()] {
+  HttpResponse response = within_tick([this, call = request.value()] {
+    // Only now: a worker that is still starting has no group yet.
+    const WorkerGroup* group = herder_.group();
+    if (group == nullptr) return execute_(call);
     if (herder_.expects_rebalance() && needs_settled_group(call.call)) {
       return error_response({ErrorCode::rebalance,
                              "Cannot complete request momentarily due to stale configuration "

@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "sim/base/ascii.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -157,6 +158,18 @@ std::optional<Moment> moment_in(std::string_view text) {
 
 bool is_zero_date(std::string_view text) { return text.starts_with("0000-00-00"); }
 
+// Debezium has a date as days since 1970, a date-time as milliseconds or microseconds.
+bool is_counted_from_1970(const std::string& sent, const std::string& found) {
+  const auto count = parse_number<std::int64_t>(found);
+  const auto first_day = *day_in("1970-01-01");
+  if (is_zero_date(sent)) return count == 0 || found.starts_with("1970-01-01");
+  if (const auto day = day_in(sent)) return count == *day - first_day;
+  const auto moment = moment_in(sent);
+  if (!moment || !moment->has_date || !count) return false;
+  const auto micros = moment->micros - first_day * 86'400'000'000;
+  return *count == micros || (moment->digits <= 3 && *count == micros / 1000);
+}
+
 Arrival compare(const Moment& sent, const Moment& found, bool shifts_times) {
   if (sent.has_date != found.has_date) return {};
   if (sent.micros == found.micros) return {.is_own = true, .limit = {}};
@@ -196,6 +209,7 @@ Arrival arrival_of(const std::optional<std::string>& sent, const std::optional<s
     if (!is_zero_date(*sent)) return {};
     return {true, Limit{"C-JSO-64", "the date of zeros arrives as NULL"}};
   }
+  if (is_counted_from_1970(*sent, *found)) return {.is_own = true, .limit = {}};
   const auto moment = moment_in(*sent);
   const auto found_moment = moment_in(*found);
   if (moment && found_moment) return compare(*moment, *found_moment, shifts_times);

@@ -1,9 +1,11 @@
-// A table that a log-based connector and an upserting sink keep equal to another.
+// A table that a log-based connector and a sink copy another into.
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "scenarios/kafka/checkers/captured_changes.h"
+#include "scenarios/kafka/checkers/row_route.h"
 
 namespace logquake::scenario {
 
@@ -15,6 +17,10 @@ struct Mirror {
   std::string sink{};
   std::string to_server{};       // where replicas have the copy too
   bool carries_deletes = false;  // by the settings of both connectors
+  RowRoute columns{};            // what their transformations do to them
+  /// The sink upserts by the record's key. Otherwise the copy may have several rows of one.
+  bool is_by_key = true;
+  std::vector<std::string> upserted_fields{};  // of the value, where it upserts by them
 };
 
 }  // namespace logquake::scenario

@@ -205,11 +205,11 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
   const auto& places = rows.source().at(key).places;
   switch (rows.stage_of(key)) {
     case RowTracker::Stage::committed: {
-      if (auto known = of_connector("source", route.from)) return *known;
+      if (auto known = of_connector("source", std::string(table_read(route)))) return *known;
       return {"no query of the source connector has returned it"};
     }
     case RowTracker::Stage::read: {
-      if (auto known = of_connector("source", route.from)) return *known;
+      if (auto known = of_connector("source", std::string(table_read(route)))) return *known;
       if (auto known = of_topic(rows.topic())) return *known;
       return {"the source connector has read it, and Kafka has not acknowledged it"};
     }

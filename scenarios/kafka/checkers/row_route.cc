@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/connect/jdbc/jdbc_facts.h"
 #include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/transforms/transform_chain.h"
 #include "models/connect/transforms/transform_settings.h"
+#include "scenarios/kafka/checkers/query_rows.h"
 #include "scenarios/kafka/placed_connector.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -26,8 +28,12 @@ class Shaping {
 
   void pass(const Carrier& carrier) {
     const PlacedConnector& connector = *carrier.connector;
-    if (!connector.value("query").empty())
-      route_.obscured = format("{} reads a query of its own", connector.name);
+    if (const auto query = connector.value("query"); !query.empty()) {
+      route_.query = query;
+      if (is_volatile(query))
+        route_.obscured =
+            format("the query of {} asks for the time, or for chance", connector.name);
+    }
     if (names_zone(connector)) route_.shifts_times = true;
     if (connector.is_source()) route_.stamps = list_value(connector.value("timestamp.column.name"));
     if (const auto chain = connect::TransformChain::of(connector.config)) {
@@ -146,16 +152,25 @@ std::vector<Carrier> pairs_on(const RowRoute& route,
 
 }  // namespace
 
+std::string_view table_read(const RowRoute& route) {
+  return route.query.empty() ? route.from : connect::own_query;
+}
+
+void shape(RowRoute& route, const PlacedConnector& connector, const std::string& topic) {
+  Shaping(route).pass({&connector, topic});
+}
+
 RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors) {
   std::vector<PlacedConnector> posted;
   for (const auto& body : connectors) posted.push_back(posted_connector(body));
   auto carriers = pairs_on(route, posted);
   for (const auto& carrier : carriers) route.carriers.insert(carrier.connector->name);
   const auto transforms = [](const Carrier& carrier) {
-    return !carrier.connector->value("transforms").empty();
+    return !carrier.connector->value("transforms").empty() ||
+           !carrier.connector->value("query").empty();
   };
   if (carriers.size() > 2 && std::ranges::any_of(carriers, transforms))
-    route.obscured = "they get there in several ways, with transformations";
+    route.obscured = "they get there in several ways, with transformations or queries";
   if (carriers.empty()) {
     for (const auto& connector : posted) {
       const auto& table = connector.is_source() ? route.from : route.to;

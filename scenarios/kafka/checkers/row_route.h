@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace logquake::scenario {
@@ -34,7 +35,16 @@ struct RowRoute {
   /// Where replicas have the tables too: the servers that the connectors log in at.
   std::string from_server{};
   std::string to_server{};
+  /// The source's own, whose answer then stands for the table `from`.
+  std::string query{};
 };
+
+/// What the source's facts call that which it reads.
+std::string_view table_read(const RowRoute& route);
+
+struct PlacedConnector;
+/// Adds what the connector does to the records of that topic.
+void shape(RowRoute& route, const PlacedConnector& connector, const std::string& topic);
 
 /// The route as the connectors' settings shape it. Of `connectors`, JSON as posted, those count
 /// that bring `from` to `to`; where no two are seen to, those that read the one's database or write

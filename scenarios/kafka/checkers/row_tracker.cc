@@ -37,6 +37,7 @@ sim::SharedView<RowTracker> shared_rows(RowRoute route) {
 void RowTracker::on_fact(const sim::TraceEvent& event) {
   history_.on_fact(event);
   on_connect_fact(event);
+  if (!route_.query.empty()) follow_query(event);
   if (!is_elsewhere(event, route_.from, route_.from_server) &&
       !is_elsewhere(event, route_.to, route_.to_server))
     on_row_fact(event);
@@ -69,7 +70,7 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
       unwritten_.insert_or_assign({unwritten->partition, unwritten->offset},
                                   excuse_for(*unwritten));
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
-    if (query->table == route_.from && is_carrier(query->connector)) note_query(*query);
+    if (query->table == table_read(route_) && is_carrier(query->connector)) note_query(*query);
   } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
     deleted_topics_[deleted->topic] = event.id;
   } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
@@ -102,8 +103,8 @@ void RowTracker::note_query(const connect::QueryStarted& query) {
 }
 
 void RowTracker::note_read(const connect::RecordRead& read) {
-  // {"table":"users"}, or {"protocol":"1","table":"mydb.users"}.
-  const auto table = route_.from.substr(route_.from.find('.') + 1);
+  // {"table":"users"}, or {"protocol":"1","table":"mydb.users"}, or {"query":"query"}.
+  const auto table = route_.query.empty() ? route_.from.substr(route_.from.find('.') + 1) : "query";
   const auto& partition = read.source_partition;
   if (partition.find('"' + route_.from + '"') == std::string::npos &&
       partition.find('"' + table + '"') == std::string::npos)
@@ -187,13 +188,36 @@ bool RowTracker::was_put(const Place& place) const {
 
 // ---- at both ends ----
 
+void RowTracker::follow_query(const sim::TraceEvent& event) {
+  const auto database = route_.from.substr(0, route_.from.find('.'));
+  if (!query_rows_) query_rows_ = std::make_shared<QueryRows>(database, route_.query, route_.key);
+  const auto* created = event.as<database::TableCreated>();
+  if (source_server_.empty() && created != nullptr && created->table.starts_with(database + "."))
+    source_server_ = route_.from_server.empty() ? event.node_name : route_.from_server;
+  if (event.node_name != source_server_) return;
+  for (const auto& [key, row] : query_rows_->on_fact(event)) {
+    if (row) {
+      commit_source(*row, query_rows_->commit(), event.id);
+    } else {
+      delete_source(key, event.id);
+    }
+  }
+}
+
+void RowTracker::delete_source(const std::string& key, sim::EventId fact) {
+  source_[key].is_deleted = true;
+  source_[key].fact = fact;
+  unread_.erase(key);
+}
+
 void RowTracker::on_row_fact(const sim::TraceEvent& event) {
+  const std::string_view from = table_read(route_);
   if (const auto* inserted = event.as<database::RowInserted>()) {
     if (inserted->table == route_.to) {
       target_server_ = event.node_name;
       insert_target(inserted->key, inserted->row, inserted->commit, event.id);
     }
-    if (inserted->table != route_.from) return;
+    if (inserted->table != from) return;
     source_server_ = event.node_name;
     commit_source(inserted->row, inserted->commit, event.id);
   } else if (const auto* updated = event.as<database::RowUpdated>()) {
@@ -201,7 +225,7 @@ void RowTracker::on_row_fact(const sim::TraceEvent& event) {
       if (updated->key != updated->key_before) erase_target(updated->key_before);
       insert_target(updated->key, updated->row, updated->commit, event.id);
     }
-    if (updated->table != route_.from) return;
+    if (updated->table != from) return;
     const auto before = updated->before.empty() ? std::string() : key_of(updated->before, false);
     if (!updated->before.empty() && before != key_of(updated->row, false)) {
       source_[before].is_deleted = true;
@@ -210,18 +234,14 @@ void RowTracker::on_row_fact(const sim::TraceEvent& event) {
     commit_source(updated->row, updated->commit, event.id);
   } else if (const auto* deleted = event.as<database::RowDeleted>()) {
     if (deleted->table == route_.to) erase_target(deleted->key);
-    if (deleted->table != route_.from) return;
-    const auto key = key_of(deleted->row, false);
-    source_[key].is_deleted = true;
-    source_[key].fact = event.id;
-    unread_.erase(key);
+    if (deleted->table == from) delete_source(key_of(deleted->row, false), event.id);
   } else if (const auto* emptied = event.as<database::TableEmptied>()) {
     if (emptied->table == route_.to) {
       target_.clear();
       initial_.clear();
       copies_.clear();
     }
-    if (emptied->table == route_.from) {
+    if (emptied->table == from) {
       for (auto& [key, row] : source_) row.is_deleted = true;
       unread_.clear();
     }

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,6 +17,7 @@
 #include "models/database/facts.h"
 #include "scenarios/kafka/checkers/carried_value.h"
 #include "scenarios/kafka/checkers/clean_history.h"
+#include "scenarios/kafka/checkers/query_rows.h"
 #include "scenarios/kafka/checkers/row_route.h"
 #include "scenarios/kafka/checkers/skipped_records.h"
 #include "sim/trace/fact.h"
@@ -116,6 +118,8 @@ class RowTracker {
   const Conflict* latest_conflict() const { return conflict_of(latest_conflict_); }
   /// Whether the route's key is a column of both tables, as far as rows have told.
   bool is_keyed() const { return !lacks_key_; }
+  /// Why the answer of the route's query is not known; empty where it is, or there is none.
+  std::string query_trouble() const { return query_rows_ ? query_rows_->trouble() : std::string(); }
   /// "incrementing", "bulk", as the connector's last query of the table had it.
   const std::string& mode() const { return mode_; }
   /// Where the source connector sends them; empty until it has read one.
@@ -127,6 +131,8 @@ class RowTracker {
   using Excuse = CleanHistory::Excuse;
   void on_connect_fact(const sim::TraceEvent& event);
   void on_row_fact(const sim::TraceEvent& event);
+  void follow_query(const sim::TraceEvent& event);
+  void delete_source(const std::string& key, sim::EventId fact);
   bool is_missing(const std::string& key) const;
   /// Why the row's records may all be gone; nothing where one must still be there.
   std::optional<Excuse> excused(const SourceRow& row) const;
@@ -154,6 +160,7 @@ class RowTracker {
   void forget_unsaved(std::string_view server, database::CommitNumber last);
 
   RowRoute route_;
+  std::shared_ptr<QueryRows> query_rows_;  // made with the first fact: not before the last copy
   std::map<std::string, SourceRow> source_;
   std::map<std::string, TargetRow> target_;
   /// What the target's server put there itself, by its initial SQL, by key and row key.

@@ -36,6 +36,10 @@ class RowsConverge : public Checker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     const auto& route = rows_->route();
+    if (const auto trouble = rows_->query_trouble(); !trouble.empty()) {
+      return findings.unknown(
+          format("{} cannot be compared with the source's query: {}", route.to, trouble));
+    }
     if (rows_->source().empty()) {
       if (!is_asked_for_) return;
       findings.unknown(format("no row was ever in {}: there is nothing to compare with {}",
@@ -69,7 +73,7 @@ class RowsConverge : public Checker {
     if (found == rows_->target().end()) return;  // of the table's own initial SQL
     const auto& row = found->second;
     const auto& route = rows_->route();
-    if (!rows_->is_keyed()) return;  // told at the end
+    if (!rows_->is_keyed() || !rows_->query_trouble().empty()) return;  // told at the end
     const auto origin = rows_->origin_of(row);
     for (const auto& limit : origin.limits) {
       findings.anomaly(limit.clause, format("from {} to {} {}", route.from, route.to, limit.about),

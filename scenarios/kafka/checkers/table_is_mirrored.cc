@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "models/connect/cdc/table_structures.h"
 #include "models/connect/facts.h"
@@ -15,7 +16,9 @@
 #include "scenarios/kafka/checkers/table_place.h"
 #include "scenarios/kafka/checkers/table_rows.h"
 #include "scenarios/kafka/checkers/unwritten_changes.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -28,6 +31,11 @@ bool keeps_its_text(const database::ColumnType& type) {
          (type.kind >= Kind::character && type.kind <= Kind::longtext);
 }
 
+bool is_compared(const database::ColumnType& type) {
+  return keeps_its_text(type) || type.kind == database::TypeKind::date ||
+         type.kind == database::TypeKind::datetime;
+}
+
 class TableIsMirrored : public Checker {
  public:
   explicit TableIsMirrored(Mirror mirror)
@@ -35,7 +43,8 @@ class TableIsMirrored : public Checker {
         changes_(shared_changes(mirror_.capture)),
         unwritten_(mirror_),
         source_(mirror_.from),
-        target_(mirror_.to) {}
+        target_(mirror_.to),
+        route_(mirror_.columns) {}
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     changes_.on_fact(event);
@@ -48,6 +57,9 @@ class TableIsMirrored : public Checker {
     } else if (const auto* read = event.as<connect::TableSnapshotted>()) {
       was_read_whole_ |=
           read->connector == mirror_.capture.connector && read->table == mirror_.from;
+    } else if (const auto* snapshot = event.as<connect::SnapshotTaken>()) {
+      if (snapshot->connector == mirror_.capture.connector)
+        snapshots_.push_back({{snapshot->file, snapshot->position}, event.id});
     } else if (const auto* started = event.as<connect::TaskStarted>()) {
       if (started->connector == mirror_.sink && !sink_tasks_.insert(started->task).second)
         sinks_may_overlap_ = true;
@@ -64,17 +76,25 @@ class TableIsMirrored : public Checker {
           format("{} has snapshot.mode={}, and no signal has had it read all of {}",
                  mirror_.capture.connector, mode, mirror_.from));
     }
-    if (!has_plain_key_) {
+    if (key_columns_.empty()) {
       return findings.unknown(
           format("{} has no primary key of whole numbers or texts, by which rows are told apart",
                  mirror_.from));
     }
-    for (const auto& [key, versions] : source_.keys()) judge(key, versions, findings);
-    for (const auto& [key, versions] : target_.keys()) {
-      if (source_.keys().contains(key) || !versions.back().row) continue;
+    auto copies = copies_by_key();
+    if (!copies) {
+      return findings.unknown(format("the rows of {} are not told apart by {}, as those of {} are",
+                                     mirror_.to, logquake::joined(key_columns_), mirror_.from));
+    }
+    for (const auto& [key, versions] : source_.keys()) {
+      const auto own =
+          copies->extract(mirror_.is_by_key ? key : key_in(*versions.front().row, false));
+      judge_copies(key, versions, own ? own.mapped() : Copies(), findings);
+    }
+    for (const auto& [key, own] : *copies) {
       findings.violation("C-INV-64",
                          format("{} has a row {} that {} never had", mirror_.to, key, mirror_.from),
-                         {versions.back().fact});
+                         {own.back()->fact});
     }
     std::string aside;
     for (const auto& name : route_.reshaped)
@@ -86,6 +106,7 @@ class TableIsMirrored : public Checker {
  private:
   using Excuse = CleanHistory::Excuse;
   using Version = TableRows::Version;
+  using Copies = std::vector<const Version*>;  // the rows that the copy has of one key
 
   void follow(const database::GroupLogged& group) {
     places_[group.commit] = {group.file, group.position};
@@ -112,7 +133,7 @@ class TableIsMirrored : public Checker {
       const auto first = types_.try_emplace(column.name, column.type).first;
       const bool is_rounded =
           column.type.kind == database::TypeKind::decimal && settings.decimal_mode == "double";
-      if (!keeps_its_text(column.type) || first->second != column.type || is_rounded ||
+      if (!is_compared(column.type) || first->second != column.type || is_rounded ||
           !settings.columns.passes(format("{}.{}", mirror_.from, column.name)))
         route_.reshaped.insert(column.name);
       if (!column.default_value.value.is_null()) with_default_.insert(column.name);
@@ -121,11 +142,46 @@ class TableIsMirrored : public Checker {
       if (std::ranges::count(table.columns, name, &database::Column::name) == 0)
         route_.reshaped.insert(name);
     }
-    has_plain_key_ = std::ranges::any_of(table.indexes, [&](const database::Index& index) {
-      return index.is_primary && std::ranges::all_of(index.columns, [&](std::size_t i) {
-               return keeps_its_text(table.columns[i].type);
-             });
-    });
+    key_columns_.clear();
+    const database::Index* key = table.primary_key();
+    const auto is_plain = [&table](std::size_t at) {
+      return keeps_its_text(table.columns[at].type);
+    };
+    if (key == nullptr || !std::ranges::all_of(key->columns, is_plain)) return;
+    for (const std::size_t at : key->columns) key_columns_.push_back(table.columns[at].name);
+  }
+
+  const std::string& name_in_copy(const std::string& column) const {
+    const auto other = route_.renamed.find(column);
+    return other == route_.renamed.end() ? column : other->second;
+  }
+
+  /// Empty where the row lacks a column of the key.
+  std::string key_in(const database::RowImage& row, bool is_of_copy) const {
+    database::RowImage key;
+    for (const std::string& name : key_columns_) {
+      const auto* column = find_column(row, is_of_copy ? name_in_copy(name) : name);
+      if (column == nullptr || route_.reshaped.contains(name)) return {};
+      key.push_back({name, column->value});
+    }
+    return to_text(key);
+  }
+
+  /// Nothing where the sink puts rows together that the source tells apart.
+  std::optional<std::map<std::string, Copies>> copies_by_key() const {
+    const auto is_upserted = [this](const std::string& column) {
+      return mirror_.upserted_fields.empty() ||
+             contains(mirror_.upserted_fields, name_in_copy(column));
+    };
+    if (!std::ranges::all_of(key_columns_, is_upserted)) return std::nullopt;
+    std::map<std::string, Copies> copies;
+    for (const auto& [own_key, versions] : target_.keys()) {
+      if (!versions.back().row) continue;
+      const auto key = mirror_.is_by_key ? own_key : key_in(*versions.back().row, true);
+      if (key.empty() && !mirror_.is_by_key) return std::nullopt;
+      copies[key].push_back(&versions.back());
+    }
+    return copies;
   }
 
   bool is_copy(const Version& sent, const Version* found) const {
@@ -143,12 +199,60 @@ class TableIsMirrored : public Checker {
     return version;
   }
 
-  void judge(const std::string& key, const TableRows::Versions& versions,
+  /// The last version must be among them, and each must be some version.
+  void judge_copies(const std::string& key, const TableRows::Versions& versions,
+                    const Copies& copies, Findings& findings) const {
+    if (copies.size() < 2)
+      return judge(key, versions, copies.empty() ? nullptr : copies.front(), findings);
+    std::map<const Version*, Copies> by_version;
+    for (const Version* copy : copies) {
+      const auto origin =
+          std::find_if(versions.rbegin(), versions.rend(),
+                       [&](const Version& each) { return is_copy(without_defaulted(each), copy); });
+      if (origin == versions.rend()) return judge(key, versions, copy, findings);
+      by_version[&*origin].push_back(copy);
+    }
+    judge(key, versions, by_version.rbegin()->second.front(), findings);
+    const auto tell = [&](const char* clause, const char* how, std::size_t rows,
+                          sim::EventId fact) {
+      if (rows > 1)
+        findings.anomaly(clause, format("rows stand in {} {}", mirror_.to, how),
+                         static_cast<std::int64_t>(rows) - 1, {fact});
+    };
+    tell("C-JSI-64", "in several versions: without a key each update is a row of its own",
+         by_version.size(), copies.back()->fact);
+    for (const auto& [version, same] : by_version) {
+      if (is_in_snapshot_and_log(*version)) {
+        tell("C-DBZ-32",
+             "more than once: committed after a snapshot's position and before it read, they are "
+             "in it and in the log",
+             same.size(), version->fact);
+      } else {
+        tell("C-INV-61", "more than once: each event that comes is a row of its own", same.size(),
+             same.back()->fact);
+      }
+    }
+  }
+
+  bool is_in_snapshot_and_log(const Version& version) const {
+    const auto place = places_.find(version.commit);
+    return place != places_.end() && std::ranges::any_of(snapshots_, [&](const Snapshot& snapshot) {
+             return snapshot.position <= place->second && version.fact < snapshot.ended;
+           });
+  }
+
+  void judge(const std::string& key, const TableRows::Versions& versions, const Version* found,
              Findings& findings) const {
-    const auto copies = target_.keys().find(key);
-    const Version* found = copies == target_.keys().end() ? nullptr : &copies->second.back();
     const Version& last = versions.back();
-    if (is_copy(last, found)) return;
+    const bool is_one_lost = last.is_lost != (found != nullptr && found->is_lost);
+    if (is_copy(last, found)) {
+      if (!is_one_lost || found == nullptr) return;
+      return findings.anomaly("C-DB-62",
+                              format("{} has changes that {} lost with its power",
+                                     last.is_lost ? mirror_.to : mirror_.from,
+                                     last.is_lost ? mirror_.from : mirror_.to),
+                              1, {last.fact, found->fact});
+    }
     const bool is_there = found != nullptr && found->row;
     std::vector<sim::EventId> facts{last.fact};
     if (found != nullptr) facts.push_back(found->fact);
@@ -246,7 +350,12 @@ class TableIsMirrored : public Checker {
   std::map<database::CommitNumber, database::BinlogPosition> places_;
   std::set<std::int32_t> sink_tasks_;
   bool sinks_may_overlap_ = false;
-  bool has_plain_key_ = false;
+  std::vector<std::string> key_columns_;  // none unless they are whole numbers or texts
+  struct Snapshot {
+    database::BinlogPosition position;
+    sim::EventId ended;
+  };
+  std::vector<Snapshot> snapshots_;
   bool was_read_whole_ = false;
 };
 

@@ -27,8 +27,10 @@ void TableRows::on_fact(const sim::TraceEvent& event) {
     for (auto& [key, versions] : keys_) versions.push_back({{}, versions.back().commit, event.id});
   } else if (const auto* recovered = event.as<database::Recovered>()) {
     const auto lost = stated_.upper_bound(recovered->last_commit);
-    for (const auto& [key, versions] : keys_) {
-      if (versions.back().commit > recovered->last_commit) lost_.insert(key);
+    for (auto& [key, versions] : keys_) {
+      if (versions.back().commit <= recovered->last_commit) continue;
+      versions.back().is_lost = true;
+      lost_.insert(key);
     }
     stated_.erase(lost, stated_.end());
   }

@@ -20,6 +20,7 @@ class TableRows {
     std::optional<database::RowImage> row;  // nothing: deleted
     database::CommitNumber commit;
     sim::EventId fact;
+    bool is_lost = false;  // a recovery has taken it back
   };
   using Versions = std::vector<Version>;  // oldest first
 

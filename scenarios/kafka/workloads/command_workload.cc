@@ -42,8 +42,8 @@ std::optional<std::string> servers_named(const ClusterSettings& cluster, const s
   return addresses_text(servers);
 }
 
-CommandRan run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
-                       const CommandWorkload& at, const std::shared_ptr<Progress>& progress) {
+void run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
+                 const CommandWorkload& at, const std::shared_ptr<Progress>& progress) {
   const auto ends_at = node.now() + at.ctrl_c;
   const kafka::tools::Terminal terminal{
       .node = node,
@@ -55,14 +55,15 @@ CommandRan run_command(sim::Node& node, const kafka::tools::TypedCommand& comman
       .is_interrupted = [&node, ends_at,
                          progress] { return progress->is_stopped || node.now() >= ends_at; }};
   const bool is_curl = command.tool == "curl";
-  auto answer = is_curl ? run_curl(node, read_curl(command), at.cluster)
-                        : kafka::tools::run_tool(command, terminal);
+  const CurlAnswer answer = is_curl ? run_curl(node, read_curl(command), at.cluster)
+                                    : CurlAnswer{kafka::tools::run_tool(command, terminal)};
   std::string printed;
   for (const auto& line : command.input) printed += is_curl ? "" : format(">{}\n", line);
   printed += answer.printed;
-  CommandRan ran{command.shown, std::move(printed), answer.exit_code};
-  node.record(ran);
-  return ran;
+  const bool has_worked = answer.exit_code == 0 && !answer.is_refused;
+  if (!has_worked) progress->trouble = printed.substr(0, printed.find('\n'));
+  progress->count(command.shown, has_worked);
+  node.record(CommandRan{command.shown, std::move(printed), answer.exit_code});
 }
 
 sim::Program command_client(CommandWorkload workload, std::shared_ptr<Progress> progress) {
@@ -76,9 +77,7 @@ sim::Program command_client(CommandWorkload workload, std::shared_ptr<Progress> 
       node.sleep_for(command.pause);
       if (command.tool.empty()) break;  // a pause at the end
       node.set_cause({});               // a person acts by himself
-      const auto ran = run_command(node, command, workload, progress);
-      if (ran.exit_code != 0) progress->trouble = ran.printed.substr(0, ran.printed.find('\n'));
-      progress->count(command.shown, ran.exit_code == 0);
+      run_command(node, command, workload, progress);
       node.sleep_for(workload.every);
     }
     progress->is_finished = true;

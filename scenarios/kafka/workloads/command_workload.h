@@ -40,8 +40,8 @@ std::optional<std::string> servers_named(const ClusterSettings& cluster, const s
 
 /// Runs it at the node's terminal and states what came of it. Blocks until it ends, or until
 /// somebody presses Ctrl-C after `ctrl_c`, or because `progress` is stopped.
-CommandRan run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
-                       const CommandWorkload& at, const std::shared_ptr<Progress>& progress);
+void run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
+                 const CommandWorkload& at, const std::shared_ptr<Progress>& progress);
 
 /// Goes on with the next command where its machine was down meanwhile.
 sim::Program command_client(CommandWorkload workload, std::shared_ptr<Progress> progress);

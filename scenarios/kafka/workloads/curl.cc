@@ -115,8 +115,7 @@ class CurlReader {
 
 CurlCall read_curl(const TypedCommand& command) { return CurlReader(command).read(); }
 
-kafka::tools::ToolAnswer run_curl(sim::Node& node, const CurlCall& call,
-                                  const ClusterSettings& cluster) {
+CurlAnswer run_curl(sim::Node& node, const CurlCall& call, const ClusterSettings& cluster) {
   constexpr Duration patience = 100s;  // chosen: longer than a worker takes to give up (C-RST-4)
   sim::Address server = Cluster(cluster).connect_address();
   if (contains(Cluster(cluster).connect_nodes(), call.host)) server.host = call.host;
@@ -126,18 +125,19 @@ kafka::tools::ToolAnswer run_curl(sim::Node& node, const CurlCall& call,
   if (call.says_json || call.request.body.empty())
     answer = connect::call_rest(node, server, call.request, patience);
   if (!answer) {
-    return {format("curl: (7) Failed to connect to {} port {}: {}\n", call.host, server.port,
-                   to_string(answer.error())),
-            7};
+    return {{format("curl: (7) Failed to connect to {} port {}: {}\n", call.host, server.port,
+                    to_string(answer.error())),
+             7}};
   }
   if (call.fails && answer->status >= 400)
-    return {format("curl: (22) The requested URL returned error: {}\n", answer->status), 22};
+    return {{format("curl: (22) The requested URL returned error: {}\n", answer->status), 22},
+            true};
   std::string printed;
   if (call.shows_head) {
     printed = format("HTTP/1.1 {}\n", answer->status);
     if (!answer->location.empty()) printed += format("Location: {}\n", answer->location);
   }
-  return {answer->body.empty() ? printed : printed + answer->body + "\n"};
+  return {{answer->body.empty() ? printed : printed + answer->body + "\n"}, answer->status >= 400};
 }
 
 }  // namespace logquake::scenario

@@ -22,8 +22,11 @@ struct CurlCall {
 
 CurlCall read_curl(const kafka::tools::TypedCommand& command);
 
+struct CurlAnswer : kafka::tools::ToolAnswer {
+  bool is_refused = false;  // by a status from 400 on, whatever the exit code
+};
+
 /// Blocks for the answer.
-kafka::tools::ToolAnswer run_curl(sim::Node& node, const CurlCall& call,
-                                  const ClusterSettings& cluster);
+CurlAnswer run_curl(sim::Node& node, const CurlCall& call, const ClusterSettings& cluster);
 
 }  // namespace logquake::scenario
