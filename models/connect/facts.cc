@@ -135,8 +135,8 @@ std::string Assigned::sentence() const {
 std::string StatusWritten::sentence() const { return format("writes {} = {}", key, status); }
 
 std::string RecordRead::sentence() const {
-  return format("task {}-{} reads {} for topic {}, source offset {}", connector, task, value, topic,
-                source_offset);
+  return format("task {}-{} reads {} for topic {}, source offset {}", connector, task,
+                key.empty() ? value : format("row {} of {}", key, table), topic, source_offset);
 }
 
 std::string RecordProduced::sentence() const {

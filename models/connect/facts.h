@@ -231,7 +231,9 @@ struct RecordRead {
   std::string source_partition{};  // JSON
   std::string source_offset{};     // JSON, "null" for none
   std::string value{};             // the record's value as text
-  LOGQUAKE_FIELDS(connector, task, topic, source_partition, source_offset, value);
+  std::string table{};             // "shop.users", and
+  std::string key{};               // the row in it, where the offset does not say which
+  LOGQUAKE_FIELDS(connector, task, topic, source_partition, source_offset, value, table, key);
   std::string sentence() const;
 };
 

@@ -197,6 +197,8 @@ constexpr std::array all_clauses{
     Clause{"C-INV-81", "No committed state of a database breaks a constraint."},
     Clause{"C-JSI-21",
            "An upsert changes the row that has any unique value in common, be it another row."},
+    Clause{"C-JSI-22",
+           "A sink that only updates leaves out the rows that its table does not have."},
     Clause{
         "C-JSI-56",
         "A task that was given up may write an older batch after its successor wrote newer ones."},

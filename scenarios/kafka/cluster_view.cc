@@ -39,6 +39,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];
     partition.high_watermark = std::max(partition.high_watermark, advanced->offset);
+    partition.readable = std::max(partition.readable, advanced->offset);
     partition.has_had_records = true;
   } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
     if (appended->as_leader) partitions_[appended->partition].log_end = appended->last_offset + 1;
@@ -266,6 +267,7 @@ void ClusterView::take_over(const kafka::BecameLeader& fact) {
   partition.leader = fact.leader;
   partition.epoch = fact.epoch;
   partition.isr = fact.isr;
+  partition.readable = fact.high_watermark;
   partition.replicas = replicas_of(fact.partition);
   const bool leads_again = partition.led_in == fact.epoch;
   partition.has_lost_history =

@@ -26,6 +26,7 @@ class ClusterView {
     std::vector<kafka::BrokerId> isr;
     std::int32_t replicas = 0;
     kafka::Offset high_watermark{};
+    kafka::Offset readable{};  // as its leader has it, which may be less after a restart
     kafka::Offset log_start{};
     kafka::Offset log_end{};
     kafka::LeaderEpoch led_in{-1};  // the epoch that a leader has taken up last

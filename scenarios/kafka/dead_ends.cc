@@ -206,10 +206,15 @@ class DeadEnds : PlatformAtEnd {
       if (table->topic() != topic_of(partition) || !obstacles.of_topic(table->topic())) continue;
       std::int64_t count = 0;
       const auto missing = table->missing(std::numeric_limits<std::size_t>::max(), count);
-      const bool none_is_stored = std::all_of(
-          missing.begin(), missing.end(),
-          [&](const std::string& key) { return table->stage_of(key) < RowTracker::Stage::stored; });
-      if (count == 0 || !none_is_stored) continue;
+      // What the leader has above its high watermark nobody may read.
+      const auto is_held = [&](const auto& place) {
+        return place.partition == partition &&
+               place.offset >= view.partitions().at(partition).readable;
+      };
+      const bool none_is_readable = std::ranges::all_of(missing, [&](const std::string& key) {
+        return std::ranges::all_of(table->source().at(key).places, is_held);
+      });
+      if (count == 0 || !none_is_readable) continue;
       found_.push_back({line_of_missing(*table, missing.front(), count), excuse.clause,
                         format("{} takes no records: {}", partition, excuse.why)});
     }

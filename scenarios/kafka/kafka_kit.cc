@@ -62,7 +62,7 @@ class KafkaKit : public Kit {
          "power losses, retention, deleted topics, ids committed late, errors.tolerance=all",
          {"K-INV-1", "K-INV-21", "K-REP-3", "K-REP-26", "K-REP-41", "K-RET-1", "K-CTL-17",
           "C-DB-62", "C-DB-73", "C-DBZ-54", "C-DBZ-59", "C-DBZ-93", "C-JSO-72", "C-JSO-73",
-          "C-JSI-21", "C-ERR-2", "C-ERR-5", "C-SRC-7"}},
+          "C-JSI-21", "C-JSI-22", "C-ERR-2", "C-ERR-5", "C-SRC-7"}},
         {"filtering", "a transformation drops records", {"C-SRC-6", "C-SNK-8"}},
         {"duplicates",
          "a record or a row is there twice, or is read again from the beginning",

@@ -83,11 +83,10 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
     return lower_case(trimmed_value(sink.value(key))) == value;
   };
   const auto* key_mode = sink.is_cdc_sink() ? "primary.key.mode" : "pk.mode";
-  if (has("insert.mode", "update"))
-    return format("{} has insert.mode=update, and so makes no rows", sink.name);
+  mirror.only_updates = has("insert.mode", "update");
   const auto fields =
       list_value(sink.value(sink.is_cdc_sink() ? "primary.key.fields" : "pk.fields"));
-  const bool upserts = has("insert.mode", "upsert");
+  const bool upserts = mirror.only_updates || has("insert.mode", "upsert");
   mirror.is_by_key = upserts && has(key_mode, "record_key");
   mirror.upserted_fields =
       upserts && has(key_mode, "record_value") ? fields : std::vector<std::string>();

@@ -135,9 +135,18 @@ TEST_F(Mirrors, HaveTheirDatesCompared) {  // C-INV-64
   EXPECT_EQ(said(), Said{"!C-INV-64"});
 }
 
-TEST_F(Mirrors, AreRefusedWhereNoSettingPromisesThem) {
+TEST_F(Mirrors, HaveOnlyTheRowsThatWereThereWhereTheSinkUpdates) {  // C-JSI-22
+  without_cascades();
   replace("\"upsert\"", "\"update\"");
-  EXPECT_NE(said().begin()->find("sink has insert.mode=update"), std::string::npos);
+  with_copy(
+      "create table users(id int primary key, name varchar(20)); "
+      "insert into users values (1002, 'old')");
+  EXPECT_EQ(said(), Said{"C-JSI-22"});
+  add_statement("update copy.users set name = 'other' where id = 1002");
+  EXPECT_TRUE(said().contains("!C-INV-64"));
+}
+
+TEST_F(Mirrors, AreRefusedWhereNoSettingPromisesThem) {
   replace("table-is-mirrored", "rows-converge");
   EXPECT_NE(said().begin()->find("write \"table-is-mirrored\""), std::string::npos);
 }

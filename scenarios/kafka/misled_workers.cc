@@ -13,11 +13,16 @@ MisledWorkers::MisledWorkers(std::string config_topic, std::shared_ptr<const Cle
     : partition_(std::move(config_topic) + "-0"), history_(std::move(history)) {}
 
 void MisledWorkers::on_fact(const sim::TraceEvent& event) {
-  if (const auto* set = event.as<kafka::client::PositionSet>()) {
-    if (event.node_name.starts_with("connect-") && to_string(set->partition) == partition_)
-      readers_.emplace(event.node_name);
+  if (const auto* read = event.as<kafka::client::RecordDelivered>()) {
+    if (event.node_name.starts_with("connect-") && to_string(read->partition) == partition_)
+      readers_[std::string(event.node_name)] = read->offset;
   } else if (const auto* leads = event.as<kafka::BecameLeader>()) {
-    if (leads->partition == partition_ && loss() != nullptr) misled_ = readers_;
+    if (leads->partition != partition_ || loss() == nullptr) return;
+    // The first leader with a loss may have other records in the place of the lost ones.
+    const bool is_first = !std::exchange(has_lost_, true);
+    for (const auto& [worker, last] : readers_) {
+      if (is_first || last >= leads->epoch_start) misled_.insert(worker);
+    }
   } else if (const auto* started = event.as<sim::NodeStarted>()) {
     readers_.erase(started->node);
     misled_.erase(started->node);

@@ -2,6 +2,7 @@
 // gone, and disagree with those that started later, until they are restarted (C-GRP-4).
 #pragma once
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -26,7 +27,8 @@ class MisledWorkers {
  private:
   std::string partition_;
   std::shared_ptr<const CleanHistory> history_;
-  std::set<std::string> readers_;  // nodes, in their present lives
+  bool has_lost_ = false;
+  std::map<std::string, kafka::Offset> readers_;  // what nodes read last, in their present lives
   std::set<std::string> misled_;
 };
 

@@ -58,9 +58,10 @@ INSTANTIATE_TEST_SUITE_P(
                       NamedAnomaly{"N-C54", "tables-cdc-reset-log", "C-DBZ-54"},
                       NamedAnomaly{"N-C57", "tables-cdc", "C-DBZ-59"},
                       NamedAnomaly{"N-C64", "tables-cdc-two-snapshots", "C-INV-17"},
+                      NamedAnomaly{"D-C71", "tables-cdc-unsynced-log", "C-DB-62"},
                       NamedAnomaly{"N-C72", "tables-cdc-forgetful-source", "C-DB-62"},
                       NamedAnomaly{"N-C73", "tables-semi-sync-phantom", "C-DB-73"}),
-    [](const auto& each) { return "N" + each.param.row.substr(2); });
+    [](const auto& each) { return each.param.row.front() + each.param.row.substr(2); });
 
 }  // namespace
 }  // namespace logquake::scenario

@@ -92,23 +92,24 @@ class Operator {
     });
   }
 
-  // A POST may have worked although its answer did not come: 409 then says so.
   void post(const std::string& json, const std::string& name) {
     begin(format("posts connector {}", name));
-    for (;;) {
-      const auto answer = connect::call_rest(
-          node_, plan_.connect, {.method = "POST", .path = "/connectors", .body = json},
-          call_patience);
-      if (answer && answer->status < 300) return;
-      if (answer && answer->status == conflict && look_at(name) == found) return;
-      progress_.trouble = answer ? format("{} {}", answer->status, answer->body)
-                                 : std::string("the worker does not answer");
-      if (answer && answer->status < server_error && answer->status != conflict) {
-        progress_.refused = format("POST connector {}: {}", name, progress_.trouble);
-        return;
-      }
-      node_.sleep_for(look_again);
-    }
+    while (!post_once(json, name)) node_.sleep_for(look_again);
+  }
+
+  /// Whether that is the end of it. A POST may have worked although its answer did not come: 409
+  /// then says so.
+  bool post_once(const std::string& json, const std::string& name) {
+    const auto answer =
+        connect::call_rest(node_, plan_.connect,
+                           {.method = "POST", .path = "/connectors", .body = json}, call_patience);
+    if (answer && answer->status < 300) return true;
+    if (answer && answer->status == conflict && look_at(name) == found) return true;
+    progress_.trouble = answer ? format("{} {}", answer->status, answer->body)
+                               : std::string("the worker does not answer");
+    if (!answer || answer->status >= server_error || answer->status == conflict) return false;
+    progress_.refused = format("POST connector {}: {}", name, progress_.trouble);
+    return true;
   }
 
   /// The status of the answer; zero where there is none.
@@ -121,15 +122,22 @@ class Operator {
   // A configuration is a record in a topic: it goes where power losses took the topic's tail. Its
   // status is in another topic, and may still say that all is well.
   void look_after(const std::string& json, const std::string& name) {
-    if (look_at(name) == not_found && !plan_.steered.contains(name)) return post(json, name);
+    if (look_at(name) == not_found && !plan_.steered.contains(name)) {
+      (void)post_once(json, name);  // what is in its way may need the rest of the round
+      return;
+    }
     const auto status = connect::call_rest(
         node_, plan_.connect, {.method = "GET", .path = "/connectors/" + name + "/status"},
         call_patience);
     if (!status || status->status != found) return;
-    if (status->body.find("\"FAILED\"") == std::string::npos)
-      return look_for_tasks(name, status->body);
-    if (status->body.find(connect::missing_history) != std::string::npos)
-      recover_history(json, name);
+    const auto says = [&status](std::string_view words) {
+      return status->body.find(words) != std::string::npos;
+    };
+    if (!says("\"FAILED\"")) return look_for_tasks(name, status->body);
+    // The status of a task outlives it.
+    if (lacks_tasks(name)) look_for_tasks(name, status->body);
+    if (says(connect::missing_history) || says(connect::unknown_schema))
+      recover_history(json, name, says(connect::unknown_schema));
     (void)connect::call_rest(
         node_, plan_.connect,
         {.method = "POST",
@@ -137,10 +145,17 @@ class Operator {
         call_patience);
   }
 
-  // As the connector's own message advises (C-DBZ-30, C-DBZ-57).
-  void recover_history(const std::string& json, const std::string& name) {
+  // As the connector's own message advises (C-DBZ-30, C-DBZ-57). A history that is wrong has to be
+  // out of the way for that.
+  void recover_history(const std::string& json, const std::string& name, bool is_wrong) {
     connect::Json config = *connect::parse_json(json).value().find("config");
     config.set("snapshot.mode", "recovery");
+    for (const char* place :
+         {"schema.history.internal.kafka.topic", "schema.history.internal.file.filename"}) {
+      const auto* old = config.find(place);
+      if (is_wrong && old != nullptr && old->text() != nullptr)
+        config.set(place, *old->text() + ".recovered");
+    }
     (void)connect::call_rest(node_, plan_.connect,
                              {.method = "PUT",
                               .path = "/connectors/" + name + "/config",
@@ -168,12 +183,16 @@ class Operator {
     if (client) (void)client->execute(format("KILL {}", session.connection));
   }
 
+  bool lacks_tasks(const std::string& name) const {
+    return progress_.lacks_tasks && progress_.lacks_tasks(name);
+  }
+
   // A connector that runs without tasks gets none by a restart, for what is stored of them is as it
   // should be (C-CFG-6, C-CFG-12): it has to go, and is posted again when it has gone.
   void look_for_tasks(const std::string& name, std::string_view status) {
     constexpr std::string_view runs = "\"RUNNING\"";
     const auto tasks = status.find("\"tasks\":");
-    const bool is_told = progress_.lacks_tasks && progress_.lacks_tasks(name);
+    const bool is_told = lacks_tasks(name);
     const bool has_none = status.find(runs, tasks) == std::string_view::npos || is_told;
     // Of two workers that both ran it, the one that let go may have had the last word (C-STA-4).
     const bool is_idle = (status.find(runs) < tasks && has_none) ||

@@ -115,5 +115,28 @@ TEST(KafkaThreads, FollowARowWhoseSourceDoesNotNameIt) {
   }
 }
 
+TEST(KafkaThreads, FollowEveryChangeOfARowThroughTheBinaryLog) {
+  Catalog catalog;
+  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  for (const auto& [name, changes] : {std::pair{"tables-cdc", 4},  // with the tombstone
+                                      std::pair{"tables-cdc-forgetful-source", 1}}) {
+    Problems problems(name);
+    const auto scenario = load_scenario(name, catalog, {}, problems);
+    ASSERT_TRUE(scenario) << problems.to_text();
+    const auto report = run(*scenario, {.seed = 1, .record = true}).report;
+    const report::WayTeller teller(report);
+
+    const auto ways = teller.ways().find("shop.users 2");
+
+    ASSERT_EQ(ways.size(), 1U) << name;
+    std::map<std::string, int> kinds;
+    for (const auto& stop : teller.stops(*ways.front(), 100)) ++kinds[stop.fact->kind];
+    EXPECT_EQ(kinds["database.row-inserted"], 2) << name;
+    for (const char* kind :
+         {"connect.record-read", "client.record-sent", "client.record-delivered"})
+      EXPECT_EQ(kinds[kind], changes) << name << ": " << kind;
+  }
+}
+
 }  // namespace
 }  // namespace logquake::scenario

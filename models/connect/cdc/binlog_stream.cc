@@ -126,9 +126,8 @@ Status BinlogStream::take_rows(const database::RowsEvent& rows) {
   if (!capture_.settings.captures(map.database, map.name) || offset.event < done_.first) return {};
   const database::TableSchema* table = capture_.structures.find(map.database, map.name);
   if (table == nullptr) {
-    return connect_error(format(
-        "Encountered change event for table {}.{} whose schema isn't known to this connector",
-        map.database, map.name));
+    return connect_error(format("Encountered change event for table {}.{} {}", map.database,
+                                map.name, unknown_schema));
   }
   const auto changes = database::rows_of(rows, map, *table);
   if (!changes || table->columns.size() != map.columns.size()) {

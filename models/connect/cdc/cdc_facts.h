@@ -15,6 +15,8 @@ namespace logquake::connect {
 inline constexpr std::string_view missing_history =
     "The db history topic is missing. You may attempt to recover it by reconfiguring the connector "
     "to recovery.";
+/// And one whose history lacks a table, as where a snapshot ended between DROP and CREATE.
+inline constexpr std::string_view unknown_schema = "whose schema isn't known to this connector";
 
 /// The connector has read structures and rows; what the log has from that place on, it will stream.
 struct SnapshotTaken {

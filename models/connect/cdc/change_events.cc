@@ -7,6 +7,7 @@
 #include "models/connect/cdc/struct_builder.h"
 #include "models/connect/cdc/table_changes.h"
 #include "models/connect/transforms/value_text.h"
+#include "models/database/values/key.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -140,12 +141,18 @@ void ChangeEvents::add_event(const database::TableSchema& table, const std::stri
   // One schema for all of a table's records: converters know it again by its address.
   if (shape.envelope == nullptr) shape.envelope = envelope.schema;
   envelope.schema = shape.envelope;
-  SchemaAndValue key{
-      operation == "t" ? nullptr : shape.key,
-      image_of(shape.key, shape.key_columns, table, after != nullptr ? after : before)};
+  const database::Row* row = after != nullptr ? after : before;
+  SchemaAndValue key{operation == "t" ? nullptr : shape.key,
+                     image_of(shape.key, shape.key_columns, table, row)};
+  const std::size_t first = records.size();
   add(shape.topic, key, std::move(envelope), headers);
   if (operation == "d" && settings_.has_tombstones)
     add(shape.topic, std::move(key), {}, std::move(headers));
+  if (row == nullptr || table.primary_key() == nullptr) return;
+  for (std::size_t at = first; at < records.size(); ++at) {
+    records[at].table = table.full_name();
+    records[at].row_key = database::key_text(*row, table.primary_key()->columns);
+  }
 }
 
 void ChangeEvents::add_read(const database::TableSchema& table, const database::Row& row) {

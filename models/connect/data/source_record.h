@@ -27,6 +27,8 @@ struct SourceRecord {
   std::optional<std::int64_t> timestamp;  // milliseconds since the epoch
   sim::EventId read{};                    // the fact that says that the framework has it
   std::vector<Header> headers{};
+  std::string table{};    // "shop.users", and
+  std::string row_key{};  // the row that it tells of, as the database's facts name it
 };
 
 }  // namespace logquake::connect

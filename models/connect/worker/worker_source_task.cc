@@ -115,6 +115,8 @@ Status WorkerSourceTask::execute(SourceTask& task) {
       fact.source_partition = to_json_text(record.source_partition);
       fact.source_offset = to_json_text(record.source_offset);
       fact.value = to_text(record.value_schema, record.value);
+      fact.table = record.table;
+      fact.key = record.row_key;
       record.read = node_.record(fact, asked);
     }
     if (mistakes_.commits_before_send) {
@@ -213,6 +215,7 @@ Status WorkerSourceTask::send(const SourceRecord& record) {
   std::optional<kafka::ProducerRecord>& produced = *converted;
   if (!produced) return {};
   const std::string topic = produced->topic;
+  node_.set_cause({});  // what is written about the topic is no stop on a row's way
   if (auto ensured = ensure_topic(topic); !ensured.ok()) return ensured;
   if (control_.on_topic) control_.on_topic(topic);
 

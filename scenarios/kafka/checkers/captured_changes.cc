@@ -78,13 +78,18 @@ void CapturedChanges::take_up(const database::LogOpened& opened) {
     if (opened.why != "start" && life_ > 0) {
       excuse_ = Excuse{format("the binary log of {} began anew", capture_.server), "C-DBZ-54"};
     } else if (last->first <= reached_) {
-      excuse_ =
-          Excuse{format("{} lost the end of its binary log, which had been read", capture_.server),
-                 "C-DB-62"};
+      excuse_lost_end();
+    } else {
+      lost_.insert(last->first);
     }
     open_.erase(last->first);
     groups_.erase(last);
   }
+}
+
+void CapturedChanges::excuse_lost_end() {
+  excuse_ = Excuse{
+      format("{} lost the end of its binary log, which had been read", capture_.server), "C-DB-62"};
 }
 
 void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
@@ -157,7 +162,9 @@ std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() co
 void CapturedChanges::note(const std::string& source_offset, bool is_done) {
   const auto offset = connect::CdcOffset::of(connect::parse_json(source_offset).value());
   const auto group = groups_.find(offset.start);
-  if (offset.row == 0 || offset.is_in_snapshot || group == groups_.end()) return;
+  if (offset.row == 0 || offset.is_in_snapshot) return;
+  if (!excuse_ && lost_.contains(offset.start)) excuse_lost_end();
+  if (group == groups_.end()) return;
   reached_ = std::max(reached_, offset.start);
   Records& records = group->second.changes[{offset.event, offset.row}];
   if (!is_done) {

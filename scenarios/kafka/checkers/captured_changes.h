@@ -79,6 +79,7 @@ class CapturedChanges {
   void on_server_fact(const sim::TraceEvent& event);
   void on_connector_fact(const sim::TraceEvent& event);
   void take_up(const database::LogOpened& opened);
+  void excuse_lost_end();
   std::optional<Excuse> why_structures_lack() const;
   void note_snapshot(const connect::SnapshotTaken& snapshot);
   void note(const std::string& source_offset, bool is_done);
@@ -86,7 +87,9 @@ class CapturedChanges {
   PlannedCapture capture_;
   std::map<database::BinlogPosition, Group> groups_;
   std::set<database::BinlogPosition> open_;  // of them: those with rows that Kafka lacks
-  database::BinlogPosition reached_{};       // by the connector
+  std::set<database::BinlogPosition>
+      lost_;                            // with the power; they may be on their way all the same
+  database::BinlogPosition reached_{};  // by the connector
   std::optional<Excuse> excuse_;
   sim::SharedView<CleanHistory> history_;
   sim::NodeId worker_{};

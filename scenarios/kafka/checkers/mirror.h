@@ -21,6 +21,7 @@ struct Mirror {
   /// The sink upserts by the record's key. Otherwise the copy may have several rows of one.
   bool is_by_key = true;
   std::vector<std::string> upserted_fields{};  // of the value, where it upserts by them
+  bool only_updates = false;                   // insert.mode=update
 };
 
 }  // namespace logquake::scenario

@@ -168,6 +168,9 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
                           name, dark->node),
                    {event.id}};
     }
+  } else if (const auto* started = event.as<sim::NodeStarted>()) {
+    // A worker that was stopped in order is back; a consumer's program ends again of the same.
+    if (started->node.starts_with("connect-")) exits_.erase(started->node);
   } else if (const auto* exited = event.as<sim::NodeExited>()) {
     exits_[exited->node] =
         Obstacle{format("the program on {} ended: {}", exited->node, exited->why), {event.id}};

@@ -287,6 +287,8 @@ class TableIsMirrored : public Checker {
     };
     if (found != nullptr && found->row && std::ranges::none_of(versions, is_found))
       return std::nullopt;
+    if (mirror_.only_updates && last.row && (found == nullptr || !found->row))
+      return Excuse{"a sink with insert.mode=update makes no rows", "C-JSI-22"};
     if (last.fact == source_.emptied())
       return Excuse{"no event tells of the rows that TRUNCATE or DROP takes", "C-DBZ-59"};
     const auto logged = logged_.find(last.commit);

@@ -13,7 +13,8 @@ void WorkerShares::on_fact(const sim::TraceEvent& event) {
   if (const auto* started = event.as<sim::NodeStarted>()) {
     workers_.erase(started->node);
   } else if (event.as<connect::WorkerStarted>() != nullptr ||
-             event.as<connect::ConnectorConfigured>() != nullptr) {
+             event.as<connect::ConnectorConfigured>() != nullptr ||
+             event.as<connect::TasksCommitted>() != nullptr) {
     workers_.try_emplace(std::string(event.node_name));
   }
   const auto known = workers_.find(event.node_name);
@@ -27,12 +28,14 @@ void WorkerShares::on_fact(const sim::TraceEvent& event) {
   } else if (event.as<connect::CoordinatorLost>() != nullptr) {
     worker.joined.reset();
   } else if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
-    worker.tasks.try_emplace(configured->connector, 0);
+    worker.tasks.try_emplace(configured->connector, worker.committed[configured->connector]);
   } else if (const auto* removed = event.as<connect::ConnectorRemoved>()) {
     worker.tasks.erase(removed->connector);
+    worker.committed.erase(removed->connector);
   } else if (const auto* committed = event.as<connect::TasksCommitted>()) {
-    if (worker.tasks.contains(committed->connector))
-      worker.tasks[committed->connector] = committed->inconsistent ? 0 : committed->tasks;
+    const std::int32_t count = committed->inconsistent ? 0 : committed->tasks;
+    worker.committed[committed->connector] = count;
+    if (worker.tasks.contains(committed->connector)) worker.tasks[committed->connector] = count;
   } else {
     on_fact_of_task(worker, event);
   }

@@ -20,6 +20,8 @@ class WorkerShares {
     Instant joined_at{};
     std::map<std::string, sim::EventId> running;  // tasks, and the facts of their starts
     std::map<std::string, std::int32_t> tasks;    // how many each connector has, as it has read
+    /// Likewise of connectors that it does not know: their own records may be lost, and come again.
+    std::map<std::string, std::int32_t> committed;
   };
 
   void on_fact(const sim::TraceEvent& event);
