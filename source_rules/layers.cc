@@ -41,16 +41,26 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/database/storage",
      "models/database models/database/binlog models/database/values sim sim/base"},
     {"models/database/wire", "models/database/values sim sim/base"},
-    {"models/database/execution",
+    {"models/database/rows",
      "models/database models/database/binlog models/database/sql models/database/storage "
-     "models/database/wire "
+     "models/database/wire models/database/values sim sim/base"},
+    {"models/database/queries",
+     "models/database/rows models/database models/database/binlog models/database/sql "
+     "models/database/storage models/database/wire models/database/values sim sim/base"},
+    {"models/database/definitions",
+     "models/database/queries models/database/rows models/database models/database/binlog "
+     "models/database/sql models/database/storage models/database/wire models/database/values sim "
+     "sim/base"},
+    {"models/database/execution",
+     "models/database/definitions models/database/queries models/database/rows models/database "
+     "models/database/binlog models/database/sql models/database/storage models/database/wire "
      "models/database/values sim sim/base"},
     {"models/database/replication",
      "models/database models/database/binlog models/database/client models/database/execution "
      "models/database/storage models/database/wire models/database/values sim sim/base"},
     {"models/database/server",
      "models/database models/database/binlog models/database/execution models/database/sql "
-     "models/database/replication "
+     "models/database/replication models/database/rows "
      "models/database/storage models/database/wire "
      "models/database/values sim sim/base"},
     {"models/database/client",

@@ -60,43 +60,43 @@ add_library(logquake_database
   storage/locks.cc
   storage/redo_record.cc
   storage/table.cc
-  execution/access_path.cc
-  execution/account_statements.cc
-  execution/aggregates.cc
-  execution/assignments.cc
+  rows/access_path.cc
+  rows/assignments.cc
+  rows/column_values.cc
+  rows/foreign_keys.cc
+  rows/locked_tables.cc
+  rows/row_order.cc
+  rows/row_reader.cc
+  rows/row_writer.cc
+  rows/session_transaction.cc
+  rows/sql_mode.cc
+  rows/statement_context.cc
+  queries/aggregates.cc
+  queries/column_facts.cc
+  queries/derived_table.cc
+  queries/information_schema.cc
+  queries/joined_tables.cc
+  queries/query.cc
+  queries/view_statements.cc
+  definitions/account_statements.cc
+  definitions/definitions.cc
+  definitions/statement_events.cc
+  definitions/table_alteration.cc
+  definitions/table_draft.cc
+  definitions/table_renaming.cc
   execution/binlog_commands.cc
   execution/change_statements.cc
-  execution/column_facts.cc
-  execution/column_values.cc
-  execution/definitions.cc
-  execution/derived_table.cc
-  execution/foreign_keys.cc
   execution/information.cc
-  execution/information_schema.cc
   execution/insert_statement.cc
   execution/joined_changes.cc
-  execution/joined_tables.cc
-  execution/locked_tables.cc
   execution/log_applier.cc
-  execution/query.cc
   execution/replica_commands.cc
   execution/replica_status.cc
-  execution/row_order.cc
-  execution/row_reader.cc
-  execution/row_writer.cc
   execution/script.cc
   execution/session.cc
-  execution/session_transaction.cc
   execution/session_variables.cc
-  execution/sql_mode.cc
-  execution/statement_context.cc
-  execution/statement_events.cc
-  execution/table_alteration.cc
-  execution/table_draft.cc
   execution/table_from_query.cc
-  execution/table_renaming.cc
   execution/view_changes.cc
-  execution/view_statements.cc
   replication/relay_reader.cc
   replication/replica.cc
   replication/semi_sync.cc
@@ -120,14 +120,14 @@ logquake_test(database
     storage/locks_test.cc
     storage/redo_record_test.cc
     execution/change_statements_test.cc
-    execution/definitions_test.cc
+    definitions/definitions_test.cc
     execution/insert_statement_test.cc
     execution/recordings_test.cc
     execution/script_test.cc
-    execution/query_test.cc
-    execution/session_transaction_test.cc
+    queries/query_test.cc
+    rows/session_transaction_test.cc
     execution/session_variables_test.cc
-    execution/table_draft_test.cc
+    definitions/table_draft_test.cc
     execution/log_applier_test.cc
     server/binlog_sender_test.cc
     server/durability_test.cc

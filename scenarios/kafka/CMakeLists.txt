@@ -119,10 +119,10 @@ target_link_libraries(logquake_kafka_scenarios
 
 logquake_test(kafka_scenarios
   SOURCES
-    concrete_library_test.cc
-    inputs_test.cc
-    kafka_scenarios_test.cc
-    settings_test.cc
+    whole_runs/concrete_library_test.cc
+    whole_runs/inputs_test.cc
+    whole_runs/kafka_scenarios_test.cc
+    whole_runs/settings_test.cc
   LIBRARIES logquake::kafka_scenarios logquake::zookeeper_scenarios
   LABEL scenario)
 
@@ -131,7 +131,7 @@ logquake_test(kafka_kit
     admin_deeds_test.cc
     cluster_view_test.cc
     container_environment_test.cc
-    dump_files_test.cc
+    whole_runs/dump_files_test.cc
     fact_kinds_test.cc
     kafka_keys_test.cc
     kafka_kit_test.cc
@@ -144,20 +144,21 @@ logquake_test(kafka_kit
 
 logquake_test(kafka_defects
   SOURCES
-    broker_defects_test.cc
-    control_defects_test.cc
-    mirrors_test.cc named_anomalies_test.cc
-    pipeline_defects_test.cc
-    replication_defects_test.cc
+    whole_runs/broker_defects_test.cc
+    whole_runs/control_defects_test.cc
+    whole_runs/mirrors_test.cc
+    whole_runs/named_anomalies_test.cc
+    whole_runs/pipeline_defects_test.cc
+    whole_runs/replication_defects_test.cc
   LIBRARIES logquake::kafka_scenarios
   LABEL scenario)
 
 # Hundreds of whole runs, which sanitizers slow down many times over: as the exam, in one build only.
 logquake_test(kafka_verdicts
   SOURCES
-    fault_points_test.cc
-    idle_defects_test.cc
-    setting_extremes_test.cc
+    whole_runs/fault_points_test.cc
+    whole_runs/idle_defects_test.cc
+    whole_runs/setting_extremes_test.cc
   LIBRARIES logquake::kafka_scenarios logquake::zookeeper_scenarios
   LABEL exam)
 

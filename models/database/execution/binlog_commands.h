@@ -4,7 +4,7 @@
 #include <optional>
 #include <string_view>
 
-#include "models/database/execution/statement_context.h"
+#include "models/database/rows/statement_context.h"
 
 namespace logquake::database {
 

@@ -1,8 +1,8 @@
 #include "models/database/execution/change_statements.h"
 
-#include "models/database/execution/assignments.h"
-#include "models/database/execution/row_reader.h"
-#include "models/database/execution/row_writer.h"
+#include "models/database/rows/assignments.h"
+#include "models/database/rows/row_reader.h"
+#include "models/database/rows/row_writer.h"
 #include "sim/base/contains.h"
 
 namespace logquake::database {

@@ -1,7 +1,7 @@
 // UPDATE and DELETE.
 #pragma once
 
-#include "models/database/execution/statement_context.h"
+#include "models/database/rows/statement_context.h"
 #include "models/database/sql/statement.h"
 
 namespace logquake::database {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "models/database/execution/column_facts.h"
-#include "models/database/execution/information_schema.h"
 #include "models/database/execution/replica_status.h"
-#include "models/database/execution/row_reader.h"
+#include "models/database/queries/column_facts.h"
+#include "models/database/queries/information_schema.h"
+#include "models/database/rows/row_reader.h"
 #include "models/database/sql/system_variables.h"
 #include "models/database/sql/text_functions.h"
 #include "models/database/values/character_sets.h"

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "models/database/execution/statement_context.h"
+#include "models/database/rows/statement_context.h"
 #include "models/database/sql/statement.h"
 #include "models/database/wire/result_set.h"
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "models/database/execution/assignments.h"
-#include "models/database/execution/column_values.h"
-#include "models/database/execution/query.h"
+#include "models/database/queries/query.h"
+#include "models/database/rows/assignments.h"
+#include "models/database/rows/column_values.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {

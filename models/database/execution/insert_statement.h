@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "models/database/execution/row_writer.h"
-#include "models/database/execution/statement_context.h"
+#include "models/database/rows/row_writer.h"
+#include "models/database/rows/statement_context.h"
 #include "models/database/sql/statement.h"
 #include "models/database/values/conversion.h"
 

@@ -5,9 +5,9 @@
 #include <set>
 #include <utility>
 
-#include "models/database/execution/assignments.h"
-#include "models/database/execution/joined_tables.h"
-#include "models/database/execution/row_writer.h"
+#include "models/database/queries/joined_tables.h"
+#include "models/database/rows/assignments.h"
+#include "models/database/rows/row_writer.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {

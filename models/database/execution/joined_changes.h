@@ -1,7 +1,7 @@
 // UPDATE and DELETE of tables that are joined with others. All rows that take part are locked.
 #pragma once
 
-#include "models/database/execution/statement_context.h"
+#include "models/database/rows/statement_context.h"
 
 namespace logquake::database {
 

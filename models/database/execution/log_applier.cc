@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "models/database/binlog/row_events.h"
-#include "models/database/execution/row_writer.h"
+#include "models/database/rows/row_writer.h"
 #include "models/database/sql/parser.h"
 #include "models/database/values/conversion.h"
 #include "models/database/values/key.h"

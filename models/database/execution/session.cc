@@ -2,17 +2,17 @@
 
 #include <algorithm>
 
+#include "models/database/definitions/definitions.h"
+#include "models/database/definitions/statement_events.h"
 #include "models/database/execution/binlog_commands.h"
 #include "models/database/execution/change_statements.h"
-#include "models/database/execution/definitions.h"
 #include "models/database/execution/information.h"
 #include "models/database/execution/insert_statement.h"
 #include "models/database/execution/joined_changes.h"
-#include "models/database/execution/query.h"
 #include "models/database/execution/replica_commands.h"
-#include "models/database/execution/statement_events.h"
 #include "models/database/execution/table_from_query.h"
 #include "models/database/execution/view_changes.h"
+#include "models/database/queries/query.h"
 #include "models/database/sql/parser.h"
 #include "models/database/values/conversion.h"
 #include "models/database/values/time_zone.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "models/database/execution/session_variables.h"
-#include "models/database/execution/statement_context.h"
+#include "models/database/rows/statement_context.h"
 #include "models/database/sql/statement.h"
 #include "models/database/storage/engine.h"
 #include "models/database/wire/result_set.h"

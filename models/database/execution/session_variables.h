@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "models/database/execution/statement_context.h"
+#include "models/database/rows/statement_context.h"
 #include "models/database/sql/statement.h"
 #include "models/database/sql/system_variables.h"
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "models/database/execution/definitions.h"
+#include "models/database/definitions/definitions.h"
 #include "models/database/execution/insert_statement.h"
-#include "models/database/execution/query.h"
+#include "models/database/queries/query.h"
 #include "models/database/sql/table_definition.h"
 #include "models/database/values/conversion.h"
 #include "sim/base/format.h"

@@ -1,7 +1,7 @@
 // CREATE TABLE … SELECT.
 #pragma once
 
-#include "models/database/execution/statement_context.h"
+#include "models/database/rows/statement_context.h"
 
 namespace logquake::database {
 

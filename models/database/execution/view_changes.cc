@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "models/database/execution/view_statements.h"
+#include "models/database/queries/view_statements.h"
 #include "models/database/sql/parser.h"
 #include "sim/base/format.h"
 

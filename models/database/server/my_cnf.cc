@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "models/database/execution/replica_commands.h"
-#include "models/database/execution/sql_mode.h"
+#include "models/database/rows/sql_mode.h"
 #include "models/database/sql/system_variables.h"
 #include "models/database/values/character_sets.h"
 #include "models/database/values/time_zone.h"

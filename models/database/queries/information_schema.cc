@@ -1,0 +1,219 @@
+#include "models/database/queries/information_schema.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "models/database/queries/column_facts.h"
+#include "models/database/values/character_sets.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::database {
+namespace {
+
+/// Of labels with commas between; behind one `#` says that it is a number, `?` that it may be NULL.
+ResultSet table_with(std::string_view labels) {
+  ResultSet table;
+  for (std::string label : list_value(labels)) {
+    ResultColumn& column = table.columns.emplace_back();
+    column.is_nullable = std::erase(label, '?') > 0;
+    column.type = std::erase(label, '#') > 0
+                      ? ColumnType{.kind = TypeKind::bigint, .length = 21}
+                      : ColumnType{.kind = TypeKind::varchar, .length = 2048};
+    column.label = std::move(label);
+  }
+  return table;
+}
+
+Value text(std::string_view words) { return Value::text(words); }
+Value number(auto count) { return Value::integer(static_cast<std::int64_t>(count)); }
+Value only_if(bool is_there, Value value) { return is_there ? std::move(value) : Value(); }
+
+void add_table(Engine& engine, const TableSchema& schema, std::vector<Row>& rows) {
+  const Table* table = engine.find(schema.database, schema.name);
+  const bool is_stored = table != nullptr;
+  rows.push_back({text("def"), text(schema.database), text(schema.name),
+                  text(is_stored ? "BASE TABLE" : "VIEW"), only_if(is_stored, text("InnoDB")),
+                  is_stored ? number(table->live_rows()) : Value(),
+                  is_stored && schema.auto_increment_column() ? number(table->next_id()) : Value(),
+                  only_if(is_stored, text(schema.collation)),
+                  text(is_stored ? schema.comment : "VIEW")});
+}
+
+Value precision_of(const ColumnType& type) {
+  constexpr std::array<int, 8> digits{3, 5, 7, 10, 19, 0, 12, 22};  // in the order of TypeKind
+  if (type.kind == TypeKind::bit) return number(type.length);
+  if (type.kind > TypeKind::real_double) return {};
+  if (type.kind == TypeKind::decimal) return number(type.length);
+  return number(digits.at(static_cast<std::size_t>(type.kind)) +
+                (type.kind == TypeKind::bigint && type.is_unsigned ? 1 : 0));
+}
+
+void add_columns(Engine& engine, const TableSchema& schema, std::vector<Row>& rows) {
+  for (std::size_t at = 0; at < schema.columns.size(); ++at) {
+    const Column& column = schema.columns[at];
+    const ColumnType& type = column.type;
+    std::string collation = column.collation.empty() ? schema.collation : column.collation;
+    if (collation.empty()) collation = engine.collation_of(schema.database);
+    const bool has_default = column.default_value.kind != ColumnDefault::Kind::none;
+    rows.push_back(
+        {text("def"), text(schema.database), text(schema.name), text(column.name), number(at + 1),
+         has_default ? text(default_text(column)) : only_if(column.is_nullable, text("NULL")),
+         text(column.is_nullable ? "YES" : "NO"), text(name_of(type.kind)),
+         only_if(is_text(type.kind) || is_binary(type.kind), number(type.length)),
+         precision_of(type), only_if(type.kind <= TypeKind::decimal, number(type.scale)),
+         only_if(is_temporal(type.kind) && type.kind != TypeKind::date, number(type.scale)),
+         only_if(is_text(type.kind), text(character_set_of(collation))),
+         only_if(is_text(type.kind), text(collation)), text(to_string(type)),
+         text(key_mark(schema, at)), text(extra_text(column)), text(column.comment)});
+  }
+}
+
+/// What SHOW INDEX and STATISTICS share, a row for each column of each key.
+std::vector<Row> key_parts(const TableSchema& schema) {
+  std::vector<Row> rows;
+  for (const Index& index : schema.indexes) {
+    for (std::size_t at = 0; at < index.columns.size(); ++at) {
+      const Column& column = schema.columns[index.columns[at]];
+      const std::uint64_t length = index.lengths.empty() ? 0 : index.lengths[at];
+      rows.push_back({text(schema.name), number(index.is_unique ? 0 : 1), text(index.name),
+                      number(at + 1), text(column.name), only_if(!index.is_fulltext, text("A")),
+                      Value(), only_if(length > 0, number(length)), Value(),
+                      text(column.is_nullable ? "YES" : ""),
+                      text(index.is_fulltext ? "FULLTEXT" : "BTREE"), text(""), text(index.comment),
+                      text("NO")});
+    }
+  }
+  return rows;
+}
+
+void add_statistics(Engine& /*engine*/, const TableSchema& schema, std::vector<Row>& rows) {
+  for (Row& row : key_parts(schema)) {
+    row.insert(row.begin() + 2, text(schema.database));
+    row.insert(row.begin(), {text("def"), text(schema.database)});
+    rows.push_back(std::move(row));
+  }
+}
+
+void add_constraints(Engine& /*engine*/, const TableSchema& schema, std::vector<Row>& rows) {
+  const auto add = [&](const std::string& name, std::string_view type) {
+    rows.push_back({text("def"), text(schema.database), text(name), text(schema.database),
+                    text(schema.name), text(type)});
+  };
+  for (const Index& index : schema.indexes) {
+    if (index.is_unique) add(index.name, index.is_primary ? "PRIMARY KEY" : "UNIQUE");
+  }
+  for (const Column& column : schema.columns) {
+    if (!column.check.empty()) add(column.name, "CHECK");
+  }
+  for (const Check& check : schema.checks) add(check.name, "CHECK");
+  for (const ForeignKey& key : schema.foreign_keys) add(key.name, "FOREIGN KEY");
+}
+
+void add_key_columns(Engine& /*engine*/, const TableSchema& schema, std::vector<Row>& rows) {
+  const auto add = [&](const std::string& key, const std::string& column, std::size_t at) -> Row& {
+    return rows.emplace_back(Row{text("def"), text(schema.database), text(key), text("def"),
+                                 text(schema.database), text(schema.name), text(column),
+                                 number(at + 1)});
+  };
+  for (const Index& index : schema.indexes) {
+    for (std::size_t at = 0; index.is_unique && at < index.columns.size(); ++at) {
+      Row& row = add(index.name, schema.columns[index.columns[at]].name, at);
+      row.insert(row.end(), 4, Value());
+    }
+  }
+  for (const ForeignKey& key : schema.foreign_keys) {
+    for (std::size_t at = 0; at < key.columns.size(); ++at) {
+      Row& row = add(key.name, key.columns[at], at);
+      row.insert(row.end(), {number(at + 1), text(key.parent_database), text(key.parent),
+                             text(key.parent_columns[at])});
+    }
+  }
+}
+
+/// One that has rows for each table.
+struct InformationTable {
+  std::string_view name;
+  std::string_view labels;
+  void (*add)(Engine&, const TableSchema&, std::vector<Row>&);
+};
+constexpr auto information_tables = std::to_array<InformationTable>(
+    {{"TABLES",
+      "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE, ENGINE?, TABLE_ROWS#?, "
+      "AUTO_INCREMENT#?, TABLE_COLLATION?, TABLE_COMMENT",
+      add_table},
+     {"COLUMNS",
+      "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, ORDINAL_POSITION#, COLUMN_DEFAULT?, "
+      "IS_NULLABLE, DATA_TYPE, "
+      "CHARACTER_MAXIMUM_LENGTH#?, NUMERIC_PRECISION#?, NUMERIC_SCALE#?, DATETIME_PRECISION#?, "
+      "CHARACTER_SET_NAME?, "
+      "COLLATION_NAME?, COLUMN_TYPE, COLUMN_KEY, EXTRA, COLUMN_COMMENT",
+      add_columns},
+     {"STATISTICS",
+      "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, NON_UNIQUE#, INDEX_SCHEMA, INDEX_NAME, "
+      "SEQ_IN_INDEX#, COLUMN_NAME, COLLATION?, "
+      "CARDINALITY#?, SUB_PART#?, PACKED?, NULLABLE, INDEX_TYPE, COMMENT?, INDEX_COMMENT, IGNORED",
+      add_statistics},
+     {"TABLE_CONSTRAINTS",
+      "CONSTRAINT_CATALOG, CONSTRAINT_SCHEMA, CONSTRAINT_NAME, TABLE_SCHEMA, TABLE_NAME, "
+      "CONSTRAINT_TYPE",
+      add_constraints},
+     {"KEY_COLUMN_USAGE",
+      "CONSTRAINT_CATALOG, CONSTRAINT_SCHEMA, CONSTRAINT_NAME, TABLE_CATALOG, TABLE_SCHEMA, "
+      "TABLE_NAME, COLUMN_NAME, "
+      "ORDINAL_POSITION#, POSITION_IN_UNIQUE_CONSTRAINT#?, REFERENCED_TABLE_SCHEMA?, "
+      "REFERENCED_TABLE_NAME?, REFERENCED_COLUMN_NAME?",
+      add_key_columns}});
+
+ResultSet schemata(const Engine& engine) {
+  ResultSet table = table_with(
+      "CATALOG_NAME, SCHEMA_NAME, DEFAULT_CHARACTER_SET_NAME, DEFAULT_COLLATION_NAME, SQL_PATH?, "
+      "SCHEMA_COMMENT");
+  const auto add = [&table](const std::string& name, const std::string& collation) {
+    table.rows.push_back({text("def"), text(name), text(character_set_of(collation)),
+                          text(collation), Value(), text("")});
+  };
+  add("information_schema", "utf8mb3_general_ci");
+  for (const std::string& name : engine.databases()) add(name, engine.collation_of(name));
+  return table;
+}
+
+}  // namespace
+
+SqlResult<ResultSet> information_table(Engine& engine, const std::string& name) {
+  if (same_name(name, "SCHEMATA")) return schemata(engine);
+  for (const InformationTable& known : information_tables) {
+    if (!same_name(name, known.name)) continue;
+    ResultSet table = table_with(known.labels);
+    for (const std::string& database : engine.databases()) {
+      for (const TableSchema* schema : schemas_of(engine, database))
+        known.add(engine, *schema, table.rows);
+    }
+    return table;
+  }
+  return not_modelled("information_schema." + name);
+}
+
+ResultSet show_indexes(const Table& table) {
+  ResultSet result = table_with(
+      "Table, Non_unique#, Key_name, Seq_in_index#, Column_name, Collation?, Cardinality#?, "
+      "Sub_part#?, Packed?, Null, "
+      "Index_type, Comment?, Index_comment, Ignored");
+  result.rows = key_parts(table.schema());
+  // The real server's cardinality is an estimate; for small tables it is mostly this.
+  for (Row& row : result.rows) row[6] = number(table.live_rows());
+  return result;
+}
+
+std::vector<const TableSchema*> schemas_of(Engine& engine, const std::string& database) {
+  std::vector<const TableSchema*> schemas;
+  for (const std::string& name : engine.tables_of(database))
+    schemas.push_back(&engine.find(database, name)->schema());
+  for (const View& view : engine.views()) {
+    if (view.schema.database == database) schemas.push_back(&view.schema);
+  }
+  std::ranges::sort(schemas, {}, &TableSchema::name);
+  return schemas;
+}
+
+}  // namespace logquake::database
