@@ -1,5 +1,7 @@
 #include "models/connect/api/http.h"
 
+#include <algorithm>
+
 namespace logquake::connect {
 
 logquake::Result<HttpResponse> call_rest(sim::Node& node, const sim::Address& worker,
@@ -14,6 +16,17 @@ logquake::Result<HttpResponse> call_rest(sim::Node& node, const sim::Address& wo
   if (response == nullptr)
     return logquake::Error{logquake::ErrorCode::corrupt, "an answer that is no HTTP response"};
   return *response;
+}
+
+std::vector<std::string_view> segments_of(std::string_view path) {
+  path = path.substr(0, path.find('?'));
+  std::vector<std::string_view> segments;
+  for (std::size_t begin = 0; begin < path.size();) {
+    const auto end = std::min(path.find('/', begin), path.size());
+    if (end > begin) segments.push_back(path.substr(begin, end - begin));
+    begin = end + 1;
+  }
+  return segments;
 }
 
 }  // namespace logquake::connect

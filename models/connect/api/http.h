@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "sim/base/fields.h"
 #include "sim/network/connection.h"
@@ -23,6 +25,9 @@ struct HttpResponse {
   std::string body;      // JSON or empty
   LOGQUAKE_FIELDS(status, location, body);
 };
+
+/// What stands between the slashes of a path, before its query.
+std::vector<std::string_view> segments_of(std::string_view path);
 
 /// Sends one request over a connection of its own and waits for the answer. Blocks. Errors: those of
 /// Node::connect and Connection::receive.

@@ -21,17 +21,6 @@ HttpResponse registry_error(int code, const std::string& message) {
           to_json_text(Json::Object{{"error_code", code}, {"message", message}})};
 }
 
-std::vector<std::string> parts_of_path(std::string_view path) {
-  path = path.substr(0, path.find('?'));
-  std::vector<std::string> parts;
-  for (std::size_t begin = 0; begin < path.size();) {
-    const auto end = std::min(path.find('/', begin), path.size());
-    if (end > begin) parts.emplace_back(path.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return parts;
-}
-
 Json numbers_up_to(std::size_t last) {
   Json::Array numbers;
   for (std::size_t number = 1; number <= last; ++number)
@@ -42,7 +31,8 @@ Json numbers_up_to(std::size_t last) {
 }  // namespace
 
 HttpResponse Subjects::answer(const HttpRequest& request) {
-  const auto path = parts_of_path(request.path);
+  const auto segments = segments_of(request.path);
+  const std::vector<std::string> path(segments.begin(), segments.end());
   const bool reads = request.method == "GET";
   if (path.empty()) return registry_answer(Json::Object{});
   if (path[0] == "config" && path.size() <= 2)

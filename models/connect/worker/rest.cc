@@ -29,16 +29,6 @@ std::string decoded(std::string_view text) {
   return out;
 }
 
-std::vector<std::string_view> segments_of(std::string_view path) {
-  std::vector<std::string_view> segments;
-  for (std::size_t begin = 0; begin < path.size();) {
-    const auto end = std::min(path.find('/', begin), path.size());
-    if (end > begin) segments.push_back(path.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return segments;
-}
-
 bool query_has(std::string_view query, std::string_view wanted) {
   for (std::size_t begin = 0; begin <= query.size();) {
     const auto end = std::min(query.find('&', begin), query.size());
@@ -156,7 +146,7 @@ Result<RestRequest> route(const HttpRequest& http) {
   const auto question = std::min(whole.find('?'), whole.size());
   const std::string_view query =
       question < whole.size() ? whole.substr(question + 1) : std::string_view();
-  const auto segments = segments_of(whole.substr(0, question));
+  const auto segments = segments_of(whole);
   bool is_known = false;
   for (const Route& each : routes) {
     RestRequest request;
