@@ -86,6 +86,10 @@ class TableIsMirrored : public Checker {
       return findings.unknown(format("the rows of {} are not told apart by {}, as those of {} are",
                                      mirror_.to, logquake::joined(key_columns_), mirror_.from));
     }
+    if (mirror_.only_updates && copies->empty()) {
+      return findings.unknown(format("{} has no row, and {} makes none with insert.mode=update",
+                                     mirror_.to, mirror_.sink));
+    }
     for (const auto& [key, versions] : source_.keys()) {
       const auto own =
           copies->extract(mirror_.is_by_key ? key : key_in(*versions.front().row, false));
