@@ -128,7 +128,7 @@ void LockTable::enter(const LockName& name, Lock lock) {
   if (!is_of_definition(name)) {
     const auto alike = std::ranges::find_if(holder.structures, [&](const Structure& each) {
       return each.table == name.table && each.index == name.index && each.mode == lock.mode &&
-             each.kind == lock.kind;
+             each.kind == lock.kind && !(holder.waits_at && each.number == holder.waits_with);
     });
     if (alike != holder.structures.end() && !lock.is_waiting &&
         std::ranges::none_of(queue, &Lock::is_waiting)) {
@@ -142,7 +142,9 @@ void LockTable::enter(const LockName& name, Lock lock) {
   }
   queue.insert(at, lock);
   holder.names.insert(name);
-  if (lock.is_waiting) holder.waits_at = name;
+  if (!lock.is_waiting) return;
+  holder.waits_at = name;
+  holder.waits_with = lock.structure;
 }
 
 void LockTable::give(const LockName& name, const Lock& lock) {
@@ -197,8 +199,13 @@ void LockTable::cancel(TransactionId who) {
 }
 
 void LockTable::release(TransactionId who, const LockName& name, std::optional<LockMode> mode) {
-  leave(who, name, [mode](const Lock& lock) {
-    return !lock.is_waiting && has_record(lock.kind) && lock.mode == mode.value_or(lock.mode);
+  // InnoDB gives back the first lock of the mode, of whatever kind: who once waited to insert
+  // before the row loses that lock, and keeps the row's.
+  bool is_given_back = false;
+  leave(who, name, [&](const Lock& lock) {
+    if (lock.is_waiting) return false;
+    if (!mode) return has_record(lock.kind);
+    return lock.mode == *mode && !std::exchange(is_given_back, true);
   });
   break_cycles();
 }
@@ -267,6 +274,7 @@ std::vector<TransactionId> LockTable::cycle_from(TransactionId start) const {
         std::vector<TransactionId> cycle{start};
         for (TransactionId step = who; step != start; step = reached_from.at(step))
           cycle.push_back(step);
+        if (!of_definitions) std::reverse(cycle.begin() + 1, cycle.end());
         return cycle;
       }
       if (reached_from.emplace(blocker, who).second) open.push_back(blocker);
@@ -293,7 +301,8 @@ std::int64_t LockTable::weight_of(TransactionId who) const {
 std::optional<TransactionId> LockTable::break_cycle(TransactionId start) {
   const std::vector<TransactionId> cycle = cycle_from(start);
   if (cycle.empty()) return std::nullopt;
-  // Least work done gives way; at equal work the one whose request closed the cycle (C-DB-31).
+  // Least work done gives way; at equal work the one whose request closed the cycle, or else the
+  // nearest that it waits for (C-DB-31).
   const TransactionId victim =
       std::ranges::min(cycle, {}, [this](TransactionId who) { return weight_of(who); });
   holders_[victim].is_victim = true;

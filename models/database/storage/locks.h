@@ -137,6 +137,7 @@ class LockTable {
     std::map<TableId, std::vector<LockMode>> intentions;
     std::set<LockName> names;  // in whose queues it stands
     std::optional<LockName> waits_at;
+    std::int64_t waits_with = 0;  // this structure takes no other lock while it waits
     bool keeps_gaps = true;
     bool is_victim = false;
   };
