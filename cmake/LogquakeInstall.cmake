@@ -17,7 +17,7 @@ install(TARGETS logquake RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 # `logquake explain` and reports quote the rule book.
 install(DIRECTORY docs/spec DESTINATION ${CMAKE_INSTALL_DATADIR}/logquake)
 install(FILES docs/clauses.md docs/glossary.md DESTINATION ${CMAKE_INSTALL_DATADIR}/logquake)
-install(DIRECTORY scenarios/library scenarios/lessons DESTINATION ${CMAKE_INSTALL_DATADIR}/logquake)
+install(DIRECTORY fixtures scenarios/library scenarios/lessons DESTINATION ${CMAKE_INSTALL_DATADIR}/logquake)
 install(EXPORT logquakeTargets NAMESPACE logquake:: DESTINATION ${package_dir} COMPONENT development)
 
 install(DIRECTORY sim reports models scenarios
@@ -49,7 +49,12 @@ include(CPack)
 
 # The examples are built as a user builds them: against an installed package.
 if(LOGQUAKE_BUILD_TESTS)
-  foreach(example replicated-counter replicated-register)
+  set(examples replicated-counter replicated-register)
+  find_program(LOGQUAKE_KCAT kcat)
+  if(LOGQUAKE_KCAT)
+    list(APPEND examples served-tests)
+  endif()
+  foreach(example ${examples})
     add_test(NAME package.BuildsAgainstTheInstalledPackage.${example}
       COMMAND ${CMAKE_COMMAND}
         -D BUILD_DIR=${PROJECT_BINARY_DIR}

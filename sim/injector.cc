@@ -110,6 +110,13 @@ void Injector::on_fact(const TraceEvent& event) {
   }
 }
 
+void Injector::strike_now(FaultStep step) {
+  plan_.steps.push_back(std::move(step));
+  numbers_ = numbers_of(plan_);
+  is_off_.push_back(false);
+  fire(plan_.steps.size() - 1, {});
+}
+
 void Injector::fire(std::size_t position, EventId cause, std::optional<NodeId> teller) {
   if (!is_armed_) return;
   const Fault& fault = plan_.steps[position].what;

@@ -49,6 +49,8 @@ class Injector {
   /// Arms the plan, once, before the run. Probabilities are settled here, from the seed and the
   /// step.
   void arm(FaultPlan plan);
+  /// Adds a step to the armed plan, and strikes it at once. Must be called outside all tasks.
+  void strike_now(FaultStep step);
   const FaultPlan& plan() const { return plan_; }
   const std::vector<StruckFault>& struck() const { return struck_; }
 

@@ -136,6 +136,8 @@ Stop Simulation::run_until(const std::function<bool()>& done, Duration limit) {
   return stop;
 }
 
+std::optional<Instant> Simulation::next_event() const { return state_->scheduler.next_event(); }
+
 Stop Simulation::run_for(Duration duration) { return run_until(nullptr, duration); }
 
 void Simulation::after(Duration delay, std::function<void()> action) {

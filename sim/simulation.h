@@ -63,6 +63,8 @@ class Simulation {
   std::vector<NodeId> nodes() const;
 
   Instant now() const;
+  /// When something is going to happen next, if anything is: for who paces a run by a real clock.
+  std::optional<Instant> next_event() const;
   const Options& options() const;
   /// The stream named `label`, drawn from the seed alone.
   Random random(std::string_view label) const;

@@ -109,15 +109,19 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/connect", "sim sim/base"},
     {"models", "models/* sim sim/base"},
     {"scenarios/engine/document", "reports sim sim/base"},
-    {"scenarios/engine/scenario", "scenarios/engine/document reports sim sim/base"},
+    {"scenarios/engine/outside", "scenarios/engine/document sim sim/base"},
+    {"scenarios/engine/scenario",
+     "scenarios/engine/outside scenarios/engine/document reports sim sim/base"},
     {"scenarios/engine/process", "reports sim sim/base"},
     {"scenarios/engine/run",
-     "scenarios/engine/scenario scenarios/engine/document scenarios/engine/process reports sim "
+     "scenarios/engine/scenario scenarios/engine/outside scenarios/engine/document "
+     "scenarios/engine/process reports sim "
      "sim/base"},
     {"scenarios/engine/inspect",
      "scenarios/engine/run scenarios/engine/scenario scenarios/engine/document reports sim "
      "sim/base"},
     {"scenarios/campaign", "scenarios/shrink scenarios/engine/* reports sim sim/base"},
+    {"scenarios/gateway", "scenarios/engine/* reports sim sim/base"},
     {"scenarios/lesson", "scenarios/shrink scenarios/engine/* reports sim sim/base"},
     {"scenarios/linearizability", "scenarios/engine/* reports sim sim/base"},
     {"scenarios/shrink", "scenarios/engine/* reports sim sim/base"},
@@ -126,12 +130,15 @@ constexpr auto layers = std::to_array<Layer>({
     {"scenarios", "scenarios/* models models/* reports sim sim/base"},
     {"property_tests", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"conformance/released", "scenarios/* models models/* reports sim sim/base sim/testing"},
+    {"conformance/clients", ""},
+    {"conformance/fuzz", "scenarios/* models/* sim sim/base"},
     {"conformance/kafka", "models/* sim sim/base"},
     {"conformance/database", "models/database models/database/* sim sim/base"},
     {"conformance/zookeeper", "models/quorum models/quorum/* sim sim/base"},
     {"benchmarks", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"examples",
-     "scenarios/engine/* scenarios/cli scenarios/linearizability scenarios/shrink "
+     "scenarios/engine/* scenarios/cli scenarios/gateway scenarios/linearizability "
+     "scenarios/shrink "
      "scenarios/testing reports sim sim/base sim/testing"},
     {"source_rules", "sim/base"},
 });
@@ -184,7 +191,10 @@ struct Door {
   bool in_tests;
 };
 
-constexpr std::array<Door, 20> doors{{
+constexpr std::array<Door, 23> doors{{
+    {"librdkafka/", "conformance/clients/", false},
+    {"boost/asio", "scenarios/gateway/", false},
+    {"boost/beast/", "scenarios/gateway/ scenarios/kafka/doors/http_door.cc", false},
     {"boost/context/", "sim/schedule/stack_jump.h conformance/database/sessions.", false},
     {"boost/container/", "scenarios/kafka/checkers/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},

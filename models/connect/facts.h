@@ -70,7 +70,8 @@ struct ConnectorConfigured {
   static constexpr sim::Level level = sim::Level::info;
   std::string connector{};
   std::string type{};
-  std::string class_name{};  // simple name
+  std::string class_name{};       // simple name
+  bool tolerates_errors = false;  // errors.tolerance=all; for checkers alone
   LOGQUAKE_FIELDS(connector, type, class_name);
   std::string sentence() const;
   std::string subject() const;

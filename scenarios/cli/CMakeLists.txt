@@ -20,6 +20,7 @@ add_library(logquake_cli
   replay_command.cc
   run_command.cc
   run_schemas.cc
+  serve_command.cc
   settings.cc
   shrink_command.cc
   status_line.cc
@@ -29,7 +30,7 @@ set_target_properties(logquake_cli PROPERTIES EXPORT_NAME cli)
 logquake_public_headers(logquake_cli)
 target_link_libraries(logquake_cli
   PUBLIC logquake::campaign logquake::engine
-  PRIVATE logquake::lesson logquake::shrink CLI11::CLI11 nlohmann_json::nlohmann_json logquake::warnings)
+  PRIVATE logquake::gateway logquake::lesson logquake::shrink CLI11::CLI11 nlohmann_json::nlohmann_json logquake::warnings)
 
 add_executable(logquake main.cc)
 target_compile_definitions(logquake PRIVATE LOGQUAKE_LIBRARY_FOLDER="${PROJECT_SOURCE_DIR}/scenarios/library")

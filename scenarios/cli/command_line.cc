@@ -35,6 +35,7 @@ Begin here:
   logquake shrink store/latest                 the smallest story of a run, or hunt, that failed
   logquake regressions                         what once went wrong, again
   logquake lesson                              predict what happens, see it, mend it
+  logquake serve                               a platform for kcat, mariadb and curl, whose links can be cut
 
 The pipeline of the tutorials (database, Kafka Connect, Kafka, Connect, database):
   logquake run users-table-to-replica --seed 1
@@ -153,7 +154,8 @@ std::vector<Command> all_commands() {
       {"replay",
        "Brings a run back from its directory or its name, and compares the fingerprint",
        "RUN",
-       "a run directory, a run's name (lq1:...), or a hunt's directory: its first failure",
+       "a run directory, a run's name (lq1:...), a hunt's directory: its first failure; or a "
+       "served session's directory or journal",
        true,
        {"out", "format", "check-determinism", "keep", "log", "patience", "memory", "in-process",
         "trace", "around", "break-at", "full", "page"},
@@ -225,6 +227,41 @@ std::vector<Command> all_commands() {
        "  logquake lesson verify */progress.toml       for a teacher: who has solved what\n"
        "  logquake lesson new ./mine.toml --from gossip\n  logquake lesson test ./mine.toml",
        lesson_command,
+       true},
+      {"serve",
+       "Opens a simulated platform to real clients: kcat, Kafka's tools, mariadb, curl, your own",
+       "SCENARIO",
+       "a library scenario, or a path to a file; default: platform",
+       false,
+       {"bind", "ports", "speed", "ready-file", "until-eof", "serve:memory", "seed", "set",
+        "defect", "forbid", "out", "format"},
+       "\nExamples:\n  logquake serve                               then: kcat -b localhost:9092 "
+       "-L\n"
+       "  logquake serve --set cluster.brokers=5 --speed 10x\n"
+       "  logquake serve ./mine.toml --ports free --ready-file ready.json\n"
+       "  logquake replay store/latest                 the session again, without its clients",
+       serve_command},
+      {"ctl",
+       "Strikes a platform that is being served, or waits for it",
+       "WORDS",
+       "what to do",
+       true,
+       {"at"},
+       R"(
+Words:
+  status                         machines, leaders, ISR, groups, connectors
+  cut A B [for=10s]              nothing passes between two machines; `outside` is where your clients are
+  kill X, power-off X, start X   X is a machine or a role: broker-2, controller, leader-of:orders-0, "any broker"
+  pause X, resume X, isolate X, slow-disk X [200ms]
+  stop-broker X                  in order, as systemctl does
+  heal                           ends every fault and starts what is down
+  wait "isr of orders-0 = 3"     any cell of `status`, with = != < <= > >=; [within 2m] of simulated time
+  sleep 30s                      of simulated time
+  end                            heals, judges, and tells the verdict
+Each fault of `logquake list faults` is a word too, with its fields in their order or as NAME=VALUE.
+
+Exit codes: 0 done, 1 it did not come or found nobody, 4 bad words; of `end` the verdict's.)",
+       ctl_command,
        true},
       {"schema",
        "Prints the JSON schemas of result.json, trace.jsonl, messages.jsonl, hunt.json, "

@@ -28,6 +28,8 @@ int regressions_command(const Settings& settings, const Catalog& catalog);
 int shrink_command(const Settings& settings, const Catalog& catalog);
 int report_command(const Settings& settings, const Catalog& catalog);
 int lesson_command(const Settings& settings, const Catalog& catalog);
+int serve_command(const Settings& settings, const Catalog& catalog);
+int ctl_command(const Settings& settings, const Catalog& catalog);
 int schema_command(const Settings& settings, const Catalog& catalog);
 
 /// Shrinks the run that `subject` names into the directory `path`; `told` becomes what is to be

@@ -13,7 +13,9 @@
 #include "scenarios/engine/inspect/report_reader.h"
 #include "scenarios/engine/inspect/run_directory.h"
 #include "scenarios/engine/process/worker_pool.h"
+#include "scenarios/engine/run/replay_command.h"
 #include "scenarios/engine/run/runner.h"
+#include "scenarios/engine/run/seed_choices.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -65,7 +67,7 @@ std::optional<Scenario> stored_scenario(const std::string& folder, const StoredR
   Problems problems(folder + "/scenario.toml");
   std::optional<Scenario> scenario;
   if (auto document = parse_document(stored.scenario_toml, problems)) {
-    for (const auto& kit : catalog.kits()) read_text_files(*document, kit->file_keys(), problems);
+    for (const auto& kit : catalog.kits()) read_text_files(*document, file_keys_of(*kit), problems);
     scenario = read_scenario(std::move(*document), name.scenario, catalog, {}, problems);
   }
   if (!scenario) {
@@ -78,21 +80,56 @@ std::optional<Scenario> stored_scenario(const std::string& folder, const StoredR
   return scenario;
 }
 
+/// The folder of a served session, which the text names by itself or by its journal; or empty.
+std::string session_in(const std::string& text) {
+  namespace fs = std::filesystem;
+  std::error_code ignored;
+  const fs::path path(text);
+  if (path.filename() == journal_file && fs::exists(path, ignored))
+    return path.has_parent_path() ? path.parent_path().string() : ".";
+  return fs::exists(path / journal_file, ignored) && !fs::exists(path / "result.json", ignored)
+             ? text
+             : "";
+}
+
+std::optional<NamedRun> served_run(const std::string& session, const Catalog& catalog) {
+  // Its true name: store/latest is about to mean the replay.
+  std::error_code ignored;
+  const auto folder = std::filesystem::proximate(session, ignored).string();
+  Problems problems("logquake");
+  auto scenario =
+      load_scenario(folder + "/scenario.toml", catalog, {.is_recorded = true}, problems);
+  if (!scenario || !scenario->journal) {
+    std::fputs(scenario ? "logquake: the scenario beside the journal does not name it\n"
+                        : problems.to_text().c_str(),
+               stderr);
+    return std::nullopt;
+  }
+  const auto seed = scenario->journal->seed;
+  if (!scenario->journal->fingerprint)
+    warn("the journal ends before its session did: it is played as far as it goes");
+  auto name = name_for(*scenario, seed, strategy_for(*scenario, seed));
+  NamedRun run{std::move(name), std::move(*scenario), std::nullopt};
+  run.served_fingerprint = run.scenario.journal->fingerprint;
+  return run;
+}
+
 }  // namespace
 
 std::optional<std::uint64_t> NamedRun::expected_fingerprint() const {
-  if (!stored) return std::nullopt;
+  if (!stored) return served_fingerprint;
   // Its process died: there is none.
   if (stored->verdict == report::Verdict::crashed && stored->events == 0) return std::nullopt;
   return stored->fingerprint;
 }
 
 bool names_a_run(const std::string& text) {
-  return looks_like_run_name(text) || is_directory(text);
+  return looks_like_run_name(text) || is_directory(text) || !session_in(text).empty();
 }
 
 std::optional<NamedRun> find_named_run(std::string_view command, const std::string& text,
                                        const Catalog& catalog) {
+  if (const auto session = session_in(text); !session.empty()) return served_run(session, catalog);
   std::string token = text;
   std::optional<StoredRun> stored;
   if (is_directory(text) && is_hunt(text)) {

@@ -16,6 +16,7 @@ struct NamedRun {
   RunName name;
   Scenario scenario;
   std::optional<report::RunReport> stored;  // of a run directory, with the facts that were kept
+  std::optional<std::uint64_t> served_fingerprint{};  // of the session whose journal this is
 
   /// The fingerprint that a replay must have, where one was recorded: the process may have died.
   std::optional<std::uint64_t> expected_fingerprint() const;

@@ -63,6 +63,13 @@ struct Settings {
   bool reset = false;
   bool solution = false;
   bool all = false;
+  // Of served platforms.
+  std::string bind = "127.0.0.1";
+  std::vector<std::string> ports;
+  std::string speed = "1x";
+  std::string ready_file;
+  bool until_eof = false;
+  std::string at;
 };
 
 /// Seeds A to B, both included; without an end a hunt counts up.

@@ -21,6 +21,8 @@ add_library(logquake_engine
   inspect/run_directory.cc
   inspect/setting_difference.cc
   inspect/trace_file.cc
+  outside/journal.cc
+  outside/visitors.cc
   process/crash_message.cc
   process/first_in_order.cc
   process/message_writer.cc
@@ -38,6 +40,7 @@ add_library(logquake_engine
   run/run_name.cc
   run/runner.cc
   run/seed_choices.cc
+  run/stage.cc
   scenario/catalog.cc
   scenario/checker.cc
   scenario/common_checkers.cc
@@ -47,6 +50,7 @@ add_library(logquake_engine
   scenario/fault_chain.cc
   scenario/fault_mix.cc
   scenario/fault_reader.cc
+  scenario/fault_words.cc
   scenario/fault_writer.cc
   scenario/follows.cc
   scenario/goes_on.cc
@@ -78,6 +82,7 @@ logquake_test(engine
     inspect/rule_book_test.cc
     inspect/run_difference_test.cc
     inspect/setting_difference_test.cc
+    outside/journal_test.cc
     process/first_in_order_test.cc
     process/processor_time_test.cc
     process/worker_pool_test.cc

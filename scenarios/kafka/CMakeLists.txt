@@ -70,6 +70,8 @@ add_library(logquake_kafka_scenarios
   dead_ends.cc
   database_trial.cc
   database_users.cc
+  doors/doors.cc
+  doors/platform_sight.cc
   fact_kinds.cc
   held_groups.cc
   held_start.cc
@@ -115,7 +117,7 @@ set_target_properties(logquake_kafka_scenarios PROPERTIES EXPORT_NAME kafka_scen
 logquake_public_headers(logquake_kafka_scenarios)
 target_link_libraries(logquake_kafka_scenarios
   PUBLIC logquake::engine logquake::cluster
-  PRIVATE logquake::zookeeper_scenarios logquake::warnings)
+  PRIVATE logquake::interpreters logquake::zookeeper_scenarios logquake::warnings)
 
 logquake_test(kafka_scenarios
   SOURCES

@@ -11,6 +11,7 @@
 #include "models/database/facts.h"
 #include "models/database/replication_facts.h"
 #include "scenarios/engine/scenario/thread_reader.h"
+#include "scenarios/kafka/doors/facts.h"
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/workloads/command_workload.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
@@ -21,8 +22,8 @@
 namespace logquake::scenario {
 
 std::vector<sim::FactShape> kafka_facts() {
-  using WorkloadFacts =
-      sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered, CommandRan>;
+  using WorkloadFacts = sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered,
+                                      CommandRan, BatchAcknowledgedOutside>;
   auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
                               kafka::LeaderFacts, kafka::ReplicationFacts, kafka::StorageFacts,
                               kafka::TopicFacts, kafka::client::ClientFacts, connect::ConnectFacts,

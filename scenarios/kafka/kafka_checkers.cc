@@ -192,6 +192,7 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
      "moment, by the logs of all who matter",
      Watches::brokers,
      [](const KafkaPlan& plan) {
+       if (plan.is_served) return promises_hold_when_made(DurabilityProfile{}, {});
        return promises_hold_when_made(plan.durability, plan.own_min_insync);
      }},
     {"roles-never-go-back", "K-INV-9, 13: no role of an earlier epoch, no log that begins lower",
@@ -366,6 +367,8 @@ std::vector<Choice> kafka_checkers() {
 std::vector<CheckerFactory> standing_checkers(const KafkaPlan& plan) {
   std::vector<CheckerFactory> factories;
   for (const auto& row : checker_table) {
+    // A broker stores whatever offset it is sent, and real clients may mean it.
+    if (plan.is_served && row.name == "committed-offsets-exist") continue;
     if (is_there(row.watches, plan)) factories.push_back(row.make(plan));
   }
   return factories;

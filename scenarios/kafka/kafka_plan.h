@@ -60,6 +60,9 @@ struct KafkaPlan {
   /// How long replicas may take to notice a lost connection, to connect again and to apply.
   Duration replica_delay{};
 
+  /// Real clients come in, and may make topics and change settings as they like.
+  bool is_served = false;
+
   /// Whether curl keeps that connector from doing what the scenario has set it up for.
   bool is_taken_over(const std::string& connector) const {
     return halted.contains(connector) || operations.steered.contains(connector);

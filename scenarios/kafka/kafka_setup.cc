@@ -9,9 +9,11 @@
 #include "models/connect/worker/worker_config.h"
 #include "models/database/execution/script.h"
 #include "models/database/sql/parser.h"
+#include "scenarios/engine/document/text_files.h"
 #include "scenarios/kafka/admin_deeds.h"
 #include "scenarios/kafka/broker_reader.h"
 #include "scenarios/kafka/command_reader.h"
+#include "scenarios/kafka/doors/doors.h"
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/kafka_rehearsal.h"
 #include "scenarios/kafka/kafka_world.h"
@@ -62,6 +64,7 @@ std::vector<Shrinkable> KafkaSetup::shrinkable() {
 
 KafkaSetup::KafkaSetup(TableReader& root) {
   read_cluster(root, plan_);
+  plan_.is_served = root.has(journal_key);
   read_brokers(root, plan_);
   read_databases(root, plan_, users_, *trial_);
   read_replicas(root, plan_);
@@ -106,6 +109,7 @@ std::vector<RowRoute> KafkaSetup::expected_routes() const {
 }
 
 void KafkaSetup::finish(Problems& problems) {
+  plan_.cluster.follows_settings |= plan_.is_served;
   plan_sinks(plan_, *trial_);
   for (auto& route : expected_routes()) plan_.routes.push_back(std::move(route));
   for (auto& each : uncompared_tables(plan_)) plan_.uncompared.push_back(std::move(each.topic));
@@ -148,6 +152,8 @@ FaultTargets KafkaSetup::targets() const {
   add_swarm_targets(plan_, targets);
   return targets;
 }
+
+std::vector<Door> KafkaSetup::doors() const { return doors_of(Cluster(plan_.cluster)); }
 
 std::unique_ptr<World> KafkaSetup::build(sim::Simulation& simulation) const {
   trial_ = std::make_unique<DatabaseTrial>();

@@ -30,6 +30,7 @@ class KafkaSetup : public Setup {
   }
   std::vector<CheckerFactory> checkers() const override;
   FaultTargets targets() const override;
+  std::vector<Door> doors() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;
 
   static std::vector<Choice> keys() { return kafka_keys(); }

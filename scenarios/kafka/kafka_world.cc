@@ -61,6 +61,7 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
       inherited_shares_(listening(simulation, std::make_shared<InheritedShares>())),
       ailing_brokers_(listening(simulation, std::make_shared<AilingBrokers>())) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
+  if (plan.is_served) listening(simulation, sight_);
   if (plan.cluster.connect_workers > 0) listening(simulation, shares_);
   if (plan.cluster.connect_workers > 1) {
     const auto named =
@@ -161,6 +162,10 @@ void KafkaWorld::add_roles() {
 bool KafkaWorld::is_ready() const { return is_complete() || never_ready(); }
 
 bool KafkaWorld::is_complete() const {
+  // Real clients do not wait for what is still starting.
+  if (plan_.is_served && (std::ssize(view_->serving()) < plan_.cluster.brokers ||
+                          sight_->workers_started() < plan_.cluster.connect_workers))
+    return false;
   return operator_->is_ready && view_->started_databases().size() == plan_.cluster.databases.size();
 }
 

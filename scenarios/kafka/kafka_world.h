@@ -22,6 +22,7 @@
 #include "scenarios/kafka/checkers/worker_shares.h"
 #include "scenarios/kafka/cluster_view.h"
 #include "scenarios/kafka/dead_ends.h"
+#include "scenarios/kafka/doors/platform_sight.h"
 #include "scenarios/kafka/kafka_plan.h"
 #include "scenarios/kafka/kafka_workloads.h"
 #include "scenarios/kafka/misled_workers.h"
@@ -50,6 +51,7 @@ class KafkaWorld : public World {
   std::vector<Pending> pending() const override;
   bool is_settled() const override;
   std::map<std::string, std::int64_t> counts() const override;
+  Sight sight() const override { return sight_->tables(*view_); }
 
  private:
   using Clients = std::vector<std::shared_ptr<Progress>>;
@@ -88,6 +90,7 @@ class KafkaWorld : public World {
   std::shared_ptr<WorkerShares> shares_ = std::make_shared<WorkerShares>();
   std::vector<std::shared_ptr<const CapturedChanges>> captures_;
   std::shared_ptr<const ReplicaLag> replicas_;  // null without any
+  std::shared_ptr<PlatformSight> sight_ = std::make_shared<PlatformSight>();
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();

@@ -86,7 +86,10 @@ class Operator {
       const auto created = admin.create_topic(topic);
       if (created || created.is(kafka::ErrorCode::topic_already_exists)) return true;
       progress_.trouble = to_string(created.error());
-      if (kafka::is_retriable(created.error().code)) return false;
+      // The latter: the controller has lost its session just then, and a person tries again.
+      if (kafka::is_retriable(created.error().code) ||
+          created.is(kafka::ErrorCode::stale_broker_epoch))
+        return false;
       progress_.refused = format("create topic {}: {}", topic.name, progress_.trouble);
       return true;
     });

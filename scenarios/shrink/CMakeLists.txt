@@ -2,6 +2,7 @@
 add_library(logquake_shrink
   document_path.cc
   fewer_steps.cc
+  journal_reductions.cc
   plan_reductions.cc
   reduction.cc
   setting_reductions.cc

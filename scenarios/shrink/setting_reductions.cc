@@ -7,6 +7,7 @@
 
 #include "scenarios/engine/scenario/kit.h"
 #include "scenarios/shrink/document_path.h"
+#include "scenarios/shrink/journal_reductions.h"
 #include "scenarios/shrink/smaller_values.h"
 #include "sim/base/format.h"
 #include "sim/probes.h"
@@ -179,7 +180,7 @@ std::vector<Reduction> schedule_reductions(const Scenario& scenario) {
 }
 
 std::vector<Reduction> load_reductions(const Scenario& scenario) {
-  std::vector<Reduction> found;
+  auto found = journal_reductions(scenario);
   drop_elements(scenario, "workload", Aspect::load, "workload", "type", found);
   shrink_values(scenario, Aspect::load, found);
   return found;
@@ -194,6 +195,7 @@ std::vector<Reduction> node_reductions(const Scenario& scenario) {
 
 std::vector<Reduction> length_reductions(const Scenario& scenario) {
   std::vector<Reduction> found;
+  if (scenario.journal) return found;  // it lasts as long as that
   for (const auto length : shorter_durations(scenario.length, shortest_load)) {
     found.push_back(value_reduction(Aspect::length,
                                     format("ends the load after {}", to_text(length)), "length",

@@ -138,7 +138,7 @@ class Search {
       both.sentence = format("drops {} fault step{} that did not strike", idle.size(),
                              idle.size() == 1 ? "" : "s");
     }
-    if (shorter < best_.length) {
+    if (shorter < best_.length && !best_.journal) {
       both.changes.push_back({"length", Value::of_text(logquake::to_text(shorter))});
       both.sentence +=
           format("{}ends the load after {}", idle.empty() ? "" : ", ", logquake::to_text(shorter));
@@ -224,6 +224,15 @@ class Search {
 }  // namespace
 
 ScenarioSize size_of(const Scenario& scenario) {
+  if (scenario.journal && !scenario.journal->entries.empty()) {
+    const auto& entries = scenario.journal->entries;
+    const auto count = [&entries](JournalEntry::Kind kind) {
+      return std::ranges::count(entries, kind, &JournalEntry::kind);
+    };
+    return {.steps = std::ssize(scenario.plan.steps) + count(JournalEntry::Kind::fault),
+            .operations = operations_of(scenario) + count(JournalEntry::Kind::sends),
+            .length = std::chrono::ceil<std::chrono::seconds>(entries.back().at)};
+  }
   return {.steps = static_cast<std::int64_t>(scenario.plan.steps.size()),
           .operations = operations_of(scenario),
           .length = scenario.length};

@@ -162,7 +162,7 @@ std::string annotated_toml(const Scenario& scenario, const Failure& failure,
   // The steps are written one by one, each under its sentence; everything else as it stands.
   auto rest = scenario.document;
   rest.remove("fault");
-  (void)take_long_texts(rest, scenario.kit->file_keys());
+  (void)take_long_texts(rest, file_keys_of(*scenario.kit));
   text += to_toml(rest);
   const auto* steps = scenario.document.find("fault");
   if (steps == nullptr) return text;

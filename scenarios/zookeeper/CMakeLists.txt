@@ -35,6 +35,7 @@ add_library(logquake_zookeeper_scenarios
   workloads/visits_workload.cc
   workloads/znodes_workload.cc
   zookeeper_checkers.cc
+  zookeeper_door.cc
   zookeeper_kit.cc
   zookeeper_setup.cc
   zookeeper_workloads.cc

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "scenarios/zookeeper/ensemble_reader.h"
+#include "scenarios/zookeeper/zookeeper_door.h"
 #include "scenarios/zookeeper/zookeeper_world.h"
 #include "sim/base/format.h"
 
@@ -113,6 +114,13 @@ std::vector<Shrinkable> ZookeeperSetup::shrinkable() {
           {.path = "workload.*.keys", .least = 1, .otherwise = 5},
           {.path = "zookeeper.servers", .least = 1, .otherwise = 1},
           {.path = "zookeeper.observers", .least = 0, .otherwise = 0}};
+}
+
+std::vector<Door> ZookeeperSetup::doors() const {
+  std::vector<Door> doors;
+  for (const auto& member : plan_.ensemble.members)
+    doors.push_back(zookeeper_door({member.node, plan_.settings.client_port}));
+  return doors;
 }
 
 std::unique_ptr<World> ZookeeperSetup::build(sim::Simulation& simulation) const {

@@ -423,6 +423,14 @@ void Network::heal(NodeId from, NodeId to) {
   change(links_.between(from, to), [](LinkFaults& faults) { faults.unblock(); });
 }
 
+std::vector<std::pair<NodeId, NodeId>> Network::blocked() {
+  std::vector<std::pair<NodeId, NodeId>> directions;
+  for (const detail::Link& link : links_.all()) {
+    if (link.is_blocked()) directions.emplace_back(link.from, link.to);
+  }
+  return directions;
+}
+
 void Network::heal_all() {
   ++healings_;
   for (auto& each : links_.all()) change(each, [](LinkFaults& faults) { faults = LinkFaults(); });

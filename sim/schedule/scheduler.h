@@ -49,6 +49,9 @@ class Scheduler {
 
   std::int64_t now() const { return now_; }
   Instant instant() const { return Instant(Duration(now_)); }
+  std::optional<Instant> next_event() const {
+    return wheel_.empty() ? std::nullopt : std::optional(Instant(Duration(wheel_.earliest())));
+  }
   /// The task that runs now, or null on the main stack.
   Task* current() const { return current_; }
   /// Whether the process of that task has been killed: it is unwinding, and the world must not

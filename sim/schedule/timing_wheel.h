@@ -2,6 +2,7 @@
 // (time, order of insertion) order.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <cstdint>
@@ -89,6 +90,13 @@ class TimingWheel {
   /// An event that will be popped soon, or null: what is worth having in the cache.
   const Event* hint() const { return occupied_words_ != 0 ? slots_[first_place()].first : nullptr; }
 
+  /// When the next event is due; there must be one. Walks a slot: not for every event.
+  std::int64_t earliest() const {
+    std::int64_t at = hint()->at;
+    for (const Event* event = hint(); event != nullptr; event = event->next)
+      at = std::min(at, event->at);
+    return at;
+  }
   bool empty() const { return size_ == 0; }
   std::int64_t size() const { return size_; }
 

@@ -117,14 +117,15 @@ JoinGroupResponse GroupCoordinator::join(const JoinGroupRequest& request,
         .client_host = client.host,
         .new_member_id = request.member_id.empty()
                              ? new_member_id(request.group_instance_id.value_or(client.client_id))
-                             : ""};
+                             : "",
+        .requires_member_id = client.joins_twice};
     perform(entry, entry.group.join(complete, context, node_.now()));
   });
 }
 
-SyncGroupResponse GroupCoordinator::sync(const SyncGroupRequest& request) {
+SyncGroupResponse GroupCoordinator::sync(const SyncGroupRequest& request, bool names_its_protocol) {
   const auto refuse = [](ErrorCode error) { return SyncGroupResponse{.error_code = error}; };
-  if (!request.protocol_type || !request.protocol_name)
+  if (names_its_protocol && (!request.protocol_type || !request.protocol_name))
     return refuse(ErrorCode::inconsistent_group_protocol);
   auto error = groups_.check(request.group_id, false);
   if (error == ErrorCode::coordinator_load_in_progress) error = ErrorCode::rebalance_in_progress;

@@ -33,7 +33,8 @@ inline constexpr std::string_view offsets_topic_name = offsets_topic;
 /// Who sent a request.
 struct GroupClient {
   std::string client_id;
-  std::string host;  // the connection's other end
+  std::string host;         // the connection's other end
+  bool joins_twice = true;  // first for its id: JoinGroup from version 4 on (K-GRP-4)
 };
 
 /// What the coordinator needs of its broker.
@@ -78,7 +79,8 @@ class GroupCoordinator {
   }
 
   JoinGroupResponse join(const JoinGroupRequest& request, const GroupClient& client);
-  SyncGroupResponse sync(const SyncGroupRequest& request);
+  /// Before version 5 a request does not name its protocol.
+  SyncGroupResponse sync(const SyncGroupRequest& request, bool names_its_protocol = true);
   HeartbeatResponse heartbeat(const HeartbeatRequest& request);
   LeaveGroupResponse leave(const LeaveGroupRequest& request);
   OffsetCommitResponse commit(const OffsetCommitRequest& request) {

@@ -27,6 +27,16 @@ bool AdminHandler::is_announced(const CreatableTopicResult& topic) const {
                              [](const auto& entry) { return entry.second.leader >= BrokerId(0); });
 }
 
+std::vector<CreatedTopicConfig> AdminHandler::settings_of(const CreatableTopic& topic) const {
+  Properties own;
+  for (const auto& setting : topic.configs) own[setting.name] = setting.value.value_or("");
+  const CurrentConfig config(config_);
+  std::vector<CreatedTopicConfig> settings;
+  for (auto& entry : ConfigHandler(config, metadata_, control_plane_).topic_entries(own))
+    settings.push_back({std::move(entry.name), std::move(entry.value), false, entry.config_source});
+  return settings;
+}
+
 CreateTopicsResponse AdminHandler::handle(const CreateTopicsRequest& request) {
   CreateTopicsResponse response;
   std::map<std::string, int> mentions;
@@ -34,6 +44,7 @@ CreateTopicsResponse AdminHandler::handle(const CreateTopicsRequest& request) {
   for (const auto& topic : request.topics) {
     CreatableTopicResult result;
     result.name = topic.name;
+    result.configs.emplace();
     if (!controller_.is_active()) {
       result.error_code = ErrorCode::not_controller;
     } else if (mentions[topic.name] > 1) {
@@ -47,6 +58,7 @@ CreateTopicsResponse AdminHandler::handle(const CreateTopicsRequest& request) {
       result.topic_id = created->id;
       result.num_partitions = created->partitions;
       result.replication_factor = created->replication_factor;
+      result.configs = settings_of(topic);
     }
     response.topics.push_back(std::move(result));
   }

@@ -25,6 +25,7 @@ class AdminHandler {
   DescribeConfigsResponse handle(const DescribeConfigsRequest& request);
 
  private:
+  std::vector<CreatedTopicConfig> settings_of(const CreatableTopic& topic) const;
   bool is_announced(const CreatableTopicResult& topic) const;
 
   const BrokerConfig& config_;

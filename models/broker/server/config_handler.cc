@@ -127,15 +127,18 @@ void ConfigHandler::describe_topic(const DescribeConfigsResource& resource,
     return;
   }
   const auto overrides = control_plane_.settings_of(resource.resource_name);
-  const auto effective = overrides ? config_.broker().topic_defaults.with(*overrides)
-                                   : Result<TopicConfig>(logquake::ErrorCode::unknown_outcome);
-  if (!effective) {
-    result.error_code = ErrorCode::unknown_server_error;
-    return;
-  }
+  if (overrides) result.configs = topic_entries(*overrides);
+  if (result.configs.empty()) result.error_code = ErrorCode::unknown_server_error;
+  std::erase_if(result.configs,
+                [&resource](const auto& entry) { return !is_wanted(resource, entry.name); });
+}
+
+std::vector<DescribedConfig> ConfigHandler::topic_entries(const Properties& overrides) const {
+  std::vector<DescribedConfig> entries;
+  const auto effective = config_.broker().topic_defaults.with(overrides);
+  if (!effective) return entries;
   const auto defaults = TopicConfig().to_properties();
   for (const auto& [name, value] : effective->to_properties()) {
-    if (!is_wanted(resource, name)) continue;
     const auto is_set_in = [inherited = inherited_from(name)](const Properties& settings) {
       return std::ranges::any_of(inherited, [&settings](std::string_view broker_setting) {
         return settings.contains(std::string(broker_setting));
@@ -147,12 +150,41 @@ void ConfigHandler::describe_topic(const DescribeConfigsResource& resource,
     entry.config_type = type_of(topic_settings(), name);
     const auto usual = defaults.find(name);
     const bool is_usual = usual != defaults.end() && usual->second == value;
-    entry.config_source = overrides->contains(name)     ? from_topic
+    entry.config_source = overrides.contains(name)      ? from_topic
                           : is_set_in(config_.own())    ? from_this_broker
                           : is_set_in(config_.of_all()) ? from_all_brokers
                           : is_usual                    ? from_default
                                                         : from_broker_file;
-    result.configs.push_back(std::move(entry));
+    entries.push_back(std::move(entry));
+  }
+  return entries;
+}
+
+// The strongest first: each place that says something, and the default where there is one.
+void ConfigHandler::add_synonyms(DescribeConfigsResult& result) const {
+  const bool is_of_topic = result.resource_type == ConfigResourceType::topic;
+  const auto in_force = config_.broker().to_properties();
+  for (auto& entry : result.configs) {
+    if (entry.config_source == from_topic)
+      entry.synonyms.push_back({entry.name, entry.value, from_topic});
+    const auto names =
+        is_of_topic ? inherited_from(entry.name) : std::vector<std::string_view>{entry.name};
+    if (names.empty()) continue;
+    const std::string name(names.front());
+    const auto add = [&](const Properties& settings, ConfigSource source) {
+      const auto found = settings.find(name);
+      if (found != settings.end()) entry.synonyms.push_back({name, found->second, source});
+      return found != settings.end();
+    };
+    const bool is_of_all = result.resource_name.empty();
+    const bool is_own = !is_of_all && add(config_.own(), from_this_broker);
+    const bool is_dynamic = add(config_.of_all(), from_all_brokers) || is_own;
+    const auto* row = find_setting(broker_settings(), name);
+    if (is_of_all || row == nullptr || row->otherwise.empty() || row->otherwise == "null") continue;
+    const auto found = in_force.find(name);
+    if (!is_dynamic && found != in_force.end() && found->second != row->otherwise)
+      add(in_force, from_broker_file);
+    entry.synonyms.push_back({name, std::string(row->otherwise), from_default});
   }
 }
 
@@ -198,6 +230,7 @@ DescribeConfigsResponse ConfigHandler::handle(const DescribeConfigsRequest& requ
     } else {
       result.error_code = ErrorCode::invalid_request;
     }
+    if (request.include_synonyms) add_synonyms(result);
     response.results.push_back(std::move(result));
   }
   return response;

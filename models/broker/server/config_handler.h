@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "models/broker/controller/control_plane.h"
 #include "models/broker/controller/metadata_image.h"
@@ -24,7 +25,11 @@ class ConfigHandler {
   AlterConfigsResponse handle(const AlterConfigsRequest& request);
   IncrementalAlterConfigsResponse handle(const IncrementalAlterConfigsRequest& request);
 
+  /// Every setting of a topic that has these of its own; none where they are unfit.
+  std::vector<DescribedConfig> topic_entries(const Properties& overrides) const;
+
  private:
+  void add_synonyms(DescribeConfigsResult& result) const;
   void describe_topic(const DescribeConfigsResource& resource, DescribeConfigsResult& result);
   void describe_broker(const DescribeConfigsResource& resource,
                        DescribeConfigsResult& result) const;

@@ -8,13 +8,16 @@ void serve_groups(RequestDispatcher& dispatcher, CoordinatorFinder& finder,
       [&finder](const FindCoordinatorRequest& request, const RequestContext&) {
         return finder.handle(request);
       });
-  dispatcher.serve<JoinGroupRequest>([&coordinator](const JoinGroupRequest& request,
-                                                    const RequestContext& context) {
-    return coordinator.join(request, {.client_id = context.client_id, .host = context.client_host});
-  });
+  dispatcher.serve<JoinGroupRequest>(
+      [&coordinator](const JoinGroupRequest& request, const RequestContext& context) {
+        return coordinator.join(
+            request, {.client_id = context.client_id,
+                      .host = context.client_host,
+                      .joins_twice = context.api_version < 0 || context.api_version >= 4});
+      });
   dispatcher.serve<SyncGroupRequest>(
-      [&coordinator](const SyncGroupRequest& request, const RequestContext&) {
-        return coordinator.sync(request);
+      [&coordinator](const SyncGroupRequest& request, const RequestContext& context) {
+        return coordinator.sync(request, context.api_version < 0 || context.api_version >= 5);
       });
   dispatcher.serve<HeartbeatRequest>(
       [&coordinator](const HeartbeatRequest& request, const RequestContext&) {

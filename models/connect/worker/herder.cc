@@ -9,6 +9,8 @@
 #include "models/connect/worker/assignment.h"
 #include "models/connect/worker/forwarding.h"
 #include "models/connect/worker/start_up.h"
+#include "sim/base/ascii.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::connect {
 namespace {
@@ -153,6 +155,8 @@ void Herder::on_config_change(const ConfigChange& change) {
       fact.connector = change.connector;
       fact.type = plugin.ok() ? name_of(plugin->type) : "unknown";
       fact.class_name = simple_name(setting_in(config, "connector.class"));
+      fact.tolerates_errors =
+          lower_case(trimmed_value(setting_in(config, "errors.tolerance"))) == "all";
       environment_.node.record(fact);
       break;
     }

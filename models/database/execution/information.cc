@@ -77,7 +77,15 @@ ResultSet show_columns(const TableSchema& schema, const Show& show) {
                            Value::text(column.is_nullable ? "YES" : "NO"),
                            Value::text(key_mark(schema, i)), shown_default(column),
                            Value(extra_text(column))});
+    if (show.what != What::full_columns) continue;
+    Row& row = result.rows.back();
+    const auto& collation = column.collation.empty() ? schema.collation : column.collation;
+    row.insert(row.begin() + 2, is_text(column.type.kind) ? Value(collation) : Value());
+    row.insert(row.end(), {Value::text("select,insert,update,references"), Value(column.comment)});
   }
+  if (show.what != What::full_columns) return result;
+  result.columns.insert(result.columns.begin() + 2, text_column("Collation"))->is_nullable = true;
+  result.columns.insert(result.columns.end(), {text_column("Privileges"), text_column("Comment")});
   return result;
 }
 
@@ -148,6 +156,26 @@ ResultSet show_warnings(const std::vector<SqlWarning>& warnings) {
   return result;
 }
 
+SqlResult<ResultSet> show_table_status(const StatementContext& session, const Show& show) {
+  const std::string& database =
+      show.table.database.empty() ? session.view.database : show.table.database;
+  if (const auto names = table_names(session, database); !names) return names.error();
+  ResultSet result = table_status(session.engine, database);
+  std::erase_if(result.rows,
+                [&show](const Row& row) { return !is_wanted(show, to_string(row.front())); });
+  return result;
+}
+
+/// Who may log in may do everything, from everywhere.
+ResultSet show_grants(const SessionView& session) {
+  const auto user = session.user.substr(0, session.user.rfind('@'));
+  ResultSet result;
+  result.columns = {text_column(format("Grants for {}@%", user))};
+  result.rows.push_back({Value(
+      format("GRANT ALL PRIVILEGES ON *.* TO {}@`%` WITH GRANT OPTION", quoted_name(user)))});
+  return result;
+}
+
 SqlResult<ResultSet> unfiltered(StatementContext& session, const Show& show) {
   switch (show.what) {
     case What::tables:
@@ -157,7 +185,12 @@ SqlResult<ResultSet> unfiltered(StatementContext& session, const Show& show) {
       return session.run_on(show.table, [](const Table& table) -> SqlResult<ResultSet> {
         return show_indexes(table);
       });
+    case What::table_status:
+      return show_table_status(session, show);
+    case What::grants:
+      return show_grants(session.view);
     case What::columns:
+    case What::full_columns:
       if (const View* view = session.engine.find_view(
               show.table.database.empty() ? session.view.database : show.table.database,
               show.table.table))

@@ -71,7 +71,14 @@ SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Valu
   seed.fold(static_cast<std::uint64_t>(view.current_time.time_since_epoch().count()));
   context_.random = seed.value();
   const auto through = statement ? aim_at_table(context_, *statement) : statement.error();
+  const auto* insertion = through ? std::get_if<Insert>(&*statement) : nullptr;
+  const auto listed = insertion != nullptr ? std::ssize(insertion->rows) : 1;
   SqlResult<ResultSet> result = through ? run(*statement) : through.error();
+  if (result) {
+    result->is_of_update = std::holds_alternative<Update>(*statement);
+    if (listed != 1 || std::holds_alternative<AlterTable>(*statement))
+      result->records = listed > 1 ? listed : result->affected_rows;
+  }
   if (!result && through && *through) result = seen_through(**through, result.error());
   context_.parameters = {};
   if (!result) {
@@ -79,6 +86,21 @@ SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Valu
   } else if (!keeps_warnings) {
     result->warnings = static_cast<std::int64_t>(context_.warnings.size());
   }
+  return result;
+}
+
+SqlResult<ResultSet> Session::describe(std::string_view sql) {
+  const std::vector<Value> zeroes(count_parameters(sql), Value::integer(0));
+  auto statement = parse_statement(sql, zeroes);
+  if (!statement) return statement.error();
+  auto* select = std::get_if<Select>(&*statement);
+  if (select == nullptr) return ResultSet{};
+  select->filter.limit = 0;
+  select->filter.offset = 0;
+  select->lock = SelectLock::none;
+  const bool was_open = in_transaction();
+  auto result = run(*statement);
+  if (!was_open && in_transaction()) context_.transaction.rollback("only prepared");
   return result;
 }
 
@@ -116,7 +138,11 @@ SqlResult<ResultSet> Session::run(Statement& statement) {
           [&](const Show& asked) { return show(context_, asked); },
           [&](const Use& use) { return answer(this->use(use)); },
           [&](const SetVariables& set) {
-            const auto work = [&] { return answer(variables_.set(set)); };
+            const auto work = [&] {
+              const auto status = variables_.set(set);
+              if (status.ok() && set.names) variables_.set_names(*set.names);
+              return answer(status);
+            };
             const auto asks = [](const SetVariable& variable) {
               return has_subquery(variable.value);
             };

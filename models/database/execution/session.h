@@ -24,6 +24,9 @@ class Session {
   /// Executes one statement; each `?` takes the next of `parameters`.
   SqlResult<ResultSet> execute(std::string_view sql, std::span<const Value> parameters = {});
 
+  /// The columns that the statement will answer with; none but for a SELECT. Errors: of its syntax,
+  /// and of what a SELECT names.
+  SqlResult<ResultSet> describe(std::string_view sql);
   /// Replays a definition of the redo log.
   SqlStatus replay(const RedoDefinition& definition);
 
@@ -56,6 +59,7 @@ class Session {
 
   const std::string& database() const { return context_.view.database; }
   bool in_transaction() const { return context_.transaction.is_open(); }
+  bool autocommits() const { return context_.transaction.autocommits(); }
   bool has_changes() const { return context_.transaction.has_changes(); }
   /// Rolls an open transaction back (the connection is gone: C-DB-37).
   void close(std::string_view why) { context_.transaction.rollback(why); }

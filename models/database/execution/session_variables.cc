@@ -100,6 +100,11 @@ SqlStatus SessionVariables::set_one(const SetVariable& variable, Value value) {
   if (variable.global) return set_replication_variable(session_.engine, name, value);
   const SystemVariable known = find_system_variable(name);
   const bool to_default = variable.value.empty();
+  // Drivers and mariadb-dump ask for what is so anyway: texts as they are stored, and no limit.
+  if (name == "character_set_results" && (value.is_null() || same_name(to_string(value), "binary")))
+    return set_harmless(known, value, true);
+  if (name == "max_statement_time" && to_string(value).find_first_not_of("0.") == std::string::npos)
+    return {};
   if (value.is_null() && !to_default) return wrong_value(name, value);
   auto status = set_obeyed(name, value, to_default);
   if (!status.ok() || obeyed(name)) return status;

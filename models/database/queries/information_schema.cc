@@ -55,17 +55,34 @@ void add_columns(Engine& engine, const TableSchema& schema, std::vector<Row>& ro
     const ColumnType& type = column.type;
     std::string collation = column.collation.empty() ? schema.collation : column.collation;
     if (collation.empty()) collation = engine.collation_of(schema.database);
+    const int widest_letter = collation.starts_with("latin1")    ? 1
+                              : collation.starts_with("utf8mb4") ? 4
+                                                                 : 3;
     const bool has_default = column.default_value.kind != ColumnDefault::Kind::none;
     rows.push_back(
-        {text("def"), text(schema.database), text(schema.name), text(column.name), number(at + 1),
+        {text("def"),
+         text(schema.database),
+         text(schema.name),
+         text(column.name),
+         number(at + 1),
          has_default ? text(default_text(column)) : only_if(column.is_nullable, text("NULL")),
-         text(column.is_nullable ? "YES" : "NO"), text(name_of(type.kind)),
+         text(column.is_nullable ? "YES" : "NO"),
+         text(name_of(type.kind)),
          only_if(is_text(type.kind) || is_binary(type.kind), number(type.length)),
-         precision_of(type), only_if(type.kind <= TypeKind::decimal, number(type.scale)),
+         only_if(is_text(type.kind) || is_binary(type.kind),
+                 number(type.length *
+                        (is_text(type.kind) && !is_large(type.kind) ? widest_letter : 1))),
+         precision_of(type),
+         only_if(type.kind <= TypeKind::decimal, number(type.scale)),
          only_if(is_temporal(type.kind) && type.kind != TypeKind::date, number(type.scale)),
          only_if(is_text(type.kind), text(character_set_of(collation))),
-         only_if(is_text(type.kind), text(collation)), text(to_string(type)),
-         text(key_mark(schema, at)), text(extra_text(column)), text(column.comment)});
+         only_if(is_text(type.kind), text(collation)),
+         text(to_string(type)),
+         text(key_mark(schema, at)),
+         text(extra_text(column)),
+         text(column.comment),
+         text("NEVER"),
+         Value()});
   }
 }
 
@@ -145,9 +162,11 @@ constexpr auto information_tables = std::to_array<InformationTable>(
      {"COLUMNS",
       "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, ORDINAL_POSITION#, COLUMN_DEFAULT?, "
       "IS_NULLABLE, DATA_TYPE, "
-      "CHARACTER_MAXIMUM_LENGTH#?, NUMERIC_PRECISION#?, NUMERIC_SCALE#?, DATETIME_PRECISION#?, "
+      "CHARACTER_MAXIMUM_LENGTH#?, CHARACTER_OCTET_LENGTH#?, NUMERIC_PRECISION#?, NUMERIC_SCALE#?, "
+      "DATETIME_PRECISION#?, "
       "CHARACTER_SET_NAME?, "
-      "COLLATION_NAME?, COLUMN_TYPE, COLUMN_KEY, EXTRA, COLUMN_COMMENT",
+      "COLLATION_NAME?, COLUMN_TYPE, COLUMN_KEY, EXTRA, COLUMN_COMMENT, IS_GENERATED, "
+      "GENERATION_EXPRESSION?",
       add_columns},
      {"STATISTICS",
       "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, NON_UNIQUE#, INDEX_SCHEMA, INDEX_NAME, "
@@ -182,6 +201,8 @@ ResultSet schemata(const Engine& engine) {
 
 SqlResult<ResultSet> information_table(Engine& engine, const std::string& name) {
   if (same_name(name, "SCHEMATA")) return schemata(engine);
+  if (same_name(name, "TRIGGERS"))  // there are none
+    return table_with("TRIGGER_SCHEMA, TRIGGER_NAME, EVENT_OBJECT_SCHEMA, EVENT_OBJECT_TABLE");
   for (const InformationTable& known : information_tables) {
     if (!same_name(name, known.name)) continue;
     ResultSet table = table_with(known.labels);
@@ -192,6 +213,42 @@ SqlResult<ResultSet> information_table(Engine& engine, const std::string& name) 
     return table;
   }
   return not_modelled("information_schema." + name);
+}
+
+ResultSet table_status(Engine& engine, const std::string& database) {
+  ResultSet result = table_with(
+      "Name, Engine?, Version#?, Row_format?, Rows#?, Avg_row_length#?, Data_length#?, "
+      "Max_data_length#?, "
+      "Index_length#?, Data_free#?, Auto_increment#?, Create_time?, Update_time?, Check_time?, "
+      "Collation?, "
+      "Checksum#?, Create_options?, Comment, Max_index_length#?, Temporary?");
+  std::vector<Row> tables;
+  for (const TableSchema* schema : schemas_of(engine, database)) add_table(engine, *schema, tables);
+  for (const Row& table : tables) {
+    const bool is_stored = !table[4].is_null();
+    const Value unknown;  // sizes and times
+    result.rows.push_back({table[2],
+                           table[4],
+                           only_if(is_stored, number(10)),
+                           only_if(is_stored, text("Dynamic")),
+                           table[5],
+                           unknown,
+                           unknown,
+                           unknown,
+                           unknown,
+                           unknown,
+                           table[6],
+                           unknown,
+                           unknown,
+                           unknown,
+                           table[7],
+                           unknown,
+                           only_if(is_stored, text("")),
+                           table[8],
+                           unknown,
+                           only_if(is_stored, text("N"))});
+  }
+  return result;
 }
 
 ResultSet show_indexes(const Table& table) {

@@ -11,6 +11,7 @@
 #include "models/database/replication/semi_sync.h"
 #include "models/database/server/binlog_sender.h"
 #include "models/database/wire/messages.h"
+#include "models/database/wire/native_password.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -231,12 +232,40 @@ class Server {
     node_.record(ConnectionClosed{id, why});
   }
 
-  std::string talk(sim::Connection& connection, std::uint32_t id) {
+  struct LogIn {
+    std::string user;
+    std::string database;
+    bool has_password = false;
+    std::function<bool(const std::string&)> knows;  // this password
+  };
+
+  Result<LogIn> greet(sim::Connection& connection, std::uint32_t id) {
     constexpr Duration connect_timeout = 10s;  // MariaDB's own
     const auto first = connection.receive(connect_timeout);
-    if (!first) return std::string(name_of(first.error().code));
-    const auto* hello = first->as<Hello>();
-    LOGQUAKE_CHECK(hello != nullptr, "a client begins with a hello");
+    if (!first) return first.error();
+    if (const auto* hello = first->as<Hello>()) {
+      return LogIn{
+          hello->user, hello->database, !hello->password.empty(),
+          [said = hello->password](const std::string& password) { return said == password; }};
+    }
+    LOGQUAKE_CHECK(first->as<Knock>() != nullptr, "a client begins with a hello, or knocks");
+    sim::Random random = node_.random().split(format("salt/{}", id));
+    std::string salt;
+    while (salt.size() < salt_bytes) salt += static_cast<char>('!' + random.below('~' - '!'));
+    if (auto sent = connection.send(Greeting{id, salt}); !sent.ok()) return sent.error();
+    const auto second = connection.receive(connect_timeout);
+    if (!second) return second.error();
+    const auto* hello = second->as<ProvedHello>();
+    LOGQUAKE_CHECK(hello != nullptr, "who has knocked proves who it is");
+    return LogIn{hello->user, hello->database, !hello->proof.empty(),
+                 [salt, proof = hello->proof](const std::string& password) {
+                   return proof == native_proof(password, salt);
+                 }};
+  }
+
+  std::string talk(sim::Connection& connection, std::uint32_t id) {
+    const auto hello = greet(connection, id);
+    if (!hello) return std::string(name_of(hello.error().code));
     Welcome welcome{.connection_id = id, .error = refusal(*hello, connection.peer().host)};
     const bool refused = welcome.error.has_value();
     if (auto sent = connection.send(std::move(welcome)); !sent.ok())
@@ -251,37 +280,43 @@ class Server {
       ~Leaving() { clients.erase(place); }
     };
     const Leaving leaving{clients_, place};
-    Session session(engine_, {.connection = id,
-                              .user = format("{}@{}", hello->user, connection.peer().host),
-                              .database = hello->database});
+    SessionSettings settings{.connection = id,
+                             .user = format("{}@{}", hello->user, connection.peer().host),
+                             .database = hello->database};
+    std::optional<Session> session(std::in_place, engine_, settings);
     while (true) {
       client.is_idle = true;
       const auto request = connection.receive(sim::forever);
       client.is_idle = false;
-      std::string why = request ? answer(connection, session, *request, id)
+      if (request && request->as<ResetSession>() != nullptr) {
+        settings.database = session->database();
+        session->close("the session is reset");
+        session.emplace(engine_, settings);
+      }
+      std::string why = request ? answer(connection, *session, *request, id)
                                 : std::string(name_of(request.error().code));
       if (client.is_killed) why = "killed";
       if (why.empty()) continue;
-      if (session.has_changes()) node_.probe(rolled_back_by_connection_loss);
-      session.close("connection lost: " + why);
+      if (session->has_changes()) node_.probe(rolled_back_by_connection_loss);
+      session->close("connection lost: " + why);
       return why;
     }
   }
 
   /// Users come from the settings and from statements such as CREATE USER.
-  bool may_log_in(const Hello& hello) const {
+  bool may_log_in(const LogIn& hello) const {
     const auto& accounts = engine_.accounts();
     if (settings_.users.empty() && accounts.empty()) return true;
     return std::any_of(settings_.users.begin(), settings_.users.end(),
                        [&hello](const User& user) {
-                         return user.name == hello.user && user.password == hello.password;
+                         return user.name == hello.user && hello.knows(user.password);
                        }) ||
            std::any_of(accounts.begin(), accounts.end(), [&hello](const auto& account) {
-             return account.first.first == hello.user && account.second == hello.password;
+             return account.first.first == hello.user && hello.knows(account.second);
            });
   }
 
-  std::optional<SqlError> refusal(const Hello& hello, const std::string& host) const {
+  std::optional<SqlError> refusal(const LogIn& hello, const std::string& host) const {
     if (std::ssize(clients_) >= settings_.max_connections) {
       return SqlError{
           .code = SqlErrorCode{1040}, .sqlstate = "08004", .message = "Too many connections"};
@@ -289,7 +324,7 @@ class Server {
     if (!may_log_in(hello)) {
       return SqlError::of(SqlErrorCode::access_denied,
                           format("Access denied for user '{}'@'{}' (using password: {})",
-                                 hello.user, host, hello.password.empty() ? "NO" : "YES"));
+                                 hello.user, host, hello.has_password ? "YES" : "NO"));
     }
     if (!hello.database.empty() && !engine_.has_database(hello.database))
       return unknown_database(hello.database);
@@ -312,8 +347,15 @@ class Server {
         if (answer.error->code == SqlErrorCode::lock_wait_timeout) node_.probe(lock_wait_timed_out);
       }
       node_.yield(between_commit_and_reply);
-      return reply(connection, std::move(answer));
+      return reply(connection, session, std::move(answer));
     }
+    if (const auto* prepare = request.as<Prepare>()) {
+      auto described = session.describe(prepare->sql);
+      return reply(
+          connection, session,
+          described ? Answer{.result = std::move(*described)} : Answer{.error = described.error()});
+    }
+    if (request.as<ResetSession>() != nullptr) return reply(connection, session, Answer{});
     if (const auto* dump = request.as<BinlogDump>()) return send_binlog(connection, *dump, id);
     if (const auto* query = request.as<MetadataQuery>())
       return reply(connection, describe(session, *query));
@@ -344,6 +386,12 @@ class Server {
     if (is_listening) connection.close();
     binlog_->progress().wait_until([&] { return !is_listening; });
     return why;
+  }
+
+  std::string reply(sim::Connection& connection, const Session& session, Answer answer) {
+    answer.in_transaction = session.in_transaction();
+    answer.autocommits = session.autocommits();
+    return reply(connection, std::move(answer));
   }
 
   std::string reply(sim::Connection& connection, sim::Payload payload) {

@@ -6,6 +6,7 @@
 
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/select_parser.h"
+#include "models/database/values/character_sets.h"
 
 namespace logquake::database {
 namespace {
@@ -127,7 +128,7 @@ bool ExpressionParser::close_call() {
   in_.take();
   Pending call = std::move(stack_.back());
   stack_.pop_back();
-  if (same_name(call.name, "CAST")) return in_.fail();
+  if (same_name(call.name, "CAST") || same_name(call.name, "CONVERT")) return in_.fail();
   if (aggregate_of(call.name) != nullptr) return close_aggregate(call);
   const std::uint32_t arity = call.arity + 1;
   const bool adds = same_name(call.name, "DATE_ADD") || same_name(call.name, "ADDDATE");
@@ -161,9 +162,13 @@ bool ExpressionParser::close_aggregate(const Pending& call) {
 }
 
 bool ExpressionParser::close_cast() {
-  in_.take();  // AS
   ExpressionNode node{.op = Op::cast, .arity = 1};
-  if (in_.take_word("SIGNED")) {
+  if (in_.take().is_word("USING")) {  // or AS, or the comma of CONVERT
+    const auto character_set = character_set_named(in_.take().text);
+    if (!character_set) return in_.fail(character_set.error());
+    if (!character_set->starts_with("utf8")) return in_.refuse("CONVERT to " + *character_set);
+    node.type = {.kind = TypeKind::varchar, .length = -1};
+  } else if (in_.take_word("SIGNED")) {
     in_.take_word("INTEGER");
     node.type = {.kind = TypeKind::bigint, .length = 20};
   } else if (in_.take_word("UNSIGNED")) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/database/sql/select_parser.h"
+#include "models/database/values/character_sets.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -58,11 +59,11 @@ constexpr std::array binary_words{
     BinaryOperator{"MOD", Op::modulo, precedence::product},
 };
 // Reserved words that are functions all the same.
-constexpr std::array<std::string_view, 19> callable_reserved{
-    "UTC_DATE",     "IF",     "LEFT",     "RIGHT",     "REPEAT",         "REPLACE",
-    "MOD",          "INSERT", "DATABASE", "SCHEMA",    "CURRENT_USER",   "CURRENT_DATE",
-    "CURRENT_TIME", "CHAR",   "VALUES",   "LOCALTIME", "LOCALTIMESTAMP", "CURRENT_TIMESTAMP",
-    "UTC_TIMESTAMP"};
+constexpr std::array<std::string_view, 20> callable_reserved{
+    "CONVERT",           "UTC_DATE",     "IF",     "LEFT",     "RIGHT",     "REPEAT",
+    "REPLACE",           "MOD",          "INSERT", "DATABASE", "SCHEMA",    "CURRENT_USER",
+    "CURRENT_DATE",      "CURRENT_TIME", "CHAR",   "VALUES",   "LOCALTIME", "LOCALTIMESTAMP",
+    "CURRENT_TIMESTAMP", "UTC_TIMESTAMP"};
 // Functions that need no brackets.
 constexpr std::array<std::string_view, 8> bare_functions{
     "UTC_DATE",  "CURRENT_TIMESTAMP", "CURRENT_DATE",  "CURRENT_TIME",
@@ -208,8 +209,16 @@ bool ExpressionParser::word_operand() {
   }
   if (in_.take_word("INTERVAL")) return push({.kind = Opened::interval});
   if (in_.take_word("EXISTS")) return in_.expect_symbol("(") && subquery({.op = Op::exists});
-  if (in_.peek_word("BINARY") || in_.peek_word("MATCH") || in_.peek_word("CONVERT")) {
-    return in_.refuse(in_.peek().text);
+  if (in_.peek_word("BINARY") || in_.peek_word("MATCH")) return in_.refuse(in_.peek().text);
+  // _binary 'a', _utf8mb4 'a': drivers write their values so.
+  if (in_.peek().text.starts_with('_') &&
+      (in_.second().kind == Token::Kind::text || in_.second().kind == Token::Kind::hex)) {
+    const bool is_binary = in_.peek_word("_BINARY");
+    if (is_binary || character_set_named(in_.peek().text.substr(1))) {
+      in_.take();
+      literal(is_binary ? Value(Binary{in_.take().text}) : Value(in_.take().text));
+      return true;
+    }
   }
   const std::string word = in_.peek().text;
   const bool reserved = is_reserved(word);
@@ -285,6 +294,8 @@ bool ExpressionParser::after_operand() {
     if (top_is(Opened::interval)) return end_of_interval();
     if (top_is(Opened::call) && same_name(stack_.back().name, "CAST") && in_.peek_word("AS"))
       return close_cast();
+    if (top_is(Opened::call) && same_name(stack_.back().name, "CONVERT") && in_.peek_word("USING"))
+      return close_cast();
   }
   if (token.kind == Token::Kind::symbol) {
     for (const auto& known : binary_symbols) {
@@ -297,6 +308,8 @@ bool ExpressionParser::after_operand() {
     reduce(0);
     const bool in_brackets =
         top_is(Opened::paren) || top_is(Opened::call) || top_is(Opened::in_list);
+    if (token.is_symbol(",") && top_is(Opened::call) && same_name(stack_.back().name, "CONVERT"))
+      return close_cast();
     if (token.is_symbol(",") && (top_is(Opened::call) || top_is(Opened::in_list))) {
       in_.take();
       ++stack_.back().arity;

@@ -61,7 +61,7 @@ bool StatementParser::limited_statement() {
   std::uint64_t seconds = 0;
   if (!in_.take_word("max_statement_time") || !in_.take_symbol("=") ||
       !in_.expect_unsigned(seconds) || seconds < out_of_reach || !in_.take_word("FOR") ||
-      in_.peek_word("SET"))
+      (in_.peek_word("SET") && in_.second().is_word("STATEMENT")))
     return in_.refuse("SET STATEMENT");
   return statement();
 }
@@ -127,6 +127,15 @@ bool StatementParser::statement() {
     if (in_.peek_word(word)) return in_.refuse_next();
   }
   return in_.fail();
+}
+
+std::size_t count_parameters(std::string_view sql) {
+  Lexer lexer(sql);
+  std::size_t count = 0;
+  for (Token token = lexer.next();
+       token.kind != Token::Kind::end && token.kind != Token::Kind::broken; token = lexer.next())
+    count += token.kind == Token::Kind::parameter ? 1 : 0;
+  return count;
 }
 
 std::vector<ScriptPart> split_script(std::string_view script) {

@@ -16,6 +16,8 @@ namespace logquake::database {
 /// Source: C-DB-80 to 85.
 SqlResult<Statement> parse_statement(std::string_view sql, std::span<const Value> parameters = {});
 
+/// How many `?` it has.
+std::size_t count_parameters(std::string_view sql);
 /// An expression by itself: a default or a condition that a table keeps as text.
 SqlResult<Expression> parse_expression(std::string_view text);
 

@@ -105,6 +105,11 @@ bool parse_set(TokenStream& in, Statement& statement) {
   if (in.peek_word("ROLE") || in.peek_word("DEFAULT")) return in.refuse_next();
   SetVariables set;
   do {
+    if (in.take_word("NAMES")) {
+      if (!parse_set_names(in, statement, false)) return false;
+      set.names = std::get<SetNames>(statement);
+      continue;
+    }
     SetVariable variable;
     bool scoped = false;
     if (in.take_word("GLOBAL")) {
@@ -226,8 +231,7 @@ bool parse_show(TokenStream& in, Statement& statement) {
     if ((in.take_word("FROM") || in.take_word("IN")) && !in.expect_name(show.table.database))
       return false;
   } else if (in.take_word("COLUMNS") || in.take_word("FIELDS")) {
-    if (full) return in.refuse("SHOW FULL COLUMNS");
-    show.what = What::columns;
+    show.what = full ? What::full_columns : What::columns;
     if (!parse_shown_table(in, show.table)) return false;
   } else if (!full && (in.take_word("INDEX") || in.take_word("INDEXES") || in.take_word("KEYS"))) {
     show.what = What::indexes;
@@ -244,6 +248,16 @@ bool parse_show(TokenStream& in, Statement& statement) {
     }
     if (!in.take_word("TABLE")) return in.refuse("SHOW CREATE " + in.peek().text);
     return parse_table_name(in, show.table) && give(statement, std::move(show));
+  } else if (in.take_word("TABLE")) {
+    show.what = What::table_status;
+    if (!in.expect_word("STATUS")) return false;
+    if ((in.take_word("FROM") || in.take_word("IN")) && !in.expect_name(show.table.database))
+      return false;
+  } else if (in.take_word("GRANTS")) {
+    show.what = What::grants;
+    if (in.take_word("FOR") && !in.take_word("CURRENT_USER"))
+      return in.refuse("SHOW GRANTS FOR another");
+    return (!in.take_symbol("(") || in.expect_symbol(")")) && give(statement, std::move(show));
   } else if (in.take_word("VARIABLES")) {
     show.what = What::variables;
   } else if (in.take_word("STATUS")) {

@@ -174,7 +174,10 @@ struct Show {
     warnings,
     create_database,
     status,
-    indexes
+    indexes,
+    full_columns,
+    table_status,
+    grants
   };
   What what{};
   TableName table{};  // its database: of SHOW TABLES FROM
@@ -209,20 +212,21 @@ struct SetVariable {
   bool global = false;
   Expression value{};  // empty: DEFAULT
 };
+/// SET NAMES and SET CHARACTER SET: texts stay Unicode, the session's variables tell what was said.
+struct SetNames {
+  std::string character_set{};
+  std::string collation{};
+  bool keeps_connection = false;  // SET CHARACTER SET: the connection's stays the database's
+};
 struct SetVariables {
   std::vector<SetVariable> variables{};
+  std::optional<SetNames> names{};  // among them
 };
 struct SetTransaction {
   enum class Scope : std::uint8_t { next, session, global };
   Scope scope = Scope::next;
   std::optional<Isolation> isolation{};
   std::optional<bool> read_only{};
-};
-/// SET NAMES and SET CHARACTER SET: texts stay Unicode, the session's variables tell what was said.
-struct SetNames {
-  std::string character_set{};
-  std::string collation{};
-  bool keeps_connection = false;  // SET CHARACTER SET: the connection's stays the database's
 };
 /// LOCK TABLES a WRITE, b READ; FLUSH TABLES b WITH READ LOCK.
 struct LockTables {

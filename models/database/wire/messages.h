@@ -20,6 +20,22 @@ struct Hello {
   std::string database{};
   LOGQUAKE_FIELDS(user, password, database);
 };
+/// Who knows of no password but its proof begins with this, and is answered a Greeting.
+struct Knock {
+  template <class Io>
+  void io(Io&) {}
+};
+struct Greeting {
+  std::uint32_t connection_id = 0;
+  std::string salt{};
+  LOGQUAKE_FIELDS(connection_id, salt);
+};
+struct ProvedHello {
+  std::string user{};
+  Bytes proof{};  // as mysql_native_password makes it of password and salt
+  std::string database{};
+  LOGQUAKE_FIELDS(user, database);
+};
 struct Welcome {
   std::uint32_t connection_id = 0;
   std::optional<SqlError> error{};
@@ -31,9 +47,22 @@ struct Query {
   std::vector<Value> parameters{};
   LOGQUAKE_FIELDS(sql, parameters);
 };
+/// Asks what a statement will take and give, without executing it: an Answer without rows.
+struct Prepare {
+  std::string sql{};
+  LOGQUAKE_FIELDS(sql);
+};
+/// Rolls back and forgets all that the session has set: an Answer.
+struct ResetSession {
+  template <class Io>
+  void io(Io&) {}
+};
 struct Answer {
   std::optional<SqlError> error{};
   ResultSet result{};
+  // How the session stands afterwards, which real drivers are told.
+  bool in_transaction = false;
+  bool autocommits = true;
   LOGQUAKE_FIELDS(error, result);
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -56,6 +57,10 @@ struct ResultSet {
   /// The last commit that a SELECT of rows sees; 0 where it reads none. For those who explain a
   /// run, too.
   std::int64_t seen_commit = 0;
+
+  // What the server's remark is made of: "Rows matched: 1 ...", "Records: 2 ...".
+  bool is_of_update = false;
+  std::optional<std::int64_t> records{};
 
   bool has_columns() const { return !columns.empty(); }
 

@@ -40,7 +40,8 @@ class FieldWriter::Structure final : public FieldVisitor {
   void visit(const FieldVersions& versions, std::string_view name, Value field) override {
     const auto place = next_++;
     if (!versions.has(to_.form_.version)) {
-      if (!versions.ignorable && !is_default(place, field)) to_.refuse(name);
+      if (!versions.ignorable && !to_.form_.is_lenient && !is_default(place, field))
+        to_.refuse(name);
     } else if (versions.tag < 0) {
       to_.put(versions, name, field);
     } else if (!is_default(place, field)) {
@@ -139,6 +140,7 @@ void FieldWriter::put_bytes(std::string_view name, ByteView bytes) {
 
 void FieldWriter::put_null(const FieldVersions& versions, std::string_view name, bool is_text) {
   if (form_.version < versions.nullable_since) {
+    if (form_.is_lenient) return put_length(name, 0, is_text);
     fail(format("{} is null, which version {} does not have", name, form_.version));
   }
   if (form_.is_flexible) {

@@ -46,6 +46,18 @@ Outcome<sim::Payload> decode_body(Reader& in, const BodyCodec& codec, Form form,
                    : format("decode {}: {} (reading {})", what, in.failure(), fields.field())};
 }
 
+Outcome<Bytes> encode_answer(const ResponseEnvelope& response, ApiKey key, std::int16_t version,
+                             bool is_lenient) {
+  const auto* api = api_of(key);
+  if (!api || !api->speaks(version)) return unsupported(key, version);
+  Writer out;
+  write_header(out, response.correlation_id, response_header_version(key, version));
+  Form form = api->form(version);
+  form.is_lenient = is_lenient;
+  return encode_body(std::move(out), api->response, response.body, form,
+                     title(key, version, "response"));
+}
+
 Outcome<ResponseEnvelope> decode_response_as(ByteView frame, const Api& api, std::int16_t version) {
   Reader in(frame);
   const auto id = read_response_header(in, response_header_version(api.key, version));
@@ -90,12 +102,12 @@ Outcome<RequestEnvelope> decode_request(ByteView frame) {
 }
 
 Outcome<Bytes> encode_response(const ResponseEnvelope& response, ApiKey key, std::int16_t version) {
-  const auto* api = api_of(key);
-  if (!api || !api->speaks(version)) return unsupported(key, version);
-  Writer out;
-  write_header(out, response.correlation_id, response_header_version(key, version));
-  return encode_body(std::move(out), api->response, response.body, api->form(version),
-                     title(key, version, "response"));
+  return encode_answer(response, key, version, false);
+}
+
+Outcome<Bytes> encode_response_as_far_as_it_fits(const ResponseEnvelope& response, ApiKey key,
+                                                 std::int16_t version) {
+  return encode_answer(response, key, version, true);
 }
 
 Outcome<ResponseEnvelope> decode_response(ByteView frame, ApiKey key, std::int16_t version) {

@@ -23,6 +23,9 @@ Outcome<RequestEnvelope> decode_request(ByteView frame);
 
 /// The answer to a request of `key` in `version`. Errors: as for requests.
 Outcome<Bytes> encode_response(const ResponseEnvelope& response, ApiKey key, std::int16_t version);
+/// The same without the fields that the version lacks: for an older client.
+Outcome<Bytes> encode_response_as_far_as_it_fits(const ResponseEnvelope& response, ApiKey key,
+                                                 std::int16_t version);
 Outcome<ResponseEnvelope> decode_response(ByteView frame, ApiKey key, std::int16_t version);
 
 }  // namespace logquake::kafka::wire

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "models/protocol/wire/primitives.h"
+#include "sim/base/checksum.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka::wire {
@@ -111,6 +112,25 @@ Outcome<RecordBatch> decode_old_message(ByteView bytes) {
   }
   batch.header.base_timestamp = batch.records.front().record.timestamp;
   return batch;
+}
+
+Bytes encode_old_messages(const RecordBatch& batch, std::int8_t magic) {
+  constexpr std::int8_t appended = 0x08;  // the attribute of LogAppendTime
+  const bool is_appended = batch.header.timestamp_type == TimestampType::log_append_time;
+  Writer all;
+  for (const auto& [delta, record] : batch.records) {
+    Writer message;
+    message.int8(magic);
+    message.int8(magic > 0 && is_appended ? appended : std::int8_t{0});
+    if (magic > 0) message.int64(is_appended ? batch.header.max_timestamp : record.timestamp);
+    message.nullable_bytes(record.key);
+    message.nullable_bytes(record.value);
+    all.int64((batch.header.base_offset + delta).value());
+    all.int32(static_cast<std::int32_t>(message.size() + sizeof(std::uint32_t)));
+    all.uint32(crc32_ieee(message.buffer()));
+    all.raw(message.buffer());
+  }
+  return std::move(all).take();
 }
 
 }  // namespace logquake::kafka::wire

@@ -12,4 +12,7 @@ namespace logquake::kafka::wire {
 /// Errors: CORRUPT_MESSAGE.
 Outcome<RecordBatch> decode_old_message(ByteView bytes);
 
+/// The batch's records as messages of that magic, one each and not compressed. Headers are lost.
+Bytes encode_old_messages(const RecordBatch& batch, std::int8_t magic);
+
 }  // namespace logquake::kafka::wire

@@ -108,7 +108,8 @@ class FileTexts {
   Value text_of(const Value& name, const std::string& path) {
     const auto file = name.text().starts_with('/') ? name.text() : folder_ + name.text();
     Problems own(file);
-    auto text = read_text_file(file, own, most_text_bytes);
+    auto text = read_text_file(
+        file, own, path.starts_with(journal_key) ? most_journal_bytes : most_text_bytes);
     if (text) {
       if (const auto problem = no_text(*text, file)) {
         own.add(problem->place, problem->message);
@@ -141,8 +142,11 @@ void take_texts(Value& table, std::string_view rest, const std::string& name,
   auto* found = table.find(key);
   if (found == nullptr) return;
   if (dot == rest.size()) {
-    if (!found->is(Value::Kind::text) || found->text().size() <= longest_inside) return;
-    taken.emplace_back(format("{}.{}", name, key), found->text());
+    const bool is_journal = key == journal_key;
+    if (!found->is(Value::Kind::text) || (!is_journal && found->text().size() <= longest_inside))
+      return;
+    taken.emplace_back(is_journal ? format("{}{}", name, journal_file) : format("{}.{}", name, key),
+                       found->text());
     table.remove(key);
     table.set(format("{}{}", key, file_ending), Value::of_text(taken.back().first));
     return;

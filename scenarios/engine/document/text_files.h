@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -13,6 +14,11 @@ namespace logquake::scenario {
 
 /// How long such a text may be. Chosen: a dump of a database; a scenario itself is far shorter.
 inline constexpr std::size_t most_text_bytes = std::size_t{32} << 20;
+
+/// The journal of a served platform always has a file of its own, and may be longer.
+inline constexpr std::string_view journal_key = "journal";
+inline constexpr std::string_view journal_file = "journal.txt";
+inline constexpr std::size_t most_journal_bytes = std::size_t{128} << 20;  // chosen: fits a replay
 
 /// Puts the texts of the files that the document names where it names them, so that it is whole:
 /// its hash, its runs and its run directories then have them. Names are relative to the folder of

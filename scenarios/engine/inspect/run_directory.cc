@@ -50,7 +50,8 @@ Status write_file(const fs::path& path, const std::string& content) {
 
 bool is_ours(const fs::path& path) {
   return fs::exists(path / "result.json") || fs::exists(path / "hunt.json") ||
-         fs::exists(path / "hunt.jsonl") || fs::exists(path / "exam.json");
+         fs::exists(path / "hunt.jsonl") || fs::exists(path / "exam.json") ||
+         (fs::exists(path / journal_file) && fs::exists(path / "scenario.toml"));
 }
 
 Error error_of(const std::error_code& trouble, const fs::path& path) {
@@ -129,7 +130,7 @@ fs::path beside(const fs::path& target, std::string_view what) {
 std::vector<NamedFile> files_of_scenario(const Scenario& scenario, const std::string& name) {
   auto document = scenario.document;
   const auto stem = name.substr(0, name.rfind('.'));
-  auto texts = take_long_texts(document, scenario.kit->file_keys(),
+  auto texts = take_long_texts(document, file_keys_of(*scenario.kit),
                                stem == "scenario" ? std::string() : stem + "-");
   std::vector<NamedFile> files{{name, to_toml(document)}};
   std::move(texts.begin(), texts.end(), std::back_inserter(files));
@@ -138,7 +139,10 @@ std::vector<NamedFile> files_of_scenario(const Scenario& scenario, const std::st
 
 std::vector<report::CarriedFile> carried(const std::vector<NamedFile>& files) {
   std::vector<report::CarriedFile> texts;
-  for (const auto& [name, text] : files) texts.push_back({name, text});
+  for (const auto& [name, text] : files) {
+    // Reports are sent around, and this has all that real clients sent.
+    if (!name.ends_with(journal_file)) texts.push_back({name, text});
+  }
   return texts;
 }
 

@@ -7,7 +7,6 @@
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
-namespace {
 
 std::string shell_quoted(const std::string& word) {
   const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
@@ -19,8 +18,6 @@ std::string shell_quoted(const std::string& word) {
   for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
   return quoted + "'";
 }
-
-}  // namespace
 
 RunName name_for(const Scenario& scenario, std::uint64_t seed, const sim::Strategy& strategy) {
   return {.scenario = scenario.asked_for,

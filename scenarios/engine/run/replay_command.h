@@ -16,4 +16,7 @@ RunName name_for(const Scenario& scenario, std::uint64_t seed, const sim::Strate
 std::string command_for(const Scenario& scenario, std::uint64_t seed,
                         const sim::Strategy& strategy);
 
+/// The word as a shell takes it for one.
+std::string shell_quoted(const std::string& word);
+
 }  // namespace logquake::scenario

@@ -9,6 +9,7 @@
 #include "scenarios/engine/run/fact_counter.h"
 #include "scenarios/engine/run/failure.h"
 #include "scenarios/engine/run/missed_steps.h"
+#include "scenarios/engine/run/stage.h"
 #include "scenarios/engine/scenario/healing.h"
 #include "scenarios/engine/scenario/run_facts.h"
 #include "sim/base/format.h"
@@ -43,6 +44,11 @@ sim::Options options_for(const Scenario& scenario, const RunRequest& request,
   options.buggify = scenario.buggify;
   options.buggify_off.insert(scenario.buggify_off.begin(), scenario.buggify_off.end());
   options.max_events = scenario.max_events.value_or(options.max_events);
+  if (scenario.journal) {
+    // A session lasts as long as people like.
+    options.max_events = scenario.max_events.value_or(std::numeric_limits<std::int64_t>::max());
+    options.start = scenario.journal->clock;
+  }
   options.unrestricted = scenario.unrestricted;
   options.network = scenario.network;
   options.defects.insert(scenario.defects.begin(), scenario.defects.end());
@@ -73,6 +79,7 @@ class OneRun {
  public:
   OneRun(const Scenario& scenario, const RunRequest& request, const sim::Strategy& strategy)
       : scenario_(scenario),
+        host_(request.host),
         plan_(plan_for(scenario, request.seed)),
         simulation_(options_for(scenario, request, strategy)) {
     if (request.events != nullptr) simulation_.trace().keep_events(*request.events);
@@ -199,6 +206,29 @@ class OneRun {
   /// After waiting in vain for what must come: a deadlock if nothing can happen any more.
   bool is_deadlocked() const { return stop_.reason == Reason::deadlock; }
 
+  // Both: false where the run has come to its end by itself.
+  bool run_load() {
+    const auto quiet = simulation_.now() +
+                       std::min(last_strike(plan_, simulation_.options().seed), scenario_.length);
+    return run_until([&] { return simulation_.now() >= quiet && world_->load_done(); },
+                     scenario_.length);
+  }
+
+  bool run_session() {
+    Stage stage(scenario_, simulation_, *world_, plan_, [this](Duration limit) {
+      stop_ = simulation_.run_until([this] { return violated_; }, limit);
+      return !violated_ && (is_deadlocked() || !stop_.is_crash()) &&
+             stop_.reason != Reason::max_events;
+    });
+    if (host_) {
+      host_(stage);
+    } else {
+      stage.play(*scenario_.journal);
+    }
+    was_visited_ = stage.was_visited();
+    return stage.goes_on();
+  }
+
   void run_phases() {
     world_ = scenario_.setup->build(simulation_);
     std::string step;
@@ -220,11 +250,7 @@ class OneRun {
     simulation_.record(PhaseBegan{"load"});
     simulation_.injector().arm(plan_);
     world_->start_load();
-    const auto quiet = simulation_.now() +
-                       std::min(last_strike(plan_, simulation_.options().seed), scenario_.length);
-    if (!run_until([&] { return simulation_.now() >= quiet && world_->load_done(); },
-                   scenario_.length))
-      return;
+    if (!(scenario_.journal ? run_session() : run_load())) return;
 
     healing_began_ = simulation_.now();
     const auto healing = simulation_.record(PhaseBegan{"healing"});
@@ -270,9 +296,10 @@ class OneRun {
     is_idle_ = std::any_of(struck.begin(), struck.end(),
                            [first_drawn](const auto& fault) { return fault.step >= first_drawn; });
     doubts_ = world_->idle();
-    if (!world_->has_load() && simulation_.injector().struck().empty())
-      doubts_.emplace_back(
-          "nothing was asked of it: there is no [[workload]], and no fault struck");
+    if (!world_->has_load() && !was_visited_ && struck.empty()) {
+      doubts_.push_back(format("nothing was asked of it: {}, and no fault struck",
+                               scenario_.journal ? "no client came" : "there is no [[workload]]"));
+    }
     const auto missed = missed_steps(scenario_.plan, simulation_.options().seed,
                                      simulation_.injector().struck(), misses_);
     doubts_.insert(doubts_.end(), missed.begin(), missed.end());
@@ -387,6 +414,7 @@ class OneRun {
   }
 
   const Scenario& scenario_;
+  const std::function<void(Stage&)>& host_;
   sim::FaultPlan plan_;
   std::vector<Watcher> watchers_;
   std::vector<Findings> own_findings_;  // of liveness and of probes
@@ -401,6 +429,7 @@ class OneRun {
   std::set<std::string> gone_;  // machines that never come back
   std::optional<Instant> load_began_;
   std::optional<Instant> healing_began_;
+  bool was_visited_ = false;  // by a client from outside
   bool violated_ = false;
   sim::Stop stop_{Reason::condition, {}};
   sim::Simulation simulation_;

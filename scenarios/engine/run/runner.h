@@ -21,6 +21,8 @@
 
 namespace logquake::scenario {
 
+class Stage;
+
 struct RunRequest {
   std::uint64_t seed = 1;
   std::optional<sim::Strategy> strategy;   // default: strategy_for()
@@ -40,6 +42,9 @@ struct RunRequest {
   /// Of more facts below level info, and of more messages, the report has the last ones only: for
   /// runs that are written down while they run. See RunReport::whole_since.
   std::size_t most_kept = std::numeric_limits<std::size_t>::max();
+  /// Of a scenario with a journal: lets time pass and the outside in, in the journal's place. The
+  /// load is over when it returns.
+  std::function<void(Stage&)> host{};
 };
 
 struct RunResult {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/engine/outside/facts.h"
 #include "scenarios/engine/scenario/run_facts.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -10,6 +11,8 @@ namespace logquake::scenario {
 std::vector<std::string> common_fact_kinds() {
   auto kinds = sim::kinds_of<sim::KernelFacts>();
   kinds.emplace_back(PhaseBegan::kind);
+  kinds.emplace_back(VisitorCame::kind);
+  kinds.emplace_back(VisitorTurnedAway::kind);
   std::sort(kinds.begin(), kinds.end());
   return kinds;
 }

@@ -15,6 +15,8 @@
 
 #include "reports/threads.h"
 #include "scenarios/engine/document/table_reader.h"
+#include "scenarios/engine/outside/door.h"
+#include "scenarios/engine/outside/sight.h"
 #include "scenarios/engine/scenario/checker.h"
 #include "scenarios/engine/scenario/choice.h"
 #include "sim/defect.h"
@@ -179,6 +181,8 @@ class World {
   virtual bool is_settled() const { return pending().empty(); }
   /// What the workloads did, for the report: {"records acknowledged", 312}.
   virtual std::map<std::string, std::int64_t> counts() const { return {}; }
+  /// How things stand, for who watches a served platform or waits for it.
+  virtual Sight sight() const { return {}; }
 };
 
 /// What a scenario says about one kit's models: a value that builds any number of runs.
@@ -207,6 +211,8 @@ class Setup {
   /// The checkers that watch every run of this setup, whether asked for or not.
   virtual std::vector<CheckerFactory> checkers() const = 0;
   virtual FaultTargets targets() const = 0;
+  /// Where real clients may come in: see docs/serve.md.
+  virtual std::vector<Door> doors() const { return {}; }
   /// Puts nodes, programs, fault roles and actions on the simulation. Does not run it.
   virtual std::unique_ptr<World> build(sim::Simulation& simulation) const = 0;
 };

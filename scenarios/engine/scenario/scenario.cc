@@ -62,7 +62,7 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
   const auto read_files = [&] {
     if (origin == Origin::memory) return;
     for (const auto& kit : catalog.kits())
-      read_text_files(scenario.document, kit->file_keys(), problems);
+      read_text_files(scenario.document, file_keys_of(*kit), problems);
   };
   read_files();
   apply(overrides, scenario.document, problems);
@@ -83,6 +83,12 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
 }
 
 }  // namespace
+
+std::vector<std::string> file_keys_of(const Kit& kit) {
+  auto keys = kit.file_keys();
+  keys.emplace_back(journal_key);
+  return keys;
+}
 
 std::vector<Choice> common_keys() {
   return {
@@ -119,6 +125,7 @@ std::vector<Choice> common_keys() {
       {"probes",
        "[probes]: what a hunt with --require-probes must reach: require = [...], or all but "
        "except = [...], see `logquake list probes`"},
+      {"journal", "what real clients sent to `logquake serve`, and when: see docs/serve.md"},
       {"lesson", "[lesson]: what `logquake lesson` makes of the scenario, see docs/lessons.md"}};
 }
 

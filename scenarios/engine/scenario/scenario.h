@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/engine/document/value.h"
+#include "scenarios/engine/outside/journal.h"
 #include "scenarios/engine/scenario/catalog.h"
 #include "scenarios/engine/scenario/checker.h"
 #include "scenarios/engine/scenario/fault_mix.h"
@@ -52,6 +53,8 @@ struct Scenario {
   std::vector<std::string> sets;  // the overrides, as given, for the run's name
   std::vector<std::string> overridden_defects;  // those that --defect added, likewise
   std::vector<Problem> notices;  // what a person should know of the file, though it is good
+  /// What came from outside while the platform was served; the load lasts as long as this does.
+  std::optional<Journal> journal;
 
   /// Of the effective document, whatever its spacing and order of keys.
   std::uint64_t content_hash() const;
@@ -92,6 +95,9 @@ Result<Scenario> for_seed(const Scenario& scenario, std::uint64_t seed);
 /// "gossip"?".
 std::optional<std::string> find_scenario(const std::string& name, const Catalog& catalog,
                                          std::string& problem);
+
+/// The keys whose texts may stand in files of their own: the kit's, and the engine's.
+std::vector<std::string> file_keys_of(const Kit& kit);
 
 /// The keys that every scenario file may have, for suggestions and `logquake schema`.
 std::vector<Choice> common_keys();

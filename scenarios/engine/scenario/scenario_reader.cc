@@ -4,9 +4,11 @@
 #include <utility>
 
 #include "scenarios/engine/document/suggestion.h"
+#include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/scenario/common_checkers.h"
 #include "scenarios/engine/scenario/fact_kinds.h"
 #include "scenarios/engine/scenario/fault_reader.h"
+#include "scenarios/engine/scenario/fault_words.h"
 #include "scenarios/engine/scenario/kit_choice.h"
 #include "scenarios/engine/scenario/required_probes.h"
 #include "sim/base/contains.h"
@@ -47,6 +49,7 @@ class Reader {
     scenario_.setup = scenario_.kit->read(root_);
     read_workloads();
     read_faults();
+    read_outside();
     read_expectations();
     read_healing();
     read_swarm();
@@ -198,6 +201,20 @@ class Reader {
       if (!contains(sites, site))
         mix->fail("buggify-off", format("unknown site \"{}\"{}", site, suggestion(site, sites)));
     }
+  }
+
+  void read_outside() {
+    if (!root_.has(journal_key)) return;
+    const auto text = root_.placed_text(journal_key);
+    const auto doors = scenario_.setup->doors();
+    scenario_.journal = read_journal(text, problems_, [&](const JournalEntry& entry) {
+      if (entry.kind == JournalEntry::Kind::fault) {
+        const auto faults = faults_in_words(entry.text, *scenario_.setup, *scenario_.kit);
+        return faults ? std::string() : faults.error().message;
+      }
+      const bool is_lost = entry.kind == JournalEntry::Kind::opens && !find_door(doors, entry.door);
+      return is_lost ? format("{} has no door", entry.door) : std::string();
+    });
   }
 
   void read_healing() {

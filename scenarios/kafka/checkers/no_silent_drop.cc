@@ -20,6 +20,10 @@ class NoSilentDrop : public Checker {
   explicit NoSilentDrop(std::set<std::string> tolerant) : tolerant_(std::move(tolerant)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    // Of those that come through a door the scenario knows nothing.
+    if (const auto* configured = event.as<connect::ConnectorConfigured>();
+        configured != nullptr && configured->tolerates_errors)
+      tolerant_.insert(configured->connector);
     if (const auto* unsent = event.as<connect::SourceRecordSkipped>()) {
       judge(*unsent, event.id, findings);
     } else if (const auto* unwritten = event.as<connect::SinkRecordSkipped>()) {

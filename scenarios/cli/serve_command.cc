@@ -1,0 +1,117 @@
+// serve and ctl: a platform for real clients, and faults on it while they talk to it.
+#include <unistd.h>
+
+#include <cstdio>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+
+#include "reports/json_report.h"
+#include "reports/text_report.h"
+#include "scenarios/cli/arguments.h"
+#include "scenarios/cli/commands.h"
+#include "scenarios/engine/document/document.h"
+#include "scenarios/engine/inspect/cited_clauses.h"
+#include "scenarios/engine/inspect/run_directory.h"
+#include "scenarios/engine/run/failure.h"
+#include "scenarios/engine/scenario/fault_words.h"
+#include "scenarios/gateway/control_client.h"
+#include "scenarios/gateway/gateway.h"
+#include "scenarios/gateway/port_wishes.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// The ready file of what is served from this folder, for `ctl` to find it.
+constexpr std::string_view serving = "store/serving.json";
+
+/// It has no load, and so it does not stand among the scenarios that can be run.
+std::string usual_platform(const Catalog& catalog) {
+  for (const auto& folder : catalog.library_folders()) {
+    std::error_code ignored;
+    if (auto path = folder + "/served/platform.toml"; std::filesystem::exists(path, ignored))
+      return path;
+  }
+  return "platform";
+}
+
+std::string verdict_text(const report::RunReport& report, const Catalog& catalog) {
+  return report::text_report(
+      report, {.columns = columns_to_print(), .clauses = cited_clauses(report, &catalog)});
+}
+
+/// The address that the text is, or that the ready file of that name has.
+std::string control_address(const std::string& at) {
+  const auto path = at.empty() ? std::string(serving) : at;
+  Problems ignored(path);
+  auto ready = nlohmann::json::parse(read_text_file(path, ignored).value_or(""), nullptr, false);
+  if (ready.is_object() && ready["control"].is_string()) return ready["control"].get<std::string>();
+  return at.empty() ? format("127.0.0.1:{}", usual_control_port) : at;
+}
+
+}  // namespace
+
+int serve_command(const Settings& settings, const Catalog& catalog) {
+  const auto arguments = read_arguments(settings);
+  if (!arguments) return exit_bad_input;
+  const auto speed = parse_speed(settings.speed);
+  if (!speed) return bad_input("--speed: " + speed.error().message);
+  auto named = settings;
+  if (named.subject.empty() || named.subject == "platform") named.subject = usual_platform(catalog);
+  const auto platform = load(named, catalog);
+  if (!platform) return exit_bad_input;
+
+  const bool wants_json = settings.format == "json";
+  std::string control;
+  std::vector<std::string> ready_files;
+  const auto on_ready = [&](const Addresses& addresses) -> Status {
+    control = "http://" + addresses.at(addresses.control_port);
+    if (const auto& path = settings.ready_file; !path.empty()) {
+      if (!replace_file(path, path.ends_with(".env") ? addresses.environment() : addresses.json()))
+        return Error{ErrorCode::io_error, format("--ready-file {}: cannot be written", path)};
+      ready_files.push_back(path);
+    }
+    if (settings.out.empty()) {
+      point_latest("store", addresses.session);
+      if (!settings.until_eof) replace_file(std::string(serving), addresses.json());
+    }
+    print(wants_json ? addresses.json()
+                     : format("{} is served:\n\n{}", platform->name,
+                              addresses.welcome(catalog.program())));
+    return {};
+  };
+  const auto report = serve(
+      *platform,
+      {.seed = arguments->seed.value_or(1),
+       .bind = settings.bind,
+       .ports = settings.ports,
+       .speed = *speed,
+       .directory = settings.out.empty() ? fresh_directory("store", platform->name) : settings.out,
+       .ends_with_input = settings.until_eof,
+       .memory = arguments->memory,
+       .on_ready = on_ready,
+       .say =
+           [](const std::string& line) {
+             std::fputs(format("logquake: {}\n", line).c_str(), stderr);
+           },
+       .tell =
+           [&catalog](const report::RunReport& ended) { return verdict_text(ended, catalog); }});
+  // Who waits for such a file must not find the last session's.
+  if (control_address({}) == control) ready_files.emplace_back(serving);
+  for (const auto& path : ready_files) ::unlink(path.c_str());
+  if (!report) return bad_input(report.error().message);
+  print(wants_json ? report::json_report(*report) : "\n" + verdict_text(*report, catalog));
+  return exit_code_of(report->verdict);
+}
+
+int ctl_command(const Settings& settings, const Catalog&) {
+  const auto& words = settings.subjects;
+  const auto reply = call_control(control_address(settings.at),
+                                  words.size() == 1 ? words.front() : line_of_words(words));
+  if (!reply) return bad_input(format("ctl: {}", reply.error().message));
+  if (reply->code == exit_bad_input) return bad_input(format("ctl: {}", reply->said));
+  if (!reply->said.empty()) print(reply->said + (reply->said.ends_with('\n') ? "" : "\n"));
+  return reply->code;
+}
+
+}  // namespace logquake::scenario

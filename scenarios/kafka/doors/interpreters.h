@@ -1,0 +1,15 @@
+// The protocols of a Kafka platform's doors; each stands in a file of its own.
+#pragma once
+
+#include <memory>
+
+#include "scenarios/engine/outside/door.h"
+
+namespace logquake::scenario {
+
+std::unique_ptr<Interpreter> kafka_interpreter(Advertise advertise);
+std::unique_ptr<Interpreter> mysql_interpreter();
+/// Unless it `takes_any_type`, a body must be said to be JSON.
+std::unique_ptr<Interpreter> http_interpreter(bool takes_any_type);
+
+}  // namespace logquake::scenario
