@@ -28,6 +28,8 @@ def test_says_what_was_meant(serve):
                               (["wait", "state of brokr-1 = up within 0s"], 1, 'did you mean "broker-1"?'),
                               (["kill", "leader-of:nothing-0"], 1, "nobody is"),
                               (["slow-disk", "any broker", "50ms", "for=1s"], 0, "50ms"),
+                              (["cut", "outside", "connect-1"], 0, "vanishes"),
+                              (["status"], 0, "connect-1 <-> outside"),
                               (["pause", "broker-3"], 0, "broker-3"),
                               (["wait", "state of broker-3 = paused"], 0, "is paused")]:
         done = run_logquake("ctl", "--at", platform.addresses["control"], *words)
@@ -53,6 +55,14 @@ def test_moves_away_from_a_port_that_is_taken(serve, tmp_path):
         platform.ctl("kill broker-3")
     port = platform.addresses["machines"]["broker-1"]["port"]
     assert f"port {taken} is taken: broker-1 is at {port}" in (tmp_path / "errors").read_text()
+
+
+def test_listens_where_it_is_told_and_warns(serve, tmp_path):
+    platform = serve(arguments=["--bind", "127.0.0.2"])
+    with Terminal(platform.addresses, tmp_path) as terminal:
+        assert terminal.run("kcat -b $KAFKA -L | grep -c 'broker . at 127.0.0.2:'") == "3\n"
+    done = run_logquake("serve", "--bind", "192.0.2.1", cwd=tmp_path)  # of no machine
+    assert (done.returncode, "warning: whoever reaches" in done.stderr, "cannot listen" in done.stderr) == (4, True, True)
 
 
 def test_hurries_while_nobody_is_connected(serve):

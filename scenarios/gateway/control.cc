@@ -169,10 +169,15 @@ std::string Control::status() const {
   for (const auto& table : sight()) {
     if (!table.rows.empty()) text += "\n" + table_text(table);
   }
-  std::vector<std::string> cut;
-  for (const auto& [from, to] : simulation.network().blocked())
-    cut.push_back(format("{} > {}", simulation.node(from).name(), simulation.node(to).name()));
-  if (!cut.empty()) text += format("\ncut: {}\n", joined(cut));
+  auto blocked = simulation.network().blocked();
+  std::ranges::sort(blocked);
+  if (!blocked.empty()) text += "\nCUT\n";
+  for (const auto& [from, to] : blocked) {
+    const bool is_mutual = std::ranges::binary_search(blocked, std::pair(to, from));
+    if (!is_mutual || from < to)
+      text += format("{} {} {}\n", simulation.node(from).name(), is_mutual ? "<->" : "->",
+                     simulation.node(to).name());
+  }
   text.pop_back();
   return text;
 }

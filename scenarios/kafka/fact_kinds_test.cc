@@ -8,10 +8,10 @@ namespace logquake::scenario {
 namespace {
 
 TEST(KafkaFactKinds, AreAllThatItsModelsDeclare) {
-  auto declared =
-      declared_fact_kinds({"models/broker", "models/client", "models/connect", "models/database",
-                           "models/groups", "models/protocol", "models/quorum",
-                           "scenarios/kafka/kafka_actions.h", "scenarios/kafka/workloads"});
+  auto declared = declared_fact_kinds(
+      {"models/broker", "models/client", "models/connect", "models/database", "models/groups",
+       "models/protocol", "models/quorum", "scenarios/kafka/doors",
+       "scenarios/kafka/kafka_actions.h", "scenarios/kafka/workloads"});
   std::erase_if(declared, [](const std::string& kind) { return kind.starts_with("recipe."); });
 
   EXPECT_EQ(kafka_fact_kinds(), declared);

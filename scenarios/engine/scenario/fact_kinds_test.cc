@@ -10,8 +10,9 @@ namespace logquake::scenario {
 namespace {
 
 TEST(FactKinds, AreAllThatKernelAndRunnerDeclare) {
-  EXPECT_EQ(common_fact_kinds(), declared_fact_kinds({"sim/trace/kernel_facts.h",
-                                                      "scenarios/engine/scenario/run_facts.h"}));
+  EXPECT_EQ(common_fact_kinds(),
+            declared_fact_kinds({"sim/trace/kernel_facts.h", "scenarios/engine/outside/facts.h",
+                                 "scenarios/engine/scenario/run_facts.h"}));
 }
 
 TEST(FactKinds, AreTheKitsOwnAndTheCommonOnesEachOnce) {
