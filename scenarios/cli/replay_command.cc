@@ -130,6 +130,10 @@ int report_command(const Settings& settings, const Catalog& catalog) {
     print(*text);
     return 0;
   }
+  if (std::filesystem::exists(folder + "/verdict.json", ignored)) {
+    return bad_input(format("report: {0} holds a served session; `{1} replay {0}` makes its report",
+                            folder, catalog.program()));
+  }
   auto stored = read_run_directory(folder);
   if (!stored) return bad_input(format("report: {}", stored.error().message));
   stored->report.threads = threads_of(*stored, catalog);

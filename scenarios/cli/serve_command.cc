@@ -61,6 +61,9 @@ int serve_command(const Settings& settings, const Catalog& catalog) {
   const auto platform = load(named, catalog);
   if (!platform) return exit_bad_input;
 
+  // Test suites start several within one second.
+  const auto name =
+      settings.until_eof ? format("{}-{}", platform->name, ::getpid()) : platform->name;
   const bool wants_json = settings.format == "json";
   std::string control;
   std::vector<std::string> ready_files;
@@ -80,22 +83,22 @@ int serve_command(const Settings& settings, const Catalog& catalog) {
                               addresses.welcome(catalog.program())));
     return {};
   };
-  const auto report = serve(
-      *platform,
-      {.seed = arguments->seed.value_or(1),
-       .bind = settings.bind,
-       .ports = settings.ports,
-       .speed = *speed,
-       .directory = settings.out.empty() ? fresh_directory("store", platform->name) : settings.out,
-       .ends_with_input = settings.until_eof,
-       .memory = arguments->memory,
-       .on_ready = on_ready,
-       .say =
-           [](const std::string& line) {
-             std::fputs(format("logquake: {}\n", line).c_str(), stderr);
-           },
-       .tell =
-           [&catalog](const report::RunReport& ended) { return verdict_text(ended, catalog); }});
+  const auto report =
+      serve(*platform,
+            {.seed = arguments->seed.value_or(1),
+             .bind = settings.bind,
+             .ports = settings.ports,
+             .speed = *speed,
+             .directory = settings.out.empty() ? fresh_directory("store", name) : settings.out,
+             .ends_with_input = settings.until_eof,
+             .memory = arguments->memory,
+             .on_ready = on_ready,
+             .say =
+                 [](const std::string& line) {
+                   std::fputs(format("logquake: {}\n", line).c_str(), stderr);
+                 },
+             .tell = [&catalog](
+                         const report::RunReport& ended) { return verdict_text(ended, catalog); }});
   // Who waits for such a file must not find the last session's.
   if (control_address({}) == control) ready_files.emplace_back(serving);
   for (const auto& path : ready_files) ::unlink(path.c_str());
