@@ -21,7 +21,9 @@ TEST(DrawnScripts, SessionsWaitForEachOtherAsInTheRealServer) {  // C-DB-30 to 3
   expect_alike("locks", 19'500);
 }
 
-TEST(DrawnScripts, VictimsAreThoseOfTheRealServer) { expect_alike("victims", 100); }  // C-DB-31
+TEST(DrawnScripts, FinePointsAreThoseOfTheRealServer) {  // C-DB-31, 33
+  expect_alike("fine-points", 200);
+}
 
 TEST(DrawnScripts, TheBinaryLogIsThatOfTheRealServer) {  // C-DB-36, 43 to 53
   expect_alike("logs", 4'000);

@@ -13,6 +13,21 @@ bool is_taken(const Table& table, const std::string& key) {
   return record != nullptr && record->newest() != nullptr;
 }
 
+/// InnoDB takes the old key away before it enters the new one: a child that holds on to the old is
+/// heard before a duplicate of the new.
+std::optional<SqlError> refusal_by_children(StatementContext& session, const TableSchema& parent,
+                                            const Row& before, const Row& after) {
+  if (!session.checks_foreign_keys) return std::nullopt;
+  for (const auto& [id, reference] : session.engine.references_to(parent.database, parent.name)) {
+    const Table* child = session.engine.find(id);
+    if (child == nullptr) continue;
+    const TableSchema schema = child->schema();
+    const auto followers = find_followers(session, schema, reference, parent, before, &after, true);
+    if (!followers) return followers.error();
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 SqlError RowWriter::duplicate_entry(const Table& table, const Row& row, std::size_t index) const {
@@ -50,6 +65,11 @@ SqlResult<std::optional<RowWriter::Duplicate>> RowWriter::find_duplicate(
           !status.ok())
         return status.error();
       record = table.find(owner);
+      // REPLACE and ON DUPLICATE KEY UPDATE inherit the gap of a row that is rolled back under
+      // them, at every level of isolation.
+      if (record == nullptr && mode == LockMode::exclusive)
+        (void)session_.engine.lock(session_.transaction.current(), name_behind(table, owner), mode,
+                                   waited, LockKind::gap);
       if (record == nullptr || record->newest() == nullptr) continue;
       const Row newest = table.widened(*record->newest());
       if (has_null(newest, index.columns) || key_of(newest, index, schema) != key) continue;
@@ -123,7 +143,11 @@ SqlStatus RowWriter::change(Table& table, const std::string& key, const Row& bef
   const Index* primary = schema.primary_key();
   const std::string new_key = primary == nullptr ? key : key_of(after, *primary, schema);
   const bool moves = new_key != key;
-  if (auto status = make_way(table, key, new_key, after); !status.ok()) return status;
+  if (auto status = make_way(table, key, new_key, after); !status.ok()) {
+    return status.error().code == SqlErrorCode::duplicate_entry
+               ? refusal_by_children(session_, schema, before, after).value_or(status.error())
+               : status.error();
+  }
   // A row that follows its parent's change comes before it.
   if (levels_ == 0) {
     if (auto status = find_parents(session_, schema, after, &before); !status.ok()) return status;
