@@ -35,7 +35,7 @@ def test_junit(tmp_path):
     jars = [f"/usr/share/java/{name}.jar" for name in
             ("mariadb-java-client", "junit-jupiter-api", "junit-jupiter-engine", "junit-platform-console", "junit-platform-commons",
              "junit-platform-engine", "junit-platform-launcher", "junit-platform-reporting", "opentest4j", "apiguardian-api", "picocli",
-             "open-test-reporting-events", "open-test-reporting-schema")]
+             "opentest4j-reporting-events", "opentest4j-reporting-schema")]
     path = ":".join([str(tmp_path), *jars])
     compiled = run("javac", "-cp", path, "-d", tmp_path, ROOT / "fixtures/java/Logquake.java", EXAMPLES / "OrdersTest.java")
     assert compiled.returncode == 0, compiled.stderr

@@ -21,7 +21,7 @@ namespace {
 std::unique_ptr<Interpreter> interpreter_of(std::string_view door) {
   if (door == "kafka") return kafka_interpreter([](const sim::Address& inside) { return inside; });
   if (door == "zookeeper") return zookeeper_door({}).interpreter({});
-  if (door == "database") return mysql_interpreter();
+  if (door == "database") return mysql_interpreter("database-1");
   if (door == "connect") return http_interpreter(false);
   std::abort();
 }

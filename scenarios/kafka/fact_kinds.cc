@@ -23,7 +23,7 @@ namespace logquake::scenario {
 
 std::vector<sim::FactShape> kafka_facts() {
   using WorkloadFacts = sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered,
-                                      CommandRan, BatchAcknowledgedOutside>;
+                                      CommandRan, BatchAcknowledgedOutside, ChangeAnsweredOutside>;
   auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
                               kafka::LeaderFacts, kafka::ReplicationFacts, kafka::StorageFacts,
                               kafka::TopicFacts, kafka::client::ClientFacts, connect::ConnectFacts,

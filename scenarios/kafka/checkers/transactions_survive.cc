@@ -5,6 +5,7 @@
 #include "models/database/facts.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/disk_damage.h"
+#include "scenarios/kafka/doors/facts.h"
 #include "scenarios/kafka/workloads/sql_workload.h"
 #include "sim/base/format.h"
 
@@ -36,6 +37,9 @@ class CommittedTransactionsSurvive : public Checker {
       if (committed->commit > last.commit) last = {committed->commit, event.id};
     } else if (const auto* answered = event.as<ChangeAnswered>()) {
       judge_answer(*answered, std::string(event.node_name), findings);
+    } else if (const auto* told = event.as<ChangeAnsweredOutside>()) {
+      judge_answer({told->server, told->rows},
+                   format("connection {} of {}", told->connection, told->server), findings);
     } else if (const auto* recovered = event.as<database::Recovered>()) {
       const auto last = last_.find(std::string(event.node_name));
       if (last == last_.end() || recovered->last_commit >= last->second.commit) return;

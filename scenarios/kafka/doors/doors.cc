@@ -19,7 +19,7 @@ std::vector<Door> doors_of(const Cluster& cluster) {
         {.inside = {server.node, server.port},
          .protocol = "database",
          .usual_port = 3306,
-         .interpreter = [](const Advertise&) { return mysql_interpreter(); },
+         .interpreter = [node = server.node](const Advertise&) { return mysql_interpreter(node); },
          .example = format("mariadb -h {{host}} -P {{port}} -u {}{}{}", shell_quoted(server.user),
                            server.password.empty() ? "" : " -p" + shell_quoted(server.password),
                            database.empty() ? "" : " " + shell_quoted(database)),

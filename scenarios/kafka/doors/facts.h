@@ -1,6 +1,7 @@
 // What real clients are told, as far as a promise hangs on it.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -23,6 +24,19 @@ struct BatchAcknowledgedOutside {
   std::string sentence() const {
     return format("{} hears that its batch is stored in {} from offset {} on", client, partition,
                   offset);
+  }
+};
+
+/// An INSERT, UPDATE or DELETE that is a transaction of its own was answered.
+struct ChangeAnsweredOutside {
+  static constexpr std::string_view kind = "outside.change-answered";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string server;
+  std::uint32_t connection = 0;  // as the server numbers them
+  std::int64_t rows = 0;
+  LOGQUAKE_FIELDS(server, connection, rows);
+  std::string sentence() const {
+    return format("connection {} hears that {} changed {} rows", connection, server, rows);
   }
 };
 

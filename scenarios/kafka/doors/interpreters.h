@@ -2,13 +2,14 @@
 #pragma once
 
 #include <memory>
+#include <string>
 
 #include "scenarios/engine/outside/door.h"
 
 namespace logquake::scenario {
 
 std::unique_ptr<Interpreter> kafka_interpreter(Advertise advertise);
-std::unique_ptr<Interpreter> mysql_interpreter();
+std::unique_ptr<Interpreter> mysql_interpreter(std::string server);
 /// Unless it `takes_any_type`, a body must be said to be JSON.
 std::unique_ptr<Interpreter> http_interpreter(bool takes_any_type);
 

@@ -2,8 +2,10 @@
 #include <deque>
 #include <utility>
 
+#include "models/database/sql/lexer.h"
 #include "models/database/sql/parser.h"
 #include "scenarios/kafka/doors/binlog_stream.h"
+#include "scenarios/kafka/doors/facts.h"
 #include "scenarios/kafka/doors/interpreters.h"
 #include "scenarios/kafka/doors/mysql_packets.h"
 #include "scenarios/kafka/doors/prepared_statements.h"
@@ -38,8 +40,16 @@ std::string in_backticks(std::string_view name) {
   return quoted + "`";
 }
 
+/// Whether each row that it counts is a change; REPLACE and definitions count others too.
+bool changes_rows(std::string_view sql) {
+  const Token first = Lexer(sql).next();
+  return first.is_word("INSERT") || first.is_word("UPDATE") || first.is_word("DELETE");
+}
+
 class MysqlInterpreter : public scenario::Interpreter {
  public:
+  explicit MysqlInterpreter(std::string server) : server_(std::move(server)) {}
+
   void on_connected(Passage& passage) override { ask(Awaited::greeting, Knock{}, passage); }
 
   std::size_t on_bytes(ByteView bytes, Passage& passage) override {
@@ -73,6 +83,7 @@ class MysqlInterpreter : public scenario::Interpreter {
     const auto awaited = std::exchange(awaited_, Awaited::command);
     if (const auto* greeting = message.as<Greeting>()) {
       salt_ = greeting->salt;
+      connection_ = greeting->connection_id;
       awaited_ = Awaited::log_in;
       tell(greeting_packet(*greeting), passage);
     } else if (const auto* welcome = message.as<Welcome>()) {
@@ -127,6 +138,8 @@ class MysqlInterpreter : public scenario::Interpreter {
   }
 
   void ask(Awaited awaited, sim::Payload question, Passage& passage) {
+    const auto* query = question.as<Query>();
+    changes_rows_ = query != nullptr && changes_rows(query->sql);
     awaited_ = awaited;
     passage.inward.push_back(std::move(question));
   }
@@ -232,6 +245,8 @@ class MysqlInterpreter : public scenario::Interpreter {
       }
       tell(end_packet(0, status_), passage);
     } else {
+      if (changes_rows_ && result.affected_rows > 0 && !answer.in_transaction)
+        passage.state(scenario::ChangeAnsweredOutside{server_, connection_, result.affected_rows});
       tell_result(result, awaited == Awaited::binary_rows, passage);
       if (!script_.empty()) go_on_with_script(passage);
     }
@@ -270,6 +285,9 @@ class MysqlInterpreter : public scenario::Interpreter {
     tell_columns(columns, passage);
   }
 
+  std::string server_;
+  std::uint32_t connection_ = 0;
+  bool changes_rows_ = false;  // the statement that is being answered
   Awaited awaited_ = Awaited::greeting;
   std::uint8_t sequence_ = 0;  // of the next packet, whoever sends it
   std::string salt_;
@@ -284,6 +302,7 @@ class MysqlInterpreter : public scenario::Interpreter {
 }  // namespace
 }  // namespace logquake::database::door
 
-std::unique_ptr<logquake::scenario::Interpreter> logquake::scenario::mysql_interpreter() {
-  return std::make_unique<database::door::MysqlInterpreter>();
+std::unique_ptr<logquake::scenario::Interpreter> logquake::scenario::mysql_interpreter(
+    std::string server) {
+  return std::make_unique<database::door::MysqlInterpreter>(std::move(server));
 }
