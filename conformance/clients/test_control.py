@@ -104,7 +104,9 @@ def test_rest_calls_make_a_pipeline(serve, tmp_path):
 
 def test_a_lost_record_ends_the_session_and_shrinks(tmp_path):
     session = tmp_path / "session"
-    with logquake.start(forbid="loss", speed="max-while-idle", out=session) as platform, Terminal(platform.addresses, tmp_path) as terminal:
+    # At 1x: the leader must die before it drops its followers from the ISR.
+    quick = {"cluster.properties/zookeeper.session.timeout.ms": 4000, "cluster.properties/replica.lag.time.max.ms": 300000}
+    with logquake.start(forbid="loss", settings=quick, out=session) as platform, Terminal(platform.addresses, tmp_path) as terminal:
         terminal.run("echo first | kcat -b $KAFKA -P -t t; kcat -b $KAFKA -L; mariadb $LOGIN -e 'select 1'")
         leader = platform.wait("leader of t-0 != none").split()[-1]
         platform.ctl("slow-disk zookeeper-1 1ms")
@@ -113,7 +115,7 @@ def test_a_lost_record_ends_the_session_and_shrinks(tmp_path):
         terminal.run("echo second | kcat -b $KAFKA -P -t t -X acks=1")
         platform.ctl(f"kill {leader}")
         with pytest.raises(logquake.PlatformError):
-            platform.ctl("sleep 5m")
+            platform.ctl("sleep 1m")
         verdict = platform.end()
     assert (verdict.name, "acks=1" in verdict.why) == ("violated", True), verdict
 
