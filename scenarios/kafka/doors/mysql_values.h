@@ -42,7 +42,7 @@ struct ParameterType {
   FieldType type{};
   bool is_unsigned = false;
 };
-/// Where the bytes are no such value, `in` is no longer ok().
+/// Fails `in` where the bytes are no such value.
 Value take_parameter(ByteReader& in, ParameterType type);
 
 }  // namespace logquake::database::door
