@@ -61,6 +61,7 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
       inherited_shares_(listening(simulation, std::make_shared<InheritedShares>())),
       ailing_brokers_(listening(simulation, std::make_shared<AilingBrokers>())) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
+  if (!plan.sinks.empty()) listening(simulation, sink_pace_);
   if (plan.is_served) listening(simulation, sight_);
   if (plan.cluster.connect_workers > 0) listening(simulation, shares_);
   if (plan.cluster.connect_workers > 1) {
@@ -293,19 +294,34 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
     }
     return all;
   }
-  return dead_ends({.plan = plan_,
-                    .view = *view_,
-                    .logs = history_->logs(),
-                    .obstacles = *obstacles_,
-                    .stuck_followers = *stuck_followers_,
-                    .inherited_shares = *inherited_shares_,
-                    .rows = rows_,
-                    .producers = clients("produce"),
-                    .consumers = clients("consume"),
-                    .consumer_nodes = consumer_nodes(plan_),
-                    .behind = groups_behind(),
-                    .gone = gone_,
-                    .captures = captures_});
+  auto all = dead_ends({.plan = plan_,
+                        .view = *view_,
+                        .logs = history_->logs(),
+                        .obstacles = *obstacles_,
+                        .stuck_followers = *stuck_followers_,
+                        .inherited_shares = *inherited_shares_,
+                        .rows = rows_,
+                        .producers = clients("produce"),
+                        .consumers = clients("consume"),
+                        .consumer_nodes = consumer_nodes(plan_),
+                        .behind = groups_behind(),
+                        .gone = gone_,
+                        .captures = captures_});
+  return all.empty() ? rows_of_busy_sinks() : all;
+}
+
+// A sink that still comes to new records is slow, and not stuck.
+std::vector<Hopeless> KafkaWorld::rows_of_busy_sinks() const {
+  constexpr Duration lately = 5s;  // chosen: many polls
+  std::vector<Hopeless> late;
+  for (const Pending& each : pending()) {
+    const bool waits_for_a_sink =
+        each.clause == "C-INV-60" || each.why.ends_with("no sink has put it");
+    if (waits_for_a_sink && sink_pace_->has_advanced_since(simulation_.now() - lately))
+      late.push_back(
+          {each.line, {}, "a sink is still catching up: `settle` has to be longer", true});
+  }
+  return late;
 }
 
 // A worker that has read more of the config topic than it has now never agrees with the others

@@ -27,6 +27,7 @@
 #include "scenarios/kafka/kafka_workloads.h"
 #include "scenarios/kafka/misled_workers.h"
 #include "scenarios/kafka/operator.h"
+#include "scenarios/kafka/sink_pace.h"
 #include "scenarios/kafka/workloads/progress.h"
 
 namespace logquake::scenario {
@@ -72,6 +73,7 @@ class KafkaWorld : public World {
   /// Whether a connector has yet to begin, or rows that no promise compares are still on their way.
   bool is_copying() const;
   std::vector<Hopeless> endless_rebalances() const;
+  std::vector<Hopeless> rows_of_busy_sinks() const;
   void pending_rows(std::vector<Pending>& pending) const;
   std::string why_producers_wait() const;
   std::vector<GroupBehind> groups_behind(std::size_t most = SIZE_MAX) const;
@@ -91,6 +93,7 @@ class KafkaWorld : public World {
   std::vector<std::shared_ptr<const CapturedChanges>> captures_;
   std::shared_ptr<const ReplicaLag> replicas_;  // null without any
   std::shared_ptr<PlatformSight> sight_ = std::make_shared<PlatformSight>();
+  std::shared_ptr<SinkPace> sink_pace_ = std::make_shared<SinkPace>();
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();
