@@ -192,6 +192,7 @@ class CommitsSurvive : public Checker {
     if (awaited == awaited_.end()) return;
     const auto stored = std::move(awaited->second);
     awaited_.erase(awaited);
+    if (set.why == "seek") return;  // the application's choice, whatever the coordinator has
     ++positions_;
     if (set.why == "committed" && set.offset >= stored.offset) return;
     // A commit that nobody has confirmed may still appear.

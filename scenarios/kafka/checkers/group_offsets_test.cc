@@ -86,6 +86,7 @@ TEST(CommitsSurvive, BreaksWhereAMemberBeginsBelowWhatWasStoredBefore) {
   EXPECT_EQ(broken_at(5, "committed"), Clauses{});
   EXPECT_EQ(broken_at(4, "committed"), Clauses{"K-INV-62"});
   EXPECT_EQ(broken_at(0, "earliest"), Clauses{"K-INV-62"});
+  EXPECT_EQ(broken_at(0, "seek"), Clauses{});  // the application asked for it
 }
 
 TEST(CommitsSurvive, LetsAnUnconfirmedCommitAppearAfterAMemberWentBack) {  // K-INV-62
