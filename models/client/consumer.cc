@@ -28,6 +28,14 @@ Outcome<> Consumer::subscribe(std::vector<std::string> topics, RebalanceListener
 Outcome<> Consumer::subscribe_matching(const std::string& pattern, RebalanceListener listener) {
   return core_->subscribe_matching(pattern, std::move(listener));
 }
+void Consumer::assign_by(OwnAssignor assignor) { core_->assign_by(std::move(assignor)); }
+
+void Consumer::enforce_rebalance() { core_->enforce_rebalance(); }
+
+std::optional<std::int64_t> Consumer::current_lag(const TopicPartition& partition) const {
+  return core_->current_lag(partition);
+}
+
 std::vector<std::string> Consumer::subscription() const { return core_->subscription(); }
 Outcome<> Consumer::assign(std::vector<TopicPartition> partitions) {
   return core_->assign(partitions);

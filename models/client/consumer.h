@@ -73,6 +73,26 @@ struct RebalanceListener {
   std::function<void(const std::vector<TopicPartition>&)> on_lost{};
 };
 
+/// An assignor of the application's own, as Kafka Streams has one (ConsumerPartitionAssignor).
+struct OwnAssignor {
+  struct Member {
+    std::string member_id{};
+    std::vector<TopicPartition> owned{};
+    Bytes user_data{};
+  };
+  struct Share {
+    std::vector<TopicPartition> partitions{};
+    Bytes user_data{};
+  };
+  std::string name{};  // as members offer it in JoinGroup
+  /// What this member tells the leader when it joins.
+  std::function<Bytes()> user_data{};
+  /// On the group's leader, beside poll(): the share of each member, by its id. May block.
+  std::function<std::map<std::string, Share>(const std::vector<Member>&)> assign{};
+  /// Inside poll(), after what was revoked and before what is added.
+  std::function<void(ByteView user_data)> on_assignment{};
+};
+
 class ConsumerCore;
 
 /// Reads records on one node. Settings carry Kafka's names ("group.id", "auto.offset.reset"). One
@@ -96,6 +116,11 @@ class Consumer {
   /// come later; internal topics need exclude.internal.topics=false. Errors: as above,
   /// INVALID_REQUEST (no regular expression).
   Outcome<> subscribe_matching(const std::string& pattern, RebalanceListener listener = {});
+  /// Before subscribe(): offers `assignor` instead of those of partition.assignment.strategy, which
+  /// still say whether members keep their partitions while they join.
+  void assign_by(OwnAssignor assignor);
+  /// The next poll() joins the group again.
+  void enforce_rebalance();
   /// The topics that it reads as a member, in order.
   std::vector<std::string> subscription() const;
   /// Reads exactly these partitions, without group membership. Errors: INVALID_REQUEST
@@ -125,6 +150,8 @@ class Consumer {
   /// The next offset to be returned by poll(). Blocks until there is one, at most
   /// default.api.timeout.ms.
   Outcome<Offset> position(const TopicPartition& partition);
+  /// How far the position is behind the end that the last fetch told; nothing before the first.
+  std::optional<std::int64_t> current_lag(const TopicPartition& partition) const;
 
   /// Commits the positions, or `offsets`. Blocks; retries what can be retried for
   /// default.api.timeout.ms. Errors: ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID,

@@ -34,6 +34,13 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   // As in Consumer.
   Outcome<> subscribe(std::vector<std::string> topics, RebalanceListener listener);
   Outcome<> subscribe_matching(const std::string& pattern, RebalanceListener listener);
+  void assign_by(OwnAssignor assignor) { own_assignor_ = std::move(assignor); }
+  void enforce_rebalance() {
+    if (group_) group_->request_rejoin();
+  }
+  std::optional<std::int64_t> current_lag(const TopicPartition& partition) const {
+    return positions_.lag(partition);
+  }
   std::vector<std::string> subscription() const { return {topics_.begin(), topics_.end()}; }
   Outcome<> assign(const std::vector<TopicPartition>& partitions);
   void unsubscribe();
@@ -97,6 +104,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   Outcome<> take_assignment();
   std::map<std::string, Bytes> assign_members(const std::string& protocol,
                                               const std::vector<JoinGroupMember>& members);
+  std::map<std::string, Bytes> assign_by_own(const std::vector<JoinGroupMember>& members);
   std::map<std::string, std::int32_t> partition_counts(const std::set<std::string>& topics) const;
   void commit_automatically();
   void settle_next_commit();
@@ -131,9 +139,10 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   ConsumerPositions positions_;
   ReadReplicas read_replicas_;
   Mistakes mistakes_;
-  sim::Signal changed_;                     // what poll() waits for
-  std::unique_ptr<GroupMembership> group_;  // none without group.id
-  std::vector<const Assignor*> assignors_;  // offered, the first liked best
+  sim::Signal changed_;                      // what poll() waits for
+  std::unique_ptr<GroupMembership> group_;   // none without group.id
+  std::vector<const Assignor*> assignors_;   // offered, the first liked best
+  std::optional<OwnAssignor> own_assignor_;  // offered instead
   RebalanceProtocol protocol_ = RebalanceProtocol::eager;
   MemberMemory memory_;
   Mode mode_ = Mode::idle;

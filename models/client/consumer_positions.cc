@@ -144,6 +144,14 @@ std::vector<TopicPartition> ConsumerPositions::fetchable() const {
   return names;
 }
 
+std::optional<std::int64_t> ConsumerPositions::lag(const TopicPartition& partition) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end()) return std::nullopt;
+  const auto& known = found->second;
+  if (!known.position || !known.high_watermark) return std::nullopt;
+  return std::max<std::int64_t>(0, *known.high_watermark - known.position->offset);
+}
+
 ConsumerPositions::FetchEffects ConsumerPositions::on_fetched(const TopicPartition& name,
                                                               Offset fetch_offset,
                                                               const FetchPartitionResult& result) {
@@ -153,6 +161,7 @@ ConsumerPositions::FetchEffects ConsumerPositions::on_fetched(const TopicPartiti
   if (!is_current) return {};
   const auto code = result.error_code;
   if (code == ErrorCode::none) {
+    partition->high_watermark = result.high_watermark;
     fill(name, *partition, result.records.view());
     return {};
   }

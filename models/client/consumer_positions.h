@@ -49,6 +49,8 @@ class ConsumerPositions {
   std::vector<TopicPartition> in_phase(Phase phase) const;
   /// Where the partition stands; nothing before the first position is known.
   std::optional<ReadPosition> position(const TopicPartition& partition) const;
+  /// From there to the high watermark of the last fetch; nothing while either is unknown.
+  std::optional<std::int64_t> lag(const TopicPartition& partition) const;
   /// The policy by which a partition in `needs_reset` is to be reset.
   OffsetReset reset_policy(const TopicPartition& partition) const {
     return partitions_.at(partition).reset;
@@ -103,6 +105,7 @@ class ConsumerPositions {
     LeaderEpoch leader_epoch = no_leader_epoch;
     std::deque<ConsumerRecord> buffer{};
     bool is_paused = false;
+    std::optional<Offset> high_watermark{};
     ReadPosition after_buffer{};  // where the position goes when the buffer is empty
   };
   void place(const TopicPartition& name, ReadPosition position, std::string why);

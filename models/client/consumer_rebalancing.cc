@@ -56,6 +56,13 @@ Outcome<> ConsumerCore::keep_group() {
 }
 
 std::vector<JoinGroupProtocol> ConsumerCore::offered_protocols() const {
+  if (own_assignor_) {
+    const ConsumerSubscription subscription{{topics_.begin(), topics_.end()},
+                                            owned(),
+                                            own_assignor_->user_data(),
+                                            group_->generation()};
+    return {{own_assignor_->name, encode(subscription)}};
+  }
   std::vector<JoinGroupProtocol> protocols;
   for (const auto* assignor : assignors_) {
     const auto subscription =
@@ -146,7 +153,11 @@ Outcome<> ConsumerCore::take_assignment() {
     revoke(rebalance.revoked);
     group_->request_rejoin();
   }
-  memory_.on_assigned(*find_assignor(group_->protocol()), assigned, group_->generation());
+  if (own_assignor_) {
+    own_assignor_->on_assignment(user_data_of_assignment(*bytes));
+  } else {
+    memory_.on_assigned(*find_assignor(group_->protocol()), assigned, group_->generation());
+  }
   mistakes_.still_read = without(mistakes_.still_read, assigned);
   auto read = assigned;
   read.insert(read.end(), mistakes_.still_read.begin(), mistakes_.still_read.end());
@@ -173,6 +184,7 @@ std::map<std::string, std::int32_t> ConsumerCore::partition_counts(
 // Runs on the group's task, while the coordinator waits for this member's SyncGroup.
 std::map<std::string, Bytes> ConsumerCore::assign_members(
     const std::string& protocol, const std::vector<JoinGroupMember>& members) {
+  if (own_assignor_) return assign_by_own(members);
   const auto* assignor = find_assignor(protocol);
   LOGQUAKE_CHECK(assignor != nullptr, "the coordinator chooses what every member has offered");
   std::vector<GroupMember> subscribed;
@@ -196,6 +208,21 @@ std::map<std::string, Bytes> ConsumerCore::assign_members(
   std::map<std::string, Bytes> assignments;
   for (const auto& [member, partitions] : assign(assigned_counts_, std::move(subscribed)))
     assignments[member] = encode(ConsumerAssignment{partitions});
+  return assignments;
+}
+
+std::map<std::string, Bytes> ConsumerCore::assign_by_own(
+    const std::vector<JoinGroupMember>& members) {
+  std::vector<OwnAssignor::Member> subscribed;
+  for (const auto& member : members) {
+    const auto subscription = decode_subscription(member.metadata);
+    if (!subscription) continue;  // another client's bytes: it gets nothing
+    subscribed.push_back({member.member_id, subscription->owned_partitions,
+                          subscription->user_data.value_or(Bytes())});
+  }
+  std::map<std::string, Bytes> assignments;
+  for (const auto& [member, share] : own_assignor_->assign(subscribed))
+    assignments[member] = encode(ConsumerAssignment{share.partitions}, share.user_data);
   return assignments;
 }
 

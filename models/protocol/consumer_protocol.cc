@@ -73,11 +73,13 @@ Outcome<ConsumerSubscription> decode_subscription(ByteView bytes) {
   return subscription;
 }
 
-Bytes encode(const ConsumerAssignment& assignment) {
+Bytes encode(const ConsumerAssignment& assignment) { return encode(assignment, std::nullopt); }
+
+Bytes encode(const ConsumerAssignment& assignment, const std::optional<Bytes>& user_data) {
   wire::Writer out;
   out.int16(with_owned_partitions);
   write_partitions(out, assignment.partitions);
-  out.nullable_bytes(std::nullopt);  // user data
+  out.nullable_bytes(user_data);
   return std::move(out).take();
 }
 
@@ -89,6 +91,13 @@ Outcome<ConsumerAssignment> decode_assignment(ByteView bytes) {
   in.nullable_bytes();
   if (!in.ok()) return inconsistent("an assignment", in);
   return assignment;
+}
+
+Bytes user_data_of_assignment(ByteView bytes) {
+  wire::Reader in(bytes);
+  in.int16();
+  read_partitions(in);
+  return in.nullable_bytes().value_or(Bytes());
 }
 
 }  // namespace logquake::kafka

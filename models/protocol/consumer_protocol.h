@@ -39,4 +39,9 @@ Bytes encode(const ConsumerAssignment& assignment);
 /// Errors: INCONSISTENT_GROUP_PROTOCOL (bytes that are no assignment).
 Outcome<ConsumerAssignment> decode_assignment(ByteView bytes);
 
+/// The same with bytes of the assignor's own.
+Bytes encode(const ConsumerAssignment& assignment, const std::optional<Bytes>& user_data);
+/// Empty where there are none.
+Bytes user_data_of_assignment(ByteView bytes);
+
 }  // namespace logquake::kafka

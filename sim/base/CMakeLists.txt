@@ -30,6 +30,7 @@ logquake_test(base
     display_width_test.cc
     hash_test.cc
     index_test.cc
+    packing_test.cc
     properties_text_test.cc
     ratio_test.cc
     regex_test.cc
