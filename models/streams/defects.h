@@ -1,0 +1,105 @@
+// Broken rules that the model of Kafka Streams can be switched to.
+#pragma once
+
+#include <array>
+
+#include "sim/defect.h"
+
+namespace logquake::streams {
+
+inline constexpr sim::Defect process_nothing{
+    .name = "streams.processes-nothing",
+    .about = "a task commits its records without running them through its operators",
+    .source = "logquake",
+    .breaks = "S-INV-2",
+    .needs = "a record"};
+
+inline constexpr sim::Defect assign_task_twice{
+    .name = "streams.assign-task-twice",
+    .about = "the leader gives the first task to every member",
+    .source = "logquake",
+    .breaks = "S-INV-1",
+    .needs = "two members"};
+
+inline constexpr sim::Defect commit_before_flush{
+    .name = "streams.commit-before-flush",
+    .about = "offsets are committed while the producer still holds what came of the records",
+    .source = "logquake",
+    .breaks = "S-INV-2",
+    .needs = "a commit just after a record"};
+
+inline constexpr sim::Defect restore_half{
+    .name = "streams.restore-half",
+    .about = "a task begins when it has read half of its changelog",
+    .source = "logquake",
+    .breaks = "S-INV-4",
+    .needs = "a task moves"};
+
+inline constexpr sim::Defect standby_skips_records{
+    .name = "streams.standby-skips-records",
+    .about = "a standby passes over every second record of the changelog",
+    .source = "logquake",
+    .breaks = "S-INV-13",
+    .needs = "a standby"};
+
+inline constexpr sim::Defect log_nothing{.name = "streams.log-nothing",
+                                         .about = "stores do not write to their changelogs",
+                                         .source = "logquake",
+                                         .breaks = "S-INV-5",
+                                         .needs = "a task moves"};
+
+inline constexpr sim::Defect take_late_records{
+    .name = "streams.take-late-records",
+    .about = "a window takes records after it has closed",
+    .source = "logquake",
+    .breaks = "S-INV-7",
+    .needs = "a late record"};
+
+inline constexpr sim::Defect keep_final_results{.name = "streams.keep-final-results",
+                                                .about = "suppress() emits its last result again",
+                                                .source = "logquake",
+                                                .breaks = "S-INV-8",
+                                                .needs = "a window closes, and a record follows"};
+
+inline constexpr sim::Defect join_beyond_bounds{
+    .name = "streams.join-beyond-bounds",
+    .about = "a join of streams pairs records that are too far apart",
+    .source = "logquake",
+    .breaks = "S-INV-9",
+    .needs = "two records just beyond the bounds"};
+
+inline constexpr sim::Defect forget_unmatched{
+    .name = "streams.forget-unmatched",
+    .about = "a left or outer join forgets the records that have no partner yet",
+    .source = "logquake",
+    .breaks = "S-INV-10",
+    .needs = "a record without a partner"};
+
+inline constexpr sim::Defect ignore_right_updates{
+    .name = "streams.ignore-right-updates",
+    .about = "a join of tables does nothing when its right side changes",
+    .source = "logquake",
+    .breaks = "S-INV-11",
+    .needs = "the right side changes last"};
+
+inline constexpr sim::Defect time_follows_records{
+    .name = "streams.time-follows-records",
+    .about = "stream time is that of the last record, also of an older one",
+    .source = "logquake",
+    .breaks = "S-INV-12",
+    .needs = "a record out of order"};
+
+inline constexpr sim::Defect cache_stays_dirty{
+    .name = "streams.cache-stays-dirty",
+    .about = "the record cache forwards at the next flush what it has forwarded already",
+    .source = "logquake",
+    .breaks = "S-INV-6, S-INV-14",
+    .needs = "two commits"};
+
+inline constexpr std::array<sim::Defect, 13> streams_defects{
+    process_nothing,       assign_task_twice, commit_before_flush,  restore_half,
+    standby_skips_records, log_nothing,       take_late_records,    keep_final_results,
+    join_beyond_bounds,    forget_unmatched,  ignore_right_updates, time_follows_records,
+    cache_stays_dirty};
+
+}  // namespace logquake::streams
