@@ -1,0 +1,24 @@
+add_library(logquake_queue
+  client/channel.cc
+  rules/definitions.cc
+  rules/frame.cc
+  rules/queue.cc
+  rules/raft.cc
+  rules/session.cc
+  rules/shared_state.cc
+  server/classic_queue.cc
+  server/journal.cc
+  server/links.cc
+  server/server.cc)
+add_library(logquake::queue ALIAS logquake_queue)
+set_target_properties(logquake_queue PROPERTIES EXPORT_NAME queue)
+logquake_public_headers(logquake_queue)
+target_link_libraries(logquake_queue
+  PUBLIC logquake::sim
+  PRIVATE logquake::warnings)
+# Its runs spend their time in brokers, databases and the kernel: this compiles in half the time.
+target_compile_options(logquake_queue PRIVATE $<$<CONFIG:Release>:-O1>)
+
+logquake_test(queue
+  SOURCES server/server_test.cc
+  LIBRARIES logquake::queue logquake::sim_testing)
