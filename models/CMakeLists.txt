@@ -24,3 +24,7 @@ logquake_test(settings
     settings_page.cc
     settings_test.cc
   LIBRARIES logquake::cluster logquake::sim_testing)
+
+logquake_test(applications
+  SOURCES kafka_streams_test.cc shed_lock_test.cc
+  LIBRARIES logquake::cluster logquake::scheduling logquake::sim_testing logquake::streams)

@@ -1,0 +1,186 @@
+// What services, their callers and their users' devices state.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/describe.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+#include "sim/trace/fact.h"
+#include "sim/trace/fact_list.h"
+
+namespace logquake::services {
+
+struct InstanceReady {
+  static constexpr std::string_view kind = "service.ready";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string service{};
+  std::string instance{};
+  LOGQUAKE_FIELDS(service, instance);
+  std::string sentence() const { return format("{} is ready", instance); }
+  sim::Subject subject() const { return {sim::Subject::Kind::program, instance}; }
+  std::string state() const { return "serves"; }
+};
+
+struct WorkBegan {
+  static constexpr std::string_view kind = "service.work-began";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string service{};
+  std::string instance{};
+  std::string what{};    // "/orders", "orders-0 at 7", a job
+  std::string fields{};  // as JSON
+  LOGQUAKE_FIELDS(service, instance, what, fields);
+  std::string sentence() const { return format("{} takes up {}: {}", instance, what, fields); }
+};
+
+struct TransactionCommitted {
+  static constexpr std::string_view kind = "service.committed";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string service{};
+  std::string instance{};
+  std::string what{};
+  LOGQUAKE_FIELDS(service, instance, what);
+  std::string sentence() const {
+    return format("{} has committed its transaction for {}", instance, what);
+  }
+};
+
+struct EventSent {
+  static constexpr std::string_view kind = "service.event-sent";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string service{};
+  std::string instance{};
+  std::string topic{};
+  std::string value{};
+  LOGQUAKE_FIELDS(service, instance, topic, value);
+  std::string sentence() const { return format("{} has sent {} to {}", instance, value, topic); }
+};
+
+struct WorkEnded {
+  static constexpr std::string_view kind = "service.work-ended";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string service{};
+  std::string instance{};
+  std::string what{};
+  std::string failure{};  // empty where it has succeeded
+  LOGQUAKE_FIELDS(service, instance, what, failure);
+  std::string sentence() const {
+    return failure.empty() ? format("{} is done with {}", instance, what)
+                           : format("{} fails at {}: {}", instance, what, failure);
+  }
+};
+
+/// The container is through with a record.
+struct RecordHandled {
+  static constexpr std::string_view kind = "service.record-handled";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string service{};
+  std::string group{};
+  std::string partition{};
+  std::int64_t offset = 0;
+  std::string outcome{};  // "done", "skipped" or "dead-lettered"
+  std::string why{};
+  LOGQUAKE_FIELDS(service, group, partition, offset, outcome, why);
+  std::string sentence() const {
+    return format("offset {} of {} is {} for {}{}", offset, partition, outcome, service,
+                  why.empty() ? "" : ": " + why);
+  }
+};
+
+struct ListenerRewound {
+  static constexpr std::string_view kind = "service.rewound";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string service{};
+  std::string group{};
+  std::vector<std::string> partitions{};
+  LOGQUAKE_FIELDS(service, group, partitions);
+  std::string sentence() const {
+    return format("{} reads {} again from the beginning", service, joined(partitions));
+  }
+};
+
+struct CallFailed {
+  static constexpr std::string_view kind = "service.call-failed";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string caller{};
+  std::string instance{};
+  std::string path{};
+  std::string why{};
+  LOGQUAKE_FIELDS(caller, instance, path, why);
+  std::string sentence() const {
+    return format("{} calls {}{} in vain: {}", caller, instance, path, why);
+  }
+};
+
+struct InstanceEvicted {
+  static constexpr std::string_view kind = "discovery.evicted";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string service{};
+  std::string instance{};
+  LOGQUAKE_FIELDS(service, instance);
+  std::string sentence() const {
+    return format("the registry forgets {}, whose lease has run out", instance);
+  }
+};
+
+struct Notified {
+  static constexpr std::string_view kind = "service.notified";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string instance{};
+  std::string audience{};
+  std::string id{};
+  bool is_push = false;
+  std::int64_t reached = 0;  // of the connections that this instance holds
+  LOGQUAKE_FIELDS(instance, audience, id, is_push, reached);
+  std::string sentence() const {
+    return is_push ? format("{} pushes {} to {}", instance, id, audience)
+                   : format("{} emits {} to the {} connections that it holds of {}", instance, id,
+                            reached, audience);
+  }
+};
+
+struct PushDropped {
+  static constexpr std::string_view kind = "push.dropped";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string audience{};
+  std::string id{};
+  std::string why{};
+  LOGQUAKE_FIELDS(audience, id, why);
+  std::string sentence() const {
+    return format("the push service drops {} for {}: {}", id, audience, why);
+  }
+};
+
+struct DeviceChanged {
+  static constexpr std::string_view kind = "device.changed";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string device{};
+  std::string audience{};
+  std::string to{};  // "connected to chat-1", "closed", "given up"
+  LOGQUAKE_FIELDS(device, audience, to);
+  std::string sentence() const { return format("{} of {} is {}", device, audience, to); }
+  sim::Subject subject() const { return {sim::Subject::Kind::program, device}; }
+  std::string state() const { return to; }
+};
+
+struct DeviceReceived {
+  static constexpr std::string_view kind = "device.received";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string device{};
+  std::string audience{};
+  std::string id{};
+  std::string from{};
+  LOGQUAKE_FIELDS(device, audience, id, from);
+  std::string sentence() const { return format("{} of {} shows {}", device, audience, id); }
+};
+
+/// All that this file declares.
+using ServiceFacts =
+    sim::FactList<InstanceReady, WorkBegan, TransactionCommitted, EventSent, WorkEnded,
+                  RecordHandled, ListenerRewound, CallFailed, InstanceEvicted, Notified,
+                  PushDropped, DeviceChanged, DeviceReceived>;
+
+}  // namespace logquake::services

@@ -1,0 +1,129 @@
+#include "models/services/script.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "models/services/work.h"
+#include "sim/base/format.h"
+
+namespace logquake::services {
+namespace {
+
+/// One script at one piece of work.
+class Performance {
+ public:
+  explicit Performance(Work& work) : work_(work) {}
+
+  Status perform(const std::vector<ScriptStep>& steps) {
+    for (const auto& step : steps) {
+      const bool applies = holds(step);
+      if (applies && step.kind == ScriptStep::Kind::stop) break;
+      std::vector<std::string> arguments;
+      for (const auto& argument : applies ? step.arguments : std::vector<std::string>())
+        arguments.push_back(filled(argument));
+      const auto subject =
+          applies && step.kind != ScriptStep::Kind::sql ? filled(step.subject) : step.subject;
+      if (missing_) return Error{ErrorCode::corrupt, format("there is no field \"{}\"", *missing_)};
+      if (!applies) continue;
+      if (auto done = perform(step, subject, arguments); !done) return done;
+    }
+    return {};
+  }
+
+ private:
+  std::string filled(std::string_view text) {
+    std::string whole;
+    for (auto open = text.find('{'), close = text.find('}', open); close != std::string_view::npos;
+         open = text.find('{'), close = text.find('}', open)) {
+      const std::string name(text.substr(open + 1, close - open - 1));
+      const auto& fields = work_.fields.contains(name) ? work_.fields : work_.circumstances;
+      if (!fields.contains(name)) missing_ = name;
+      whole += text.substr(0, open);
+      whole += missing_ ? "" : fields.at(name);
+      text.remove_prefix(close + 1);
+    }
+    return whole + std::string(text);
+  }
+
+  bool holds(const ScriptStep& step) {
+    using When = ScriptStep::When;
+    if (step.when == When::always) return true;
+    if (step.when == When::rows || step.when == When::no_rows)
+      return has_rows_ == (step.when == When::rows);
+    const auto left = filled(step.compared[0]);
+    return (left == filled(step.compared[1])) == (step.when == When::equal);
+  }
+
+  Status sql(const ScriptStep& step, const std::vector<std::string>& parameters) {
+    const auto result = work_.sql(step.subject, parameters);
+    if (!result) return result.error();
+    if (step.when == ScriptStep::When::always)
+      has_rows_ = !result->rows.empty() || result->affected_rows > 0 || result->matched_rows > 0;
+    if (result->last_insert_id > 0)
+      work_.circumstances["insert_id"] = std::to_string(result->last_insert_id);
+    for (std::size_t at = 0; !result->rows.empty() && at < result->columns.size(); ++at)
+      work_.fields[result->columns[at].label] = to_string(result->rows.front()[at]);
+    return {};
+  }
+
+  Status perform(const ScriptStep& step, const std::string& subject,
+                 const std::vector<std::string>& arguments) {
+    using Kind = ScriptStep::Kind;
+    const auto first = arguments.empty() ? std::nullopt : std::optional(arguments.front());
+    switch (step.kind) {
+      case Kind::sql:
+        return sql(step, arguments);
+      case Kind::begin:
+        return work_.begin();
+      case Kind::commit:
+        return work_.commit();
+      case Kind::rollback:
+        return work_.rollback();
+      case Kind::send:
+        return work_.send(subject, first, work_.fields);
+      case Kind::outbox:
+        return work_.send_by_outbox(subject, first, work_.fields);
+      case Kind::call: {
+        auto answer = work_.call(subject, {*first, work_.fields}, step.call);
+        if (!answer) return answer.error();
+        work_.fields = std::move(*answer);
+        break;
+      }
+      case Kind::work:
+        work_.node().sleep_for(step.duration);
+        break;
+      case Kind::emit:
+        work_.emit(*first, subject);
+        break;
+      case Kind::push:
+        return work_.push(*first, subject,
+                          {step.push.time_to_live, filled(step.push.collapse_key)});
+      case Kind::let:
+        work_.fields[subject] = *first;
+        break;
+      case Kind::acknowledge:
+        work_.acknowledge();
+        break;
+      case Kind::fail:
+        return Error{ErrorCode::io_error, subject.empty() ? "the handler fails" : subject};
+      case Kind::stop:
+        break;
+    }
+    return {};
+  }
+
+  Work& work_;
+  bool has_rows_ = false;  // of the last statement without a condition
+  std::optional<std::string> missing_;
+};
+
+}  // namespace
+
+Handler Script::handler() const {
+  return [steps = steps](Work& work) { return Performance(work).perform(steps); };
+}
+
+}  // namespace logquake::services

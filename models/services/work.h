@@ -1,0 +1,67 @@
+// One request, record or run of a job, and all that its handler may do. Every deed blocks, and its
+// error is in the words of the system that refused.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "models/client/producer.h"
+#include "models/services/fields.h"
+#include "models/services/http.h"
+#include "models/services/instance.h"
+#include "models/services/push_service.h"
+
+namespace logquake::services {
+
+/// A whole number as such, and any other text as text.
+database::Value parameter_of(const std::string& text);
+
+class Work {
+ public:
+  Work(ServiceInstance& instance, std::string what, Fields given);
+
+  /// Of the request or the event. What stands here in the end is the answer to a request.
+  Fields fields;
+  /// Of a record: "key", "value", "partition", "offset"; always: "instance".
+  Fields circumstances;
+
+  sim::Node& node() const { return instance_.node; }
+
+  /// Each `?` takes a parameter. Outside a transaction it is committed at once. Errors: io_error.
+  Result<database::ResultSet> sql(std::string_view statement,
+                                  const std::vector<std::string>& parameters = {});
+  Status begin();
+  Status commit();
+  Status rollback();
+
+  /// Waits for the acknowledgement; the value is `event` as JSON.
+  Status send(const std::string& topic, const std::optional<std::string>& key, const Fields& event);
+  /// Writes it into the service's outbox, within the transaction.
+  Status send_by_outbox(const std::string& topic, const std::optional<std::string>& key,
+                        const Fields& event);
+  Result<Fields> call(const std::string& service, const HttpRequest& request,
+                      const CallOptions& options = {});
+  /// To the devices that are connected to this very instance.
+  void emit(const std::string& audience, const std::string& id);
+  Status push(const std::string& audience, const std::string& id, const PushOptions& options = {});
+  /// For the manual modes of a listener.
+  std::function<void()> acknowledge = [] {};
+
+  /// Calls the handler, and rolls back what it has not committed.
+  Status perform(const Handler& handler);
+
+ private:
+  Status end_transaction(bool commits);
+
+  ServiceInstance& instance_;
+  std::string what_;
+  std::optional<scheduling::ConnectionPool::Session> session_;
+};
+
+/// Sends a record, and waits for its acknowledgement.
+Status send_and_wait(ServiceInstance& instance, kafka::ProducerRecord record);
+
+}  // namespace logquake::services
