@@ -9,7 +9,7 @@ logquake_test(damage
   SOURCES
     damaged_bytes_test.cc
     damaged_texts_test.cc
-  LIBRARIES logquake::broker logquake::cli logquake::cluster logquake::gossip_kit logquake::kafka_scenarios
+  LIBRARIES logquake::broker logquake::cli logquake::cluster logquake::gossip_kit logquake::services_kit
     logquake::sim_testing logquake::zookeeper_scenarios)
 
 # The kernel against oracles in memory.
@@ -46,7 +46,7 @@ logquake_test(network_property
 logquake_test(log_levels
   SOURCES
     log_levels_test.cc
-  LIBRARIES logquake::gossip_kit logquake::kafka_scenarios logquake::zookeeper_scenarios
+  LIBRARIES logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
   LABEL scenario)
 
 # Whole runs: drawn topologies, loads and fault plans.

@@ -107,6 +107,22 @@ constexpr auto layers = std::to_array<Layer>({
      "models/connect models/connect/* models/client models/protocol sim sim/base"},
     // Facts and catalogues: what its rooms share.
     {"models/connect", "sim sim/base"},
+    {"models/streams/topology", "sim/base"},
+    {"models/streams/operators", "models/streams/topology sim/base"},
+    {"models/streams/dsl", "models/streams/operators models/streams/topology sim/base"},
+    {"models/streams/words",
+     "models/streams/dsl models/streams/operators models/streams/topology models/connect/data "
+     "sim/base"},
+    {"models/streams/runtime",
+     "models/streams models/streams/topology models/client models/protocol sim sim/base"},
+    {"models/streams", "sim sim/base"},
+    {"models/queue/rules", "sim/base"},
+    {"models/queue/server", "models/queue models/queue/rules sim sim/base"},
+    {"models/queue/client", "models/queue models/queue/rules sim sim/base"},
+    {"models/queue", "sim sim/base"},
+    {"models/scheduling", "models/database/client sim sim/base"},
+    {"models/services",
+     "models/scheduling models/client models/connect/data models/database/client sim sim/base"},
     {"models", "models/* sim sim/base"},
     {"scenarios/engine/document", "reports sim sim/base"},
     {"scenarios/engine/outside", "scenarios/engine/document sim sim/base"},
@@ -132,6 +148,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"conformance/released", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"conformance/clients", ""},
     {"conformance/fuzz", "scenarios/* models/* sim sim/base"},
+    {"conformance/streams", "scenarios/services/* models/streams/* sim/base"},
     {"conformance/kafka", "models/* sim sim/base"},
     {"conformance/database", "models/database models/database/* sim sim/base"},
     {"conformance/zookeeper", "models/quorum models/quorum/* sim sim/base"},
@@ -139,7 +156,8 @@ constexpr auto layers = std::to_array<Layer>({
     {"examples",
      "scenarios/engine/* scenarios/cli scenarios/gateway scenarios/linearizability "
      "scenarios/shrink "
-     "scenarios/testing reports sim sim/base sim/testing"},
+     "scenarios/testing scenarios/services/* scenarios/kafka/* models/services reports sim "
+     "sim/base sim/testing"},
     {"source_rules", "sim/base"},
 });
 

@@ -34,7 +34,7 @@ target_link_libraries(logquake_cli
 
 add_executable(logquake main.cc)
 target_compile_definitions(logquake PRIVATE LOGQUAKE_LIBRARY_FOLDER="${PROJECT_SOURCE_DIR}/scenarios/library")
-target_link_libraries(logquake PRIVATE logquake::cli logquake::gossip_kit logquake::kafka_scenarios logquake::zookeeper_scenarios
+target_link_libraries(logquake PRIVATE logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
   logquake::warnings)
 # So that a watchdog can name the functions that never end.
 set_target_properties(logquake PROPERTIES ENABLE_EXPORTS ON)
@@ -62,19 +62,19 @@ logquake_test(cli
 logquake_test(exam
   SOURCES
     exam_command_test.cc
-  LIBRARIES logquake::cli logquake::gossip_kit logquake::kafka_scenarios logquake::zookeeper_scenarios
+  LIBRARIES logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
     nlohmann_json::nlohmann_json)
 
 logquake_test(readme
   SOURCES
     readme_test.cc
-  LIBRARIES logquake::cli logquake::gossip_kit logquake::kafka_scenarios logquake::zookeeper_scenarios
+  LIBRARIES logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
     nlohmann_json::nlohmann_json)
 
 logquake_test(korean
   SOURCES
     korean_test.cc
-  LIBRARIES logquake::gossip_kit logquake::kafka_scenarios logquake::lesson logquake::zookeeper_scenarios
+  LIBRARIES logquake::gossip_kit logquake::services_kit logquake::lesson logquake::zookeeper_scenarios
     nlohmann_json::nlohmann_json
   LABEL scenario)
 

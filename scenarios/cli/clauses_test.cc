@@ -19,7 +19,7 @@ namespace {
 /// The clauses that the scenarios' own code names in its texts.
 std::set<std::string> named_in_scenarios() {
   std::set<std::string> names;
-  const std::regex clause("\"([KCZG]-[A-Z]+-[0-9]+[a-z]?)\"");
+  const std::regex clause("\"([KCZGS]-[A-Z]+-[0-9]+[a-z]?)\"");
   const auto root = std::filesystem::path(LOGQUAKE_SOURCE_DIR) / "scenarios";
   for (const auto& entry : std::filesystem::recursive_directory_iterator(root)) {
     const auto name = entry.path().filename().string();

@@ -20,6 +20,7 @@
 #include "scenarios/lesson/lesson_runs.h"
 #include "scenarios/lesson/lesson_shelf.h"
 #include "scenarios/lesson/phrasebook.h"
+#include "scenarios/services/services_kit.h"
 #include "scenarios/zookeeper/fact_kinds.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/fault.h"
@@ -41,7 +42,7 @@ Json sentences_of_facts() {
   Json all;
   for (const auto* path : {"reports/page/src/machines.ko.json", "scenarios/engine/korean.json",
                            "scenarios/gossip/korean.json", "scenarios/kafka/korean.json",
-                           "scenarios/zookeeper/korean.json"}) {
+                           "scenarios/services/korean.json", "scenarios/zookeeper/korean.json"}) {
     all.update(json_of(path));
   }
   return all;
@@ -76,6 +77,7 @@ TEST(Korean, HasASentenceForEachClause) {
 
 TEST(Korean, NamesFieldsThatTheFactsHave) {
   auto facts = kafka_facts();
+  for (auto& fact : services_facts()) facts.push_back(std::move(fact));
   for (auto& fact : zookeeper_facts()) facts.push_back(std::move(fact));
   for (auto& fact : sim::shapes_of<sim::KernelFacts>()) facts.push_back(std::move(fact));
   const auto sentences = sentences_of_facts();

@@ -2,6 +2,7 @@
 #include "scenarios/cli/command_line.h"
 #include "scenarios/gossip/gossip_kit.h"
 #include "scenarios/kafka/kafka_kit.h"
+#include "scenarios/services/services_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 
 int main(int argc, char** argv) {
@@ -9,6 +10,7 @@ int main(int argc, char** argv) {
   catalog.add(logquake::scenario::gossip_kit());
   catalog.add(logquake::scenario::kafka_kit());
   catalog.add(logquake::scenario::zookeeper_kit());
+  catalog.add(logquake::scenario::services_kit());
   logquake::scenario::add_library_folders(catalog, LOGQUAKE_LIBRARY_FOLDER);
   return logquake::scenario::run_command_line(argc, argv, catalog);
 }

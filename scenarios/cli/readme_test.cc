@@ -8,6 +8,7 @@
 
 #include "scenarios/cli/command_line_testing.h"
 #include "scenarios/kafka/kafka_kit.h"
+#include "scenarios/services/services_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 
 namespace logquake::scenario {
@@ -62,7 +63,7 @@ std::vector<Quotation> quotations_in(const std::string& page) {
 
 Catalog program_catalog() {
   Catalog catalog;
-  catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit());
+  catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
   add_library_folders(catalog, LOGQUAKE_SOURCE_DIR "/scenarios/library");
   return catalog;
 }

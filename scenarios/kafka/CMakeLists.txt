@@ -161,7 +161,7 @@ logquake_test(kafka_verdicts
     whole_runs/fault_points_test.cc
     whole_runs/idle_defects_test.cc
     whole_runs/setting_extremes_test.cc
-  LIBRARIES logquake::kafka_scenarios logquake::zookeeper_scenarios
+  LIBRARIES logquake::services_kit logquake::zookeeper_scenarios
   LABEL exam)
 
 logquake_test(kafka_checkers

@@ -33,6 +33,9 @@ class KafkaSetup : public Setup {
   std::vector<Door> doors() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;
 
+  /// For kits that put more machines on the platform.
+  const KafkaPlan& plan() const { return plan_; }
+
   static std::vector<Choice> keys() { return kafka_keys(); }
   static std::vector<std::string> file_keys();
   static std::vector<Choice> workload_types() { return kafka_workloads(); }

@@ -225,6 +225,8 @@ class Kit {
   /// The top-level keys of a scenario file that belong to this kit. A scenario is of the kit whose
   /// keys it uses, unless it says `kit = "..."`.
   virtual std::vector<Choice> keys() const = 0;
+  /// The kit whose scenarios become this one's when they use one of its keys; empty for none.
+  virtual std::string_view extends() const { return {}; }
   /// Reads those keys; what is wrong goes to `root.problems()`. Never null. The setup must not keep
   /// `root`.
   virtual std::unique_ptr<Setup> read(TableReader& root) const = 0;

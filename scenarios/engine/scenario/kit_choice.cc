@@ -43,7 +43,8 @@ const Kit* choose_kit(TableReader& root, const Catalog& catalog) {
   for (const auto& kit : catalog.kits()) {
     for (const auto& key : kit->keys()) {
       if (!root.has(key.name) || chosen == kit.get()) continue;
-      if (chosen != nullptr) {
+      if (chosen != nullptr && chosen->extends() == kit->name()) continue;
+      if (chosen != nullptr && kit->extends() != chosen->name()) {
         root.fail(key.name,
                   format("belongs to the kit \"{}\", but \"{}\" belongs to the kit \"{}\"",
                          kit->name(), chosen_by, chosen->name()));

@@ -12,6 +12,7 @@
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/engine/scenario/scenario.h"
 #include "scenarios/kafka/kafka_kit.h"
+#include "scenarios/services/services_kit.h"
 
 namespace logquake::scenario {
 namespace {
@@ -24,7 +25,7 @@ struct Idle {
 class IdleDefects : public ::testing::TestWithParam<Idle> {
  protected:
   IdleDefects() {
-    catalog_.add(kafka_kit());
+    catalog_.add(kafka_kit()).add(services_kit());
     catalog_.add_library(library);
     for (const auto& entry : std::filesystem::recursive_directory_iterator(library)) {
       std::ifstream file(entry.path());

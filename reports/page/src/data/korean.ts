@@ -6,12 +6,13 @@
 import engine from "../../../../scenarios/engine/korean.json";
 import gossip from "../../../../scenarios/gossip/korean.json";
 import kafka from "../../../../scenarios/kafka/korean.json";
+import services from "../../../../scenarios/services/korean.json";
 import zookeeper from "../../../../scenarios/zookeeper/korean.json";
 import machines from "../machines.ko.json";
 import { filled } from "./phrases";
 import { type Run, hexadecimal, printed } from "./run";
 
-const sentences: Record<string, string> = { ...machines, ...engine, ...gossip, ...kafka, ...zookeeper };
+const sentences: Record<string, string> = { ...machines, ...engine, ...gossip, ...kafka, ...services, ...zookeeper };
 const special = Object.keys(sentences)
   .filter((key) => key.includes(" "))
   .map((key) => {

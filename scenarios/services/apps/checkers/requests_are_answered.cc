@@ -1,0 +1,54 @@
+// What the callers of services have had of them: answers, failures and waiting.
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "scenarios/services/apps/apps_checkers.h"
+#include "scenarios/services/facts.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+class RequestsAreAnswered : public Checker {
+ public:
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    const auto* answered = event.as<RequestAnswered>();
+    if (answered == nullptr) return;
+    ++outcomes_[answered->outcome];
+    ++requests_;
+    waited_ += answered->took;
+    longest_ = std::max(longest_, answered->took);
+    if (answered->outcome == "ok") return;
+    findings.anomaly(
+        "S-PAT-50",
+        format("a request to {} {}: {}", answered->request.substr(0, answered->request.find(' ')),
+               answered->outcome == "failed" ? "fails" : "may or may not have been done",
+               answered->why),
+        1, {event.id});
+  }
+
+  void at_end(const Ending& /*ending*/, Findings& findings) override {
+    if (requests_ == 0) return findings.unknown("no request was made");
+    findings.promise("S-PAT-50", format("of {} requests {} succeeded, {} failed and {} are in "
+                                        "doubt; callers waited {} ms in all, "
+                                        "at most {} ms",
+                                        requests_, outcomes_["ok"], outcomes_["failed"],
+                                        outcomes_["unknown"], waited_ / 1ms, longest_ / 1ms));
+  }
+
+ private:
+  std::map<std::string, std::int64_t> outcomes_;
+  std::int64_t requests_ = 0;
+  Duration waited_{};
+  Duration longest_{};
+};
+
+}  // namespace
+
+CheckerFactory requests_are_answered() {
+  return factory_of<RequestsAreAnswered>("requests-are-answered");
+}
+
+}  // namespace logquake::scenario
