@@ -49,7 +49,7 @@ include(CPack)
 
 # The examples are built as a user builds them: against an installed package.
 if(LOGQUAKE_BUILD_TESTS)
-  set(examples replicated-counter replicated-register)
+  set(examples replicated-counter replicated-register seat-booking)
   find_program(LOGQUAKE_KCAT kcat)
   if(LOGQUAKE_KCAT)
     list(APPEND examples served-tests)
