@@ -12,7 +12,9 @@
 namespace logquake::scenario {
 
 void CleanHistory::on_fact(const sim::TraceEvent& event) {
-  if (const auto* loaded = event.as<kafka::LogLoaded>()) load(*loaded);  // the logs as they were
+  // These two see the logs as they were.
+  if (const auto* loaded = event.as<kafka::LogLoaded>()) load(*loaded);
+  if (const auto* moved = event.as<kafka::LogStartMoved>()) retire(*moved);
   logs_.on_fact(event);
   damage_.on_fact(event);
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
@@ -129,6 +131,10 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
   auto& replica = partitions_[fact.partition].replicas[fact.broker];
   const bool is_damaged = replica.lost_disk || damage_.has_lied(broker_node(fact.broker));
   const auto* log = logs_.find(fact.partition, fact.broker);
+  const auto retired = std::exchange(replica.retired, {});
+  if (replica.lost_power || is_damaged)
+    replica.taken.insert(retired.lower_bound(std::max(fact.log_end, replica.durable)),
+                         retired.end());
   if (log != nullptr && fact.log_end < log->end) {
     replica.producers.clear();
     auto batch = log->batches.lower_bound(fact.log_end);
@@ -154,6 +160,18 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
   replica.lost_power = false;
   replica.lost_disk = false;
   replica.durable = std::min(replica.durable, fact.log_end);
+}
+
+// A power loss may take deleted records together with their deletion: the log then ends below where
+// it began, and followers that still have them cut them off.
+void CleanHistory::retire(const kafka::LogStartMoved& fact) {
+  const auto* log = logs_.find(fact.partition, fact.broker);
+  if (log == nullptr) return;
+  auto& replica = partitions_[fact.partition].replicas[fact.broker];
+  replica.retired.erase(replica.retired.begin(), replica.retired.lower_bound(replica.durable));
+  for (auto batch = log->batches.lower_bound(replica.durable);
+       batch != log->batches.end() && batch->second.last_offset < fact.log_start; ++batch)
+    replica.retired.insert(replica.retired.end(), *batch);
 }
 
 void CleanHistory::lose(const std::string& node, bool Replica::*what) {

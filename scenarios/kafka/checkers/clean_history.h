@@ -69,6 +69,7 @@ class CleanHistory {
   };
   struct Replica {
     LoggedBatches taken;      // by a power loss, and not replaced since
+    LoggedBatches retired;    // below the log's start before they were synced
     std::vector<Range> gaps;  // among them, where compaction or retention had left nothing
     kafka::Offset durable{};  // all below it was synced: no power loss takes it
     bool lost_power = false;  // since the log was loaded last
@@ -114,6 +115,7 @@ class CleanHistory {
   /// Whether another replica has records already where the batch begins.
   bool others_reach_beyond(const kafka::BatchAppended& fact) const;
   void load(const kafka::LogLoaded& fact);
+  void retire(const kafka::LogStartMoved& fact);
   void lead(const kafka::BecameLeader& fact);
   void count_on_cut_logs(Partition& partition, const kafka::BecameLeader& fact,
                          kafka::LeaderEpoch led_in);
