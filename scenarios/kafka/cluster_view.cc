@@ -268,6 +268,7 @@ void ClusterView::take_over(const kafka::BecameLeader& fact) {
   partition.epoch = fact.epoch;
   partition.isr = fact.isr;
   partition.readable = fact.high_watermark;
+  partition.log_end = fact.epoch_start;
   partition.replicas = replicas_of(fact.partition);
   const bool leads_again = partition.led_in == fact.epoch;
   partition.has_lost_history =

@@ -27,12 +27,12 @@ void add_bystanders(FaultTargets& targets, const std::string& group, std::size_t
         {format("{}-{}", group, number), group, {"network", "crash", "disk", "clock"}});
 }
 
-Pace Pace::read(TableReader& parameters) {
-  Pace pace;
-  pace.after = parameters.duration("after", pace.after);
-  pace.every = parameters.duration("every", pace.every, 1us);
-  pace.count = parameters.integer("count", pace.count, 0, 10'000'000);
-  return pace;
+Rhythm Rhythm::read(TableReader& parameters) {
+  Rhythm rhythm;
+  rhythm.after = parameters.duration("after", rhythm.after);
+  rhythm.every = parameters.duration("every", rhythm.every, 1us);
+  rhythm.count = parameters.integer("count", rhythm.count, 0, 10'000'000);
+  return rhythm;
 }
 
 std::string for_round(std::string_view text, std::int64_t round) {

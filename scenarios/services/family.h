@@ -39,12 +39,12 @@ std::string machine_name(TableReader& table, std::string_view key);
 void add_bystanders(FaultTargets& targets, const std::string& group, std::size_t count);
 
 /// When and how often a load does something.
-struct Pace {
+struct Rhythm {
   Duration after{};
   Duration every = 100ms;
   std::int64_t count = 0;  // zero: until the load is over
 
-  static Pace read(TableReader& parameters);
+  static Rhythm read(TableReader& parameters);
   bool goes_on(std::int64_t round, const Progress& progress) const {
     return !progress.is_stopped && (count == 0 || round <= count);
   }

@@ -20,9 +20,16 @@ Platform::Platform(sim::Simulation& on, const World& world)
 
 void Platform::Watch::on_fact(const sim::TraceEvent& event) {
   view.on_fact(event);
-  // As the coordinator has it: its answer may be lost.
-  if (const auto* commit = event.as<kafka::OffsetCommitted>())
-    committed[{commit->group, commit->partition}] = commit->offset.value();
+  if (const auto* failed = event.as<kafka::client::OffsetCommitFailed>())
+    given_up.emplace(failed->group, to_string(failed->partition), failed->offset.value());
+  // As the coordinator has it: its answer may be lost. One that was given up may come after later
+  // ones, and then makes nobody read again.
+  if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
+    auto& known = committed[{commit->group, commit->partition}];
+    const auto offset = commit->offset.value();
+    if (offset > known || !given_up.contains({commit->group, commit->partition, offset}))
+      known = offset;
+  }
   // A commit that failed may appear after a failover (K-INV-62), and only its next reader tells.
   if (const auto* set = event.as<kafka::client::PositionSet>(); set && set->why == "committed")
     committed[{set->group, to_string(set->partition)}] = set->offset.value();
@@ -61,6 +68,15 @@ std::string Platform::behind(const std::string& group, const std::string& topic)
       return format("group {} has committed {} up to {} of {}", group, name, done, state.log_end);
   }
   return {};
+}
+
+bool Platform::is_at_rest() const {
+  // A new leader gives out less than was committed until all its followers have fetched.
+  const auto is_readable = [](const auto& each) {
+    return each.second.readable >= each.second.high_watermark;
+  };
+  return world_.load_done() && world_.is_settled() &&
+         std::ranges::all_of(watch_->view.partitions(), is_readable);
 }
 
 void Platform::note_offset(const std::string& group, const std::string& partition,

@@ -5,8 +5,10 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -39,7 +41,7 @@ class Platform {
   /// Makes an offset count as the group's.
   void note_offset(const std::string& group, const std::string& partition, std::int64_t offset);
   /// Whether brokers, connectors and their loads have nothing left to do.
-  bool is_at_rest() const { return world_.load_done() && world_.is_settled(); }
+  bool is_at_rest() const;
   bool has_had_faults() const { return watch_->has_had_faults; }
 
   sim::Simulation& simulation;
@@ -49,9 +51,10 @@ class Platform {
     void on_fact(const sim::TraceEvent& event);
 
     ClusterView view;
-    std::map<std::pair<std::string, std::string>, std::int64_t>
-        committed;  // by group and partition
+    // By group and partition.
+    std::map<std::pair<std::string, std::string>, std::int64_t> committed;
     std::map<std::pair<std::string, std::string>, std::int64_t> handled;
+    std::set<std::tuple<std::string, std::string, std::int64_t>> given_up;
     bool has_had_faults = false;
   };
 

@@ -135,7 +135,7 @@ class AppsFamily : public Family {
   }
 
   void read_requests(TableReader& parameters) {
-    RequestsWorkload load{Pace::read(parameters)};
+    RequestsWorkload load{Rhythm::read(parameters)};
     const auto target = parameters.required_text("to");
     const auto slash = std::min(target.find('/'), target.size());
     load.service = target.substr(0, slash);

@@ -15,7 +15,7 @@
 namespace logquake::scenario {
 
 struct RequestsWorkload {
-  Pace pace{};
+  Rhythm rhythm{};
   std::string service{};
   services::HttpRequest request{};  // its fields may have places for the round
   services::CallOptions options{};

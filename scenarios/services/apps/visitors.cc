@@ -172,8 +172,8 @@ Result<std::vector<std::string>> rows_of_topic(sim::Node& node, const AppsPlan& 
 void make_requests(sim::Node& node, const RequestsWorkload& load,
                    const services::Surroundings& around, Progress& progress) {
   const auto balancer = balancer_on(node, around);
-  rest(node, progress, load.pace.after);
-  for (std::int64_t round = 1; load.pace.goes_on(round, progress); ++round) {
+  rest(node, progress, load.rhythm.after);
+  for (std::int64_t round = 1; load.rhythm.goes_on(round, progress); ++round) {
     auto request = load.request;
     for (auto& [name, text] : request.fields) text = for_round(text, round);
     const auto began = node.now();
@@ -188,7 +188,7 @@ void make_requests(sim::Node& node, const RequestsWorkload& load,
         node.name(),
         format("{}{} {}", load.service, request.path, services::json_of(request.fields)), outcome,
         answer ? "" : answer.error().message, node.now() - began});
-    rest(node, progress, load.pace.every);
+    rest(node, progress, load.rhythm.every);
   }
 }
 

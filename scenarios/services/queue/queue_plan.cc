@@ -166,7 +166,7 @@ class QueueFamily : public Family {
   }
 
   void read_publisher(TableReader& parameters, const QueueClient& client) {
-    PublishWorkload load{client, Pace::read(parameters)};
+    PublishWorkload load{client, Rhythm::read(parameters)};
     load.message.exchange = exchange_in(parameters, "exchange");
     load.message.routing_key = parameters.text("routing_key");
     load.message.headers = texts_by_name(parameters, "headers");

@@ -19,7 +19,7 @@ struct QueueClient {
 
 struct PublishWorkload {
   QueueClient client{};
-  Pace pace{};
+  Rhythm rhythm{};
   queue::Message message{};  // its routing key may have places for the round
   bool has_confirms = true;
   bool is_mandatory = false;

@@ -41,15 +41,15 @@ class Publisher {
       : node_(node), load_(load), progress_(progress) {}
 
   void run() {
-    rest(node_, progress_, load_.pace.after);
-    for (std::int64_t round = 1; load_.pace.goes_on(round, progress_); ++round) {
+    rest(node_, progress_, load_.rhythm.after);
+    for (std::int64_t round = 1; load_.rhythm.goes_on(round, progress_); ++round) {
       auto message = load_.message;
       message.routing_key = for_round(message.routing_key, round);
       message.body = format("m{}.{}", node_.name().substr(node_.name().rfind('-') + 1), round);
       if (!channel_) connect();
       node_.set_cause({});
       publish(std::move(message));
-      listen_for(load_.pace.every);
+      listen_for(load_.rhythm.every);
     }
     while (!unconfirmed_.empty()) listen_for(100ms);
   }

@@ -115,7 +115,7 @@ class StreamsFamily : public Family {
 
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type != "records") return false;
-    RecordsWorkload load{.pace = Pace::read(parameters)};
+    RecordsWorkload load{.rhythm = Rhythm::read(parameters)};
     if (kafka_.cluster.brokers == 0) parameters.fail("type", "this workload needs a [cluster]");
     load.producer =
         read_client_settings(parameters, kafka_.cluster, kafka::check_producer_settings, {});

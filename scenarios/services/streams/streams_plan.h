@@ -34,7 +34,7 @@ struct RecordsWorkload {
   };
 
   kafka::Config producer{};
-  Pace pace{};
+  Rhythm rhythm{};
   std::vector<Line> lines{};  // instead of what follows
   std::vector<std::string> topics{};
   std::int64_t keys = 3;

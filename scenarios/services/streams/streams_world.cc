@@ -36,15 +36,15 @@ void feed(sim::Node& node, const RecordsWorkload& load, Progress& progress) {
             .wait();
     if (sent) ++progress.done_so_far;
     if (!sent) progress.trouble = to_string(sent.error());
-    rest(node, progress, load.pace.every);
+    rest(node, progress, load.rhythm.every);
   };
-  rest(node, progress, load.pace.after);
+  rest(node, progress, load.rhythm.after);
   for (const auto& [topic, record] : load.lines) {
     if (!progress.is_stopped)
       topic.empty() ? rest(node, progress, record.timestamp * 1ms) : send(topic, record);
   }
   auto& random = node.random();
-  for (std::int64_t round = 1; !load.topics.empty() && load.pace.goes_on(round, progress);
+  for (std::int64_t round = 1; !load.topics.empty() && load.rhythm.goes_on(round, progress);
        ++round) {
     streams::Record record{format("k{}", random.between(1, load.keys))};
     const auto value = for_round(load.values.empty() ? "v{n}" : random.pick(load.values), round);
