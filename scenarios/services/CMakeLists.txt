@@ -39,6 +39,10 @@ target_link_libraries(logquake_services_kit
 target_compile_options(logquake_services_kit PRIVATE $<$<CONFIG:Release>:-O1>)
 
 logquake_test(services_runs
-  SOURCES whole_runs/library_test.cc whole_runs/service_runs_test.cc whole_runs/streams_runs_test.cc
+  SOURCES
+    whole_runs/defects_test.cc
+    whole_runs/library_test.cc
+    whole_runs/service_runs_test.cc
+    whole_runs/streams_runs_test.cc
   LIBRARIES logquake::services_kit logquake::sim_testing
   LABEL scenario)

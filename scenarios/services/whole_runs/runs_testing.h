@@ -1,6 +1,7 @@
 // For tests: one run of a scenario of the kit, given as text or by its name, and what it stated.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -26,7 +27,7 @@ inline const std::string one_broker =
 class Played {
  public:
   explicit Played(const std::string& text_or_name, const Overrides& overrides = {},
-                  OwnCode code = {}) {
+                  OwnCode code = {}, std::uint64_t seed = 1) {
     catalog_.add(kafka_kit()).add(services_kit(std::move(code))).add_library(library);
     Problems problems("test.toml");
     std::optional<Scenario> scenario;
@@ -36,7 +37,7 @@ class Played {
     } else if (auto document = parse_document(text_or_name, problems)) {
       scenario = read_scenario(std::move(*document), "./test.toml", catalog_, overrides, problems);
     }
-    if (scenario) report = run(*scenario, {.seed = 1, .record = true}).report;
+    if (scenario) report = run(*scenario, {.seed = seed, .record = true}).report;
     if (!scenario) refusal = problems.to_text();
   }
 
