@@ -4,6 +4,15 @@
 #include "sim/base/text.h"
 
 namespace logquake::database {
+namespace {
+
+// The key of a row of a table without one is "row 2" already.
+std::string row_called(const std::string& key) {
+  return key.starts_with("row ") ? key : "row " + key;
+}
+
+}  // namespace
+
 std::string to_text(const RowImage& image) {
   std::string text;
   for (const auto& [column, value] : image) {
@@ -26,9 +35,11 @@ std::string RowInserted::sentence() const {
   return format("{} has a new row {}", table, to_text(row));
 }
 std::string RowUpdated::sentence() const {
-  return format("{} row {} is now {}", table, key, to_text(row));
+  return format("{} {} is now {}", table, row_called(key), to_text(row));
 }
-std::string RowDeleted::sentence() const { return format("{} row {} is deleted", table, key); }
+std::string RowDeleted::sentence() const {
+  return format("{} {} is deleted", table, row_called(key));
+}
 std::string TransactionCommitted::sentence() const {
   return format("commit {} of {} row changes{}", commit, rows,
                 connection == 0 ? " came back from the redo log" : "");

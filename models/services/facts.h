@@ -136,9 +136,9 @@ struct Notified {
   std::int64_t reached = 0;  // of the connections that this instance holds
   LOGQUAKE_FIELDS(instance, audience, id, is_push, reached);
   std::string sentence() const {
-    return is_push ? format("{} pushes {} to {}", instance, id, audience)
-                   : format("{} emits {} to the {} connections that it holds of {}", instance, id,
-                            reached, audience);
+    return is_push ? format("{} pushes {} to audience {}", instance, id, audience)
+                   : format("{} emits {} for audience {}; connections that get it: {}", instance,
+                            id, audience, reached);
   }
 };
 
@@ -150,7 +150,7 @@ struct PushDropped {
   std::string why{};
   LOGQUAKE_FIELDS(audience, id, why);
   std::string sentence() const {
-    return format("the push service drops {} for {}: {}", id, audience, why);
+    return format("the push service drops {} for audience {}: {}", id, audience, why);
   }
 };
 
@@ -161,7 +161,7 @@ struct DeviceChanged {
   std::string audience{};
   std::string to{};  // "connected to chat-1", "closed", "given up"
   LOGQUAKE_FIELDS(device, audience, to);
-  std::string sentence() const { return format("{} of {} is {}", device, audience, to); }
+  std::string sentence() const { return format("{} is {} (audience {})", device, to, audience); }
   sim::Subject subject() const { return {sim::Subject::Kind::program, device}; }
   std::string state() const { return to; }
 };
@@ -174,7 +174,7 @@ struct DeviceReceived {
   std::string id{};
   std::string from{};
   LOGQUAKE_FIELDS(device, audience, id, from);
-  std::string sentence() const { return format("{} of {} shows {}", device, audience, id); }
+  std::string sentence() const { return format("{} shows {} (audience {})", device, id, audience); }
 };
 
 /// All that this file declares.

@@ -24,7 +24,8 @@ struct StateChanged {
   std::string why{};
   LOGQUAKE_FIELDS(application, instance, to, why);
   std::string sentence() const {
-    return format("{} of {} is {}{}", instance, application, to, why.empty() ? "" : ": " + why);
+    return format("{} is {} in the application {}{}", instance, to, application,
+                  why.empty() ? "" : ": " + why);
   }
   sim::Subject subject() const { return {sim::Subject::Kind::program, instance}; }
   std::string state() const { return to; }

@@ -58,6 +58,13 @@ TEST(ServicesLibrary, FailsWhereItIsDoneNaivelyAndHoldsWhereItIsDoneRight) {
   }
 }
 
+TEST(ServicesLibrary, TakesARebuildForNoRedelivery) {
+  const Played run("service-read-model");
+
+  EXPECT_EQ(run.count("service.rewound"), 1U);
+  EXPECT_FALSE(run.excuses("S-LSN-1"));
+}
+
 TEST(ServicesLibrary, ComparesAQueueWithALog) {
   const Played run("queue-against-log");
   const auto promise = std::ranges::find(run.report.promises, "S-INV-36", &report::Promise::clause);

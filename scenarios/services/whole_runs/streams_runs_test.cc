@@ -59,7 +59,8 @@ TEST(StreamsOnACluster, NamesItsGroupTopicsAndClientsAfterTheApplication) {
   EXPECT_GT(run.count("client.partitions-assigned", "StreamThread-2-consumer"), 0U);
   for (const auto* task : {"0_0", "0_1", "1_0", "1_1"})
     EXPECT_GT(run.count("streams.task-started", task), 0U) << task;
-  EXPECT_EQ(run.facts("streams.state-changed").at(0).sentence, "app-1 of app is REBALANCING");
+  EXPECT_EQ(run.facts("streams.state-changed").at(0).sentence,
+            "app-1 is REBALANCING in the application app");
 }
 
 // S-ASG-4, S-ASG-6, S-STO-4.

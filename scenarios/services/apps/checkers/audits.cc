@@ -76,7 +76,8 @@ class QueryHolds : public AuditChecker {
     const auto surplus = only_in(*rows, *expected);
     const auto missing = only_in(*expected, *rows);
     if (!surplus.empty() || !missing.empty()) {
-      const auto found = surplus.empty() ? "" : "finds " + some_of(surplus);
+      const auto* finds = missing.empty() ? "finds too much: " : "finds ";
+      const auto found = surplus.empty() ? "" : finds + some_of(surplus);
       const auto lacks =
           missing.empty() ? "" : (found.empty() ? "lacks " : " instead of ") + some_of(missing);
       return accuse(findings, promise_.topics, promise_.clause,

@@ -45,6 +45,8 @@ class EveryServiceHears : public Checker {
       note(*began, event.id, findings);
     } else if (const auto* ended = event.as<services::WorkEnded>()) {
       if (!ended->failure.empty()) taken_.erase({ended->service, ended->what});
+    } else if (const auto* rewound = event.as<services::ListenerRewound>()) {
+      std::erase_if(taken_, [&](const auto& each) { return each.first.first == rewound->service; });
     } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
       given_.emplace(delivered->group, to_string(delivered->partition), delivered->offset.value());
     }

@@ -47,7 +47,8 @@ class NotificationsArrive : public Checker {
         const auto [clause, why] = excuse(device, name, id, told.is_in_order);
         if (clause.empty())
           findings.violation("S-INV-55",
-                             format("{} of {} never shows {}", name, device.audience, id), {fact});
+                             format("{} never shows {} (audience {})", name, id, device.audience),
+                             {fact});
         if (!clause.empty())
           findings.anomaly(clause, "a device never shows a notification: " + why, 1, {fact});
       }
