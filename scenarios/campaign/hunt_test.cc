@@ -325,6 +325,22 @@ TEST(Hunt, PassesByTheOthersWhereDrawnFaultsLeftNothingToJudge) {
       << text;
 }
 
+TEST(Hunt, TellsTheCommonestReasonsOfIdleRunsAndCountsTheOthers) {
+  auto report = hunted(trials(idle, {{"trial.only-seed=3"}, {}}), 6, 2);
+  ASSERT_EQ(report.idle.size(), 1U);
+  for (std::int64_t count = 2; count <= 7; ++count) {
+    report.idle.push_back(report.idle.front());
+    report.idle.back().count = count;
+  }
+
+  const auto text = to_text(report, false);
+
+  EXPECT_LT(text.find("idle in 7 runs"), text.find("idle in 3 runs")) << text;
+  EXPECT_NE(text.find("idle in 3 runs"), std::string::npos) << text;
+  EXPECT_EQ(text.find("idle in 2 runs"), std::string::npos) << text;
+  EXPECT_NE(text.find("idle in 3 more runs, for 2 rarer reasons"), std::string::npos) << text;
+}
+
 TEST(Hunt, IsUnknownWhereItsRunsWereIdleThroughout) {
   const auto struck = hunted(trials(idle), 6, 2);
   EXPECT_EQ(struck.counts.idle, 6);

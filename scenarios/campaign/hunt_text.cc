@@ -93,6 +93,26 @@ Json scenarios_of(const HuntReport& report) {
 }
 
 /// "a, b and 12 more".
+// Statements that fail in many ways combine to dozens of reasons, which would bury the verdict.
+std::string idle_lines(std::vector<HuntFailure> idle) {
+  constexpr std::size_t most = 5;
+  std::ranges::stable_sort(idle, std::ranges::greater(), &HuntFailure::count);
+  std::string text;
+  std::int64_t others = 0;
+  for (std::size_t at = 0; at < idle.size(); ++at) {
+    if (at >= most) {
+      others += idle[at].count;
+      continue;
+    }
+    text += format(
+        "  idle in {} runs, where drawn faults left nothing to judge, first in seed {}: {}\n",
+        idle[at].count, idle[at].first.seed, idle[at].first.message);
+  }
+  if (others == 0) return text;
+  return text + format("  idle in {} more runs, for {} rarer reasons; hunt.jsonl has each run's\n",
+                       others, idle.size() - most);
+}
+
 std::string some_of(const std::vector<std::string>& names, std::size_t most) {
   std::string text;
   for (std::size_t at = 0; at < names.size() && at < most; ++at) {
@@ -256,11 +276,7 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
     text += format("    {} {}: {} in {} runs, first in seed {}\n", anomaly.clause, anomaly.checker,
                    anomaly.count, anomaly.runs, anomaly.first_seed);
   }
-  for (const auto& idle : report.idle) {
-    text += format(
-        "  idle in {} runs, where drawn faults left nothing to judge, first in seed {}: {}\n",
-        idle.count, idle.first.seed, idle.first.message);
-  }
+  text += idle_lines(report.idle);
   if (names_coverage) {
     for (const auto& line : coverage_lines(report)) text += format("  {}\n", line);
   } else {
