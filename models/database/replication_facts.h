@@ -98,8 +98,20 @@ struct SemiSyncSwitched {
               : "has waited for a replica in vain, and commits without one from here on";
   }
 };
+/// A request for the binary log arrives behind one that its sender made later, and displaces it.
+struct LogRequestedLate {
+  static constexpr std::string_view kind = "database.log-requested-late";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string sender;  // its node
+  LOGQUAKE_FIELDS(sender);
+  std::string sentence() const {
+    return format("an older request of {} for the binary log comes late, and displaces the newer",
+                  sender);
+  }
+};
 
-using ReplicaFacts = sim::FactList<ReplicaSteered, GroupRelayed, GroupApplied, ReplicaFailed,
-                                   ReplicaWritten, ReplicaSummed, CommitReleased, SemiSyncSwitched>;
+using ReplicaFacts =
+    sim::FactList<ReplicaSteered, GroupRelayed, GroupApplied, ReplicaFailed, ReplicaWritten,
+                  ReplicaSummed, CommitReleased, SemiSyncSwitched, LogRequestedLate>;
 
 }  // namespace logquake::database

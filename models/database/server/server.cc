@@ -9,6 +9,7 @@
 #include "models/database/probes.h"
 #include "models/database/replication/replica.h"
 #include "models/database/replication/semi_sync.h"
+#include "models/database/replication_facts.h"
 #include "models/database/server/binlog_sender.h"
 #include "models/database/wire/messages.h"
 #include "models/database/wire/native_password.h"
@@ -363,12 +364,20 @@ class Server {
     return reply(connection, Ping{});
   }
 
+  struct Reader {
+    std::uint32_t connection = 0;
+    std::string node;
+  };
+
   std::string send_binlog(sim::Connection& connection, const BinlogDump& dump, std::uint32_t id) {
     if (!binlog_) {
       reply(connection, BinlogEvents{.error = cannot_read_log("Binary log is not open")});
       return "there is no binary log";
     }
-    readers_[dump.server_id] = id;
+    const std::string& sender = connection.peer().host;
+    const Reader former = std::exchange(readers_[dump.server_id], {id, sender});
+    if (dump.server_id != 0 && former.connection > id && former.node == sender)
+      node_.record(LogRequestedLate{sender});
     binlog_->progress().notify_all();
     clients_.at(id)->is_idle = true;
     bool is_listening = dump.acknowledges;
@@ -380,7 +389,7 @@ class Server {
       });
     }
     std::string why = BinlogSender(node_, *engine_.binlog(), *binlog_, connection, dump).run([&] {
-      return dump.server_id != 0 && readers_[dump.server_id] != id;
+      return dump.server_id != 0 && readers_[dump.server_id].connection != id;
     });
     if (is_listening) connection.close();
     binlog_->progress().wait_until([&] { return !is_listening; });
@@ -436,7 +445,7 @@ class Server {
   Replica replica_;
   SemiSync semi_sync_;
   std::optional<BinlogFiles> binlog_;
-  std::map<std::uint32_t, std::uint32_t> readers_;  // by server id: the connection
+  std::map<std::uint32_t, Reader> readers_;  // by server id
   struct {
     std::int64_t groups = 0;
     std::int64_t rows = 0;

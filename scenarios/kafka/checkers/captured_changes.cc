@@ -46,6 +46,8 @@ void CapturedChanges::on_fact(const sim::TraceEvent& event) {
     on_server_fact(event);
   } else {
     on_connector_fact(event);
+    const auto task = std::ranges::find(tasks_, event.node, &Task::worker);
+    if (task != tasks_.end()) on_task_fact(event, *task);
   }
 }
 
@@ -96,25 +98,18 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
   const auto own = [this](const auto* fact) {
     return fact != nullptr && fact->connector == capture_.connector;
   };
-  const auto answer = [&](const std::string& source_offset) {
-    if (event.node == worker_ && unanswered_ > 0) --unanswered_;
-    note(source_offset, true);
-  };
   if (const auto* read = event.as<connect::RecordRead>(); own(read)) {
-    if (event.node == worker_) ++unanswered_;
-    may_overlap_ = may_overlap_ || event.node != worker_;
+    may_overlap_ = may_overlap_ || event.node != tasks_.back().worker;
     note(read->source_offset, false);
   } else if (const auto* produced = event.as<connect::RecordProduced>(); own(produced)) {
-    answer(produced->source_offset);
+    note(produced->source_offset, true);
   } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>(); own(skipped)) {
-    answer(skipped->source_offset);
+    note(skipped->source_offset, true);
   } else if (own(event.as<connect::TaskStarted>())) {
-    may_overlap_ = std::exchange(unanswered_, 0) > 0 || may_overlap_;
-    worker_ = event.node;
-    is_streaming_ = false;
-    ++life_;
-  } else if (own(event.as<connect::CaptureInterrupted>()) && event.node == worker_) {
-    is_streaming_ = false;
+    may_overlap_ = may_overlap_ || task_that_counts().unanswered > 0;
+    std::erase_if(tasks_,
+                  [&](const Task& task) { return task.has_ended || task.worker == event.node; });
+    tasks_.push_back({.worker = event.node});
     ++life_;
   } else if (const auto* snapshot = event.as<connect::SnapshotTaken>(); own(snapshot)) {
     note_snapshot(*snapshot);
@@ -124,14 +119,39 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
     const bool lacks_structure = failed->reason.find("history") != std::string::npos ||
                                  failed->reason.find("schema") != std::string::npos;
     if (lacks_structure && !excuse_) excuse_ = why_structures_lack();
-  } else if (own(event.as<connect::StreamingBegan>()) && event.node == worker_) {
-    is_streaming_ = true;
   } else if (own(event.as<connect::ConnectorRemoved>())) {
-    is_streaming_ = false;  // by the operator, who posts it again
+    for (Task& task : tasks_) task.is_streaming = false;  // by the operator, who posts it again
   } else if (const auto* status = event.as<connect::StatusWritten>();
              own(status) && !status->task) {
     is_at_rest_ = status->status == "PAUSED" || status->status == "STOPPED";
   }
+}
+
+void CapturedChanges::on_task_fact(const sim::TraceEvent& event, Task& task) {
+  const auto own = [this](const auto* fact) {
+    return fact != nullptr && fact->connector == capture_.connector;
+  };
+  if (own(event.as<connect::RecordRead>())) {
+    ++task.unanswered;
+  } else if (own(event.as<connect::RecordProduced>()) ||
+             own(event.as<connect::SourceRecordSkipped>())) {
+    if (task.unanswered > 0) --task.unanswered;
+  } else if (own(event.as<connect::StreamingBegan>())) {
+    task.is_streaming = true;
+  } else if (own(event.as<connect::CaptureInterrupted>())) {
+    task.is_streaming = false;
+    if (&task == &task_that_counts()) ++life_;
+  } else if (own(event.as<connect::TaskStopped>()) || own(event.as<connect::TaskCancelled>()) ||
+             own(event.as<connect::TaskFailed>()) || event.as<sim::NodeStarted>() != nullptr) {
+    task.has_ended = true;
+  }
+}
+
+// Of two that run at once the group may end the younger: the older then goes on without a start.
+const CapturedChanges::Task& CapturedChanges::task_that_counts() const {
+  const auto running = std::find_if(tasks_.rbegin(), tasks_.rend(),
+                                    [](const Task& task) { return !task.has_ended; });
+  return running != tasks_.rend() ? *running : tasks_.back();
 }
 
 void CapturedChanges::note_snapshot(const connect::SnapshotTaken& snapshot) {
@@ -180,10 +200,12 @@ void CapturedChanges::note(const std::string& source_offset, bool is_done) {
 std::optional<std::string> CapturedChanges::lack() const {
   const std::string& name = capture_.connector;
   if (is_at_rest_ || excuse_ || (never_ran_ && life_ == 0)) return std::nullopt;
-  if (unanswered_ > 0) return format("Kafka has yet to acknowledge what {} has read", name);
+  const Task& task = task_that_counts();
+  if (task.unanswered > 0) return format("Kafka has yet to acknowledge what {} has read", name);
   if (capture_.settings.snapshot_mode == "initial_only")
     return !snapshots_.empty() ? std::nullopt : std::optional(format("{} has no snapshot", name));
-  if (!is_streaming_) return format("{} does not read the binary log of {}", name, capture_.server);
+  if (!task.is_streaming)
+    return format("{} does not read the binary log of {}", name, capture_.server);
   if (open_.empty()) return std::nullopt;
   const Group& first = groups_.at(*open_.begin());
   return format("{} has brought {} of the {} row changes of GTID {} to Kafka", name, first.stored,

@@ -75,7 +75,16 @@ class CapturedChanges {
     std::map<std::pair<std::int64_t, std::int64_t>, Records> changes{};  // by event and row
     std::int64_t half_told() const;
   };
+  /// The task on one worker. There are two where a worker that was cut off still runs its own.
+  struct Task {
+    sim::NodeId worker{};
+    std::int64_t unanswered = 0;  // records
+    bool is_streaming = false;
+    bool has_ended = false;
+  };
 
+  void on_task_fact(const sim::TraceEvent& event, Task& task);
+  const Task& task_that_counts() const;
   void on_server_fact(const sim::TraceEvent& event);
   void on_connector_fact(const sim::TraceEvent& event);
   void take_up(const database::LogOpened& opened);
@@ -92,12 +101,10 @@ class CapturedChanges {
   database::BinlogPosition reached_{};  // by the connector
   std::optional<Excuse> excuse_;
   sim::SharedView<CleanHistory> history_;
-  sim::NodeId worker_{};
+  std::vector<Task> tasks_{Task{.has_ended = true}};  // as they were started; never empty
   std::int64_t life_ = 0;
-  std::int64_t unanswered_ = 0;  // records of this life
   std::set<database::BinlogPosition> snapshots_;
   std::int64_t captured_ = 0;
-  bool is_streaming_ = false;
   bool is_at_rest_ = false;  // paused or stopped
   bool may_overlap_ = false;
   bool has_struck_ = false;

@@ -37,6 +37,8 @@ class ReplicasFollow : public Checker {
         findings.anomaly("C-DB-72 (rpl_semi_sync_master_timeout)",
                          format("{} goes on without waiting for a replica", node()), 1, {event.id});
       }
+    } else if (const auto* late = event.as<database::LogRequestedLate>()) {
+      late_requests_[late->sender] = event.id;
     } else if (const auto* failed = event.as<database::ReplicaFailed>()) {
       if (failed->stops) judge_stop(node(), *failed, event.id, findings);
     } else if (const auto* steered = event.as<database::ReplicaSteered>()) {
@@ -82,6 +84,12 @@ class ReplicasFollow : public Checker {
       return findings.anomaly("C-DB-64 (a purged binary log)", what, 1, {fact});
     if (failed.number == lock_wait_timeout)
       return findings.anomaly("C-DB-71 (slave_transaction_retries)", what, 1, {fact});
+    if (failed.message.find("Got fatal error 4052") != std::string::npos) {
+      if (const auto late = late_requests_.extract(name)) {
+        return findings.anomaly("C-DB-70 (an older request for the log that comes late)", what, 1,
+                                {late.mapped(), fact});
+      }
+    }
     tell(name, what, {fact}, findings);
   }
 
@@ -110,6 +118,7 @@ class ReplicasFollow : public Checker {
   std::map<std::pair<std::string, std::string>, Sums> sums_;  // by primary and GTID
   std::map<std::string, Sums> uncompared_;                    // by replica: its last
   std::map<std::string, std::string> primaries_;
+  std::map<std::string, sim::EventId> late_requests_;  // by replica; each excuses one stop
   std::set<std::string> relayed_;
   std::set<std::string> parted_;
   std::int64_t comparisons_ = 0;
