@@ -190,6 +190,7 @@ constexpr std::array all_clauses{
            "A connector leaves a record out only as its settings say, and with its dead letter."},
     Clause{"C-INV-82", "At the same GTID a replica has the tables of its primary."},
     Clause{"C-DB-64", "What is purged from a binary log is gone for all who had yet to read it."},
+    Clause{"C-DB-70", "A replica pulls the binary log of its primary, and applies it in order."},
     Clause{"C-DB-71", "A replica stops at a change that does not fit its own rows."},
     Clause{"C-DB-72", "A semi-synchronous commit waits for a replica, but not for ever."},
     Clause{"C-DB-73", "A failover loses what the replica has not applied yet."},

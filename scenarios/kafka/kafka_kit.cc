@@ -78,7 +78,7 @@ class KafkaKit : public Kit {
         {"divergence",
          "replicas that never agree again until somebody else leads; of a database, one that "
          "stops, is written to, or is waited for no more",
-         {"K-REP-17", "K-REP-37", "C-DB-64", "C-DB-71", "C-DB-72"}},
+         {"K-REP-17", "K-REP-37", "C-DB-64", "C-DB-70", "C-DB-71", "C-DB-72"}},
         {"outage",
          "something stands still until somebody comes: a partition without its last replica in "
          "sync, a client that knows only brokers that are gone, a group that its settings "
