@@ -4,6 +4,7 @@ add_library(logquake_reports
   deflate.cc
   field_values.cc
   github_annotations.cc
+  harm.cc
   hidden_passwords.cc
   html_chain.cc
   html_clauses.cc

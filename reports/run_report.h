@@ -5,10 +5,12 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "reports/flow.h"
 #include "reports/threads.h"
 #include "sim/base/time.h"
 #include "sim/network/message_recorder.h"
@@ -50,6 +52,12 @@ struct Anomaly {
   std::string message;
   std::int64_t count = 1;
   std::vector<sim::EventId> facts;  // a few examples
+  // Of those that a catalogue's excuse allows; a plain Findings::anomaly() leaves them empty.
+  std::optional<Harm> harm{};
+  std::string excuse{};      // its name: "kafka.unclean-election"
+  std::string allowed_by{};  // the setting or fault
+  std::vector<std::string> scopes{};
+  bool is_internal = false;  // about the platform's own topics, not about the user's data
 };
 
 /// A step of the fault plan that struck.
@@ -126,6 +134,10 @@ struct RunReport {
   std::int64_t messages_left_out = 0;
   /// Then: how many were kept of each machine, in each slice of the run (Timeline::slices).
   std::map<std::string, std::vector<std::int64_t>> activity{};
+
+  std::vector<Flow> flows{};  // the ledger
+  /// What real clients asked of a served platform and were refused, a line for each kind.
+  std::vector<std::string> refusals{};
 };
 
 /// 16 hex digits.

@@ -41,6 +41,7 @@ add_library(logquake_engine
   run/runner.cc
   run/seed_choices.cc
   run/stage.cc
+  scenario/bans.cc
   scenario/catalog.cc
   scenario/checker.cc
   scenario/common_checkers.cc

@@ -139,6 +139,7 @@ class OneRun {
   Findings findings_of(std::string checker) const {
     Findings findings(std::move(checker));
     findings.forbid(scenario_.forbidden);
+    findings.forbid_harms(scenario_.bans);
     return findings;
   }
 

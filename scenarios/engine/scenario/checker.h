@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "reports/run_report.h"
+#include "scenarios/engine/scenario/bans.h"
+#include "scenarios/engine/scenario/excuse.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -30,6 +32,9 @@ class Findings {
   /// excuse, a violation.
   void anomaly(std::string clause, std::string message, std::int64_t count = 1,
                std::vector<sim::EventId> facts = {});
+  /// An invariant is broken. With a grant for that harm it is an anomaly, unless the scenario
+  /// forbids the harm or the excuse's clause; otherwise it is a violation.
+  void breach(Breach breach, const Grant& grant);
   /// What was watched and held, one line: "312 records judged". Call from at_end().
   void promise(std::string clause, std::string summary);
   /// The run cannot be judged, and why: a checker that was asked for and saw nothing to compare
@@ -44,6 +49,8 @@ class Findings {
 
   /// For the runner: clauses whose excuses do not count in this run, "K-REP-26".
   void forbid(std::set<std::string> clauses) { forbidden_ = std::move(clauses); }
+  /// For the runner: what breach() may not excuse. `bans` must outlive this.
+  void forbid_harms(const Bans& bans) { bans_ = &bans; }
   /// For the runner: what is being judged now.
   void judge(Instant now, sim::EventId fact) {
     now_ = now;
@@ -58,11 +65,13 @@ class Findings {
     std::size_t violation = 0;
     std::int64_t count = 0;
   };
+  void add_anomaly(report::Anomaly anomaly);
   void forbidden_anomaly(std::string clause, const std::string& message, std::int64_t count,
                          std::vector<sim::EventId> facts);
 
   std::string checker_;
   std::set<std::string> forbidden_;
+  const Bans* bans_ = nullptr;
   Instant now_{};
   sim::EventId fact_{};
   std::vector<report::Violation> violations_;

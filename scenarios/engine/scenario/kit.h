@@ -109,6 +109,10 @@ struct Pending {
   std::string line;    // who waits for what and why
   std::string clause;  // that promises it, "K-INV-80"; or empty
   std::string why{};   // what it waits for, in the system's own words: "ERROR 1170 ..."; or empty
+  /// Who waits, whatever the wording of `line`: kind "group", subject "billing/orders-0".
+  std::string kind{};
+  std::string subject{};
+  std::int64_t lag = 0;  // records, rows or transactions that are missing; zero where not counted
 };
 
 /// Something pending that, by the system's own rules, can never happen any more.
@@ -117,6 +121,8 @@ struct Hopeless {
   std::string clause;         // the rule
   std::string why;            // "broker-2, alone in sync, is gone"
   bool is_only_late = false;  // it would come after the time to converge: the run proves nothing
+  const Excuse* excuse = nullptr;  // of the kit's catalogue; `clause` counts where there is none
+  std::vector<std::string> scopes{};
 };
 
 /// What of a kit's keys can be made smaller without changing what a scenario is about: for the
@@ -183,6 +189,14 @@ class World {
   virtual std::map<std::string, std::int64_t> counts() const { return {}; }
   /// How things stand, for who watches a served platform or waits for it.
   virtual Sight sight() const { return {}; }
+  /// The ledger: what has happened to the data so far. Asked once, however the run ends.
+  /// `has_settled`: the time to converge was given, so what is not on its way will never come.
+  virtual std::vector<report::Flow> flows(bool has_settled) const {
+    static_cast<void>(has_settled);
+    return {};
+  }
+  /// What real clients asked for and were refused, a line for each kind of request.
+  virtual std::vector<std::string> refusals() const { return {}; }
 };
 
 /// What a scenario says about one kit's models: a value that builds any number of runs.
@@ -208,6 +222,8 @@ class Setup {
   }
   /// By how much the usual `settle` is too short for what these settings make systems wait for.
   virtual Duration further_settle() const { return {}; }
+  /// Scopes of the platform's own state, "topic=__consumer_offsets": see Bans::internal.
+  virtual std::set<std::string> internal_scopes() const { return {}; }
   /// The checkers that watch every run of this setup, whether asked for or not.
   virtual std::vector<CheckerFactory> checkers() const = 0;
   virtual FaultTargets targets() const = 0;
@@ -238,6 +254,8 @@ class Kit {
   virtual std::vector<Choice> checkers() const = 0;
   /// Every clause that a checker of the kit may excuse something by belongs to one of these.
   virtual std::vector<Bar> bars() const { return {}; }
+  /// Everything that its checkers excuse.
+  virtual std::vector<const Excuse*> excuses() const { return {}; }
   virtual std::vector<sim::Defect> defects() const { return {}; }
   virtual std::vector<sim::Probe> probes() const { return {}; }
   virtual std::vector<sim::YieldSite> yield_sites() const { return {}; }

@@ -55,6 +55,8 @@ struct Scenario {
   std::vector<Problem> notices;  // what a person should know of the file, though it is good
   /// What came from outside while the platform was served; the load lasts as long as this does.
   std::optional<Journal> journal;
+  Bans bans;                    // what `forbid` names, by harm
+  bool has_own_settle = false;  // the file or --set gives `settle`
 
   /// Of the effective document, whatever its spacing and order of keys.
   std::uint64_t content_hash() const;

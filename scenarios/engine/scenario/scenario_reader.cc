@@ -55,10 +55,11 @@ class Reader {
     read_swarm();
     if (auto table = root_.table("probes"))
       scenario_.required_probes = read_required_probes(*table, *scenario_.kit);
-    const bool has_settle = root_.has("settle");
+    scenario_.has_own_settle = root_.has("settle");
     root_.finish();
     if (problems_.empty()) scenario_.setup->finish(problems_);
-    if (!has_settle) scenario_.settle += scenario_.setup->further_settle();
+    scenario_.bans.internal = scenario_.setup->internal_scopes();
+    if (!scenario_.has_own_settle) scenario_.settle += scenario_.setup->further_settle();
     if (rehearsal_ != Rehearsal::none) {
       Problems found(problems_.file());
       for (const auto& [place, path] : late_steps_) {
@@ -284,16 +285,40 @@ class Reader {
     std::vector<std::string> known;
     for (const auto& bar : bars) known.push_back(bar.name);
     for (const auto& bar : bars) known.insert(known.end(), bar.clauses.begin(), bar.clauses.end());
-    for (const auto& name : table.texts("forbid")) {
+    for (const auto& text : table.texts("forbid")) {
+      const auto colon = text.find(':');
+      const auto name = text.substr(0, colon);
+      const auto harm = report::harm_named(name);
       if (!contains(known, name)) {
         table.fail("forbid",
                    format("nothing is excused by \"{}\"{}", name, suggestion(name, known)));
+      } else if (colon != std::string::npos) {
+        read_scoped_ban(table, harm, text);
+        continue;
       }
       for (const auto& bar : bars) {
         if (bar.name == name) scenario_.forbidden.insert(bar.clauses.begin(), bar.clauses.end());
       }
       scenario_.forbidden.insert(name);
+      if (harm) {
+        scenario_.bans.harms.push_back({*harm});
+      } else {
+        scenario_.bans.clauses.insert(name);
+      }
     }
+  }
+
+  void read_scoped_ban(TableReader& table, std::optional<report::Harm> harm,
+                       const std::string& text) {
+    const auto scope = text.substr(text.find(':') + 1);
+    const auto equals = scope.find('=');
+    const std::vector<std::string> kinds{"topic", "table", "group", "queue"};
+    const bool is_known = equals == std::string::npos || contains(kinds, scope.substr(0, equals));
+    if (harm && is_known && !scope.empty() && !scope.ends_with('='))
+      return scenario_.bans.harms.push_back({*harm, scope});
+    table.fail("forbid", format("\"{}\": expected a harm and a topic, table, group or queue, as in "
+                                "\"loss:topic=orders\" or \"duplicates:table=copy.users\"",
+                                text));
   }
 
   const Catalog& catalog_;

@@ -1,0 +1,52 @@
+// One row of the ledger: what happened to the data on one way through the platform.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "reports/harm.h"
+#include "sim/trace/fact.h"
+
+namespace logquake::report {
+
+/// Why some items of a flow were not delivered exactly once.
+struct FlowCause {
+  /// loss, duplicates, divergence, outage and filtering explain the columns lost, duplicated,
+  /// stale, pending and removed. Reordering has no column: such records are delivered, too.
+  Harm harm = Harm::loss;
+  std::int64_t count = 0;
+  /// The setting or fault, in a few words: "acks=1". Empty where the ledger knows of none.
+  std::string allowed_by{};
+  std::string why{};  // one sentence
+  /// An earlier flow counts the same items: a group never reads what the topic has lost.
+  bool is_upstream = false;
+  std::vector<sim::EventId> facts{};  // of one example
+};
+
+/// Each item that went in is in exactly one of the six columns.
+struct Flow {
+  std::string kind;  // "produce", "consume", "commit", "copy", "replicate", "stream", "queue" ...
+  std::string from;  // "topic orders"
+  std::string to;    // "group billing"
+  std::string unit;  // singular: "acknowledged record", "row", "confirmed message"
+  std::vector<std::string> scopes{};  // see topic_scope()
+
+  std::int64_t total = 0;      // counted at the source, not as the sum of the columns
+  std::int64_t delivered = 0;  // exactly once
+  std::int64_t duplicated = 0;
+  std::int64_t lost = 0;
+  std::int64_t stale = 0;    // the target has an old or a wrong value
+  std::int64_t pending = 0;  // still on its way when the run ended
+  std::int64_t removed = 0;  // on purpose: a filter, a stored dead letter, compaction
+
+  std::vector<FlowCause> causes{};
+  /// Why the ledger cannot follow this flow. Its counts are then zero and mean nothing.
+  std::string not_checked{};
+
+  bool adds_up() const {
+    return total == delivered + duplicated + lost + stale + pending + removed;
+  }
+};
+
+}  // namespace logquake::report
