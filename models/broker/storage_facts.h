@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "models/protocol/ids.h"
+#include "sim/base/bytes.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/fact_list.h"
 
@@ -41,6 +42,7 @@ struct BatchAppended {
   ProducerId producer_id;
   ProducerEpoch producer_epoch;
   std::int32_t base_sequence = -1;
+  ByteView bytes{};  // the batch itself, borrowed while the fact is stated; not shown
   LOGQUAKE_FIELDS(partition, broker, as_leader, epoch, base_offset, last_offset, digest,
                   producer_id, producer_epoch, base_sequence);
   std::string sentence() const;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -70,8 +71,9 @@ struct ConnectorConfigured {
   static constexpr sim::Level level = sim::Level::info;
   std::string connector{};
   std::string type{};
-  std::string class_name{};       // simple name
-  bool tolerates_errors = false;  // errors.tolerance=all; for checkers alone
+  std::string class_name{};                     // simple name
+  bool tolerates_errors = false;                // errors.tolerance=all; for checkers alone
+  std::map<std::string, std::string> config{};  // for the ledger; has passwords, so never shown
   LOGQUAKE_FIELDS(connector, type, class_name);
   std::string sentence() const;
   std::string subject() const;
@@ -248,6 +250,7 @@ struct RecordProduced {
   std::int64_t offset = 0;
   std::string source_partition{};
   std::string source_offset{};
+  sim::EventId read{};  // the record's RecordRead; not shown
   LOGQUAKE_FIELDS(connector, task, partition, offset, source_partition, source_offset);
   std::string sentence() const;
 };
@@ -382,6 +385,7 @@ struct SourceRecordSkipped {
   std::string stage{};  // "TRANSFORMATION", "KEY_CONVERTER", "VALUE_CONVERTER", "KAFKA_PRODUCE"
   std::string by{};     // the transformation's alias, or the class
   std::string error{};  // that was tolerated; empty: a transformation dropped it, as it should
+  sim::EventId read{};  // the record's RecordRead; not shown
   LOGQUAKE_FIELDS(connector, task, source_partition, source_offset, value, stage, by, error);
   std::string sentence() const;
 };

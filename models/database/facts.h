@@ -17,6 +17,8 @@
 
 namespace logquake::database {
 
+class Engine;
+
 /// One column of a row image; no text is NULL.
 struct ColumnImage {
   std::string column{};
@@ -35,6 +37,8 @@ struct ServerStarted {
   std::vector<std::string> databases;
   std::int32_t flush_log_at_commit = 1;  // innodb_flush_log_at_trx_commit
   bool fresh = false;                    // the disk was empty: the initial SQL was applied
+  /// For the ledger, which reads the tables when the run is over. Expires with the process.
+  std::weak_ptr<const Engine> engine{};
   LOGQUAKE_FIELDS(databases, flush_log_at_commit, fresh);
   std::string sentence() const;
   std::string subject() const { return "database"; }

@@ -150,7 +150,8 @@ Outcome<> Log::write(ByteView batch, const wire::BatchHeader& header, bool as_le
                               .digest = header.crc,
                               .producer_id = header.producer_id,
                               .producer_epoch = header.producer_epoch,
-                              .base_sequence = header.base_sequence});
+                              .base_sequence = header.base_sequence,
+                              .bytes = batch});
   if (log_end_ - recovery_point_ >= config_->flush_messages) return flush_below(log_end_);
   return {};
 }

@@ -155,6 +155,7 @@ void Herder::on_config_change(const ConfigChange& change) {
       fact.connector = change.connector;
       fact.type = plugin.ok() ? name_of(plugin->type) : "unknown";
       fact.class_name = simple_name(setting_in(config, "connector.class"));
+      fact.config = {config.begin(), config.end()};
       fact.tolerates_errors =
           lower_case(trimmed_value(setting_in(config, "errors.tolerance"))) == "all";
       environment_.node.record(fact);

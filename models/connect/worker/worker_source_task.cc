@@ -169,7 +169,8 @@ SourceRecordSkipped WorkerSourceTask::skipped(const SourceRecord& record) const 
           .task = settings_.id.task,
           .source_partition = to_json_text(record.source_partition),
           .source_offset = to_json_text(record.source_offset),
-          .value = to_text(record.value_schema, record.value)};
+          .value = to_text(record.value_schema, record.value),
+          .read = record.read};
 }
 
 // C-SRC-6: what is skipped here is never submitted, and so never moves the stored offset.
@@ -224,6 +225,7 @@ Status WorkerSourceTask::send(const SourceRecord& record) {
   RecordProduced done;
   done.connector = settings_.id.connector;
   done.task = settings_.id.task;
+  done.read = record.read;
   done.source_partition = to_json_text(record.source_partition);
   done.source_offset = to_json_text(record.source_offset);
   const auto id = shared_->submitted.submit(record.source_partition, record.source_offset);

@@ -168,8 +168,8 @@ class Server {
   }
 
   void state_started() {
-    node_.record(
-        ServerStarted{engine_.databases(), static_cast<std::int32_t>(settings_.flush_log), fresh_});
+    node_.record(ServerStarted{engine_.databases(), static_cast<std::int32_t>(settings_.flush_log),
+                               fresh_, lent_engine_});
     if (binlog_) state_sums();
   }
 
@@ -440,6 +440,7 @@ class Server {
   const Mistakes mistakes_;
   std::map<TransactionId, sim::Signal*> waiters_;
   Engine engine_;
+  std::shared_ptr<const Engine> lent_engine_{&engine_, [](const Engine*) {}};  // owns nothing
   RedoLog redo_;
   std::uint32_t next_connection_ = 1;
   Replica replica_;

@@ -362,6 +362,21 @@ void Engine::state(const EngineFact& fact, sim::EventId cause) const {
   if (carrier_.state) carrier_.state(fact, cause);
 }
 
+std::map<std::string, const Table*> Engine::tables() const {
+  std::map<std::string, const Table*> named;
+  for (const auto& [id, table] : tables_) named.emplace(table->schema().full_name(), table.get());
+  return named;
+}
+
+std::map<std::string, RowImage> Engine::committed_rows(const Table& table) const {
+  std::map<std::string, RowImage> rows;
+  for (const auto& [key, record] : table.records()) {
+    if (const auto row = record.newest_committed())
+      rows.emplace(key_text_of(table, key, *row), image_of(table, *row));
+  }
+  return rows;
+}
+
 RowImage Engine::image_of(const Table& table, const Row& row) const {
   const std::vector<Column>& columns = table.schema().columns;
   RowImage image;

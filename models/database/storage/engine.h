@@ -293,6 +293,10 @@ class Engine {
   CommitNumber last_commit() const { return visible_; }
   /// Of what is committed, in the order of the tables' names.
   std::vector<TableSum> sums() const;
+  /// Every table, by its full name.
+  std::map<std::string, const Table*> tables() const;
+  /// What is committed, by key; keys and rows are as facts show them.
+  std::map<std::string, RowImage> committed_rows(const Table& table) const;
   /// Everything committed, as records that rebuild it. Definitions carry their text in `sql`.
   std::vector<RedoRecord> snapshot() const;
 
