@@ -34,6 +34,7 @@ add_library(logquake_engine
   run/determinism.cc
   run/fact_counter.cc
   run/failure.cc
+  run/flow_verdict.cc
   run/missed_steps.cc
   run/regression.cc
   run/replay_command.cc

@@ -109,7 +109,22 @@ add_library(logquake_kafka_scenarios
   workloads/produce_load.cc
   workloads/produce_workload.cc
   workloads/sql_load.cc
-  workloads/sql_workload.cc)
+  workloads/sql_workload.cc
+  ledger/capture_flow.cc
+  ledger/connectors.cc
+  ledger/copy_flow.cc
+  ledger/databases.cc
+  ledger/leads_to.cc
+  ledger/leads_to_flow.cc
+  ledger/ledger.cc
+  ledger/outcome.cc
+  ledger/partition_records.cc
+  ledger/query_answer.cc
+  ledger/readers.cc
+  ledger/record_fates.cc
+  ledger/replica_flows.cc
+  ledger/topic_reader.cc
+  ledger/topics.cc)
 logquake_embed(logquake_kafka_scenarios threads.toml kafka_threads_toml)
 logquake_embed(logquake_kafka_scenarios views.toml kafka_views_toml)
 add_library(logquake::kafka_scenarios ALIAS logquake_kafka_scenarios)

@@ -312,6 +312,10 @@ constexpr auto action_table = std::to_array<Action>({
      "argument: a command of Kafka's own tools, \"kafka-topics.sh --describe --bootstrap-server "
      "localhost:9092\"; what it prints stands in the story",
      begin_typing},
+    {ledger::leads_to_name,
+     "argument: \"from=orders to=shop.orders match=value:id times=once\"; adds that invariant to a "
+     "served session",
+     nullptr},
     {"impersonate",
      "argument: a node; somebody asks for its ZooKeeper session with a wrong password",
      begin_with_session<impersonate>},

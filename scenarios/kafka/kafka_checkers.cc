@@ -13,6 +13,7 @@
 #include "scenarios/kafka/database_users.h"
 #include "scenarios/kafka/kafka_keys.h"
 #include "scenarios/kafka/key_choices.h"
+#include "scenarios/kafka/ledger/ledger.h"
 #include "scenarios/kafka/mirror_reader.h"
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/row_route_reader.h"
@@ -161,6 +162,11 @@ std::vector<KeyChoice> fold_keys() {
 }
 std::vector<KeyChoice> patience_key() {
   return {duration_key("within", source_offset_patience, "how soon")};
+}
+
+CheckerFactory read_leads_to(TableReader& parameters, KafkaPlan& plan) {
+  plan.leads_to.push_back(ledger::read_leads_to(parameters, ledger::database_names(plan)));
+  return ledger::leads_to_checker(plan.leads_to.size() - 1);
 }
 
 /// To add a checker: declare it in checkers.h, and give it a row here. Findings of one run are told
@@ -321,6 +327,10 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
            const auto table = parameters.required_text("table");
            return on_primary(ids_are_new(table), table, plan);
          }},
+    {.name = ledger::leads_to_name,
+     .about = "every acknowledged record or row of `from` is in `to`, and `to` has nothing else",
+     .keys = ledger::leads_to_keys,
+     .read = read_leads_to},
     {.name = "rows-converge",
      .about =
          "C-INV-12, 18, 61, 63: the rows of one table arrive in another, through the connectors",

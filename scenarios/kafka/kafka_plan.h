@@ -9,6 +9,7 @@
 #include "models/cluster.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
+#include "scenarios/kafka/ledger/leads_to.h"
 #include "scenarios/kafka/operator.h"
 #include "scenarios/kafka/workloads/command_workload.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
@@ -62,6 +63,7 @@ struct KafkaPlan {
 
   /// Real clients come in, and may make topics and change settings as they like.
   bool is_served = false;
+  std::vector<ledger::LeadsTo> leads_to{};
 
   /// Whether curl keeps that connector from doing what the scenario has set it up for.
   bool is_taken_over(const std::string& connector) const {

@@ -17,6 +17,7 @@
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/kafka_rehearsal.h"
 #include "scenarios/kafka/kafka_world.h"
+#include "scenarios/kafka/ledger/ledger.h"
 #include "scenarios/kafka/planned_sinks.h"
 #include "scenarios/kafka/platform_reader.h"
 #include "scenarios/kafka/replica_reader.h"
@@ -100,8 +101,16 @@ std::vector<CheckerFactory> KafkaSetup::checkers() const {
   if (!uncompared.empty()) factories.push_back(sinks_write_rows(std::move(uncompared)));
   if (plan_.reads_in_the_end && !plan_.judges_order)
     factories.push_back(order_per_key(plan_.durability));
+  if (plan_.is_served) factories.push_back(ledger::leads_to_checker(0));
   for (auto& each : standing_checkers(plan_)) factories.push_back(std::move(each));
   return factories;
+}
+
+std::set<std::string> KafkaSetup::internal_scopes() const {
+  std::set<std::string> scopes;
+  for (const auto& topic : ledger::internal_topics(plan_))
+    scopes.insert(report::topic_scope(topic));
+  return scopes;
 }
 
 std::vector<RowRoute> KafkaSetup::expected_routes() const {

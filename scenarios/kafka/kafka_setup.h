@@ -29,6 +29,7 @@ class KafkaSetup : public Setup {
            plan_.replica_delay;
   }
   std::vector<CheckerFactory> checkers() const override;
+  std::set<std::string> internal_scopes() const override;
   FaultTargets targets() const override;
   std::vector<Door> doors() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;

@@ -8,6 +8,7 @@
 #include "scenarios/kafka/held_start.h"
 #include "scenarios/kafka/idle_load.h"
 #include "scenarios/kafka/kafka_actions.h"
+#include "scenarios/kafka/ledger/ledger.h"
 #include "scenarios/kafka/mirror_reader.h"
 #include "scenarios/kafka/workloads/final_read.h"
 #include "sim/base/format.h"
@@ -59,7 +60,8 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
       vanished_clients_(sim::SharedView<VanishedClients>().fed_by(simulation.trace())),
       stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())),
       inherited_shares_(listening(simulation, std::make_shared<InheritedShares>())),
-      ailing_brokers_(listening(simulation, std::make_shared<AilingBrokers>())) {
+      ailing_brokers_(listening(simulation, std::make_shared<AilingBrokers>())),
+      ledger_(ledger::Ledger::open(simulation, plan)) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
   if (!plan.sinks.empty()) listening(simulation, sink_pace_);
   if (plan.is_served) listening(simulation, sight_);
@@ -344,7 +346,7 @@ bool KafkaWorld::is_settled() const {
   if (!endless_rebalances().empty()) return true;  // each second of waiting would cost dearly
   const auto is_awaited = [](const auto& rows) { return rows->lacks_rows(); };
   return std::none_of(rows_.begin(), rows_.end(), is_awaited) && groups_behind(1).empty() &&
-         pending().empty() && !is_copying();
+         pending().empty() && !is_copying() && !ledger_->is_in_flight();
 }
 
 // None of this is demanded, but a run that ends before anything was copied shows nothing.
@@ -467,6 +469,10 @@ std::vector<GroupBehind> KafkaWorld::groups_behind(std::size_t most) const {
     }
   }
   return behind;
+}
+
+std::vector<report::Flow> KafkaWorld::flows(bool has_settled) const {
+  return ledger_->flows(has_settled);
 }
 
 std::map<std::string, std::int64_t> KafkaWorld::counts() const {

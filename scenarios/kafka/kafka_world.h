@@ -35,6 +35,10 @@ namespace logquake::scenario {
 /// The names of the consumers' nodes, group after group: "consumer-1" ...
 std::vector<std::string> consumer_nodes(const KafkaPlan& plan);
 
+namespace ledger {
+class Ledger;
+}
+
 class KafkaWorld : public World {
  public:
   KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan);
@@ -52,6 +56,9 @@ class KafkaWorld : public World {
   std::vector<Pending> pending() const override;
   bool is_settled() const override;
   std::map<std::string, std::int64_t> counts() const override;
+  std::vector<report::Flow> flows(bool has_settled) const override;
+  /// For kits that put more readers on the platform.
+  ledger::Ledger& ledger() const { return *ledger_; }
   Sight sight() const override { return sight_->tables(*view_); }
 
  private:
@@ -88,6 +95,7 @@ class KafkaWorld : public World {
   std::shared_ptr<const StuckFollowers> stuck_followers_;
   std::shared_ptr<const InheritedShares> inherited_shares_;
   std::shared_ptr<const AilingBrokers> ailing_brokers_;
+  std::shared_ptr<ledger::Ledger> ledger_;
   std::shared_ptr<const MisledWorkers> misled_workers_;  // null unless there are several
   std::shared_ptr<WorkerShares> shares_ = std::make_shared<WorkerShares>();
   std::vector<std::shared_ptr<const CapturedChanges>> captures_;

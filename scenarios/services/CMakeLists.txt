@@ -11,6 +11,8 @@ add_library(logquake_services_kit
   apps/visitors.cc
   family.cc
   kafka_losses.cc
+  ledger/queue_flows.cc
+  ledger/reader_flows.cc
   platform.cc
   queue/checkers/confirmed_messages_survive.cc
   queue/checkers/deliveries_are_orderly.cc

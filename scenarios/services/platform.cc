@@ -10,6 +10,8 @@
 
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
+#include "scenarios/kafka/kafka_world.h"
+#include "scenarios/kafka/ledger/ledger.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -77,6 +79,11 @@ bool Platform::is_at_rest() const {
   };
   return world_.load_done() && world_.is_settled() &&
          std::ranges::all_of(watch_->view.partitions(), is_readable);
+}
+
+ledger::Readers* Platform::readers() const {
+  const auto* kafka = dynamic_cast<const KafkaWorld*>(&world_);
+  return kafka == nullptr ? nullptr : &kafka->ledger().readers();
 }
 
 void Platform::note_offset(const std::string& group, const std::string& partition,

@@ -19,6 +19,10 @@
 
 namespace logquake::scenario {
 
+namespace ledger {
+class Readers;
+}
+
 class Platform {
  public:
   /// `world` has put brokers and databases on the simulation.
@@ -42,6 +46,8 @@ class Platform {
   void note_offset(const std::string& group, const std::string& partition, std::int64_t offset);
   /// Whether brokers, connectors and their loads have nothing left to do.
   bool is_at_rest() const;
+  /// Where listeners and applications enter the ledger; null on a world that keeps none.
+  ledger::Readers* readers() const;
   bool has_had_faults() const { return watch_->has_had_faults; }
 
   sim::Simulation& simulation;

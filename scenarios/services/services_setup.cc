@@ -70,6 +70,13 @@ class ServicesWorld : public World {
     return counts;
   }
 
+  std::vector<report::Flow> flows(bool has_settled) const override {
+    std::vector<report::Flow> all;
+    for (const auto* world : all_)
+      std::ranges::move(world->flows(has_settled), std::back_inserter(all));
+    return all;
+  }
+  std::vector<std::string> refusals() const override { return kafka_->refusals(); }
   Sight sight() const override { return kafka_->sight(); }
 
  private:
@@ -145,6 +152,7 @@ class ServicesSetup : public Setup {
     return targets;
   }
 
+  std::set<std::string> internal_scopes() const override { return kafka_.internal_scopes(); }
   std::vector<Door> doors() const override { return kafka_.doors(); }
 
   std::unique_ptr<World> build(sim::Simulation& simulation) const override {

@@ -8,6 +8,7 @@
 #include "scenarios/engine/process/watched_simulation.h"
 #include "scenarios/engine/run/fact_counter.h"
 #include "scenarios/engine/run/failure.h"
+#include "scenarios/engine/run/flow_verdict.h"
 #include "scenarios/engine/run/missed_steps.h"
 #include "scenarios/engine/run/stage.h"
 #include "scenarios/engine/scenario/healing.h"
@@ -111,6 +112,7 @@ class OneRun {
     auto& report = result.report;
     try {
       run_phases();
+      close_ledger(report);
     } catch (const CheckFailed& failed) {
       // Outside all tasks: a checker, or the world between two events.
       crash(failed.what());
@@ -273,6 +275,7 @@ class OneRun {
 
     simulation_.record(PhaseBegan{pending_.empty() ? "judging" : "giving-up"});
     if (violated_) return;
+    has_settled_ = true;
     const bool is_whole = pending_.size() == unexplained.size();
     Ending ending{simulation_.now(), is_whole, pending_lines(), gone_, {}};
     for (const auto& each : pending_) {
@@ -288,6 +291,20 @@ class OneRun {
     if (!violated_ && !unexplained.empty())
       give_up("not converged after healing", scenario_.settle, unexplained.front());
     if (!violated_) doubt();
+  }
+
+  void close_ledger(report::RunReport& report) {
+    auto flows = world_->flows(has_settled_);
+    const bool has_ledger = !flows.empty() || !scenario_.bans.internal.empty();
+    // A run that has failed already keeps its first reason.
+    if (has_settled_ && !violated_ && has_ledger) {
+      auto findings = findings_of(std::string(ledger_checker));
+      findings.judge(simulation_.now(), sim::EventId());
+      judge_flows(flows, scenario_.bans, findings);
+      violated_ = !findings.violations().empty();
+      own_findings_.push_back(std::move(findings));
+    }
+    report.flows = std::move(flows);
   }
 
   /// What keeps a run that broke nothing from having proved anything.
@@ -431,6 +448,7 @@ class OneRun {
   std::optional<Instant> load_began_;
   std::optional<Instant> healing_began_;
   bool was_visited_ = false;  // by a client from outside
+  bool has_settled_ = false;  // the time to converge is over
   bool violated_ = false;
   sim::Stop stop_{Reason::condition, {}};
   sim::Simulation simulation_;

@@ -16,6 +16,7 @@
 #include "scenarios/services/apps/apps_checkers.h"
 #include "scenarios/services/apps/apps_plan.h"
 #include "scenarios/services/apps/visitors.h"
+#include "scenarios/services/ledger/reader_flows.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
@@ -98,6 +99,8 @@ class AppsWorld : public World {
         platform_(platform),
         view_(platform.listening(std::make_shared<AppsView>(plan, platform))) {
     auto& simulation = platform.simulation;
+    if (auto* readers = platform.readers())
+      platform.listening(std::make_shared<ledger::ListenerFlows>(plan, *readers));
     around_->discovery = plan.discovery;
     if (plan.discovery)
       simulation.add_node(services::discovery_node, services::registry(*plan.discovery));

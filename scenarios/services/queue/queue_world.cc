@@ -13,6 +13,7 @@
 
 #include "models/queue/facts.h"
 #include "scenarios/services/facts.h"
+#include "scenarios/services/ledger/queue_flows.h"
 #include "scenarios/services/queue/queue_checkers.h"
 #include "scenarios/services/queue/queue_plan.h"
 #include "sim/base/format.h"
@@ -147,7 +148,10 @@ struct QueueView {
 class QueueWorld : public World {
  public:
   QueueWorld(const QueuePlan& plan, Platform& platform)
-      : plan_(plan), platform_(platform), view_(platform.listening(std::make_shared<QueueView>())) {
+      : plan_(plan),
+        platform_(platform),
+        view_(platform.listening(std::make_shared<QueueView>())),
+        flows_(platform.listening(std::make_shared<ledger::QueueFlows>(plan))) {
     auto& simulation = platform.simulation;
     for (const auto& node : plan.cluster.nodes)
       simulation.add_node(node, queue::server(plan.cluster));
@@ -228,6 +232,10 @@ class QueueWorld : public World {
     return {};
   }
 
+  std::vector<report::Flow> flows(bool has_settled) const override {
+    return flows_->flows(has_settled);
+  }
+
   std::map<std::string, std::int64_t> counts() const override {
     std::map<std::string, std::int64_t> counts{{"messages published", sum_done(publishers_)},
                                                {"messages processed", sum_done(receivers_)}};
@@ -244,6 +252,7 @@ class QueueWorld : public World {
   const QueuePlan& plan_;
   Platform& platform_;
   std::shared_ptr<QueueView> view_;
+  std::shared_ptr<ledger::QueueFlows> flows_;
   Loads publishers_;
   Loads receivers_;
 };

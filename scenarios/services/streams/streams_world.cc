@@ -13,6 +13,7 @@
 #include "models/client/producer.h"
 #include "models/streams/facts.h"
 #include "models/streams/runtime/kafka_streams.h"
+#include "scenarios/services/ledger/reader_flows.h"
 #include "scenarios/services/streams/streams_plan.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
@@ -92,6 +93,10 @@ class StreamsWorld : public World {
         platform_(platform),
         instances_(platform.listening(std::make_shared<StreamsInstances>())) {
     for (const auto& application : plan.applications) add(application);
+    if (auto* readers = platform.readers()) {
+      flows_ = platform.listening(std::make_shared<ledger::StreamsFlows>(*readers));
+      for (const auto& [id, versions] : sources_) flows_->set_inputs(id, versions.front());
+    }
     auto& injector = platform.simulation.injector();
     injector.add_role("owner-of", [instances = instances_](std::string_view task) {
       const auto found = instances->owners.find(std::string(task));
@@ -106,12 +111,13 @@ class StreamsWorld : public World {
       return {};
     });
     injector.add_action(
-        "upgrade-streams", [&plan, instances = instances_](std::string_view id) -> Status {
+        "upgrade-streams", [this, &plan, instances = instances_](std::string_view id) -> Status {
           const auto found = std::ranges::find(plan.applications, id, &StreamsApplication::id);
           if (found == plan.applications.end() || !found->upgraded)
             return Error{ErrorCode::not_found,
                          format("{} is no application with the key `upgraded`", id)};
           instances->upgraded.emplace(id);
+          if (flows_) flows_->set_inputs(found->id(), sources_.at(found->id()).back());
           for (const auto& node : found->nodes()) instances->all[node].is_to_stop = true;
           return {};
         });
@@ -239,6 +245,7 @@ class StreamsWorld : public World {
   const StreamsPlan& plan_;
   Platform& platform_;
   std::shared_ptr<StreamsInstances> instances_;
+  std::shared_ptr<ledger::StreamsFlows> flows_;
   std::map<std::string, std::vector<streams::Topology>> topologies_;
   std::map<std::string, std::vector<std::vector<std::string>>> sources_;  // of each of them
   Loads loads_;

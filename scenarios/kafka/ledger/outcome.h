@@ -1,0 +1,35 @@
+// Where one record, row or message ends up in a flow, and why.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "reports/flow.h"
+
+namespace logquake::scenario::ledger {
+
+enum class Column : std::uint8_t { delivered, duplicated, lost, stale, pending, removed };
+
+struct Outcome {
+  Column column = Column::delivered;
+  std::string allowed_by{};  // empty: the ledger knows of no setting or fault that explains it
+  std::string why{};
+  sim::EventId fact{};
+  bool is_upstream = false;  // see report::FlowCause
+
+  bool has_arrived() const { return column == Column::delivered || column == Column::duplicated; }
+  /// The same cause, as a later flow counts it.
+  Outcome upstream() const { return {column, allowed_by, why, fact, true}; }
+};
+
+inline Outcome pending(std::string why) {
+  return {Column::pending, "the run ended first", std::move(why)};
+}
+
+/// Counts `count` items in the outcome's column, and under its cause.
+void count(report::Flow& flow, const Outcome& outcome, std::int64_t count = 1);
+/// For a harm that has no column of its own. Equal causes are added up.
+void add_cause(report::Flow& flow, report::FlowCause cause);
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,120 @@
+#include "scenarios/kafka/ledger/partition_records.h"
+
+#include <algorithm>
+
+#include "models/protocol/wire/record_batch.h"
+#include "scenarios/kafka/checkers/replica_logs.h"
+
+namespace logquake::scenario::ledger {
+
+PartitionRecords::PartitionRecords(std::size_t number, std::string partition)
+    : id(number), name(std::move(partition)), topic(topic_of(name)) {}
+
+void PartitionRecords::append(const kafka::BatchAppended& fact, const sim::TraceEvent& event,
+                              bool keeps_content) {
+  const auto batch = kafka::wire::decode(fact.bytes);
+  if (!batch || batch->header.is_control || batch->records.empty()) return;
+  const auto content =
+      keeps_content ? std::make_shared<const Bytes>(fact.bytes.begin(), fact.bytes.end()) : nullptr;
+  const bool is_idempotent = batch->header.has_producer();
+  for (const auto& [delta, record] : batch->records) {
+    const auto offset = fact.base_offset.value() + delta;
+    const auto replaces = std::exchange(slot_of(offset), end());
+    has_reused_offsets = has_reused_offsets || replaces != no_record;
+    auto& stored = records_.emplace_back(StoredRecord{
+        .offset = offset,
+        .key = kafka::client::digest_of(record.key),
+        .value = kafka::client::digest_of(record.value),
+        // The broker's clock differs between two copies of one send.
+        .timestamp = batch->header.timestamp_type == kafka::wire::TimestampType::create_time
+                         ? record.timestamp
+                         : 0,
+        .producer =
+            is_idempotent ? fact.producer_id.value() * 0x10000 + fact.producer_epoch.value() : -1,
+        .replaces = replaces,
+        .fact = event.id,
+        .at = event.at,
+        .sequence = is_idempotent ? kafka::wire::sequence_after(fact.base_sequence, delta) : -1,
+        .epoch = fact.epoch.value(),
+        .crc = fact.digest,
+        .batch = content});
+    // With acks=0 the producer reports success before the broker has the record.
+    if (const auto early = unstored.find({stored.key, stored.value}); early != unstored.end()) {
+      mark_acknowledged(stored, early->second.acks);
+      unstored.erase(early);
+    }
+  }
+  records_.back().ends_batch = true;
+}
+
+void PartitionRecords::acknowledge(const kafka::client::RecordAcknowledged& fact,
+                                   const sim::TraceEvent& event) {
+  ++acknowledged;
+  const auto is_it = [&](RecordNumber number) {
+    const auto& record = (*this)[number];
+    return !record.is_acknowledged && record.key == fact.key_digest &&
+           record.value == fact.value_digest;
+  };
+  auto number = find(fact.offset.value(), is_it);
+  if (number == no_record) {
+    // The answer has no offset. Under acks=0 the record is mostly still to come.
+    constexpr RecordNumber lately = 64;  // chosen: a few batches
+    const auto first = fact.acks == 0 ? std::max(begin(), end() - lately) : begin();
+    for (auto each = end() - 1; each >= first && number == no_record; --each) {
+      if (is_it(each)) number = each;
+    }
+  }
+  last_acknowledged = number;
+  if (number == no_record) {
+    unstored.emplace(std::pair(fact.key_digest, fact.value_digest),
+                     UnstoredSend{fact.acks, event.id, event.at});
+    return;
+  }
+  auto& record = (*this)[number];
+  mark_acknowledged(record, fact.acks);
+  record.session = fact.session;
+  record.send = fact.send;
+}
+
+void PartitionRecords::acknowledge_batch(std::int64_t offset, std::int16_t acks) {
+  auto number = find(offset, [this](RecordNumber each) { return !(*this)[each].is_acknowledged; });
+  // A repeated answer to an idempotent producer must not reach back to a truncated record.
+  if (number == no_record || ((*this)[number].producer >= 0 && number != latest_at(offset))) return;
+  for (; number < end(); ++number) {
+    auto& record = (*this)[number];
+    if (!record.is_acknowledged) ++acknowledged;
+    mark_acknowledged(record, acks);
+    if (record.ends_batch) return;
+  }
+}
+
+void PartitionRecords::retire(RecordNumber number) {
+  for (; retired_ < number; ++retired_) {
+    if (records_.front().is_acknowledged) ++retired_acknowledged;
+    records_.pop_front();
+  }
+  for (; !latest_.empty() && latest_.front() < retired_; ++first_offset_) latest_.pop_front();
+}
+
+RecordNumber PartitionRecords::latest_at(std::int64_t offset) const {
+  const auto at = offset - first_offset_;
+  if (at < 0 || at >= std::ssize(latest_)) return no_record;
+  const auto number = latest_[static_cast<std::size_t>(at)];
+  return number >= retired_ ? number : no_record;
+}
+
+void PartitionRecords::mark_acknowledged(StoredRecord& record, std::int16_t acks) const {
+  record.is_acknowledged = true;
+  record.acks = acks;
+  record.in_sync = in_sync;
+}
+
+RecordNumber& PartitionRecords::slot_of(std::int64_t offset) {
+  if (latest_.empty()) first_offset_ = offset;
+  for (; offset < first_offset_; --first_offset_) latest_.push_front(no_record);
+  const auto at = static_cast<std::size_t>(offset - first_offset_);
+  if (at >= latest_.size()) latest_.resize(at + 1, no_record);
+  return latest_[at];
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,110 @@
+// Every record that a leader has appended to one partition, whether or not it is still in the log.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "models/broker/storage_facts.h"
+#include "models/client/facts.h"
+
+namespace logquake::scenario::ledger {
+
+/// Numbers a partition's records in the order of their appends. After a truncation two records have
+/// the same offset, but never the same number.
+using RecordNumber = std::int64_t;
+inline constexpr RecordNumber no_record = -1;
+
+struct StoredRecord {
+  std::int64_t offset = 0;
+  std::int64_t key = 0;  // digests, as clients state them; zero for null
+  std::int64_t value = 0;
+  std::int64_t timestamp = 0;
+  std::int64_t producer = -1;  // id and epoch together; -1 without idempotence
+  std::int64_t session = 0;    // with `send`: which send of a simulated producer was acknowledged
+  std::int64_t send = 0;
+  RecordNumber replaces = no_record;  // what had this offset before
+  sim::EventId fact{};
+  Instant at{};
+  std::int32_t sequence = -1;
+  std::int32_t epoch = 0;
+  std::uint32_t crc = 0;  // of its batch
+  std::int16_t acks = 0;
+  std::int16_t in_sync = 0;  // the size of the ISR when it was acknowledged
+  bool is_acknowledged = false;
+  bool ends_batch = false;
+  bool was_compacted = false;            // on some replica
+  bool has_expired = false;              // likewise: the log start offset moved past it
+  std::shared_ptr<const Bytes> batch{};  // only where a `leads-to` may need the content
+};
+
+/// A send that was reported as successful and that no leader has appended, as with acks=0.
+struct UnstoredSend {
+  std::int16_t acks = 0;
+  sim::EventId fact{};
+  Instant at{};
+};
+
+class PartitionRecords {
+ public:
+  PartitionRecords(std::size_t number, std::string partition);
+
+  void append(const kafka::BatchAppended& fact, const sim::TraceEvent& event, bool keeps_content);
+  void acknowledge(const kafka::client::RecordAcknowledged& fact, const sim::TraceEvent& event);
+  /// For real clients, of which only the wire is known: the batch that begins at `offset`.
+  void acknowledge_batch(std::int64_t offset, std::int16_t acks);
+  /// Forgets the records below `number`.
+  void retire(RecordNumber number);
+
+  RecordNumber begin() const { return retired_; }
+  RecordNumber end() const { return retired_ + std::ssize(records_); }
+  StoredRecord& operator[](RecordNumber number) { return records_[index_of(number)]; }
+  const StoredRecord& operator[](RecordNumber number) const { return records_[index_of(number)]; }
+
+  /// The latest record at `offset` for which `is_it(number)` holds, or no_record.
+  template <class Predicate>
+  RecordNumber find(std::int64_t offset, Predicate is_it) const {
+    auto number = latest_at(offset);
+    while (number >= retired_ && !is_it(number)) number = (*this)[number].replaces;
+    return number >= retired_ ? number : no_record;
+  }
+  RecordNumber latest_at(std::int64_t offset) const;
+
+  std::size_t id;  // a topic that is deleted and created again has new partitions
+  std::string name;
+  std::string topic;
+
+  std::int64_t acknowledged = 0;
+  std::int64_t retired_acknowledged = 0;
+  RecordNumber last_acknowledged = no_record;  // by the last fact of a simulated producer
+  std::multimap<std::pair<std::int64_t, std::int64_t>, UnstoredSend> unstored;  // by key and value
+
+  kafka::BrokerId leader{-1};  // of the latest epoch
+  kafka::LeaderEpoch epoch{-1};
+  bool is_led = false;  // the leader's process still runs
+  std::int16_t in_sync = 0;
+  std::int16_t replicas = 0;
+  std::int16_t last_acks = 0;  // of the last produce request that the leader answered
+  bool has_retries = false;
+  bool has_reused_offsets = false;
+  bool is_deleted = false;
+  bool follows_deleted = false;  // an earlier topic had this name
+
+ private:
+  std::size_t index_of(RecordNumber number) const {
+    return static_cast<std::size_t>(number - retired_);
+  }
+  void mark_acknowledged(StoredRecord& record, std::int16_t acks) const;
+  RecordNumber& slot_of(std::int64_t offset);
+
+  std::deque<StoredRecord> records_;
+  RecordNumber retired_ = 0;
+  std::deque<RecordNumber> latest_;  // by offset, from first_offset_ on
+  std::int64_t first_offset_ = 0;
+};
+
+}  // namespace logquake::scenario::ledger

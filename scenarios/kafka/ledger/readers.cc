@@ -1,0 +1,50 @@
+#include "scenarios/kafka/ledger/readers.h"
+
+#include "models/broker/group_facts.h"
+#include "scenarios/kafka/workloads/consume_workload.h"
+
+namespace logquake::scenario::ledger {
+
+TopicReader& Readers::add(const TopicReader::Options& options) {
+  for (auto [each, end] = by_group_.equal_range(options.group); each != end; ++each) {
+    const auto& known = each->second->options();
+    if (known.topic == options.topic && known.to == options.to) return *each->second;
+  }
+  auto& reader = readers_.emplace_back(options, topics_);
+  by_group_.emplace(options.group, &reader);
+  return reader;
+}
+
+void Readers::on_fact(const sim::TraceEvent& event) {
+  using Records = const PartitionRecords&;
+  if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
+    if (delivered->group.empty()) return;
+    visit(delivered->group, to_string(delivered->partition),
+          [&](TopicReader& reader, Records records) {
+            reader.fetch(records, *delivered);
+            if (instant_.contains(event.node_name))
+              reader.process(records, delivered->offset.value());
+          });
+  } else if (const auto* processed = event.as<RecordProcessed>()) {
+    visit(processed->group, processed->partition, [&](TopicReader& reader, Records records) {
+      reader.process(records, processed->offset.value());
+    });
+  } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
+    visit(set->group, to_string(set->partition), [&](TopicReader& reader, Records records) {
+      reader.set_position(records, *set, event.id);
+    });
+  } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
+    visit(committed->group, committed->partition, [&](TopicReader& reader, Records records) {
+      reader.commit(records, committed->offset.value());
+    });
+    if (by_group_.contains(committed->group)) return;
+    if (const auto* records = topics_.partition(committed->partition))
+      other_commits_[committed->group][records->id] = committed->offset.value();
+  } else if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
+    if (admitted->generation >= kafka::Generation{0}) return;
+    for (auto [each, end] = by_group_.equal_range(admitted->group); each != end; ++each)
+      each->second->note_reset();
+  }
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,47 @@
+// All who read topics in a run, fed with what their consumers and coordinators state.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+
+#include "scenarios/kafka/ledger/topic_reader.h"
+
+namespace logquake::scenario::ledger {
+
+class Readers {
+ public:
+  explicit Readers(Topics& topics) : topics_(topics) {}
+
+  /// The reader with that target, group and topic; made where there is none.
+  TopicReader& add(const TopicReader::Options& options);
+  /// A machine of a `consume` workload that has no work to do for a record: to fetch is to process.
+  void add_instant_consumer(std::string node) { instant_.insert(std::move(node)); }
+  void on_fact(const sim::TraceEvent& event);
+
+  /// Calls `visit(reader, records)` for the group's readers of the partition.
+  template <class Visit>
+  void visit(const std::string& group, const std::string& partition, Visit visit) {
+    auto [each, end] = by_group_.equal_range(group);
+    const auto* records = each == end ? nullptr : topics_.partition(partition);
+    for (; records != nullptr && each != end; ++each) {
+      if (each->second->options().topic == records->topic) visit(*each->second, *records);
+    }
+  }
+
+  std::deque<TopicReader>& all() { return readers_; }
+  /// Of groups that have no reader here, as those of real clients: by group and partition id.
+  const std::map<std::string, std::map<std::size_t, std::int64_t>>& other_commits() const {
+    return other_commits_;
+  }
+
+ private:
+  Topics& topics_;
+  std::deque<TopicReader> readers_;
+  std::multimap<std::string, TopicReader*> by_group_;
+  std::set<std::string, std::less<>> instant_;
+  std::map<std::string, std::map<std::size_t, std::int64_t>> other_commits_;
+};
+
+}  // namespace logquake::scenario::ledger

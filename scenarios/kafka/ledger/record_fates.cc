@@ -1,0 +1,234 @@
+#include "scenarios/kafka/ledger/record_fates.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "models/protocol/wire/record_batch.h"
+#include "scenarios/kafka/cluster_view.h"
+#include "sim/disk/disk.h"
+#include "sim/node.h"
+#include "sim/simulation.h"
+
+namespace logquake::scenario::ledger {
+
+RecordFates::RecordFates(const PartitionRecords& records, RecordNumber end,
+                         const CleanHistory& history, sim::Simulation* simulation)
+    : records_(&records),
+      end_(end),
+      history_(&history),
+      fates_(index_of(end), records.is_deleted ? Fate::deleted : Fate::lost) {
+  if (fates_.empty()) return;
+  const auto logs = history.logs().partitions().find(records.name);
+  if (simulation != nullptr && !records.is_deleted && logs != history.logs().partitions().end()) {
+    find_in_log(*simulation, records.leader, Fate::in_log);
+    for (const auto& [broker, log] : logs->second.replicas) {
+      if (!records.is_led) find_in_log(*simulation, broker, Fate::leaderless);
+    }
+  }
+  explain_missing();
+  find_retries();
+}
+
+void RecordFates::find_in_log(sim::Simulation& simulation, kafka::BrokerId broker, Fate fate) {
+  const auto* log = history_->logs().find(records_->name, broker);
+  if (log == nullptr || find_in_files(simulation, broker, fate)) return;
+  // A damaged or torn file, which the broker has yet to recover: go by what it appended.
+  for (const auto& [base, batch] : log->batches) {
+    const auto is_it = [this, epoch = batch.epoch.value()](RecordNumber each) {
+      return (*records_)[each].epoch == epoch;
+    };
+    for (auto offset = base.value(); offset <= batch.last_offset.value(); ++offset)
+      found(records_->find(offset, is_it), fate);
+  }
+}
+
+bool RecordFates::find_in_files(sim::Simulation& simulation, kafka::BrokerId broker, Fate fate) {
+  auto* node = simulation.find_node(broker_node(broker));
+  if (node == nullptr) return false;
+  const auto& records = *records_;
+  const auto folder = "/" + records.name + "/";
+  // A segment may hold records below the log start offset, which no client can read.
+  const auto start = history_->logs().find(records.name, broker)->start.value();
+  for (const auto& path : node->disk().list("")) {
+    const bool is_segment = path.ends_with(".log") || path.ends_with(".log.swap");
+    if (!is_segment || path.find(folder) == std::string::npos) continue;
+    const auto file = node->disk().open(path, sim::Open::existing);
+    const auto bytes = file ? file->read_all() : file.error();
+    if (!bytes) return false;
+    const auto batches = kafka::wire::split(*bytes);
+    if (!batches || batches->leftover > 0) return false;
+    for (const auto& view : batches->batches) {
+      const auto& header = view.header;
+      const auto is_same = [&](RecordNumber each) { return records[each].crc == header.crc; };
+      const auto base = header.base_offset.value();
+      if (records.find(header.last_offset().value(), is_same) != no_record) {
+        for (auto offset = std::max(base, start); offset <= header.last_offset().value(); ++offset)
+          found(records.find(offset, is_same), fate);
+        continue;
+      }
+      const auto batch = kafka::wire::decode(view.bytes);  // compaction has rewritten it
+      if (!batch) return false;
+      for (const auto& kept : batch->records) {
+        const auto value = kafka::client::digest_of(kept.record.value);
+        const auto is_it = [&](RecordNumber each) { return records[each].value == value; };
+        if (base + kept.offset_delta >= start)
+          found(records.find(base + kept.offset_delta, is_it), fate);
+      }
+    }
+  }
+  return true;
+}
+
+void RecordFates::found(RecordNumber number, Fate fate) {
+  if (number != no_record && number < end_ && (*this)[number] == Fate::lost)
+    fates_[index_of(number)] = fate;
+}
+
+// A cleaner's report is not enough: only a tombstone, or a record whose key was written again, may
+// be compacted away.
+void RecordFates::explain_missing() {
+  const auto& records = *records_;
+  std::map<std::int64_t, RecordNumber> newest;  // by key
+  for (auto number = records.begin(); number < end_; ++number) {
+    const auto& record = records[number];
+    if ((*this)[number] != Fate::lost) continue;
+    if (record.was_compacted && newest.empty()) {
+      for (auto each = records.begin(); each < records.end(); ++each)
+        newest[records[each].key] = each;
+    }
+    if (record.was_compacted && (record.value == 0 || newest[record.key] > number)) {
+      fates_[index_of(number)] = Fate::compacted;
+    } else if (record.has_expired) {
+      fates_[index_of(number)] = Fate::expired;
+    }
+  }
+}
+
+// A retry has the key, the value and the timestamp of the send that it repeats.
+void RecordFates::find_retries() {
+  const auto& records = *records_;
+  const auto content = [](const StoredRecord& record) {
+    return std::tuple(record.key, record.value, record.timestamp);
+  };
+  std::multimap<std::tuple<std::int64_t, std::int64_t, std::int64_t>, RecordNumber> unanswered;
+  for (auto number = records.begin(); number < end_; ++number) {
+    if (!records[number].is_acknowledged) unanswered.emplace(content(records[number]), number);
+  }
+  for (auto number = records.begin(); number < end_ && !unanswered.empty(); ++number) {
+    const auto& record = records[number];
+    if (!record.is_acknowledged) continue;
+    auto [each, last] = unanswered.equal_range(content(record));
+    // Equal sends of one batch have a copy each: take one copy of each batch.
+    for (sim::EventId taken; each != last;) {
+      const auto& copy = records[each->second];
+      const bool is_other_send = record.producer >= 0 && copy.producer == record.producer &&
+                                 copy.sequence != record.sequence;
+      if (is_other_send || copy.fact == taken) {
+        ++each;
+        continue;
+      }
+      taken = copy.fact;
+      retries_[number].push_back(each->second);
+      each = unanswered.erase(each);
+    }
+  }
+}
+
+const std::vector<RecordNumber>& RecordFates::retries_of(RecordNumber number) const {
+  const auto copies = retries_.find(number);
+  return copies == retries_.end() ? none_ : copies->second;
+}
+
+Outcome RecordFates::outcome(RecordNumber number) const {
+  auto fate = (*this)[number];
+  const auto is_stored = [](Fate each) { return each == Fate::in_log || each == Fate::expired; };
+  int copies = is_stored(fate) ? 1 : 0;
+  for (const auto retry : retries_of(number)) {
+    copies += is_stored((*this)[retry]) ? 1 : 0;
+    if (fate == Fate::lost) fate = (*this)[retry];
+  }
+  if (copies > 1) return why_stored_twice(number);
+  // Retention is no loss of the topic's. A group that had not read the record has lost it.
+  if (copies == 1) return {};
+  if (fate == Fate::leaderless) return pending("the partition has no leader");
+  if (fate == Fate::compacted)
+    return {Column::removed, "cleanup.policy=compact", "compaction removed them for a newer value"};
+  if (fate == Fate::deleted) return {Column::removed, "topic deletion", "the topic was deleted"};
+  return why_lost(number);
+}
+
+Outcome RecordFates::outcome(const UnstoredSend& send, Instant now) const {
+  if (records_->is_deleted || (records_->follows_deleted && send.acks != 0))
+    return {Column::removed, "topic deletion", "the topic was deleted"};
+  if (send.acks != 0) return {Column::lost, "", "no broker ever appended them", send.fact};
+  if (now - send.at < time_in_flight) return pending("they are on their way to the broker");
+  return {Column::lost, "acks=0", "the producer waits for no answer, and no broker appended them",
+          send.fact};
+}
+
+Outcome RecordFates::why_lost(RecordNumber number) const {
+  const auto& record = (*records_)[number];
+  const auto lost = [&](std::string allowed_by, std::string why) {
+    return Outcome{Column::lost, std::move(allowed_by), std::move(why), record.fact};
+  };
+  const kafka::Offset offset(record.offset);
+  const auto* excuse = history_->excuse(records_->name, offset, kafka::LeaderEpoch(record.epoch));
+  if (excuse == nullptr) excuse = history_->excuse_of_hole(records_->name, offset, offset + 1);
+  if (excuse != nullptr && excuse->clause.starts_with("K-REP-41"))
+    return lost("unclean.leader.election.enable=true", excuse->why);
+  if (record.is_acknowledged && record.acks != -1) {
+    return lost(format("acks={}", record.acks),
+                excuse != nullptr ? excuse->why : "the leader changed before a follower had them");
+  }
+  if (excuse == nullptr) return lost("", "they are missing from the leader's log");
+  if (records_->replicas == 1) return lost("replication.factor=1", excuse->why);
+  if (record.in_sync == 1) return lost("min.insync.replicas=1", excuse->why);
+  return lost(excuse->clause.starts_with("K-REP-3") ? "a leader that missed an election"
+                                                    : "power loss before fsync",
+              excuse->why);
+}
+
+Outcome RecordFates::why_stored_twice(RecordNumber number) const {
+  const auto& record = (*records_)[number];
+  const auto& copy = (*records_)[retries_of(number).front()];
+  if (record.producer < 0) {
+    return {Column::duplicated, "enable.idempotence=false",
+            "the producer got no answer and sent them again; both copies are stored", copy.fact};
+  }
+  if (record.producer != copy.producer) {
+    return {Column::duplicated, "a new producer id or epoch",
+            "they were sent again under another producer id or epoch, which idempotence does not "
+            "cover",
+            copy.fact};
+  }
+  return {Column::duplicated, "producer.id.expiration.ms or retention",
+          "the broker had forgotten the producer when its retry came", copy.fact};
+}
+
+void count_produced(report::Flow& flow, const RecordFates& fates) {
+  const auto& records = fates.records();
+  std::map<std::pair<std::int64_t, std::int64_t>, std::int64_t> last_send;  // by session and key
+  for (auto number = records.begin(); number < fates.end(); ++number) {
+    const auto& record = records[number];
+    if (!record.is_acknowledged) continue;
+    const auto outcome = fates.outcome(number);
+    count(flow, outcome);
+    if (record.session == 0 || record.key == 0 || fates[number] != Fate::in_log) continue;
+    auto& last = last_send[{record.session, record.key}];
+    // The first copy of a record that is stored twice may have been in order.
+    if (record.send < last && outcome.column == Column::delivered) {
+      const bool is_idempotent = record.producer >= 0;
+      add_cause(flow, {report::Harm::reordering,
+                       1,
+                       !records.has_retries ? ""
+                       : is_idempotent      ? "a retry after the broker lost the producer's state"
+                                            : "enable.idempotence=false",
+                       "a retried record was stored after a later one with the same key",
+                       false,
+                       {record.fact}});
+    }
+    last = std::max(last, record.send);
+  }
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,240 @@
+#include "scenarios/kafka/ledger/topic_reader.h"
+
+#include <algorithm>
+
+namespace logquake::scenario::ledger {
+
+TopicReader::TopicReader(Options options, const Topics& topics)
+    : options_(std::move(options)),
+      retired_{
+          .kind = options_.kind,
+          .from = "topic " + options_.topic,
+          .to = options_.to,
+          .unit = "acknowledged record",
+          .scopes = {report::topic_scope(options_.topic), report::group_scope(options_.group)}} {
+  for (const auto& records : topics.partitions()) {
+    if (records.topic == options_.topic) before_ += records.retired_acknowledged;
+  }
+}
+
+void TopicReader::fetch(const PartitionRecords& records,
+                        const kafka::client::RecordDelivered& fact) {
+  const auto offset = fact.offset.value();
+  const auto has_content = [&](RecordNumber each) {
+    return records[each].value == fact.value_digest && records[each].key == fact.key_digest;
+  };
+  auto number = records.find(offset, [&](RecordNumber each) {
+    return has_content(each) && records[each].epoch == fact.leader_epoch.value();
+  });
+  if (number == no_record) number = records.find(offset, has_content);
+  if (number == no_record) return;
+  // Later facts name only the offset, and mean the record that was fetched last.
+  for (auto other = records.latest_at(offset); other > number; other = records[other].replaces)
+    mark_of(records, other).is_fetched = false;
+  mark_of(records, number).is_fetched = true;
+}
+
+void TopicReader::set_position(const PartitionRecords& records,
+                               const kafka::client::PositionSet& fact, sim::EventId id) {
+  auto& progress = progress_of(records);
+  // A new member without a committed offset skips all that is unprocessed, wherever its
+  // predecessor was.
+  const auto from = fact.why == "latest" ? 0 : progress.position;
+  progress.jumps.push_back({from, fact.offset.value(), fact.why, id});
+  progress.position = fact.offset.value();
+}
+
+void TopicReader::commit(const PartitionRecords& records, std::int64_t offset) {
+  auto& progress = progress_of(records);
+  progress.position = std::max(progress.position, offset);
+}
+
+void TopicReader::process(const PartitionRecords& records, std::int64_t offset) {
+  auto* mark = mark_at(records, offset);
+  if (mark == nullptr) return;
+  if (std::exchange(mark->may_repeat, false) && mark->times > 0) return;
+  if (mark->times == 1) {
+    mark->cause = cause_of(why_repeated(progress_of(records), offset));
+    has_repeated_ = true;
+  }
+  if (mark->times < UINT8_MAX) ++mark->times;
+}
+
+void TopicReader::drop(const PartitionRecords& records, std::int64_t offset, const Outcome& why,
+                       bool undoes) {
+  auto* mark = mark_at(records, offset);
+  if (mark == nullptr) return;
+  if (undoes && mark->times > 0) --mark->times;
+  if (mark->times == 0) mark->cause = cause_of(why);
+}
+
+void TopicReader::replay(const PartitionRecords& records) {
+  for (auto& mark : progress_of(records).marks) mark.may_repeat = mark.times > 0;
+}
+
+Outcome TopicReader::outcome(const RecordFates& fates, RecordNumber number,
+                             bool has_settled) const {
+  const auto& records = fates.records();
+  auto mark = seen(records, number);
+  int copies = mark.times > 0 ? 1 : 0;
+  auto surviving = number;
+  for (const auto retry : fates.retries_of(number)) {
+    const auto other = seen(records, retry);
+    copies += other.times > 0 ? 1 : 0;
+    if (other.times > mark.times || (mark.times == 0 && mark.cause == 0)) mark = other;
+    if (fates[surviving] == Fate::lost) surviving = retry;
+  }
+  if (mark.times > 1) return causes_[mark.cause - 1];
+  if (copies > 1) {
+    auto twice = fates.why_stored_twice(number);
+    twice.is_upstream = fates.outcome(number).column == Column::duplicated;
+    return twice;
+  }
+  if (copies == 1) return {};
+  if (mark.cause != 0) return causes_[mark.cause - 1];
+  if (fates[surviving] == Fate::lost) return fates.why_lost(number).upstream();
+  return why_unprocessed(fates, surviving, has_settled);
+}
+
+Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber number,
+                                     bool has_settled) const {
+  const auto& records = fates.records();
+  const auto& record = records[number];
+  const bool is_fetched = seen(records, number).is_fetched;
+  if (is_fetched && !has_settled) return pending("they are being processed");
+  if (fates[number] == Fate::compacted)
+    return {Column::removed, "cleanup.policy=compact", "compaction removed them for a newer value"};
+  if (fates[number] == Fate::deleted)
+    return {Column::lost, "topic deletion", "the topic was deleted before they were read"};
+  const auto progress = partitions_.find(records.id);
+  const bool is_passed = progress != partitions_.end() && record.offset < progress->second.position;
+  auto passed = is_passed ? why_passed_over(fates, number) : pending("they have not been read yet");
+  if (fates[number] != Fate::expired || (is_passed && !passed.allowed_by.empty())) return passed;
+  return {Column::lost, "retention", "retention deleted them before they were read", record.fact};
+}
+
+Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber number) const {
+  const auto& records = fates.records();
+  const auto& record = records[number];
+  for (const auto& jump : partitions_.at(records.id).jumps) {
+    if (record.offset < jump.from || record.offset >= jump.to) continue;
+    // Where retention came first, the reset only follows it.
+    if (jump.why == "latest" && fates[number] != Fate::expired) {
+      return {Column::lost, "auto.offset.reset=latest",
+              "the group had no committed offset and started at the end of the log", jump.fact};
+    }
+    if (jump.why == "seek")
+      return {Column::removed, "seek()", "the application skipped them", jump.fact};
+  }
+  if (seen(records, number).is_fetched && !options_.commits_early.empty()) {
+    return {Column::lost, options_.commits_early,
+            "their offsets were committed before they were processed", record.fact};
+  }
+  if (record.replaces >= records.begin()) {
+    auto lost = fates.why_lost(record.replaces);
+    if (!lost.allowed_by.empty()) {
+      return {Column::lost, std::move(lost.allowed_by),
+              "the log was truncated, and the group was already past their offsets", record.fact};
+    }
+  }
+  if (records.follows_deleted) {
+    return {Column::lost, "topic deletion",
+            "the group kept its position from the deleted topic of the same name", record.fact};
+  }
+  if (was_reset_)
+    return {Column::removed, "an offset reset", "an administrator moved the group past them"};
+  return {Column::lost, "", "the group is past their offsets and never processed them",
+          record.fact};
+}
+
+// The first jump only sets the start. A repeat needs a later one that goes back far enough.
+Outcome TopicReader::why_repeated(const Progress& progress, std::int64_t offset) {
+  for (auto at = progress.jumps.size(); at-- > 0;) {
+    const auto& jump = progress.jumps[at];
+    if (jump.to > offset || progress.jumps.size() == 1) continue;
+    if (jump.why == "committed" || jump.why == "seek") {
+      return {Column::duplicated, "at-least-once offset commits",
+              "after a restart or a rebalance the group read again from its last committed offset",
+              jump.fact};
+    }
+    if (jump.why == "truncation")
+      return {Column::duplicated, "log truncation", "the consumer went back after it", jump.fact};
+    return {Column::duplicated, "auto.offset.reset=" + jump.why,
+            "the group had no valid committed offset, and read them again", jump.fact};
+  }
+  return {Column::duplicated, "",
+          "they were processed again although the position never went back"};
+}
+
+void TopicReader::retire(const RecordFates& fates) {
+  const auto& records = fates.records();
+  for (auto number = records.begin(); number < fates.end(); ++number) {
+    if (records[number].is_acknowledged) count(retired_, outcome(fates, number, true));
+  }
+  auto& progress = progress_of(records);
+  for (; progress.first < fates.end(); ++progress.first) {
+    if (!progress.marks.empty()) progress.marks.pop_front();
+  }
+}
+
+report::Flow TopicReader::flow(const std::vector<RecordFates>& fates, bool has_settled, Instant now,
+                               const std::string& obstacle) const {
+  auto flow = retired_;
+  flow.total = -before_;
+  for (const auto& each : fates) {
+    const auto& records = each.records();
+    if (records.topic != options_.topic) continue;
+    flow.total += records.acknowledged;
+    for (auto number = records.begin(); number < each.end(); ++number) {
+      if (!records[number].is_acknowledged) continue;
+      auto result = outcome(each, number, has_settled);
+      if (result.column == Column::pending && !obstacle.empty()) result.why = obstacle;
+      if (result.column == Column::duplicated && is_idempotent) result = {};
+      count(flow, result);
+    }
+    for (const auto& [content, send] : records.unstored)
+      count(flow, each.outcome(send, now).upstream());
+  }
+  return flow;
+}
+
+TopicReader::Progress& TopicReader::progress_of(const PartitionRecords& records) {
+  const auto [progress, is_new] = partitions_.try_emplace(records.id);
+  if (is_new) progress->second.first = records.begin();
+  return progress->second;
+}
+
+TopicReader::Mark* TopicReader::mark_at(const PartitionRecords& records, std::int64_t offset) {
+  auto& progress = progress_of(records);
+  const auto number =
+      records.find(offset, [&](RecordNumber each) { return seen(records, each).is_fetched; });
+  if (number == no_record) return nullptr;
+  progress.position = std::max(progress.position, offset + 1);
+  return &mark_of(records, number);
+}
+
+TopicReader::Mark& TopicReader::mark_of(const PartitionRecords& records, RecordNumber number) {
+  auto& progress = progress_of(records);
+  const auto at = static_cast<std::size_t>(number - progress.first);
+  if (at >= progress.marks.size()) progress.marks.resize(at + 1);
+  return progress.marks[at];
+}
+
+TopicReader::Mark TopicReader::seen(const PartitionRecords& records, RecordNumber number) const {
+  const auto progress = partitions_.find(records.id);
+  if (progress == partitions_.end()) return {};
+  const auto at = static_cast<std::size_t>(number - progress->second.first);
+  return at < progress->second.marks.size() ? progress->second.marks[at] : Mark{};
+}
+
+std::uint32_t TopicReader::cause_of(const Outcome& outcome) {
+  const auto same = std::ranges::find_if(causes_, [&outcome](const Outcome& known) {
+    return known.column == outcome.column && known.allowed_by == outcome.allowed_by &&
+           known.why == outcome.why;
+  });
+  if (same != causes_.end()) return static_cast<std::uint32_t>(same - causes_.begin()) + 1;
+  causes_.push_back(outcome);
+  return static_cast<std::uint32_t>(causes_.size());
+}
+
+}  // namespace logquake::scenario::ledger

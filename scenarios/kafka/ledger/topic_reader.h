@@ -1,0 +1,95 @@
+// What one consumer group, listener, Streams application or sink did with each record of a topic.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/kafka/ledger/record_fates.h"
+
+namespace logquake::scenario::ledger {
+
+class TopicReader {
+ public:
+  struct Options {
+    std::string kind;  // of its flow: "consume"
+    std::string to;    // "group billing"
+    std::string group;
+    std::string topic;
+    /// The setting by which it may commit what it has not processed; empty where there is none.
+    std::string commits_early{};
+  };
+  explicit TopicReader(Options options, const Topics& topics);
+
+  const Options& options() const { return options_; }
+  /// The reader has no flow of its own: another flow reports it, or it reads the topic no more.
+  bool is_hidden = false;
+  /// To process a record twice changes nothing, as with an upsert.
+  bool is_idempotent = false;
+
+  /// poll() returned the record.
+  void fetch(const PartitionRecords& records, const kafka::client::RecordDelivered& fact);
+  void set_position(const PartitionRecords& records, const kafka::client::PositionSet& fact,
+                    sim::EventId id);
+  void commit(const PartitionRecords& records, std::int64_t offset);
+  /// An administrator has set the group's offsets.
+  void note_reset() { was_reset_ = true; }
+
+  /// The application has done its work for the record that it fetched at `offset`.
+  void process(const PartitionRecords& records, std::int64_t offset);
+  /// It goes on without the record. With `undoes`, that replaces the last process() of it.
+  void drop(const PartitionRecords& records, std::int64_t offset, const Outcome& why,
+            bool undoes = false);
+  /// It reads the partition again on purpose, so the next pass is no duplicate.
+  void replay(const PartitionRecords& records);
+
+  Outcome outcome(const RecordFates& fates, RecordNumber number, bool has_settled) const;
+  /// Whether it has read anything again, which may put an old value after a new one.
+  bool has_repeated() const { return has_repeated_; }
+  /// Counts records that are about to be forgotten.
+  void retire(const RecordFates& fates);
+  /// `fates` are those of all partitions, by id. `obstacle` is why it does not get on, if known.
+  report::Flow flow(const std::vector<RecordFates>& fates, bool has_settled, Instant now,
+                    const std::string& obstacle) const;
+
+ private:
+  struct Mark {
+    std::uint32_t cause = 0;  // of the drop or the repeat: an index into causes_, plus one
+    std::uint8_t times = 0;
+    bool is_fetched = false;
+    bool may_repeat = false;
+  };
+  struct Jump {
+    std::int64_t from = 0;
+    std::int64_t to = 0;
+    std::string why;  // as in client::PositionSet
+    sim::EventId fact;
+  };
+  struct Progress {
+    std::deque<Mark> marks;
+    RecordNumber first = 0;     // of marks
+    std::int64_t position = 0;  // it will not come back for anything below this offset
+    std::vector<Jump> jumps;
+  };
+
+  Progress& progress_of(const PartitionRecords& records);
+  Mark* mark_at(const PartitionRecords& records, std::int64_t offset);
+  Mark& mark_of(const PartitionRecords& records, RecordNumber number);
+  Mark seen(const PartitionRecords& records, RecordNumber number) const;
+  std::uint32_t cause_of(const Outcome& outcome);
+  static Outcome why_repeated(const Progress& progress, std::int64_t offset);
+  Outcome why_unprocessed(const RecordFates& fates, RecordNumber number, bool has_settled) const;
+  Outcome why_passed_over(const RecordFates& fates, RecordNumber number) const;
+
+  Options options_;
+  std::map<std::size_t, Progress> partitions_;  // by id
+  std::vector<Outcome> causes_;
+  report::Flow retired_;
+  std::int64_t before_ = 0;  // acknowledged records that were retired before this reader was known
+  bool was_reset_ = false;
+  bool has_repeated_ = false;
+};
+
+}  // namespace logquake::scenario::ledger

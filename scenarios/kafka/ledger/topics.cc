@@ -1,0 +1,135 @@
+#include "scenarios/kafka/ledger/topics.h"
+
+#include <algorithm>
+
+#include "models/broker/facts.h"
+#include "scenarios/kafka/cluster_view.h"
+#include "scenarios/kafka/doors/facts.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario::ledger {
+
+Topics::Topics(std::set<std::string> internal, bool keeps_content)
+    : internal_(std::move(internal)),
+      keeps_content_(keeps_content),
+      history_([this](const sim::TraceEvent& event) { before_removal(event); }) {}
+
+void Topics::leave_out(const std::string& topic) { internal_.insert(topic); }
+
+PartitionRecords* Topics::partition(const std::string& name) {
+  if (name.starts_with("__")) return nullptr;
+  const auto [known, is_new] = current_.try_emplace(name, nullptr);
+  if (is_new && !internal_.contains(topic_of(name))) {
+    known->second = &partitions_.emplace_back(partitions_.size(), name);
+    known->second->follows_deleted = once_deleted_.contains(known->second->topic);
+  }
+  return known->second;
+}
+
+bool Topics::has_topic(const std::string& topic) const {
+  return std::ranges::find(partitions_, topic, &PartitionRecords::topic) != partitions_.end();
+}
+
+void Topics::on_fact(const sim::TraceEvent& event) {
+  history_.on_fact(event);
+  if (const auto* appended = event.as<kafka::BatchAppended>()) {
+    auto* records = appended->as_leader ? partition(appended->partition) : nullptr;
+    if (records != nullptr) records->append(*appended, event, keeps_content_);
+  } else if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
+    if (auto* records = partition(to_string(acknowledged->partition)))
+      records->acknowledge(*acknowledged, event);
+  } else if (const auto* answered = event.as<kafka::ProduceAcknowledged>()) {
+    // Only served platforms keep content, and only there the wire is all that is known.
+    if (auto* records = keeps_content_ ? partition(answered->partition) : nullptr)
+      records->last_acks = answered->acks;
+  } else if (const auto* outside = event.as<BatchAcknowledgedOutside>()) {
+    if (auto* records = partition(outside->partition))
+      records->acknowledge_batch(outside->offset.value(), records->last_acks);
+  } else if (const auto* retried = event.as<kafka::client::BatchRetried>()) {
+    if (auto* records = partition(to_string(retried->partition))) records->has_retries = true;
+  } else if (event.type->level >= sim::Level::debug) {
+    on_replication_fact(event);
+  }
+}
+
+void Topics::on_replication_fact(const sim::TraceEvent& event) {
+  const auto note_isr = [this](const auto& fact) {
+    auto* records = partition(fact.partition);
+    if (records == nullptr || fact.epoch < records->epoch) return false;
+    records->in_sync = static_cast<std::int16_t>(fact.isr.size());
+    return true;
+  };
+  if (const auto* led = event.as<kafka::BecameLeader>()) {
+    if (!note_isr(*led)) return;
+    auto& records = *partition(led->partition);
+    records.leader = led->leader;
+    records.epoch = led->epoch;
+    records.is_led = true;
+  } else if (const auto* gone = event.as<kafka::ReplicaDeleted>()) {
+    auto* records = partition(gone->partition);
+    if (records != nullptr && records->leader == gone->broker) records->is_led = false;
+  } else if (event.type->level < sim::Level::info) {
+    return;
+  } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
+    note_isr(*shrank);
+  } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
+    note_isr(*expanded);
+  } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
+    auto* records = partition(elected->partition);
+    if (records == nullptr) return;
+    records->replicas = static_cast<std::int16_t>(elected->replicas.size());
+    if (elected->epoch > records->epoch && elected->leader != records->leader)
+      records->is_led = false;
+  } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
+    for (auto& records : partitions_) records.is_deleted |= records.topic == ordered->topic;
+  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
+    for (auto& records : partitions_) records.is_deleted |= records.topic == deleted->topic;
+    std::erase_if(current_,
+                  [&](const auto& each) { return topic_of(each.first) == deleted->topic; });
+    once_deleted_.insert(deleted->topic);
+  } else if (const auto* crashed = event.as<sim::NodeCrashed>()) {
+    stop_leading(crashed->node);
+  } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
+    stop_leading(dark->node);
+  } else if (const auto* exited = event.as<sim::NodeExited>()) {
+    stop_leading(exited->node);
+  }
+}
+
+void Topics::before_removal(const sim::TraceEvent& event) {
+  if (const auto* moved = event.as<kafka::LogStartMoved>()) {
+    mark(moved->partition, moved->broker, 0, moved->log_start.value(), &StoredRecord::has_expired);
+  } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
+    for (const auto& [first, last] : cleaned->removed)
+      mark(cleaned->partition, cleaned->broker, first.value(), last.value() + 1,
+           &StoredRecord::was_compacted);
+  }
+}
+
+void Topics::mark(const std::string& name, kafka::BrokerId broker, std::int64_t from,
+                  std::int64_t to, bool StoredRecord::*flag) {
+  auto* records = partition(name);
+  const auto* log = history_->logs().find(name, broker);
+  if (records == nullptr || log == nullptr) return;
+  for (auto batch = log->first_cut_at(kafka::Offset(from));
+       batch != log->batches.end() && batch->first.value() < to; ++batch) {
+    const auto& logged = batch->second;
+    const auto end = std::min(to, logged.last_offset.value() + 1);
+    for (auto offset = std::max(from, batch->first.value()); offset < end; ++offset) {
+      auto number =
+          records->find(offset, [&](auto each) { return (*records)[each].crc == logged.digest; });
+      if (number == no_record) {  // compaction has rewritten the batch
+        number = records->find(
+            offset, [&](auto each) { return (*records)[each].epoch == logged.epoch.value(); });
+      }
+      if (number != no_record) (*records)[number].*flag = true;
+    }
+  }
+}
+
+void Topics::stop_leading(const std::string& node) {
+  const auto broker = broker_of_node(node);
+  for (auto& records : partitions_) records.is_led = records.is_led && records.leader != broker;
+}
+
+}  // namespace logquake::scenario::ledger

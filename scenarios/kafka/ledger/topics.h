@@ -1,0 +1,49 @@
+// The partitions of the user's topics, kept up to date from the facts of brokers and producers.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+
+#include "scenarios/kafka/checkers/clean_history.h"
+#include "scenarios/kafka/ledger/partition_records.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario::ledger {
+
+class Topics {
+ public:
+  /// `internal` are the topics that the ledger leaves out.
+  Topics(std::set<std::string> internal, bool keeps_content);
+  Topics(const Topics&) = delete;
+  Topics& operator=(const Topics&) = delete;
+
+  void on_fact(const sim::TraceEvent& event);
+  void leave_out(const std::string& topic);
+
+  /// Null for an internal topic.
+  PartitionRecords* partition(const std::string& name);
+  std::deque<PartitionRecords>& partitions() { return partitions_; }
+  const std::deque<PartitionRecords>& partitions() const { return partitions_; }
+  bool has_topic(const std::string& topic) const;
+  /// Only for naming causes, and as a fallback where a disk cannot be read.
+  const CleanHistory& history() const { return *history_; }
+
+ private:
+  void on_replication_fact(const sim::TraceEvent& event);
+  /// Sees the replicas' logs as they are before retention or compaction takes records.
+  void before_removal(const sim::TraceEvent& event);
+  void mark(const std::string& name, kafka::BrokerId broker, std::int64_t from, std::int64_t to,
+            bool StoredRecord::*flag);
+  void stop_leading(const std::string& node);
+
+  std::set<std::string> internal_;
+  bool keeps_content_;
+  std::deque<PartitionRecords> partitions_;  // by id
+  std::map<std::string, PartitionRecords*, std::less<>> current_;
+  std::set<std::string> once_deleted_;
+  sim::SharedView<CleanHistory> history_;
+};
+
+}  // namespace logquake::scenario::ledger
