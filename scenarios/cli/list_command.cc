@@ -13,8 +13,11 @@
 #include "scenarios/cli/run_schemas.h"
 #include "scenarios/engine/document/suggestion.h"
 #include "scenarios/engine/scenario/common_checkers.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "sim/base/contains.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 #include "sim/fault.h"
 
 namespace logquake::scenario {
@@ -22,7 +25,7 @@ namespace {
 
 const std::vector<std::string> kinds{"scenarios", "defects",  "probes", "kits",       "keys",
                                      "workloads", "checkers", "faults", "strategies", "yields",
-                                     "buggify",   "actions",  "roles",  "bars"};
+                                     "buggify",   "actions",  "roles",  "bars",       "excuses"};
 
 /// One line a fault: its fields as TOML would have them.
 std::string fields_of(const sim::Fault& fault) {
@@ -34,6 +37,39 @@ std::vector<Item> scenarios_of(const Catalog& catalog) {
   for (const auto& scenario : catalog.library())
     items.push_back({scenario.name, scenario.about, scenario.path});
   return items;
+}
+
+/// Each excuse once, although kits share some.
+std::vector<const Excuse*> all_excuses(const Catalog& catalog) {
+  std::vector<const Excuse*> all;
+  for (const auto& kit : catalog.kits()) {
+    for (const Excuse* excuse : kit->excuses()) {
+      if (!contains(all, excuse)) all.push_back(excuse);
+    }
+  }
+  return all;
+}
+
+Item item_of(const Excuse& excuse) {
+  std::vector<std::string> harms;
+  for (const auto harm : every(Harm{})) {
+    if (excuse.harms.contains(harm)) harms.emplace_back(name_of(harm));
+  }
+  return {std::string(excuse.name),
+          format("{}; {}. Allowed by: {}. When: {}. Covers: {}.", joined(harms),
+                 excuse.clause.substr(0, excuse.clause.find(' ')), excuse.allowed_by, excuse.when,
+                 excuse.covers),
+          ""};
+}
+
+/// The bars of kits that have no catalogue of excuses.
+void add_own_bars(const Catalog& catalog, std::vector<Item>& items) {
+  for (const auto& kit : catalog.kits()) {
+    if (!kit->excuses().empty()) continue;
+    for (const auto& bar : kit->bars())
+      items.push_back(
+          {bar.name, format("{}: {}", bar.about, joined(bar.clauses)), std::string(kit->name())});
+  }
 }
 
 std::vector<Item> items_of(const std::string& what, const Catalog& catalog) {
@@ -51,13 +87,11 @@ std::vector<Item> items_of(const std::string& what, const Catalog& catalog) {
       items.push_back({std::string(probe.name), std::string(probe.about), "",
                        std::string(name_of(probe.kind))});
   } else if (what == "bars") {
-    for (const auto& kit : catalog.kits()) {
-      for (const auto& bar : kit->bars()) {
-        std::string clauses;
-        for (const auto& clause : bar.clauses) clauses += (clauses.empty() ? "" : ", ") + clause;
-        items.push_back({bar.name, format("{}: {}", bar.about, clauses), std::string(kit->name())});
-      }
-    }
+    for (const auto& bar : bars_of(all_excuses(catalog)))
+      items.push_back({bar.name, format("{}: {}", bar.about, joined(bar.clauses)), ""});
+    add_own_bars(catalog, items);
+  } else if (what == "excuses") {
+    for (const Excuse* excuse : all_excuses(catalog)) items.push_back(item_of(*excuse));
   } else if (what == "yields") {
     for (const auto& kit : catalog.kits()) {
       for (const auto& site : kit->yield_sites())

@@ -56,6 +56,7 @@ add_library(logquake_engine
   scenario/fault_writer.cc
   scenario/follows.cc
   scenario/goes_on.cc
+  scenario/grants.cc
   scenario/healing.cc
   scenario/kit_choice.cc
   scenario/required_probes.cc

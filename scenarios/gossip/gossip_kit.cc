@@ -8,7 +8,9 @@
 #include "models/gossip/gossip_node.h"
 #include "models/gossip/probes.h"
 #include "models/gossip/teller.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/engine/scenario/thread_reader.h"
+#include "scenarios/gossip/excuses.h"
 #include "scenarios/gossip/rumours_reach_all.h"
 #include "sim/base/format.h"
 #include "sim/simulation.h"
@@ -87,9 +89,9 @@ class GossipWorld : public World {
           })) {
         continue;
       }
-      hopeless.push_back({line_of(node, rumours), "G-INV-1",
-                          lost.empty() ? "only nodes that never come back know them"
-                                       : "damaged disks held the only copies"});
+      hopeless.push_back(dead_end({line_of(node, rumours), "G-INV-1"}, excuses::lost_rumour,
+                                  lost.empty() ? "only nodes that never come back know them"
+                                               : "damaged disks held the only copies"));
     }
     return hopeless;
   }
@@ -228,10 +230,9 @@ class GossipKit : public Kit {
       choices.push_back({std::string(row.name), std::string(row.about)});
     return choices;
   }
-  std::vector<Bar> bars() const override {
-    return {{"loss",
-             "rumours that went with a damaged disk, or that only nodes know which never come back",
-             {"G-INV-1", "G-INV-2"}}};
+  std::vector<Bar> bars() const override { return bars_of(excuses()); }
+  std::vector<const Excuse*> excuses() const override {
+    return {excuses::of_gossip.begin(), excuses::of_gossip.end()};
   }
   std::vector<sim::Defect> defects() const override {
     return {gossip::gossip_defects.begin(), gossip::gossip_defects.end()};

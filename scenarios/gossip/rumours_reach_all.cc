@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "models/gossip/facts.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/gossip/excuses.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -58,8 +60,13 @@ class AcknowledgedRumoursSurvive : public Checker {
       const auto lost = std::erase_if(
           acknowledged, [&](const auto& rumour) { return !known.contains(rumour.first); });
       if (lost > 0) {
-        findings.anomaly("G-INV-2", "a damaged disk took along what its node had acknowledged",
-                         static_cast<std::int64_t>(lost), {event.id});
+        findings.breach({"G-INV-2",
+                         Harm::loss,
+                         "a damaged disk took along what its node had acknowledged",
+                         {},
+                         static_cast<std::int64_t>(lost),
+                         {event.id}},
+                        {&excuses::damaged_gossip_disk});
       }
     }
     for (const auto& [rumour, fact] : acknowledged) {

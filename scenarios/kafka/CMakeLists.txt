@@ -33,6 +33,8 @@ add_library(logquake_kafka_scenarios
   checkers/order_per_key.cc
   checkers/orders_fit_lives.cc
   checkers/promises_when_made.cc
+  checkers/redeliveries.cc
+  checkers/rereads.cc
   checkers/replaced_members.cc
   checkers/replica_ends.cc
   checkers/replica_logs.cc

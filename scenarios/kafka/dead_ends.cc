@@ -7,6 +7,8 @@
 
 #include "models/client/config.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/held_groups.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -33,21 +35,47 @@ class DeadEnds : PlatformAtEnd {
   }
 
  private:
+  using Reason = CleanHistory::Excuse;
+
+  void explain(std::string_view kind, const std::string& subject, const Reason& reason,
+               const std::vector<std::string>& scopes) {
+    for (const Pending& each : pending) {
+      if (each.kind == kind && each.subject == subject)
+        found_.push_back(dead_end(each, *reason.entry, reason.why, scopes));
+    }
+  }
+  void explain_partition(std::string_view kind, const std::string& partition,
+                         const Reason& reason) {
+    explain(kind, partition, reason, {report::topic_scope(topic_of(partition))});
+  }
+  void explain(const GroupBehind& group, const Reason& reason) {
+    explain(pending_group, format("{}/{}", group.group, group.partition), reason,
+            {report::group_scope(group.group), report::topic_scope(topic_of(group.partition))});
+  }
+  void explain(const RowTracker& table, const Reason& reason) {
+    const auto& route = table.route();
+    explain(pending_table, route.from + ">" + route.to, reason,
+            {report::table_scope(route.from), report::table_scope(route.to)});
+  }
+  void block(const Reason& reason) { found_.push_back(dead_end({}, *reason.entry, reason.why)); }
+
   void of_orphans() {
     for (const auto& [partition, isr] : orphaned_) {
       std::string members;
       for (const auto broker : isr)
         members += format("{}{}", members.empty() ? "" : ", ", broker_node(broker));
       const auto why = format("its replicas in sync, {}, are gone", members);
-      closed_.try_emplace(topic_of(partition), "K-REP-40", format("of {} {}", partition, why));
-      if (const auto line = unsettled_.find(partition); line != unsettled_.end())
-        found_.push_back({line->second, "K-REP-40", why});
+      const auto closed = Reason::by(excuses::isr_is_gone, format("of {} {}", partition, why));
+      closed_.try_emplace(topic_of(partition), closed);
+      block(closed);
+      explain_partition(pending_replicas, partition, Reason::by(excuses::isr_is_gone, why));
       for (const auto& each : behind) {
         if (each.partition == partition) {
-          found_.push_back({each.line, "K-REP-40", why});
+          explain(each, Reason::by(excuses::isr_is_gone, why));
         } else if (view.coordinates(partition, each.group)) {
-          found_.push_back({each.line, "K-REP-40",
-                            format("nobody coordinates the group: of {} {}", partition, why)});
+          explain(each,
+                  Reason::by(excuses::isr_is_gone,
+                             format("nobody coordinates the group: of {} {}", partition, why)));
         }
       }
     }
@@ -56,18 +84,21 @@ class DeadEnds : PlatformAtEnd {
   void of_readers() {
     for (const auto& each : behind) {
       if (is_stranded(each)) {
-        found_.push_back({each.line, "K-CON-13",
-                          "whoever should read it knows of no broker but those that are gone, and "
-                          "never asks the "
-                          "bootstrap servers again"});
+        explain(each,
+                Reason::by(excuses::stale_metadata,
+                           "whoever should read it knows of no broker but those that are gone, and "
+                           "never asks the "
+                           "bootstrap servers again"));
       } else if (inherited_shares.are_empty(each.group)) {
-        found_.push_back({each.line, "K-GRP-15",
-                          "its static member came back to an assignment without partitions, and "
-                          "that causes no rebalance"});
+        explain(each,
+                Reason::by(excuses::empty_static_assignment,
+                           "its static member came back to an assignment without partitions, and "
+                           "that causes no rebalance"));
       } else if (const auto refused = obstacles.of_topic(std::string(kafka::offsets_topic));
                  refused && !gone.empty() && !view.has_topic(kafka::offsets_topic)) {
-        found_.push_back({each.line, "K-API-19",
-                          "nobody coordinates the group, for a broker is gone: " + refused->why});
+        explain(each,
+                Reason::by(excuses::no_offsets_topic,
+                           "nobody coordinates the group, for a broker is gone: " + refused->why));
       }
     }
   }
@@ -100,7 +131,7 @@ class DeadEnds : PlatformAtEnd {
       if (records > 0 || !hold) continue;
       for (const auto& each : behind) {
         if (each.group == group.workload.config.at("group.id"))
-          found_.push_back({each.line, hold->clause, hold->why});
+          explain(each, Reason::by(*hold->excuse, hold->why));
       }
     }
   }
@@ -118,8 +149,9 @@ class DeadEnds : PlatformAtEnd {
         });
     for (const auto& [partition, line] : view.sinks_behind(plan.folded_topics)) {
       if (!is_uncoordinated && !orphaned_.contains(partition)) continue;
-      found_.push_back(
-          {line, "K-REP-40", "the replicas in sync of it, or of the sink's group, are gone"});
+      explain_partition(pending_sink, partition,
+                        Reason::by(excuses::isr_is_gone,
+                                   "the replicas in sync of it, or of the sink's group, are gone"));
     }
     for (const auto& table : rows) {
       std::int64_t count = 0;
@@ -136,56 +168,57 @@ class DeadEnds : PlatformAtEnd {
             return table->stage_of(key) == RowTracker::Stage::stored;
           });
       if (count == 0 || (lost < count && !(is_uncoordinated && all_wait_in_kafka))) continue;
-      found_.push_back({line_of_missing(*table, missing.front(), count), "K-REP-40",
-                        lost == count
-                            ? "every replica in sync that has them is gone"
-                            : "nobody coordinates the sink's group: the replicas in sync of its "
-                              "partition are gone"});
+      explain(*table,
+              Reason::by(excuses::isr_is_gone,
+                         lost == count
+                             ? "every replica in sync that has them is gone"
+                             : "nobody coordinates the sink's group: the replicas in sync of its "
+                               "partition are gone"));
     }
   }
 
   void of_followers() {
     const auto hold = hold_on_followers(plan.cluster);
     for (const auto& [partition, line] : unsettled_) {
-      if (hold) found_.push_back({line, hold->clause, hold->why});
+      if (hold)
+        explain_partition(pending_replicas, partition, Reason::by(*hold->excuse, hold->why));
       const auto excuse = stuck_followers.excuse(partition, gone);
       if (orphaned_.contains(partition) || !excuse) continue;
-      found_.push_back({line, excuse->clause, excuse->why});
+      explain_partition(pending_replicas, partition, *excuse);
       // With enough others in sync everybody goes on.
       if (std::ssize(view.partitions().at(partition).isr) >= plan.most_min_insync) continue;
       for (const auto& each : behind) {
         if (each.partition == partition || view.coordinates(partition, each.group))
-          found_.push_back({each.line, excuse->clause, excuse->why});
+          explain(each, *excuse);
       }
       for (const auto& [read, sink_line] : view.sinks_behind(plan.folded_topics)) {
-        if (read == partition) found_.push_back({sink_line, excuse->clause, excuse->why});
+        if (read == partition) explain_partition(pending_sink, partition, *excuse);
       }
-      of_refused_rows(partition, *excuse);
-      of_captures(topic_of(partition),
-                  {{}, excuse->clause, format("{} takes no records: {}", partition, excuse->why)});
-      closed_.try_emplace(topic_of(partition), excuse->clause,
-                          format("{} takes no records: {}", partition, excuse->why));
+      const auto closed =
+          Reason::by(*excuse->entry, format("{} takes no records: {}", partition, excuse->why));
+      of_refused_rows(partition, closed);
+      of_captures(topic_of(partition), closed);
+      closed_.try_emplace(topic_of(partition), closed);
+      block(closed);
     }
   }
 
   // A log-based connector waits for ever for a topic of its own that takes no records.
-  void of_captures(const std::string& topic, Hopeless reason) {
+  void of_captures(const std::string& topic, const Reason& reason) {
     for (const auto& changes : captures) {
       const auto& settings = changes->capture().settings;
       const bool is_own = (topic + ".").starts_with(settings.prefix + ".") ||
                           topic == settings.heartbeat_topic ||
                           topic == connect::setting_in(settings.history, "kafka.topic");
-      const auto lack = changes->lack();
-      if (!is_own || !lack) continue;
-      reason.pending = *lack;
-      found_.push_back(reason);
+      if (is_own) explain(pending_capture, changes->capture().connector, reason, changes->scopes());
     }
   }
 
   // Those that were told not to give up, on a partition that never takes a record again. One that
   // waits for anything else leaves the line standing.
   void of_producers() {
-    const std::pair<std::string, std::string>* reason = nullptr;
+    const Reason* reason = nullptr;
+    std::vector<std::string> scopes;
     for (std::size_t each = 0; each < producers.size(); ++each) {
       if (producers[each]->is_finished) continue;
       const auto& workload = plan.produce.at(each);
@@ -195,9 +228,9 @@ class DeadEnds : PlatformAtEnd {
           config->delivery_timeout <= kafka::ProducerConfig{}.delivery_timeout)
         return;
       reason = &closed->second;
+      scopes.push_back(report::topic_scope(workload.topic));
     }
-    if (reason != nullptr)
-      found_.push_back({std::string(unfinished_producer), reason->first, reason->second});
+    if (reason != nullptr) explain(pending_producers, {}, *reason, scopes);
   }
 
   // Rows that wait for a partition whose followers have stopped for good.
@@ -215,8 +248,7 @@ class DeadEnds : PlatformAtEnd {
         return std::ranges::all_of(table->source().at(key).places, is_held);
       });
       if (count == 0 || !none_is_readable) continue;
-      found_.push_back({line_of_missing(*table, missing.front(), count), excuse.clause,
-                        format("{} takes no records: {}", partition, excuse.why)});
+      explain(*table, excuse);
     }
   }
 
@@ -230,13 +262,17 @@ class DeadEnds : PlatformAtEnd {
     };
     for (const auto& each : behind) {
       if (is_compacted_from(each.partition, view.delivered(each.group, each.partition)))
-        found_.push_back({each.line, "K-INV-21", why(each.partition)});
+        explain(each, Reason::by(excuses::compacted_end, why(each.partition)));
     }
     for (const auto& [partition, state] : view.partitions()) {
-      if (is_compacted_from(partition, state.high_watermark - 1))
-        found_.push_back({std::string(unfinished_final_read), "K-INV-21", why(partition)});
+      if (is_compacted_from(partition, state.high_watermark - 1)) {
+        const auto reason = Reason::by(excuses::compacted_end, why(partition));
+        explain(pending_final_read, {}, reason, {report::topic_scope(topic_of(partition))});
+        block(reason);
+      }
       if (unsettled_.contains(partition) && only_lack_compacted_end(partition, state))
-        found_.push_back({unsettled_.at(partition), "K-INV-21", why(partition)});
+        explain_partition(pending_replicas, partition,
+                          Reason::by(excuses::compacted_end, why(partition)));
     }
   }
   /// Nor does a follower get there that a restart has put back to its last record.
@@ -269,14 +305,22 @@ class DeadEnds : PlatformAtEnd {
 
   std::map<std::string, std::vector<kafka::BrokerId>> orphaned_;
   std::map<std::string, std::string> unsettled_;
-  // Topics with a partition that takes no records for good: by which clause, and why.
-  std::map<std::string, std::pair<std::string, std::string>> closed_;
+  // Topics with a partition that takes no records for good, and why.
+  std::map<std::string, Reason> closed_;
   std::vector<Hopeless> found_;
 };
 
 }  // namespace
 
 std::vector<Hopeless> dead_ends(const PlatformAtEnd& platform) { return DeadEnds(platform).find(); }
+
+bool holds_up_applications(const Hopeless& dead_end) {
+  if (dead_end.pending.empty() || dead_end.excuse == nullptr) return true;
+  // These are settings of all brokers. An unscoped dead end is one of the whole platform.
+  return dead_end.scopes.empty() || dead_end.excuse == &excuses::no_offsets_topic ||
+         dead_end.excuse == &excuses::small_offsets_segment ||
+         dead_end.excuse == &excuses::long_fetch_backoff;
+}
 
 std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count) {
   const auto& route = rows.route();

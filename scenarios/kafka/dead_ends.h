@@ -43,10 +43,22 @@ struct PlatformAtEnd {
   std::vector<GroupBehind> behind;
   const std::set<kafka::BrokerId>& gone;  // never to come back
   std::vector<std::shared_ptr<const CapturedChanges>> captures{};
+  std::vector<Pending> pending{};  // with kind and subject
 };
 
-/// Each names the pending line that it explains.
+/// The kinds of Pending that dead ends explain, beside pending_replicas, each with its subject.
+inline constexpr std::string_view pending_group = "group";      // "billing/orders-0"
+inline constexpr std::string_view pending_sink = "sink";        // the partition
+inline constexpr std::string_view pending_table = "rows";       // "shop.users>copy.users"
+inline constexpr std::string_view pending_capture = "capture";  // the connector
+inline constexpr std::string_view pending_producers = "producers";
+inline constexpr std::string_view pending_final_read = "final-read";
+
+/// What of `platform.pending` never ends. A dead end without a pending line says that a partition
+/// takes or gives no more records: applications on the platform may wait for it.
 std::vector<Hopeless> dead_ends(const PlatformAtEnd& platform);
+/// Whether a dead end of the platform may keep services and Streams from their work, too.
+bool holds_up_applications(const Hopeless& dead_end);
 
 /// The pending lines that are made in two places.
 std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count);

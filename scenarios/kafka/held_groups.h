@@ -6,12 +6,14 @@
 
 #include "models/client/config.h"
 #include "models/cluster.h"
+#include "scenarios/engine/scenario/excuse.h"
 
 namespace logquake::scenario {
 
 struct Hold {
   std::string why;     // names the setting
   std::string clause;  // by which it holds them
+  const Excuse* excuse = nullptr;
 };
 
 /// What holds a group whose members have these settings; nothing where they leave it alone. For

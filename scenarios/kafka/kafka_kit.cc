@@ -20,9 +20,14 @@
 #include "models/quorum/message_title.h"
 #include "models/quorum/probes.h"
 #include "models/quorum/zab/zab_defects.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/kafka/connect_excuses.h"
+#include "scenarios/kafka/database_excuses.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/fact_kinds.h"
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/kafka_setup.h"
+#include "scenarios/zookeeper/excuses.h"
 
 namespace logquake::scenario {
 
@@ -55,36 +60,11 @@ class KafkaKit : public Kit {
   }
   std::vector<Choice> workloads() const override { return KafkaSetup::workload_types(); }
   std::vector<Choice> checkers() const override { return KafkaSetup::checker_names(); }
-  std::vector<Bar> bars() const override {
-    return {
-        {"loss",
-         "what was acknowledged or committed is gone, or never arrives: acks=1, unclean elections, "
-         "power losses, retention, deleted topics, ids committed late, errors.tolerance=all",
-         {"K-INV-1", "K-INV-21", "K-REP-3", "K-REP-26", "K-REP-41", "K-RET-1", "K-CTL-17",
-          "C-DB-62", "C-DB-73", "C-DBZ-54", "C-DBZ-59", "C-DBZ-93", "C-JSO-72", "C-JSO-73",
-          "C-JSI-21", "C-JSI-22", "C-ERR-2", "C-ERR-5", "C-SRC-7"}},
-        {"filtering", "a transformation drops records", {"C-SRC-6", "C-SNK-8"}},
-        {"duplicates",
-         "a record or a row is there twice, or is read again from the beginning",
-         {"K-ANO-2", "K-PRD-25", "K-LOG-49", "K-OFS-7", "C-DBZ-32", "C-INV-61", "C-JSI-64",
-          "C-JSO-81"}},
-        {"reordering", "a record overtakes an earlier one of its key", {"K-ANO-11", "K-LOG-43"}},
-        {"staleness",
-         "a copy keeps what was updated or deleted at its source",
-         {"C-JSO-70", "C-JSO-71", "C-JSO-85", "C-JSI-56", "C-SMT-4", "C-INV-15", "C-INV-17"}},
-        {"imprecision",
-         "a value arrives with less than it had: digits of a number, microseconds, a zone",
-         {"C-CNV-7", "C-JSO-62", "C-JSO-63", "C-JSO-64", "C-JSI-63"}},
-        {"divergence",
-         "replicas that never agree again until somebody else leads; of a database, one that "
-         "stops, is written to, or is waited for no more",
-         {"K-REP-17", "K-REP-37", "C-DB-64", "C-DB-70", "C-DB-71", "C-DB-72"}},
-        {"outage",
-         "something stands still until somebody comes: a partition without its last replica in "
-         "sync, a client that knows only brokers that are gone, a group that its settings "
-         "keep from reading, a FAILED connector or task",
-         {"K-REP-40", "K-CON-13", "C-TSK-1", "C-CFG-6", "C-DB-90", "C-DB-91", "K-API-11",
-          "K-API-19", "K-CON-2", "K-CON-6", "K-GRP-5", "K-GRP-15", "K-ISR-7", "K-LOG-14"}}};
+  std::vector<Bar> bars() const override { return bars_of(excuses()); }
+  std::vector<const Excuse*> excuses() const override {
+    auto all = joined<const Excuse*>(excuses::of_kafka, excuses::of_connect, excuses::of_databases);
+    all.insert(all.end(), {&excuses::lost_zookeeper_disk, &excuses::no_force_sync});
+    return all;
   }
   std::vector<sim::Defect> defects() const override {
     return joined<sim::Defect>(zookeeper::quorum_defects, zookeeper::zab_defects,

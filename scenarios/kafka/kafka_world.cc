@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/protocol/wire/byte_carrier.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/bootstrap_servers.h"
 #include "scenarios/kafka/held_start.h"
 #include "scenarios/kafka/idle_load.h"
@@ -308,7 +309,8 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
                         .consumer_nodes = consumer_nodes(plan_),
                         .behind = groups_behind(),
                         .gone = gone_,
-                        .captures = captures_});
+                        .captures = captures_,
+                        .pending = pending()});
   return all.empty() ? rows_of_busy_sinks() : all;
 }
 
@@ -334,10 +336,10 @@ std::vector<Hopeless> KafkaWorld::endless_rebalances() const {
   if (lost == nullptr) return {};
   std::vector<Hopeless> all;
   for (const Pending& each : pending()) {
-    all.push_back({each.line, lost->clause,
-                   "the workers rebalance for ever, for their config topic has lost what one of "
-                   "them has read: " +
-                       lost->why});
+    all.push_back(dead_end(each, *lost->entry,
+                           "the workers rebalance for ever, for their config topic has lost what "
+                           "one of them has read: " +
+                               lost->why));
   }
   return all;
 }
@@ -369,9 +371,11 @@ std::vector<Pending> KafkaWorld::pending() const {
   else if (!operator_->is_ready)
     pending.push_back({"the operator " + operator_->task, {}, operator_->trouble});
   if (!all_finished(clients("produce")))
-    pending.push_back({std::string(unfinished_producer), "K-INV-81", why_producers_wait()});
+    pending.push_back({std::string(unfinished_producer), "K-INV-81", why_producers_wait(),
+                       std::string(pending_producers)});
   for (auto& [partition, line] : view_->unsettled_partitions(gone_))
-    pending.push_back({std::move(line), "K-INV-80", stuck_followers_->why(partition)});
+    pending.push_back({std::move(line), "K-INV-80", stuck_followers_->why(partition),
+                       std::string(pending_replicas), partition});
   for (auto& line : view_->unheard_settings()) pending.push_back({std::move(line), "K-OPS-41"});
   auto serving = view_->serving();
   for (const auto broker : gone_) serving.erase(broker);
@@ -390,7 +394,8 @@ std::vector<Pending> KafkaWorld::pending() const {
   pending_rows(pending);
   for (auto& each : groups_behind()) {
     const auto obstacle = obstacles_->of_group(each.group);
-    pending.push_back({std::move(each.line), "K-INV-81", obstacle ? obstacle->why : std::string()});
+    pending.push_back({std::move(each.line), "K-INV-81", obstacle ? obstacle->why : std::string(),
+                       std::string(pending_group), format("{}/{}", each.group, each.partition)});
   }
   const auto& consumers = clients("consume");
   if (std::any_of(consumers.begin(), consumers.end(),
@@ -400,7 +405,8 @@ std::vector<Pending> KafkaWorld::pending() const {
   if (!serving.empty() && !view_->has_controller())
     pending.push_back({"no broker is the controller", "K-INV-80"});
   if (plan_.reads_in_the_end && !final_read_->is_finished && can_be_read())
-    pending.push_back({std::string(unfinished_final_read), "K-INV-81", final_read_->trouble});
+    pending.push_back({std::string(unfinished_final_read), "K-INV-81", final_read_->trouble,
+                       std::string(pending_final_read)});
   return pending;
 }
 
@@ -410,17 +416,20 @@ void KafkaWorld::pending_rows(std::vector<Pending>& pending) const {
     const auto missing = rows->missing(1, count);
     if (count == 0) continue;
     pending.push_back({line_of_missing(*rows, missing.front(), count), "C-INV-63",
-                       obstacles_->of_row(*rows, missing.front()).why});
+                       obstacles_->of_row(*rows, missing.front()).why, std::string(pending_table),
+                       rows->route().from + ">" + rows->route().to});
   }
   for (const auto& changes : captures_) {
     const auto lack = changes->lack();
     if (!lack) continue;
     const auto obstacle = obstacles_->of_named(changes->capture().connector);
-    pending.push_back({*lack, "C-INV-15", obstacle ? obstacle->why : std::string()});
+    pending.push_back({*lack, "C-INV-15", obstacle ? obstacle->why : std::string(),
+                       std::string(pending_capture), changes->capture().connector});
   }
   for (const auto& [partition, line] : view_->sinks_behind(plan_.folded_topics)) {
     const auto obstacle = obstacles_->of_sink(partition.substr(0, partition.rfind('-')));
-    pending.push_back({line, "C-INV-60", obstacle ? obstacle->why : std::string()});
+    pending.push_back({line, "C-INV-60", obstacle ? obstacle->why : std::string(),
+                       std::string(pending_sink), partition});
   }
 }
 

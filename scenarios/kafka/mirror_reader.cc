@@ -17,14 +17,21 @@ namespace logquake::scenario {
 namespace {
 
 std::optional<PlannedCapture> capture_by(const PlacedConnector& connector, const KafkaPlan& plan) {
-  if (!connector.is_log_based() || !connector.is_started ||
-      plan.operations.steered.contains(connector.name))
-    return std::nullopt;
+  if (!connector.is_log_based() || !connector.is_started) return std::nullopt;
   auto settings = connect::CdcSettings::of(connector.config);
   if (!settings) return std::nullopt;  // that is told
   const auto server = Cluster(plan.cluster).resolve_database(settings->host_and_port);
   if (!server) return std::nullopt;
   return PlannedCapture{connector.name, server->host, std::move(settings).value()};
+}
+
+/// The connector as the last command that configures it leaves it.
+PlacedConnector as_last_configured(PlacedConnector connector, const KafkaPlan& plan) {
+  for (const auto& body : plan.typed_connectors) {
+    auto typed = posted_connector(body);
+    if (typed.name == connector.name && capture_by(typed, plan)) connector = std::move(typed);
+  }
+  return connector;
 }
 
 /// Whether shape() knows what the transformation does to a row.
@@ -108,7 +115,8 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
 std::vector<PlannedCapture> captures_of(const KafkaPlan& plan) {
   std::vector<PlannedCapture> captures;
   for (const auto& body : plan.operations.connectors) {
-    if (auto capture = capture_by(posted_connector(body), plan))
+    auto capture = capture_by(posted_connector(body), plan);
+    if (capture && !plan.operations.steered.contains(capture->connector))
       captures.push_back(std::move(*capture));
   }
   return captures;
@@ -122,11 +130,14 @@ Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan) {
   auto why =
       format("no log-based connector captures \"{}\" (expected \"database.table\")", mirror.from);
   for (const auto& body : plan.operations.connectors) {
-    const auto source = posted_connector(body);
+    const auto first = capture_by(posted_connector(body), plan);
+    const auto source = as_last_configured(posted_connector(body), plan);
     const auto capture = capture_by(source, plan);
     if (!capture || dot == std::string::npos || !capture->settings.captures(database, table))
       continue;
     mirror.capture = *capture;
+    mirror.is_steered = plan.operations.steered.contains(source.name);
+    mirror.former_server = first && first->server != capture->server ? first->server : "";
     mirror.topic = source.routed(capture->settings.topic_of(database, table)).value_or("");
     why = format("no sink writes the topic \"{}\" to \"{}\"", mirror.topic, mirror.to);
     for (const auto& other : plan.operations.connectors) {

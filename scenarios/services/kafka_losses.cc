@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "models/broker/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/platform.h"
 #include "sim/base/format.h"
 
@@ -16,21 +17,42 @@ void KafkaLosses::on_fact(const sim::TraceEvent& event) {
   if (const auto* led = event.as<kafka::BecameLeader>()) partitions_.insert(led->partition);
 }
 
+Grant KafkaLosses::grant_at(const std::string& partition, std::int64_t offset) const {
+  const kafka::Offset at(offset);
+  const auto* excuse = history_->excuse_from(partition, at);
+  if (excuse == nullptr) excuse = history_->excuse_of_hole(partition, at, at + 1);
+  if (excuse == nullptr) return {};
+  return {excuse->entry, format("{} has lost records: {}", partition, excuse->why)};
+}
+
+Grant KafkaLosses::grant_in(const std::set<std::string>& topics) const {
+  for (const auto& partition : partitions_) {
+    const auto is_meant = [&partition](const std::string& topic) {
+      return topic.ends_with('-') ? partition.starts_with(topic)
+                                  : topic_part(partition) == topic || partition == topic;
+    };
+    if (std::ranges::none_of(topics, is_meant)) continue;
+    if (auto grant = grant_at(partition, 0)) return grant;
+  }
+  return {};
+}
+
+void KafkaLosses::judge(Findings& findings, Breach breach, const Grant& grant) {
+  if (!grant) return findings.breach(std::move(breach), grant);
+  breach.message = format("{} cannot be kept, for {}", breach.clause, grant.why);
+  findings.breach(std::move(breach), {grant.excuse});
+}
+
 void KafkaLosses::accuse(Findings& findings, const std::set<std::string>& topics,
                          std::string clause, std::string message,
                          std::vector<sim::EventId> facts) const {
-  for (const auto& partition : partitions_) {
-    const auto is_meant = [&partition](const std::string& topic) {
-      return topic.ends_with('-') ? partition.starts_with(topic) : topic_part(partition) == topic;
-    };
-    const auto* excuse = history_->excuse(partition);
-    if (excuse == nullptr || std::ranges::none_of(topics, is_meant)) continue;
-    return findings.anomaly(
-        excuse->clause,
-        format("{} cannot be kept, for {} has lost records: {}", clause, partition, excuse->why), 1,
-        std::move(facts));
+  std::vector<std::string> scopes;
+  for (const auto& topic : topics) {
+    if (!topic.ends_with('-')) scopes.push_back(report::topic_scope(topic));
   }
-  findings.violation(std::move(clause), std::move(message), std::move(facts));
+  judge(findings,
+        {std::move(clause), Harm::loss, std::move(message), std::move(scopes), 1, std::move(facts)},
+        grant_in(topics));
 }
 
 }  // namespace logquake::scenario

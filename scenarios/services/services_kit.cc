@@ -15,8 +15,10 @@
 #include "models/services/facts.h"
 #include "models/streams/defects.h"
 #include "models/streams/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/engine/scenario/thread_reader.h"
 #include "scenarios/kafka/kafka_kit.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "scenarios/services/services_keys.h"
 #include "scenarios/services/services_setup.h"
@@ -76,30 +78,12 @@ class ServicesKit : public Kit {
     return followed_by(kafka_->checkers(), services_checkers());
   }
 
-  std::vector<Bar> bars() const override {
-    const std::map<std::string, std::vector<std::string>> more{
-        {"loss",
-         {"S-EOS-9", "S-INV-15", "S-JOI-1", "S-LSN-3", "S-PAT-10", "S-PAT-40", "S-PAT-41",
-          "S-PAT-42", "S-QUE-2", "S-QUE-7", "S-QUE-8", "S-QUE-20", "S-QUE-28", "S-WIN-3",
-          "S-WIN-10"}},
-        {"duplicates",
-         {"S-AGG-4", "S-JOI-3", "S-LSN-1", "S-PAT-31", "S-QUE-21", "S-QUE-33", "S-WIN-13"}},
-        {"reordering", {"S-INV-16"}},
-        {"staleness", {"S-JOI-12"}},
-        {"outage", {"S-APP-8", "S-PAT-50", "S-QUE-30"}}};
-    auto bars = kafka_->bars();
-    for (auto& bar : bars) {
-      if (more.contains(bar.name))
-        bar.clauses = followed_by(std::move(bar.clauses), more.at(bar.name));
-    }
-    bars.push_back(
-        {"double-runs",
-         "a job runs twice at once or twice in a period, or its lock keeps it from running",
-         {"S-LCK-8", "S-LCK-20", "S-LCK-22", "S-LCK-23", "S-LCK-24", "S-LCK-29", "S-SCH-1",
-          "S-SCH-7"}});
-    return bars;
+  std::vector<Bar> bars() const override { return bars_of(excuses()); }
+  std::vector<const Excuse*> excuses() const override {
+    auto all = kafka_->excuses();
+    all.insert(all.end(), excuses::of_services.begin(), excuses::of_services.end());
+    return all;
   }
-
   std::vector<sim::Defect> defects() const override {
     auto all =
         followed_by(followed_by(kafka_->defects(), streams::streams_defects), queue::queue_defects);

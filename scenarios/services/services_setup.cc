@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/kafka/dead_ends.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/kafka_setup.h"
 #include "scenarios/services/queue/queue_plan.h"
 #include "scenarios/services/services_keys.h"
@@ -56,10 +58,14 @@ class ServicesWorld : public World {
   std::vector<Hopeless> hopeless() const override {
     auto all = gathered(&World::hopeless);
     const auto below = kafka_->hopeless();
-    for (std::size_t at = 0; !below.empty() && at < own_.size(); ++at) {
-      for (const auto& waiting : own_[at]->pending())
-        all.push_back(
-            {waiting.line, below.front().clause, below.front().why, below.front().is_only_late});
+    const auto cause = std::ranges::find_if(below, holds_up_applications);
+    for (std::size_t at = 0; cause != below.end() && at < own_.size(); ++at) {
+      for (const auto& waiting : own_[at]->pending()) {
+        if (waiting.clause == "S-INV-30") continue;  // RabbitMQ does not need Kafka
+        all.push_back(*cause);
+        all.back().pending = waiting.line;
+        all.back().scopes.clear();
+      }
     }
     return all;
   }

@@ -6,6 +6,8 @@
 #include "models/quorum/message_title.h"
 #include "models/quorum/probes.h"
 #include "models/quorum/zab/zab_defects.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/zookeeper/excuses.h"
 #include "scenarios/zookeeper/fact_kinds.h"
 #include "scenarios/zookeeper/zookeeper_setup.h"
 
@@ -29,16 +31,9 @@ class ZookeeperKit : public Kit {
   std::vector<std::string> file_keys() const override { return {"zookeeper.zoo_cfg"}; }
   std::vector<Choice> workloads() const override { return ZookeeperSetup::workload_types(); }
   std::vector<Choice> checkers() const override { return ZookeeperSetup::checker_names(); }
-  std::vector<Bar> bars() const override {
-    return {{"loss",
-             "writes that went with a lost disk, or were acknowledged before any disk had them",
-             {"Z-BC-2", "Z-ST-7"}},
-            {"stale-reads",
-             "reads that miss what was acknowledged before them, and syncs by a deposed leader",
-             {"Z-RD-1", "Z-SN-3"}},
-            {"lost-locks",
-             "work of somebody who has lost his lock and does not know it yet",
-             {"Z-RC-3"}}};
+  std::vector<Bar> bars() const override { return bars_of(excuses()); }
+  std::vector<const Excuse*> excuses() const override {
+    return {excuses::of_zookeeper.begin(), excuses::of_zookeeper.end()};
   }
   std::vector<sim::Defect> defects() const override {
     std::vector<sim::Defect> all(zookeeper::quorum_defects.begin(),

@@ -9,6 +9,8 @@
 #include "models/quorum/history_facts.h"
 #include "models/quorum/server/zookeeper_server.h"
 #include "models/quorum/storage/storage.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/zookeeper/excuses.h"
 #include "scenarios/zookeeper/zookeeper_workloads.h"
 #include "sim/base/format.h"
 #include "sim/disk/disk.h"
@@ -134,7 +136,8 @@ std::vector<Pending> ZookeeperWorld::pending() const {
   if (!view_->leader()) pending.push_back({"no leader is established", "Z-INV-24"});
   if (newcomer_ && !newcomer_->is_finished)
     pending.push_back({"a new client cannot write", "Z-INV-24"});
-  if (const auto why = view_->disagreement(gone_)) pending.push_back({*why, "Z-INV-25"});
+  if (const auto why = view_->disagreement(gone_))
+    pending.push_back({*why, "Z-INV-25", {}, std::string(pending_replicas)});
   if (pending.empty() && !std::exchange(is_read_back_, true)) read_back();
   return pending;
 }
@@ -147,20 +150,22 @@ std::vector<Hopeless> ZookeeperWorld::hopeless() const {
   std::vector<Hopeless> hopeless;
   if (!plan_.ensemble.is_quorum(left)) {
     for (const auto& each : pending())
-      hopeless.push_back({each.line, "Z-INV-24", "those that come back are no quorum"});
+      hopeless.push_back(dead_end(each, excuses::no_quorum, "those that come back are no quorum"));
     return hopeless;
   }
   const auto why = view_->disagreement(gone_);
   if (!why) return hopeless;
   // Two histories with the same numbers need not become one again.
-  if (history_->is_lost()) return {{*why, "Z-ST-7", "what they had agreed on went with a disk"}};
+  if (history_->is_lost())
+    return {dead_end({*why, {}}, excuses::lost_zookeeper_disk,
+                     "what they had agreed on went with a disk")};
   // Who was elected by mistake waits so long for followers before it looks again.
   const auto patience = plan_.settings.init_limit * plan_.settings.tick_time;
   auto absent = view_->waiting();
   absent.insert(gone_.begin(), gone_.end());
   if (simulation_.now() - healed_at_ < patience && !view_->disagreement(absent))
-    hopeless.push_back(
-        {*why, "Z-INV-25", format("it may wait {} for the others", to_text(patience))});
+    hopeless.push_back(dead_end({*why, {}}, excuses::long_init_limit,
+                                format("it may wait {} for the others", to_text(patience))));
   return hopeless;
 }
 

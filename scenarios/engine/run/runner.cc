@@ -11,6 +11,7 @@
 #include "scenarios/engine/run/flow_verdict.h"
 #include "scenarios/engine/run/missed_steps.h"
 #include "scenarios/engine/run/stage.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/engine/scenario/healing.h"
 #include "scenarios/engine/scenario/run_facts.h"
 #include "sim/base/format.h"
@@ -331,9 +332,16 @@ class OneRun {
     findings.judge(simulation_.now(), sim::EventId());
     for (const auto& each : world_->hopeless()) {
       const auto explains = [&each](const Pending& one) { return one.line == each.pending; };
-      if (std::erase_if(unexplained, explains) == 0) continue;
+      const auto found = std::ranges::find_if(unexplained, explains);
+      if (found == unexplained.end()) continue;
+      const Pending waiting = *found;
+      std::erase_if(unexplained, explains);
       if (each.is_only_late) {
         findings.unknown(format("{}: {}", each.pending, each.why));
+      } else if (each.excuse != nullptr) {
+        findings.breach(
+            {waiting.clause, harm_of_waiting(waiting, *each.excuse), waiting.line, each.scopes},
+            {each.excuse, each.why});
       } else {
         findings.anomaly(each.clause, format("{}: {}", each.pending, each.why));
       }

@@ -5,6 +5,8 @@
 #include "models/connect/cdc/cdc_offset.h"
 #include "models/connect/facts.h"
 #include "models/database/binlog/row_events.h"
+#include "scenarios/kafka/connect_excuses.h"
+#include "scenarios/kafka/database_excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -57,15 +59,19 @@ void CapturedChanges::on_server_fact(const sim::TraceEvent& event) {
   const auto* asked = event.as<database::LogRequested>();
   if (asked != nullptr && asked->reader == capture_.settings.server_id && !asked->refusal.empty() &&
       !excuse_)
-    excuse_ =
-        Excuse{format("the binary log of {} lacks {}", capture_.server, asked->from), "C-DBZ-54"};
+    excuse_ = Excuse::by(excuses::lost_position,
+                         format("the binary log of {} lacks {}", capture_.server, asked->from));
   const auto* group = event.as<database::GroupLogged>();
   if (group == nullptr) return;
   std::int64_t rows = 0;
   for (const LoggedChange& change : logged_changes_of(*group)) {
     if (capture_.settings.captures(change.database, change.table) &&
-        !capture_.settings.skips(change.operation))
+        !capture_.settings.skips(change.operation)) {
       rows += change.rows;
+      scopes_.insert(report::table_scope(format("{}.{}", change.database, change.table)));
+      scopes_.insert(
+          report::topic_scope(capture_.settings.topic_of(change.database, change.table)));
+    }
   }
   const database::BinlogPosition position{group->file, group->position};
   groups_.insert_or_assign(position, Group{group->gtid, rows});
@@ -78,7 +84,8 @@ void CapturedChanges::take_up(const database::LogOpened& opened) {
     const auto last = std::prev(groups_.end());
     if (opened.why == "start" && last->second.gtid == opened.gtid) return;
     if (opened.why != "start" && life_ > 0) {
-      excuse_ = Excuse{format("the binary log of {} began anew", capture_.server), "C-DBZ-54"};
+      excuse_ = Excuse::by(excuses::lost_position,
+                           format("the binary log of {} began anew", capture_.server));
     } else if (last->first <= reached_) {
       excuse_lost_end();
     } else {
@@ -90,8 +97,9 @@ void CapturedChanges::take_up(const database::LogOpened& opened) {
 }
 
 void CapturedChanges::excuse_lost_end() {
-  excuse_ = Excuse{
-      format("{} lost the end of its binary log, which had been read", capture_.server), "C-DB-62"};
+  excuse_ =
+      Excuse::by(excuses::unsynced_commit,
+                 format("{} lost the end of its binary log, which had been read", capture_.server));
 }
 
 void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
@@ -170,12 +178,13 @@ std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() co
   const auto& history = capture_.settings.history;
   const auto topic = connect::setting_in(history, "kafka.topic");
   if (const auto* lost = history_->excuse(topic + "-0"))
-    return Excuse{"its schema history is not whole: " + lost->why, lost->clause};
-  if (has_unlogged_) return Excuse{"a session has worked with sql_log_bin=0", "C-DBZ-59"};
+    return Excuse{"its schema history is not whole: " + lost->why, lost->clause, lost->entry};
+  if (has_unlogged_)
+    return Excuse::by(excuses::no_row_events, "a session has worked with sql_log_bin=0");
   if (has_struck_ && (topic.empty() || connect::setting_in(history, "producer.acks") == "1"))
-    return Excuse{
-        "its schema history, in a file or written with acks=1, has not survived the faults",
-        "K-INV-1"};
+    return Excuse::by(
+        excuses::lost_schema_history,
+        "its schema history, in a file or written with acks=1, has not survived the faults");
   return std::nullopt;
 }
 
@@ -194,7 +203,15 @@ void CapturedChanges::note(const std::string& source_offset, bool is_done) {
   }
   if (++records.stored > 1) return;
   ++captured_;
-  if (++group->second.stored >= group->second.rows) open_.erase(offset.start);
+  if (++group->second.stored >= group->second.rows) {
+    open_.erase(offset.start);
+    group->second.is_safe = group->second.is_safe || !excuse_;
+  }
+}
+
+bool CapturedChanges::was_captured_in_time(const database::BinlogPosition& transaction) const {
+  const auto group = groups_.find(transaction);
+  return group != groups_.end() && group->second.is_safe;
 }
 
 std::optional<std::string> CapturedChanges::lack() const {

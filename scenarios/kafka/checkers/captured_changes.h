@@ -49,6 +49,10 @@ class CapturedChanges {
   std::int64_t captured() const { return captured_; }
   /// Why the connector cannot get all: the log lacks its position, or its history a table.
   const std::optional<Excuse>& excuse() const { return excuse_; }
+  /// Whether Kafka had acknowledged all changes of the transaction before excuse() applied.
+  bool was_captured_in_time(const database::BinlogPosition& transaction) const;
+  /// The tables of which the log had changes for it, and their topics.
+  std::vector<std::string> scopes() const { return {scopes_.begin(), scopes_.end()}; }
   /// Row changes of whose several records Kafka has not all (C-DBZ-93).
   std::int64_t half_told() const;
   /// Whether the transaction that begins there has one.
@@ -73,6 +77,7 @@ class CapturedChanges {
     std::int64_t rows = 0;
     std::int64_t stored = 0;
     std::map<std::pair<std::int64_t, std::int64_t>, Records> changes{};  // by event and row
+    bool is_safe = false;  // see was_captured_in_time()
     std::int64_t half_told() const;
   };
   /// The task on one worker. There are two where a worker that was cut off still runs its own.
@@ -104,6 +109,7 @@ class CapturedChanges {
   std::vector<Task> tasks_{Task{.has_ended = true}};  // as they were started; never empty
   std::int64_t life_ = 0;
   std::set<database::BinlogPosition> snapshots_;
+  std::set<std::string> scopes_;
   std::int64_t captured_ = 0;
   bool is_at_rest_ = false;  // paused or stopped
   bool may_overlap_ = false;

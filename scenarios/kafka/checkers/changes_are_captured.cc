@@ -1,8 +1,10 @@
 #include <memory>
 #include <vector>
 
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/captured_changes.h"
+#include "scenarios/kafka/connect_excuses.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -22,16 +24,19 @@ class ChangesAreCaptured : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     for (const auto& view : views_) {
       const auto& name = view->capture().connector;
+      const auto scopes = view->scopes();
       if (const auto& excuse = view->excuse())
-        findings.anomaly(excuse->clause,
-                         format("changes may never get to {}: {}", name, excuse->why), 1);
+        findings.breach(
+            {"C-INV-15", Harm::loss, format("changes may never get to {}", name), scopes, 1},
+            excuse->grant());
       if (view->lack() || view->captured() == 0) continue;
       if (const auto count = view->half_told(); count > 0 && ending.healed) {
-        findings.anomaly("C-DBZ-93",
+        findings.breach({"C-INV-15", Harm::loss,
                          format("{} stored the offset of a deletion, and ended before Kafka had "
                                 "the tombstone or the new key",
                                 name),
-                         count);
+                         scopes, count},
+                        {&excuses::half_a_change});
       }
       findings.promise("C-INV-15",
                        format("{} has brought {} row changes of the binary log to Kafka", name,

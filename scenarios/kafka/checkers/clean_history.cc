@@ -6,12 +6,14 @@
 
 #include "models/broker/storage_facts.h"
 #include "scenarios/kafka/cluster_view.h"
+#include "scenarios/kafka/excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 
 void CleanHistory::on_fact(const sim::TraceEvent& event) {
+  now_ = event.id;
   // These two see the logs as they were.
   if (const auto* loaded = event.as<kafka::LogLoaded>()) load(*loaded);
   if (const auto* moved = event.as<kafka::LogStartMoved>()) retire(*moved);
@@ -69,6 +71,24 @@ const CleanHistory::Excuse* CleanHistory::excuse(const std::string& partition) c
   return found == partitions_.end() ? nullptr : found->second.latest.get();
 }
 
+const CleanHistory::Excuse* CleanHistory::excuse_from(const std::string& partition,
+                                                      kafka::Offset offset) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end()) return nullptr;
+  const auto& losses = found->second.losses;
+  for (auto loss = losses.rbegin(); loss != losses.rend(); ++loss) {
+    if (offset <= loss->second.last) return loss->second.excuse.get();
+  }
+  return nullptr;
+}
+
+const CleanHistory::Excuse* CleanHistory::excuse_since(const std::string& partition,
+                                                       sim::EventId fact) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end() || found->second.lost_at < fact) return nullptr;
+  return found->second.latest.get();
+}
+
 const CleanHistory::Excuse* CleanHistory::excuse_of_hole(const std::string& partition,
                                                          kafka::Offset from,
                                                          kafka::Offset to) const {
@@ -115,6 +135,7 @@ void CleanHistory::append(const kafka::BatchAppended& fact) {
   if (fact.as_leader && partition.torn && fact.epoch == partition.led_in &&
       others_reach_beyond(fact)) {
     partition.lose(fact.epoch, fact.base_offset, {fact.last_offset, partition.torn});
+    partition.lost_at = now_;
   }
 }
 
@@ -150,11 +171,11 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
     replica.hollow_from =
         replica.hollow ? std::min(replica.hollow_from, replica.durable) : replica.durable;
     replica.hollow_to = fact.log_end;
-    replica.hollow = std::make_shared<Excuse>(Excuse{
+    replica.hollow = std::make_shared<Excuse>(Excuse::by(
+        excuses::lost_segment,
         format("broker {} lost its power before offsets {} to {} were synced, and may have lost a "
                "whole segment of them",
-               fact.broker, replica.hollow_from, fact.log_end),
-        "K-INV-1 (precondition: clean history under F3)"});
+               fact.broker, replica.hollow_from, fact.log_end)));
   }
   replica.leads_in.reset();
   replica.lost_power = false;
@@ -197,13 +218,14 @@ void CleanHistory::lead(const kafka::BecameLeader& fact) {
   if (taken.empty()) return;
   auto why = std::exchange(partition.replicas[fact.leader].miscounted, nullptr);
   if (why == nullptr) {
-    why = std::make_shared<const Excuse>(Excuse{
+    why = std::make_shared<const Excuse>(Excuse::by(
+        excuses::unsynced_power_loss,
         format("broker {} lost unsynced records below offset {} with its power and was elected "
                "before it had them again",
-               fact.leader, std::prev(taken.end())->second.last_offset + 1),
-        "K-INV-1 (precondition: clean history under F3)"});
+               fact.leader, std::prev(taken.end())->second.last_offset + 1)));
   }
   partition.lose(taken, why);
+  partition.lost_at = now_;
   for (const auto& gap : std::exchange(partition.replicas[fact.leader].gaps, {})) {
     partition.lost_gaps.push_back({{std::max(gap.from, fact.epoch_start), gap.to},
                                    std::prev(taken.end())->second.epoch,
@@ -228,10 +250,10 @@ void CleanHistory::count_on_cut_logs(Partition& partition, const kafka::BecameLe
     if (first >= end) continue;
     follower.taken.insert(first, end);
     follower.miscounted = std::make_shared<const Excuse>(
-        Excuse{format("broker {} never heard that another had led, and counts on records that "
-                      "broker {} has cut off for the other",
-                      fact.leader, member),
-               "K-REP-3"});
+        Excuse::by(excuses::missed_leader,
+                   format("broker {} never heard that another had led, and counts on records that "
+                          "broker {} has cut off for the other",
+                          fact.leader, member)));
     miscounts_.push_back({member, std::prev(end)->second.last_offset + 1, follower.miscounted});
   }
 }
@@ -240,7 +262,8 @@ void CleanHistory::count_on_cut_logs(Partition& partition, const kafka::BecameLe
 void CleanHistory::lead_uncleanly(Partition& partition, const kafka::BecameLeader& fact) const {
   partition.unclean.reset();
   const auto why = std::make_shared<Excuse>(
-      Excuse{format("broker {} was elected although it was not in sync", fact.leader), "K-REP-41"});
+      Excuse::by(excuses::unclean_election,
+                 format("broker {} was elected although it was not in sync", fact.leader)));
   const auto* own = logs_.find(fact.partition, fact.leader);
   const auto is_missing = [&](const auto& entry) {
     if (entry.second.epoch >= fact.epoch) return false;
@@ -254,6 +277,7 @@ void CleanHistory::lead_uncleanly(Partition& partition, const kafka::BecameLeade
     LoggedBatches missing;
     std::copy_if(batches.begin(), batches.end(), std::inserter(missing, missing.end()), is_missing);
     partition.lose(missing, why);
+    if (!missing.empty()) partition.lost_at = now_;
   };
   for (const auto& [broker, replica] : partition.replicas) {
     lose_missing(replica.taken);

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "models/broker/facts.h"
+#include "scenarios/engine/scenario/excuse.h"
 #include "scenarios/kafka/checkers/disk_damage.h"
 #include "scenarios/kafka/checkers/replica_logs.h"
 #include "sim/trace/fact.h"
@@ -22,6 +23,12 @@ class CleanHistory {
   struct Excuse {
     std::string why;
     std::string clause;
+    const scenario::Excuse* entry = nullptr;  // of the catalogue
+
+    static Excuse by(const scenario::Excuse& entry, std::string why) {
+      return {std::move(why), std::string(entry.clause), &entry};
+    }
+    Grant grant() const { return {entry, why}; }
   };
 
   /// A leader that never heard of another one between two of its own epochs keeps what its
@@ -45,8 +52,13 @@ class CleanHistory {
   const Excuse* excuse(const std::string& partition, kafka::Offset offset,
                        kafka::LeaderEpoch epoch) const;
   /// The latest reason for which anything of the partition may be gone; null while its history is
-  /// clean.
+  /// clean. Only for a log in which every record counts, such as Connect's config topic.
   const Excuse* excuse(const std::string& partition) const;
+  /// Why the partition may have lost a record at `offset` or above, so that a position or an offset
+  /// up to there may belong to a log that is gone; null where it has not.
+  const Excuse* excuse_from(const std::string& partition, kafka::Offset offset) const;
+  /// Why the partition may have lost records after that fact; null where it has not.
+  const Excuse* excuse_since(const std::string& partition, sim::EventId fact) const;
   /// Why some replica's log may go on at `to` and have nothing from `from` on; null where nothing
   /// excuses it.
   const Excuse* excuse_of_hole(const std::string& partition, kafka::Offset from,
@@ -102,6 +114,7 @@ class CleanHistory {
     std::map<std::pair<kafka::LeaderEpoch, kafka::Offset>, Loss> losses;
     std::vector<LostGap> lost_gaps;
     std::shared_ptr<const Excuse> latest;
+    sim::EventId lost_at{};  // the fact of the latest loss
     // Its leader came back in its own epoch without what it had given away. The others cannot tell:
     // what it writes now where they have records already is counted as theirs and may never reach
     // them (K-REP-37).
@@ -127,6 +140,7 @@ class CleanHistory {
   ReplicaLogs logs_;
   std::vector<Miscount> miscounts_;
   bool was_producer_new_ = false;
+  sim::EventId now_{};
 };
 
 }  // namespace logquake::scenario

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "models/broker/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/doomed_topics.h"
@@ -91,10 +92,13 @@ class EpochsMatch : public Checker {
     }
     if (excuse == nullptr) excuse = history_->excuse(copy.partition, copy.base_offset, copy.epoch);
     if (excuse != nullptr) {
-      findings.anomaly(
-          excuse->clause,
-          format("{}: one offset and epoch have two histories: {}", copy.partition, excuse->why), 1,
-          {written.fact});
+      findings.breach({"K-INV-3",
+                       Harm::divergence,
+                       format("{}: one offset and epoch have two histories", copy.partition),
+                       {report::topic_scope(topic_of(copy.partition))},
+                       1,
+                       {written.fact}},
+                      excuse->grant());
     } else {
       findings.violation("K-INV-3",
                          format("{} on broker {}: the batch at offset {} of epoch {} {}",

@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "models/connect/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
+#include "scenarios/kafka/connect_excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -52,9 +54,13 @@ class FailuresAreExplained : public Checker {
         findings.unknown(format("{} is FAILED since {}{}{}: {}", who, to_text(times.last), again,
                                 ending.healed ? ", although all has healed" : "", reason));
       } else {
-        findings.anomaly("C-TSK-1",
+        findings.breach({"C-TSK-1",
+                         Harm::outage,
                          format("{} was FAILED until somebody restarted it: {}", who, reason),
-                         times.count, {times.fact});
+                         {},
+                         times.count,
+                         {times.fact}},
+                        {&excuses::failed_task});
       }
     }
     for (const auto& [connector, stall] : without_tasks_) {
@@ -62,10 +68,14 @@ class FailuresAreExplained : public Checker {
                               to_text(stall.since), no_configurations));
     }
     for (const auto& [connector, stall] : stalls_) {
-      findings.anomaly("C-CFG-6",
+      findings.breach({"C-TSK-1",
+                       Harm::outage,
                        format("connector {} ran without tasks until somebody made it anew: {}",
                               connector, no_configurations),
-                       1, {stall.fact});
+                       {},
+                       1,
+                       {stall.fact}},
+                      {&excuses::lost_task_configs});
     }
     if (failures_.empty()) findings.promise("C-TSK-1", "no connector and no task was ever FAILED");
   }

@@ -14,9 +14,11 @@
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/doomed_topics.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "sim/base/format.h"
 #include "sim/faults/clock_faults.h"
@@ -197,20 +199,32 @@ class CommitsSurvive : public Checker {
     if (set.why == "committed" && set.offset >= stored.offset) return;
     // A commit that nobody has confirmed may still appear.
     if (set.why == "committed" && stored.may_be_replaced && set.offset >= *stored.rewound) return;
+    const auto harm = set.offset > stored.offset ? Harm::loss : Harm::duplicates;
+    const std::vector scopes{report::group_scope(set.group),
+                             report::topic_scope(set.partition.topic)};
     if (stored.expired) {
-      findings.anomaly("K-OFS-7",
+      findings.breach({"K-INV-62",
+                       harm,
                        format("group {} begins {} anew ({}): its position had expired, unused for "
                               "offsets.retention.minutes",
                               set.group, to_string(set.partition), set.why),
-                       1, {stored.fact, *stored.expired});
+                       scopes,
+                       1,
+                       {stored.fact, *stored.expired}},
+                      {&excuses::expired_offset});
       return;
     }
     const auto* excuse = history_->excuse(stored.place, stored.written_below, stored.epoch);
     if (excuse != nullptr) {
-      findings.anomaly(excuse->clause,
-                       format("group {} begins {} below its stored position: {}: {}", set.group,
-                              to_string(set.partition), stored.place, excuse->why),
-                       1, {stored.fact});
+      findings.breach(
+          {"K-INV-62",
+           harm,
+           format("group {} begins {} {} its stored position: {}", set.group,
+                  to_string(set.partition), harm == Harm::loss ? "above" : "below", stored.place),
+           scopes,
+           1,
+           {stored.fact}},
+          excuse->grant());
       return;
     }
     findings.violation(

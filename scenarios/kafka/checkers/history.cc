@@ -8,9 +8,11 @@
 
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/version_order.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/workloads/final_read.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
@@ -118,7 +120,9 @@ class ClientHistory : public Checker {
     order.note(send.version, fact.offset);
     told_[{fact.session, send.partition}] = fact.offset;
     // The earlier record is gone then, and is told as that.
-    if (fact.offset > send.after || fact.acks != -1 || may_have_changed(send.partition)) return;
+    if (fact.offset > send.after || fact.acks != -1 ||
+        may_have_changed(send.partition, fact.offset))
+      return;
     findings.violation(
         "K-ANO-11", format("{}: {} was told of offset {}, sent record {} after that, and is told "
                            "of offset {} for it",
@@ -148,7 +152,7 @@ class ClientHistory : public Checker {
     // Others than the load's own may go to either end by themselves.
     const bool is_reset = !is_new && (fact.why == "earliest" || fact.why == "latest") &&
                           event.node_name.starts_with("consumer-");
-    if (!is_reset || before < order.start || may_have_changed(partition)) return;
+    if (!is_reset || before < order.start || may_have_changed(partition, before - 1)) return;
     findings.violation("K-INV-69",
                        format("{}: {} leaves offset {} for the {} one, {}, although the "
                               "log has lost nothing and begins at {}",
@@ -190,12 +194,25 @@ class ClientHistory : public Checker {
                                 : std::pair("K-ANO-4", "the log ends before them");
       const auto what = format("{}: records were acknowledged, and {}", partition, fate);
       if (const auto* excuse = excuse_of_loss(partition, order, offset, is_there)) {
-        findings.anomaly(excuse->clause, format("{}: {}", what, excuse->why), 1, {write.fact});
+        findings.breach(
+            {clause, Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {write.fact}},
+            excuse->grant());
       } else if (write.acks != -1) {
-        findings.anomaly("K-REP-26", what + ": acks=1 promises no more than the leader's own log",
-                         1, {write.fact});
+        findings.breach({clause,
+                         Harm::loss,
+                         what + ": acks=1 promises no more than the leader's own log",
+                         {report::topic_scope(topic_of(partition))},
+                         1,
+                         {write.fact}},
+                        {&excuses::acks_1});
       } else if (deleted_.contains(topic_of(partition))) {
-        findings.anomaly("K-CTL-17", what + ": the topic was deleted meanwhile", 1, {write.fact});
+        findings.breach({clause,
+                         Harm::loss,
+                         what + ": the topic was deleted meanwhile",
+                         {report::topic_scope(topic_of(partition))},
+                         1,
+                         {write.fact}},
+                        {&excuses::deleted_topic});
       } else {
         return findings.violation(clause, format("{}, the first at offset {}", what, offset),
                                   {write.fact});
@@ -242,17 +259,21 @@ class ClientHistory : public Checker {
       const auto what =
           format("{}: {} passed over records that a fresh consumer reads", partition, skip.client);
       const auto* excuse = losses_->excuse_of_hole(partition, passed->first, passed->first + 1);
-      if (excuse == nullptr) excuse = losses_->excuse(partition);  // it read another log
+      if (excuse == nullptr)
+        excuse = losses_->excuse_from(partition, passed->first);  // it read another log
       if (excuse == nullptr)
         return findings.violation(
             "K-ANO-7", format("{}, the first at offset {}", what, passed->first), {skip.fact});
-      findings.anomaly(excuse->clause, format("{}: {}", what, excuse->why), 1, {skip.fact});
+      findings.breach(
+          {"K-ANO-7", Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {skip.fact}},
+          excuse->grant());
     }
   }
 
-  /// Whether its offsets may legally have been given out anew.
-  bool may_have_changed(const std::string& partition) const {
-    return losses_->excuse(partition) != nullptr || deleted_.contains(topic_of(partition));
+  /// Whether `offset`, or one above it, may legally have been given out anew.
+  bool may_have_changed(const std::string& partition, kafka::Offset offset) const {
+    return losses_->excuse_from(partition, offset) != nullptr ||
+           deleted_.contains(topic_of(partition));
   }
 
   sim::SharedView<CleanHistory> losses_;

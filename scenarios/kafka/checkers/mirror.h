@@ -22,6 +22,9 @@ struct Mirror {
   bool is_by_key = true;
   std::vector<std::string> upserted_fields{};  // of the value, where it upserts by them
   bool only_updates = false;                   // insert.mode=update
+  /// A command changes or deletes the source connector, so the world does not wait for it.
+  bool is_steered = false;
+  std::string former_server{};  // that it read before a command pointed it at `capture.server`
 };
 
 }  // namespace logquake::scenario

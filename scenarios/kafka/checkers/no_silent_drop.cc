@@ -7,8 +7,10 @@
 #include <utility>
 
 #include "models/connect/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/skip_reasons.h"
+#include "scenarios/kafka/connect_excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -55,9 +57,13 @@ class NoSilentDrop : public Checker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     for (const auto& [reason, skips] : skips_)
-      findings.anomaly(reason.first,
+      findings.breach({"C-INV-65",
+                       main_harm_of(*skips.excuse),
                        format("records are left out: {}{}", reason.second, skips.example),
-                       skips.count, {skips.first});
+                       {skips.scopes.begin(), skips.scopes.end()},
+                       skips.count,
+                       {skips.first}},
+                      {skips.excuse});
     for (const auto& [record, letter] : letters_) {
       const auto& [connector, partition, offset] = record;
       if (ending.healed && !has_trouble_) {
@@ -67,11 +73,15 @@ class NoSilentDrop : public Checker {
                                          connector, offset, partition),
                                   {letter.skipped});
       }
-      findings.anomaly(
-          "C-ERR-5",
-          format("connector {} went on without records whose dead letters Kafka has not taken",
-                 connector),
-          1, {letter.skipped});
+      findings.breach(
+          {"C-INV-65",
+           Harm::loss,
+           format("connector {} went on without records whose dead letters Kafka has not taken",
+                  connector),
+           {report::topic_scope(topic_of(partition))},
+           1,
+           {letter.skipped}},
+          {&excuses::lost_dead_letter});
     }
     if (!skips_.empty())
       findings.promise(
@@ -85,6 +95,8 @@ class NoSilentDrop : public Checker {
     std::int64_t count = 0;
     sim::EventId first;
     std::string example;
+    const Excuse* excuse = nullptr;
+    std::set<std::string> scopes;
   };
   struct Letter {
     std::int32_t task = 0;
@@ -102,6 +114,9 @@ class NoSilentDrop : public Checker {
     }
     const auto excuse = excuse_for(skipped);
     auto& skips = skips_[{excuse.clause, excuse.why}];
+    skips.excuse = excuse.entry;
+    if constexpr (requires { skipped.partition; })
+      skips.scopes.insert(report::topic_scope(topic_of(skipped.partition)));
     if (skips.count++ > 0) return;
     skips.first = fact;
     if (!skipped.error.empty()) skips.example = "; the first: " + skipped.error;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/broker/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/replica_ends.h"
@@ -68,7 +69,13 @@ class PromisesHoldWhenMade : public Checker {
     for (const auto& [follower, end, excuse] : history_->miscounts()) {
       auto& replica = ends_.partition(partition).replicas[follower];
       if (replica.end < end) replica.excused_end = std::max(replica.excused_end, end);
-      findings.anomaly(excuse->clause, format("{}: {}", partition, excuse->why), 1, {id});
+      findings.breach({"K-INV-6",
+                       Harm::divergence,
+                       partition,
+                       {report::topic_scope(topic_of(partition))},
+                       1,
+                       {id}},
+                      excuse->grant());
     }
   }
 

@@ -7,6 +7,7 @@
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/replica_logs.h"
@@ -29,6 +30,7 @@ class ReplacedMembersStayGone : public Checker {
       gone_.erase(replaced->member);
       predecessors_.erase(replaced->before);
       predecessors_[replaced->member] = replaced->before;
+      replaced_at_.try_emplace(replaced->before, event.id);
     } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
       judge(*assigned, event.id, findings);
     }
@@ -47,22 +49,28 @@ class ReplacedMembersStayGone : public Checker {
     if (is_first) return;
     const auto what = format("group {} had its member {} again, which another had replaced",
                              fact.group, earlier->first);
-    if (const auto* excuse = excuse_of(fact.group))
-      return findings.anomaly(excuse->clause, format("{}: {}", what, excuse->why), 1,
-                              {earlier->second});
+    if (const auto* excuse = excuse_of(fact.group, replaced_at_.at(earlier->first)))
+      return findings.breach({"K-INV-64",
+                              Harm::loss,
+                              what,
+                              {report::topic_scope(kafka::offsets_topic)},
+                              1,
+                              {earlier->second}},
+                             excuse->grant());
     findings.violation("K-INV-64", what, {earlier->second});
   }
 
-  const CleanHistory::Excuse* excuse_of(const std::string& group) const {
+  const CleanHistory::Excuse* excuse_of(const std::string& group, sim::EventId replacement) const {
     if (places_.empty()) return nullptr;
     const auto place = kafka::partition_of_group(group, static_cast<std::int32_t>(places_.size()));
-    return history_->excuse(format("{}-{}", kafka::offsets_topic, place));
+    return history_->excuse_since(format("{}-{}", kafka::offsets_topic, place), replacement);
   }
 
   sim::SharedView<CleanHistory> history_;
   std::set<std::string> places_;                     // partitions of __consumer_offsets
   std::map<std::string, std::string> predecessors_;  // of members that have nothing yet
   std::map<std::string, sim::EventId> gone_;
+  std::map<std::string, sim::EventId> replaced_at_;  // for the first time
 };
 
 }  // namespace

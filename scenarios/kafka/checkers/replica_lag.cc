@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "scenarios/kafka/connect_excuses.h"
+#include "scenarios/kafka/database_excuses.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -13,9 +15,10 @@ void ReplicaLag::on_fact(const sim::TraceEvent& event) {
 }
 
 void ReplicaLag::as_primary(const sim::TraceEvent& event) {
-  const auto spoil = [&](std::string_view why, const char* clause) {
+  const auto spoil = [&](std::string_view why, const scenario::Excuse& entry) {
     auto& unsound = of(event).log_is_unsound;
-    if (!unsound) unsound = Excuse{format("{} {}", event.node_name, why), clause};
+    if (!unsound)
+      unsound = Excuse{format("{} {}", event.node_name, why), std::string(entry.clause), &entry};
   };
   if (const auto* group = event.as<database::GroupLogged>()) {
     of(event).logged.push_back(group->gtid);
@@ -24,45 +27,49 @@ void ReplicaLag::as_primary(const sim::TraceEvent& event) {
     of(event).survives_power_losses = summed->flush_log_at_commit == 1 && summed->sync_binlog == 1;
   } else if (const auto* opened = event.as<database::LogOpened>()) {
     auto& logged = of(event).logged;
-    if (opened->why != "start" && !logged.empty()) spoil("began its binary log anew", "C-DB-64");
+    if (opened->why != "start" && !logged.empty())
+      spoil("began its binary log anew", excuses::reset_binary_log);
     if (opened->why == "start" && !of(event).survives_crashes)
-      spoil("crashed with innodb_flush_log_at_trx_commit=0", "C-DB-62");
-    if (damage_.has_struck(event.node_name)) spoil("has a damaged disk", "C-DB-62");
+      spoil("crashed with innodb_flush_log_at_trx_commit=0", excuses::unsynced_commit);
+    if (damage_.has_struck(event.node_name))
+      spoil("has a damaged disk", excuses::damaged_database_disk);
     while (!logged.empty() && logged.back() != opened->gtid) logged.pop_back();
   } else if (event.as<sim::NodeLostPower>() != nullptr) {
     if (!of(event).survives_power_losses)
-      spoil("lost its power, and does not sync its logs at each commit", "C-DB-62");
+      spoil("lost its power, and does not sync its logs at each commit", excuses::unsynced_commit);
   } else if (event.as<database::ChangeUnlogged>() != nullptr) {
-    spoil("has changes that its binary log lacks", "C-DBZ-59");
+    spoil("has changes that its binary log lacks", excuses::unlogged_change);
   }
 }
 
 void ReplicaLag::as_replica(const sim::TraceEvent& event) {
-  const auto part = [&](std::string_view why, const char* clause) {
+  const auto part = [&](std::string_view why, const scenario::Excuse& entry) {
     auto& own = of(event).has_its_own;
-    if (!own) own = Excuse{format("{} {}", event.node_name, why), clause};
+    if (!own)
+      own = Excuse{format("{} {}", event.node_name, why), std::string(entry.clause), &entry};
   };
   if (const auto* steered = event.as<database::ReplicaSteered>()) {
     Server& replica = of(event);
     const bool is_new = replica.primary != steered->primary && !steered->primary.empty();
     if (is_new && (!replica.logged.empty() || !steered->position.empty()))
-      part("had data before it followed " + steered->primary, "C-DB-73");
-    if (steered->moved) part("was given a position by hand", "C-DB-71");
-    if (damage_.has_struck(event.node_name)) part("has a damaged disk", "C-DB-62");
+      part("had data before it followed " + steered->primary, excuses::earlier_data);
+    if (steered->moved) part("was given a position by hand", excuses::edited_replica);
+    if (damage_.has_struck(event.node_name))
+      part("has a damaged disk", excuses::damaged_database_disk);
     replica.primary = steered->primary;
     replica.position = steered->position;
     replica.runs = steered->runs;
   } else if (const auto* applied = event.as<database::GroupApplied>()) {
     of(event).position = applied->gtid;
     of(event).trouble.clear();
-    if (applied->skipped) part("has skipped GTID " + applied->gtid, "C-DB-71");
+    if (applied->skipped) part("has skipped GTID " + applied->gtid, excuses::edited_replica);
   } else if (const auto* summed = event.as<database::ReplicaSummed>()) {
     of(event).summed_at = summed->position;
   } else if (const auto* failed = event.as<database::ReplicaFailed>()) {
     of(event).trouble = failed->message;
     if (failed->stops) of(event).runs = false;
   } else if (event.as<database::ReplicaWritten>() != nullptr) {
-    part("was written to", "C-DB-71");
+    part("was written to", excuses::edited_replica);
   }
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/database/replication_facts.h"
+#include "scenarios/engine/scenario/excuse.h"
 #include "scenarios/kafka/checkers/disk_damage.h"
 
 namespace logquake::scenario {
@@ -18,6 +19,7 @@ class ReplicaLag {
   struct Excuse {
     std::string why;
     std::string clause;
+    const scenario::Excuse* entry = nullptr;  // of the catalogue
   };
   struct Server {
     // As a primary.

@@ -5,8 +5,10 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/replica_lag.h"
+#include "scenarios/kafka/database_excuses.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -34,8 +36,13 @@ class ReplicasFollow : public Checker {
       }
     } else if (const auto* switched = event.as<database::SemiSyncSwitched>()) {
       if (!switched->on) {
-        findings.anomaly("C-DB-72 (rpl_semi_sync_master_timeout)",
-                         format("{} goes on without waiting for a replica", node()), 1, {event.id});
+        findings.breach({"C-DB-72",
+                         Harm::divergence,
+                         format("{} goes on without waiting for a replica", node()),
+                         {},
+                         1,
+                         {event.id}},
+                        {&excuses::semi_sync_timeout});
       }
     } else if (const auto* late = event.as<database::LogRequestedLate>()) {
       late_requests_[late->sender] = event.id;
@@ -80,15 +87,18 @@ class ReplicasFollow : public Checker {
     is_told_ = true;
     const auto what = format("the {} thread of {} stops: {}", failed.part, name, failed.message);
     constexpr std::int32_t lock_wait_timeout = 1205;
-    if (failed.message.find("Could not find") != std::string::npos && failed.part == "I/O")
-      return findings.anomaly("C-DB-64 (a purged binary log)", what, 1, {fact});
-    if (failed.number == lock_wait_timeout)
-      return findings.anomaly("C-DB-71 (slave_transaction_retries)", what, 1, {fact});
-    if (failed.message.find("Got fatal error 4052") != std::string::npos) {
-      if (const auto late = late_requests_.extract(name)) {
-        return findings.anomaly("C-DB-70 (an older request for the log that comes late)", what, 1,
-                                {late.mapped(), fact});
-      }
+    constexpr std::int32_t cannot_read_log = 1236;
+    const auto excused = [&](const Excuse& excuse, std::vector<sim::EventId> facts) {
+      findings.breach({"C-INV-82", Harm::divergence, what, {}, 1, std::move(facts)}, {&excuse});
+    };
+    if (failed.number == lock_wait_timeout) return excused(excuses::lock_wait, {fact});
+    if (failed.number == cannot_read_log) {
+      // MariaDB has one number for all of these: only the server's message tells them apart.
+      if (failed.message.find("Could not find") != std::string::npos)
+        return excused(excuses::purged_binary_log, {fact});
+      const bool is_displaced = failed.message.find("error 4052") != std::string::npos;
+      if (is_displaced && late_requests_.contains(name))
+        return excused(excuses::late_log_request, {late_requests_.extract(name).mapped(), fact});
     }
     tell(name, what, {fact}, findings);
   }
@@ -99,18 +109,28 @@ class ReplicasFollow : public Checker {
     const auto lost = steered.primary.empty() ? lag_->behind(before, steered.position) : 0;
     if (lost == 0) return;
     is_told_ = true;
-    findings.anomaly(
-        "C-DB-73 (a failover to a replica that lags)",
-        format("{} leaves {} without the last transactions of its binary log, and will "
-               "give their ids again",
-               name, before),
-        lost, {fact});
+    findings.breach(
+        {"C-INV-82",
+         Harm::loss,
+         format("{} leaves {} without the last transactions of its binary log, and will "
+                "give their ids again",
+                name, before),
+         {},
+         lost,
+         {fact}},
+        {&excuses::lagging_failover});
   }
 
   void tell(const std::string& replica, const std::string& what, std::vector<sim::EventId> facts,
             Findings& findings) const {
     if (const auto excuse = lag_->excuse(replica))
-      return findings.anomaly(excuse->clause, format("{}; {}", what, excuse->why), 1, facts);
+      return findings.breach({"C-INV-82",
+                              Harm::divergence,
+                              format("{}; {}", what, excuse->why),
+                              {},
+                              1,
+                              std::move(facts)},
+                             {excuse->entry});
     findings.violation("C-INV-82", what, std::move(facts));
   }
 

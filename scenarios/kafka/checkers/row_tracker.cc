@@ -8,6 +8,8 @@
 #include "scenarios/kafka/checkers/row_images.h"
 #include "scenarios/kafka/checkers/skip_reasons.h"
 #include "scenarios/kafka/checkers/table_place.h"
+#include "scenarios/kafka/database_excuses.h"
+#include "scenarios/kafka/excuses.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -489,8 +491,8 @@ std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) cons
   const auto topic = deleted_topics_.find(topic_of(place.partition));
   // A sink takes its position along into the next topic of that name.
   if (topic != deleted_topics_.end() && (place.fact < topic->second || was_put(place)))
-    return Excuse{format("topic {} was deleted before the sink had read them", topic->first),
-                  "K-CTL-17"};
+    return Excuse::by(excuses::deleted_topic,
+                      format("topic {} was deleted before the sink had read them", topic->first));
   if (was_put(place)) return skipped_.excuse(place.partition, place.offset);
   const auto& partitions = history_->logs().partitions();
   const auto logs = partitions.find(place.partition);
@@ -499,21 +501,32 @@ std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) cons
       std::any_of(logs->second.replicas.begin(), logs->second.replicas.end(),
                   [&](const auto& replica) { return place.offset < replica.second.start; });
   if (!is_retired) return std::nullopt;
-  return Excuse{"the topic's retention removed them before the sink had read them", "K-RET-1"};
+  return Excuse::by(excuses::retention,
+                    "the topic's retention removed them before the sink had read them");
+}
+
+std::vector<RowTracker::LostRows> RowTracker::lost_rows() const {
+  std::map<std::pair<std::string, std::string>, LostRows> by_reason;
+  for (const auto& key : unread_) {
+    if (source_.at(key).is_missed() || was_there(key, source_.at(key))) continue;
+    const auto excuse = !unsaved_.contains(key)
+                            ? excused(source_.at(key))
+                            : Excuse::by(excuses::unsynced_commit,
+                                         format("{} had them and lost its last commits with its "
+                                                "power, as innodb_flush_log_at_trx_commit lets it",
+                                                target_server_));
+    if (excuse)
+      ++by_reason.try_emplace({excuse->clause, excuse->why}, LostRows{*excuse}).first->second.count;
+  }
+  std::vector<LostRows> lost;
+  lost.reserve(by_reason.size());
+  for (auto& [reason, rows] : by_reason) lost.push_back(std::move(rows));
+  return lost;
 }
 
 std::map<std::pair<std::string, std::string>, std::int64_t> RowTracker::lost_in_kafka() const {
   std::map<std::pair<std::string, std::string>, std::int64_t> lost;
-  for (const auto& key : unread_) {
-    if (source_.at(key).is_missed() || was_there(key, source_.at(key))) continue;
-    if (unsaved_.contains(key)) {
-      ++lost[{"C-DB-62", format("{} had them and lost its last commits with its power, as "
-                                "innodb_flush_log_at_trx_commit lets it",
-                                target_server_)}];
-    } else if (const auto excuse = excused(source_.at(key))) {
-      ++lost[{excuse->clause, excuse->why}];
-    }
-  }
+  for (const auto& [excuse, count] : lost_rows()) lost[{excuse.clause, excuse.why}] = count;
   return lost;
 }
 

@@ -5,12 +5,17 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/obstacles.h"
+#include "scenarios/kafka/checkers/redeliveries.h"
+#include "scenarios/kafka/checkers/rereads.h"
 #include "scenarios/kafka/checkers/row_copies.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "scenarios/kafka/checkers/table_place.h"
 #include "scenarios/kafka/checkers/vanished_clients.h"
+#include "scenarios/kafka/connect_excuses.h"
+#include "scenarios/kafka/database_excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 
@@ -26,6 +31,8 @@ class RowsConverge : public Checker {
     rows_.on_fact(event);
     obstacles_.on_fact(event);
     vanished_clients_.on_fact(event);
+    rereads_.on_fact(event);
+    redeliveries_.on_fact(event);
     if (is_elsewhere(event, rows_->route().to, rows_->route().to_server)) return;
     if (const auto* inserted = event.as<database::RowInserted>()) {
       if (inserted->table == rows_->route().to) check_invention(inserted->key, findings);
@@ -53,11 +60,14 @@ class RowsConverge : public Checker {
     }
     if (ending.healed) check_arrival(findings);
     for (const auto& silence : obstacles_->ended_silences()) {
-      findings.anomaly("C-DB-90", silence.why + "; somebody had to restart it", 1, silence.facts);
+      findings.breach({"C-INV-12", Harm::outage, silence.why + "; somebody had to restart it",
+                       scopes(), 1, silence.facts},
+                      {&excuses::no_socket_timeout});
     }
     for (const auto& client : vanished_clients_->ended())
-      findings.anomaly("C-DB-91", client.why + "; somebody had to end its session", 1,
-                       client.facts);
+      findings.breach({"C-INV-12", Harm::outage, client.why + "; somebody had to end its session",
+                       scopes(), 1, client.facts},
+                      {&excuses::vanished_client});
     check_losses(findings);
     check_copies(findings);
     check_versions(findings);
@@ -67,6 +77,21 @@ class RowsConverge : public Checker {
   }
 
  private:
+  std::vector<std::string> scopes() const {
+    std::vector all{report::table_scope(rows_->route().from),
+                    report::table_scope(rows_->route().to)};
+    if (!rows_->topic().empty()) all.push_back(report::topic_scope(rows_->topic()));
+    return all;
+  }
+
+  static const Excuse* excuse_of_limit(const Limit& limit) {
+    for (const Excuse* excuse : {&excuses::floating_point, &excuses::year_as_date,
+                                 &excuses::odd_time, &excuses::rounded_time}) {
+      if (excuse->clause == limit.clause) return excuse;
+    }
+    return nullptr;
+  }
+
   // C-INV-18: a row that arrives was committed at the source.
   void check_invention(const std::string& row_key, Findings& findings) {
     const auto found = rows_->target().find(row_key);
@@ -76,16 +101,25 @@ class RowsConverge : public Checker {
     if (!rows_->is_keyed() || !rows_->query_trouble().empty()) return;  // told at the end
     const auto origin = rows_->origin_of(row);
     for (const auto& limit : origin.limits) {
-      findings.anomaly(limit.clause, format("from {} to {} {}", route.from, route.to, limit.about),
-                       1, {row.fact});
+      findings.breach({"C-INV-18",
+                       Harm::imprecision,
+                       format("from {} to {} {}", route.from, route.to, limit.about),
+                       scopes(),
+                       1,
+                       {row.fact}},
+                      {excuse_of_limit(limit)});
     }
     if (origin.is_known) return;
     if (const auto* conflict = rows_->latest_conflict(); conflict && conflict->fact == row.fact) {
-      findings.anomaly("C-JSI-21",
+      findings.breach({"C-INV-18",
+                       Harm::loss,
                        format("an upsert changed another row of {} than its own, for a unique key "
                               "there has the value of both",
                               route.to),
-                       1, {row.fact});
+                       scopes(),
+                       1,
+                       {row.fact}},
+                      {&excuses::other_unique_key});
       return;
     }
     findings.violation("C-INV-18", format("{} received a row that {} never held: {}{}", route.to,
@@ -118,19 +152,23 @@ class RowsConverge : public Checker {
   // Rows that nobody can bring any more, and those that the connector may never have read.
   void check_losses(Findings& findings) const {
     const auto& route = rows_->route();
-    for (const auto& [reason, rows] : rows_->lost_in_kafka()) {
-      findings.anomaly(reason.first,
-                       format("rows of {} never reach {}: {}", route.from, route.to, reason.second),
-                       rows);
+    for (const auto& [excuse, rows] : rows_->lost_rows()) {
+      findings.breach({"C-INV-12", main_harm_of(*excuse.entry),
+                       format("rows of {} never reach {}", route.from, route.to), scopes(), rows},
+                      excuse.grant());
     }
     const bool has_stamps = rows_->mode().starts_with("timestamp");
     for (const auto& [key, row] : rows_->source()) {
       if (!row.is_missed() || row.is_deleted || rows_->copies().contains(key)) continue;
-      findings.anomaly(has_stamps ? "C-JSO-73" : "C-JSO-72",
+      findings.breach({"C-INV-12",
+                       Harm::loss,
                        format("rows of {} were committed after a query had read past their {}: "
                               "they are never read",
                               route.from, has_stamps ? "time stamps" : "ids"),
-                       1, {row.fact});
+                       scopes(),
+                       1,
+                       {row.fact}},
+                      {has_stamps ? &excuses::late_timestamp : &excuses::late_id});
     }
   }
 
@@ -144,12 +182,24 @@ class RowsConverge : public Checker {
     }
   };
 
+  bool is_repeated_below_stored_offset(const RowTracker::SourceRow& row) const {
+    const auto groups = obstacles_->sink_groups();
+    return std::ranges::any_of(row.places, [&](const RowTracker::Place& place) {
+      if (rows_->mode() == "incrementing" && rereads_->has(place.partition, place.offset.value()))
+        return true;
+      return std::ranges::any_of(groups, [&](const std::string& group) {
+        return redeliveries_->has(group, place.partition, place.offset);
+      });
+    });
+  }
+
   void check_copies(Findings& findings) const {
     RowCopies reasons(*rows_);
     Copies updated;
     Copies read_again;
     Copies stored_again;
     Copies inserted_again;
+    Copies below_stored_offset;
     for (const auto& [key, copies] : rows_->copies()) {
       if (copies < 2) continue;
       const auto source = rows_->source().find(key);
@@ -164,48 +214,61 @@ class RowsConverge : public Checker {
         read_again.add(extra, reasons.commits(key));
         continue;
       }
+      if (source != rows_->source().end() && is_repeated_below_stored_offset(source->second)) {
+        below_stored_offset.add(extra, reasons.commits(key));
+        continue;
+      }
       const auto stored = reasons.stored_again(key);
       const auto by_kafka = std::min(extra, stored.again);
       stored_again.add(by_kafka, stored.appends);
       inserted_again.add(extra - by_kafka, reasons.commits(key));
     }
-    tell("C-JSI-64",
+    tell(nullptr, "more than once: a task repeated records that its stored offset covers",
+         below_stored_offset, findings);
+    tell(&excuses::row_per_update,
          "in several versions: without a key each update is inserted as a row of its own", updated,
          findings);
-    tell("C-JSO-81", "more than once: mode bulk reads the whole table each time", read_again,
+    tell(&excuses::bulk_mode, "more than once: mode bulk reads the whole table each time",
+         read_again, findings);
+    tell(&excuses::at_least_once,
+         "more than once: Kafka stored one record twice, and the table has no key", stored_again,
          findings);
-    tell("C-INV-61", "more than once: Kafka stored one record twice, and the table has no key",
-         stored_again, findings);
-    tell("C-INV-61", "more than once: the sink inserted one record twice, and the table has no key",
+    tell(&excuses::at_least_once,
+         "more than once: the sink inserted one record twice, and the table has no key",
          inserted_again, findings);
   }
 
-  void tell(std::string clause, std::string_view how, const Copies& copies,
+  void tell(const Excuse* excuse, std::string_view how, const Copies& copies,
             Findings& findings) const {
     if (copies.count == 0) return;
-    findings.anomaly(std::move(clause), format("rows stand in {} {}", rows_->route().to, how),
-                     copies.count, copies.facts);
+    findings.breach(
+        {"C-INV-61", Harm::duplicates, format("rows stand in {} {}", rows_->route().to, how),
+         scopes(), copies.count, copies.facts},
+        {excuse});
   }
 
-  /// Why the target has another version of the row than the last, by clause and reason.
-  std::pair<std::string, std::string> why_outdated(const RowTracker::SourceRow& row) const {
+  /// Why the target has another version of the row than the last, by excuse and reason.
+  std::pair<const Excuse*, std::string> why_outdated(const RowTracker::SourceRow& row) const {
     const auto& route = rows_->route();
     if (!rows_->reads_updates()) {
-      return {"C-JSO-70", format("rows of {} were updated after they had been read: {} keeps the "
-                                 "version read first",
-                                 route.from, route.to)};
+      return {&excuses::unseen_update,
+              format("rows of {} were updated after they had been read: {} keeps the "
+                     "version read first",
+                     route.from, route.to)};
     }
     if (row.is_missed()) {
-      return {"C-JSO-73", format("rows of {} were updated with time stamps that a query had read "
-                                 "past: {} keeps an earlier version",
-                                 route.from, route.to)};
+      return {&excuses::late_timestamp,
+              format("rows of {} were updated with time stamps that a query had read "
+                     "past: {} keeps an earlier version",
+                     route.from, route.to)};
     }
-    return {"C-JSO-85", format("an earlier version of rows of {} came to {} after the last one: "
-                               "their records lie in several partitions{}",
-                               route.from, route.to,
-                               row.partitions.size() > 1
-                                   ? ""
-                                   : ", or one was still on its way when its worker died")};
+    return {
+        &excuses::unordered_versions,
+        format(
+            "an earlier version of rows of {} came to {} after the last one: "
+            "their records lie in several partitions{}",
+            route.from, route.to,
+            row.partitions.size() > 1 ? "" : ", or one was still on its way when its worker died")};
   }
 
   void check_versions(Findings& findings) const {
@@ -216,10 +279,14 @@ class RowsConverge : public Checker {
       const auto copies = arrived.find(key);
       if (copies == arrived.end() || row.rows.empty()) continue;
       if (row.is_deleted) {
-        findings.anomaly(
-            "C-JSO-71",
-            format("rows deleted from {} stay in {}: no query sees a delete", route.from, route.to),
-            1, {row.fact});
+        findings.breach({"C-INV-63",
+                         Harm::staleness,
+                         format("rows deleted from {} stay in {}: no query sees a delete",
+                                route.from, route.to),
+                         scopes(),
+                         1,
+                         {row.fact}},
+                        {&excuses::unseen_delete});
         continue;
       }
       const auto& latest = row.rows.back();
@@ -229,8 +296,9 @@ class RowsConverge : public Checker {
       if (has_latest || rows_->is_overwritten(key)) continue;
       const bool is_awaited = rows_->reads_updates() && !row.is_missed() && !row.is_overtaken();
       if (is_awaited) continue;  // told as missing where all has healed
-      auto [clause, why] = why_outdated(row);
-      findings.anomaly(std::move(clause), std::move(why), 1, {row.fact});
+      auto [excuse, why] = why_outdated(row);
+      findings.breach({"C-INV-63", Harm::staleness, std::move(why), scopes(), 1, {row.fact}},
+                      {excuse});
     }
   }
 
@@ -238,6 +306,8 @@ class RowsConverge : public Checker {
   bool is_asked_for_;
   sim::SharedView<Obstacles> obstacles_;
   sim::SharedView<VanishedClients> vanished_clients_;
+  sim::SharedView<Rereads> rereads_;
+  sim::SharedView<Redeliveries> redeliveries_;
 };
 
 CheckerFactory factory_of(RowRoute route, bool is_asked_for) {

@@ -6,6 +6,7 @@
 
 #include "models/broker/facts.h"
 #include "models/protocol/wire/record_batch.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/doomed_topics.h"
@@ -76,8 +77,11 @@ class SequencesGoOn : public Checker {
     if (fact.producer_epoch >= last.epoch && fact.base_sequence == expected) return;
     if (const auto* excuse =
             history_->excuse_of_hole(fact.partition, last.base_offset, last.base_offset + 1)) {
-      return findings.anomaly(excuse->clause, format("{}: a producer's sequence jumps: {}",
-                                                     fact.partition, excuse->why));
+      return findings.breach({"K-INV-42",
+                              Harm::loss,
+                              format("{}: a producer's sequence jumps", fact.partition),
+                              {report::topic_scope(topic_of(fact.partition))}},
+                             excuse->grant());
     }
     const bool is_gap = fact.producer_epoch >= last.epoch && fact.base_sequence > expected;
     findings.violation(is_gap ? "K-INV-42" : "K-INV-19",

@@ -27,11 +27,9 @@ class SinksWriteRows : public Checker {
     for (const auto& [sink, topic, table] : tables_) {
       const auto put = records_.find({sink, topic});
       if (put == records_.end()) continue;
-      findings.promise("C-INV-63",
-                       format("{} has put {} record{} of {}; nobody compared the rows of {}: an "
-                              "[[expect]] with rows-converge or table-is-the-fold does",
-                              sink, put->second, put->second == 1 ? "" : "s", topic,
-                              table.empty() ? "its tables" : table));
+      findings.promise("C-INV-63", format("{} has put {} record{} of {} into {}", sink, put->second,
+                                          put->second == 1 ? "" : "s", topic,
+                                          table.empty() ? "its tables" : table));
     }
   }
 

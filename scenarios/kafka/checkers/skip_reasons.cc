@@ -1,29 +1,31 @@
 #include "scenarios/kafka/checkers/skip_reasons.h"
 
+#include "scenarios/kafka/connect_excuses.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
 
 template <class Skipped>
-CleanHistory::Excuse skip_excuse(const Skipped& skipped, const char* if_dropped) {
+CleanHistory::Excuse skip_excuse(const Skipped& skipped, const Excuse& if_dropped) {
   if (skipped.error.empty())
-    return {
-        format("the transformation {} of connector {} drops them", skipped.by, skipped.connector),
-        if_dropped};
-  return {format("they fail in {}, and connector {} goes on without them (errors.tolerance=all)",
-                 skipped.by.substr(skipped.by.rfind('.') + 1), skipped.connector),
-          skipped.stage == "KAFKA_PRODUCE" ? "C-SRC-7" : "C-ERR-2"};
+    return CleanHistory::Excuse::by(
+        if_dropped,
+        format("the transformation {} of connector {} drops them", skipped.by, skipped.connector));
+  return CleanHistory::Excuse::by(
+      skipped.stage == "KAFKA_PRODUCE" ? excuses::tolerated_send : excuses::tolerated_error,
+      format("they fail in {}, and connector {} goes on without them (errors.tolerance=all)",
+             skipped.by.substr(skipped.by.rfind('.') + 1), skipped.connector));
 }
 
 }  // namespace
 
 CleanHistory::Excuse excuse_for(const connect::SourceRecordSkipped& skipped) {
-  return skip_excuse(skipped, "C-SRC-6");
+  return skip_excuse(skipped, excuses::source_filter);
 }
 
 CleanHistory::Excuse excuse_for(const connect::SinkRecordSkipped& skipped) {
-  return skip_excuse(skipped, "C-SNK-8");
+  return skip_excuse(skipped, excuses::sink_filter);
 }
 
 }  // namespace logquake::scenario

@@ -42,7 +42,7 @@ std::optional<CleanHistory::Excuse> SkippedRecords::excuse(const std::string& pa
   if (lost == found->second.stale.end()) return std::nullopt;
   return CleanHistory::Excuse{
       "the sink had fetched other records at their offsets before " + lost->second.why,
-      lost->second.clause};
+      lost->second.clause, lost->second.entry};
 }
 
 }  // namespace logquake::scenario

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/broker/facts.h"
+#include "scenarios/kafka/excuses.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -46,12 +47,13 @@ void StuckFollowers::give_up(const kafka::PartitionFailed& fact) {
   auto& stuck = partition.stuck[fact.broker];
   stuck = {fact.sentence(), std::nullopt};
   if (partition.led_again_from && *partition.led_again_from < fact.log_end) {
-    stuck.excuse = {stuck.said + ": a leader came back in its own epoch and gave offsets out anew",
-                    "K-REP-37"};
+    stuck.excuse = CleanHistory::Excuse::by(
+        excuses::reused_epoch,
+        stuck.said + ": a leader came back in its own epoch and gave offsets out anew");
   } else if (fact.log_end < partition.starts[fact.leader]) {
-    stuck.excuse = {
-        stuck.said + ": a restart brought back records whose epochs the leader had dropped",
-        "K-REP-17"};
+    stuck.excuse = CleanHistory::Excuse::by(
+        excuses::dropped_epochs,
+        stuck.said + ": a restart brought back records whose epochs the leader had dropped");
   }
 }
 
@@ -61,8 +63,8 @@ void StuckFollowers::give_up(const kafka::IsrChangeAbandoned& fact) {
   partition.abandoned = {fact.sentence(), std::nullopt};
   // The one in office knows every partition that has a leader.
   if (fact.controller != controller_)
-    partition.abandoned->excuse = {fact.sentence() + ": it was deposed and had not noticed",
-                                   "K-ISR-7"};
+    partition.abandoned->excuse = CleanHistory::Excuse::by(
+        excuses::deposed_controller, fact.sentence() + ": it was deposed and had not noticed");
 }
 
 std::string StuckFollowers::why(const std::string& partition) const {

@@ -11,10 +11,12 @@
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/obstacles.h"
 #include "scenarios/kafka/checkers/skip_reasons.h"
+#include "scenarios/kafka/connect_excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 
@@ -154,13 +156,21 @@ class TableIsFold : public Checker {
       ++lost;
     }
     if (count <= lost) {
-      findings.anomaly(excuse->clause, format("{}: {}", difference, excuse->why), count);
+      findings.breach({"C-INV-60",
+                       main_harm_of(*excuse->entry),
+                       difference,
+                       {report::topic_scope(topic_), report::table_scope(table_)},
+                       count},
+                      excuse->grant());
     } else if (overlap_ && count <= lost + belated_) {
-      findings.anomaly("C-JSI-56",
-                       difference +
-                           ": a task that was given up worked on beside its successor, "
-                           "and may have put older records last",
-                       1, {*overlap_});
+      findings.breach({"C-INV-60",
+                       Harm::staleness,
+                       difference + ": a task that was given up worked on beside its successor, "
+                                    "and may have put older records last",
+                       {report::topic_scope(topic_), report::table_scope(table_)},
+                       1,
+                       {*overlap_}},
+                      {&excuses::zombie_sink});
     } else if (const auto obstacle = obstacles_->of_sink(topic_)) {
       findings.violation("C-INV-60", format("{}: {}", difference, obstacle->why), obstacle->facts);
     } else {

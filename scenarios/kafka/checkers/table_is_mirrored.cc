@@ -9,16 +9,21 @@
 
 #include "models/connect/cdc/table_structures.h"
 #include "models/connect/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/mirror.h"
+#include "scenarios/kafka/checkers/redeliveries.h"
 #include "scenarios/kafka/checkers/row_images.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "scenarios/kafka/checkers/table_place.h"
 #include "scenarios/kafka/checkers/table_rows.h"
 #include "scenarios/kafka/checkers/unwritten_changes.h"
+#include "scenarios/kafka/connect_excuses.h"
+#include "scenarios/kafka/database_excuses.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 namespace {
@@ -43,6 +48,7 @@ class TableIsMirrored : public Checker {
         changes_(shared_changes(mirror_.capture)),
         unwritten_(mirror_),
         source_(mirror_.from),
+        former_source_(mirror_.from),
         target_(mirror_.to),
         route_(mirror_.columns) {}
 
@@ -50,7 +56,13 @@ class TableIsMirrored : public Checker {
     changes_.on_fact(event);
     history_.on_fact(event);
     unwritten_.on_fact(event);
-    if (!is_elsewhere(event, mirror_.from, mirror_.capture.server)) source_.on_fact(event);
+    redeliveries_.on_fact(event);
+    note_causes(event);
+    if (!mirror_.former_server.empty() && event.node_name == mirror_.former_server)
+      former_source_.on_fact(event);
+    if ((mirror_.former_server.empty() || event.node_name != mirror_.former_server) &&
+        !is_elsewhere(event, mirror_.from, mirror_.capture.server))
+      source_.on_fact(event);
     if (!is_elsewhere(event, mirror_.to, mirror_.to_server)) target_.on_fact(event);
     if (const auto* group = event.as<database::GroupLogged>()) {
       if (event.node_name == mirror_.capture.server && group->events) follow(*group);
@@ -90,15 +102,29 @@ class TableIsMirrored : public Checker {
       return findings.unknown(format("{} has no row, and {} makes none with insert.mode=update",
                                      mirror_.to, mirror_.sink));
     }
+    constexpr Duration quiet = std::chrono::seconds(10);  // chosen: many polls of both connectors
+    may_be_behind_ = mirror_.is_steered && (has_lasting_fault_ || is_source_halted_ ||
+                                            ending.now - last_activity_ < quiet);
     for (const auto& [key, versions] : source_.keys()) {
       const auto own =
           copies->extract(mirror_.is_by_key ? key : key_in(*versions.front().row, false));
       judge_copies(key, versions, own ? own.mapped() : Copies(), findings);
     }
     for (const auto& [key, own] : *copies) {
-      findings.violation("C-INV-64",
-                         format("{} has a row {} that {} never had", mirror_.to, key, mirror_.from),
-                         {own.back()->fact});
+      auto what = format("{} has a row {} that {} never had", mirror_.to, key, mirror_.from);
+      if (former_source_.keys().contains(key)) {
+        findings.breach(
+            {"C-INV-64",
+             Harm::loss,
+             format("{} has rows that {} lacks on {}", mirror_.to, mirror_.from,
+                    mirror_.capture.server),
+             scopes(),
+             1,
+             {own.back()->fact}},
+            {&excuses::lagging_failover, format("only {} had them", mirror_.former_server)});
+      } else {
+        findings.violation("C-INV-64", std::move(what), {own.back()->fact});
+      }
     }
     std::string aside;
     for (const auto& name : route_.reshaped)
@@ -111,6 +137,36 @@ class TableIsMirrored : public Checker {
   using Excuse = CleanHistory::Excuse;
   using Version = TableRows::Version;
   using Copies = std::vector<const Version*>;  // the rows that the copy has of one key
+
+  std::vector<std::string> scopes() const {
+    return {report::table_scope(mirror_.from), report::table_scope(mirror_.to),
+            report::topic_scope(mirror_.topic)};
+  }
+
+  void note_causes(const sim::TraceEvent& event) {
+    if (event.node_name == mirror_.capture.server) {
+      if (const auto* change = event.as<database::ChangeUnlogged>())
+        unlogged_.insert(change->commit);
+      if (const auto* opened = event.as<database::LogOpened>())
+        has_source_crashed_ |= opened->why == "start";
+    }
+    if (!mirror_.is_steered) return;
+    if (const auto* fault = event.as<sim::FaultStruck>()) {
+      has_lasting_fault_ |=
+          fault->fault != "process_crash" && fault->fault != "restart" && fault->fault != "invoke";
+    } else if (const auto* removed = event.as<connect::ConnectorRemoved>()) {
+      is_source_halted_ |= removed->connector == mirror_.capture.connector;
+    } else if (const auto* status = event.as<connect::StatusWritten>()) {
+      if (status->connector == mirror_.capture.connector)
+        is_source_halted_ = status->status != "RUNNING";
+    }
+    const auto* started = event.as<sim::NodeStarted>();
+    if ((started != nullptr && started->node != mirror_.former_server) ||
+        event.as<database::GroupLogged>() != nullptr ||
+        event.as<connect::TaskStarted>() != nullptr || event.as<connect::RecordRead>() != nullptr ||
+        event.as<connect::SinkPut>() != nullptr || event.as<sim::FaultStruck>() != nullptr)
+      last_activity_ = event.at;
+  }
 
   void follow(const database::GroupLogged& group) {
     places_[group.commit] = {group.file, group.position};
@@ -133,6 +189,7 @@ class TableIsMirrored : public Checker {
   // A column that is defined anew changes in rows of which the log says nothing.
   void define(const database::TableSchema& table) {
     const auto& settings = mirror_.capture.settings;
+    has_foreign_keys_ |= !table.foreign_keys.empty();
     for (const database::Column& column : table.columns) {
       const auto first = types_.try_emplace(column.name, column.type).first;
       const bool is_rounded =
@@ -190,7 +247,15 @@ class TableIsMirrored : public Checker {
 
   bool is_copy(const Version& sent, const Version* found) const {
     if (found == nullptr || !found->row) return !sent.row;
-    return sent.row && losses_on(route_, *sent.row, *found->row).has_value();
+    if (!sent.row || !sent.is_renamed)
+      return sent.row && losses_on(route_, *sent.row, *found->row).has_value();
+    // Columns that the copy's row got later, from auto.evolve, hold NULL or their default.
+    auto row = *sent.row;
+    std::erase_if(row, [&](const database::ColumnImage& column) {
+      return find_column(*found->row, name_in_copy(column.column)) == nullptr &&
+             (!column.value || with_default_.contains(column.column));
+    });
+    return losses_on(route_, row, *found->row).has_value();
   }
 
   /// The version as it is without those of its NULLs for which a converter writes a default.
@@ -217,22 +282,29 @@ class TableIsMirrored : public Checker {
       by_version[&*origin].push_back(copy);
     }
     judge(key, versions, by_version.rbegin()->second.front(), findings);
-    const auto tell = [&](const char* clause, const char* how, std::size_t rows,
+    const auto tell = [&](const scenario::Excuse* excuse, const char* how, std::size_t rows,
                           sim::EventId fact) {
       if (rows > 1)
-        findings.anomaly(clause, format("rows stand in {} {}", mirror_.to, how),
-                         static_cast<std::int64_t>(rows) - 1, {fact});
+        findings.breach({"C-INV-61",
+                         Harm::duplicates,
+                         format("rows stand in {} {}", mirror_.to, how),
+                         scopes(),
+                         static_cast<std::int64_t>(rows) - 1,
+                         {fact}},
+                        {excuse});
     };
-    tell("C-JSI-64", "in several versions: without a key each update is a row of its own",
-         by_version.size(), copies.back()->fact);
+    tell(&excuses::row_per_update,
+         "in several versions: without a key each update is a row of its own", by_version.size(),
+         copies.back()->fact);
     for (const auto& [version, same] : by_version) {
       if (is_in_snapshot_and_log(*version)) {
-        tell("C-DBZ-32",
+        tell(&excuses::snapshot_overlap,
              "more than once: committed after a snapshot's position and before it read, they are "
              "in it and in the log",
              same.size(), version->fact);
       } else {
-        tell("C-INV-61", "more than once: each event that comes is a row of its own", same.size(),
+        tell(redeliveries_->has_any("connect-" + mirror_.sink) ? nullptr : &excuses::at_least_once,
+             "more than once: each event that comes is a row of its own", same.size(),
              same.back()->fact);
       }
     }
@@ -251,11 +323,15 @@ class TableIsMirrored : public Checker {
     const bool is_one_lost = last.is_lost != (found != nullptr && found->is_lost);
     if (is_copy(last, found)) {
       if (!is_one_lost || found == nullptr) return;
-      return findings.anomaly("C-DB-62",
+      return findings.breach({"C-INV-64",
+                              Harm::loss,
                               format("{} has changes that {} lost with its power",
                                      last.is_lost ? mirror_.to : mirror_.from,
                                      last.is_lost ? mirror_.from : mirror_.to),
-                              1, {last.fact, found->fact});
+                              scopes(),
+                              1,
+                              {last.fact, found->fact}},
+                             {&excuses::unsynced_commit});
     }
     const bool is_there = found != nullptr && found->row;
     std::vector<sim::EventId> facts{last.fact};
@@ -264,27 +340,30 @@ class TableIsMirrored : public Checker {
       const auto* how = !is_there  ? "lacks rows of"
                         : last.row ? "has other values than"
                                    : "keeps rows that are gone from";
-      return findings.anomaly(excuse->clause,
-                              format("{} {} {}: {}", mirror_.to, how, mirror_.from, excuse->why), 1,
-                              facts);
+      return findings.breach(
+          {"C-INV-64", main_harm_of(*excuse->entry),
+           format("{} {} {}", mirror_.to, how, mirror_.from), scopes(), 1, facts},
+          excuse->grant());
     }
-    findings.violation("C-INV-64",
-                       format("of the key {}, {} has {}, and {} has {}", key, mirror_.from,
-                              last.row ? to_text(*last.row) : "no row", mirror_.to,
-                              is_there ? to_text(*found->row) : "none"),
-                       std::move(facts));
+    auto what = format("of the key {}, {} has {}, and {} has {}", key, mirror_.from,
+                       last.row ? to_text(*last.row) : "no row", mirror_.to,
+                       is_there ? to_text(*found->row) : "none");
+    if (!may_be_behind_) return findings.violation("C-INV-64", std::move(what), std::move(facts));
+    if (findings.unknowns().empty())
+      findings.unknown(format("{}; a command changed {}, which may not have caught up", what,
+                              mirror_.capture.connector));
   }
 
   std::optional<Excuse> excuse_for(const std::string& key, const TableRows::Versions& versions,
                                    const Version* found) const {
     const Version& last = versions.back();
     if (is_copy(without_defaulted(last), found))
-      return Excuse{
-          "the converter writes a column's default for its NULL (replace.null.with.default)",
-          "C-CNV-7"};
+      return Excuse::by(
+          excuses::default_for_null,
+          "the converter writes a column's default for its NULL (replace.null.with.default)");
     if (source_.has_lost(key) || target_.has_lost(key))
-      return Excuse{"a server lost its last commits with its power", "C-DB-62"};
-    if (target_.emptied()) return Excuse{"somebody emptied the copy", "C-DBZ-59"};
+      return Excuse::by(excuses::unsynced_commit, "a server lost its last commits with its power");
+    if (target_.emptied()) return Excuse::by(excuses::no_row_events, "somebody emptied the copy");
     // Nothing below makes up a row: the copy has what the source had once.
     const auto is_found = [&](const Version& each) {
       return is_copy(without_defaulted(each), found);
@@ -292,43 +371,70 @@ class TableIsMirrored : public Checker {
     if (found != nullptr && found->row && std::ranges::none_of(versions, is_found))
       return std::nullopt;
     if (mirror_.only_updates && last.row && (found == nullptr || !found->row))
-      return Excuse{"a sink with insert.mode=update makes no rows", "C-JSI-22"};
+      return Excuse::by(excuses::update_only, "a sink with insert.mode=update makes no rows");
     if (last.fact == source_.emptied())
-      return Excuse{"no event tells of the rows that TRUNCATE or DROP takes", "C-DBZ-59"};
+      return Excuse::by(excuses::no_row_events,
+                        "no event tells of the rows that TRUNCATE or DROP takes");
+    if (last.is_renamed)
+      return Excuse::by(excuses::no_row_events,
+                        "no event tells of the rows that RENAME TABLE brings");
     const auto logged = logged_.find(last.commit);
-    if (logged == logged_.end() || logged->second < source_.changed_by(last.commit))
-      return Excuse{
-          "the binary log has no rows of what a foreign key's action, or a session with "
-          "sql_log_bin=0, changes",
-          "C-DBZ-59"};
+    if (logged == logged_.end() || logged->second < source_.changed_by(last.commit)) {
+      if (unlogged_.contains(last.commit))
+        return Excuse::by(
+            excuses::no_row_events,
+            "the binary log has no rows of what a session with sql_log_bin=0 changes");
+      if (has_foreign_keys_)
+        return Excuse::by(excuses::no_row_events,
+                          "the binary log has no rows of what a foreign key's action changes");
+      if (has_source_crashed_ && !places_.contains(last.commit))
+        return Excuse::by(excuses::unsynced_commit,
+                          "their change went with the end of the binary log");
+      if (!places_.contains(last.commit)) return changes_->excuse();
+    }
     if (!last.row && !mirror_.carries_deletes)
-      return Excuse{
-          "deletions do not get through ExtractNewRecordState to a sink with delete.enabled",
-          "C-SMT-4"};
+      return Excuse::by(
+          excuses::dropped_delete,
+          "deletions do not get through ExtractNewRecordState to a sink with delete.enabled");
     return excuse_by_faults(key, last);
   }
 
   std::optional<Excuse> excuse_by_faults(const std::string& key, const Version& last) const {
-    if (changes_->excuse()) return changes_->excuse();
     const database::BinlogPosition& place = places_.at(last.commit);
+    if (changes_->excuse() && (!changes_->was_captured_in_time(place) || was_overtaken(key)))
+      return changes_->excuse();
     if (!changes_->is_logged(place))
-      return Excuse{"their change went with the end of the binary log", "C-DB-62"};
-    const bool is_unwritten =
-        unwritten_.has_any(unwritten_.knows(place) ? place : database::BinlogPosition{});
-    for (const auto& [partition, logs] : history_->logs().partitions()) {
-      const auto* lost =
-          topic_of(partition) == mirror_.topic ? history_->excuse(partition) : nullptr;
-      if (lost != nullptr && (is_unwritten || was_overtaken(key))) return *lost;
-    }
+      return Excuse::by(excuses::unsynced_commit,
+                        "their change went with the end of the binary log");
+    if (const auto* lost = loss_in_kafka(key, place)) return *lost;
     if (!last.row && changes_->has_gap())
-      return Excuse{"they were deleted between two snapshots", "C-INV-17"};
+      return Excuse::by(excuses::between_snapshots, "they were deleted between two snapshots");
     if (changes_->is_half_told(place))
-      return Excuse{"the task ended between the records of one change", "C-DBZ-93"};
+      return Excuse::by(excuses::half_a_change, "the task ended between the records of one change");
     if (changes_->may_overlap() && was_overtaken(key))
-      return Excuse{"records of a task's earlier life may have come behind newer ones", "C-INV-15"};
+      return Excuse::by(excuses::zombie_source,
+                        "records of a task's earlier life may have come behind newer ones");
     if (sinks_may_overlap_ && was_overtaken(key))
-      return Excuse{"an older batch was written behind a newer one", "C-JSI-56"};
+      return Excuse::by(excuses::zombie_sink, "an older batch was written behind a newer one");
     return std::nullopt;
+  }
+
+  /// A loss that took a record of the transaction or made the sink skip one; or one after the key's
+  /// last change, for which the sink wrote older records again.
+  const Excuse* loss_in_kafka(const std::string& key, const database::BinlogPosition& place) const {
+    for (const auto& [partition, at] :
+         unwritten_.places_of(unwritten_.knows(place) ? place : database::BinlogPosition{})) {
+      const kafka::Offset offset(at);
+      if (const auto* lost = history_->excuse_from(partition, offset)) return lost;
+      if (const auto* hole = history_->excuse_of_hole(partition, offset, offset + 1)) return hole;
+    }
+    if (!was_overtaken(key)) return nullptr;
+    for (const auto& [partition, logs] : history_->logs().partitions()) {
+      if (topic_of(partition) != mirror_.topic) continue;
+      if (const auto* lost = history_->excuse_since(partition, source_.keys().at(key).back().fact))
+        return lost;
+    }
+    return nullptr;
   }
 
   /// Whether the last version was in the copy, before an earlier one took its place.
@@ -347,6 +453,7 @@ class TableIsMirrored : public Checker {
   sim::SharedView<CleanHistory> history_;
   UnwrittenChanges unwritten_;
   TableRows source_;
+  TableRows former_source_;
   TableRows target_;
   connect::TableStructures structures_;
   RowRoute route_;                                     // says which columns are compared
@@ -363,6 +470,15 @@ class TableIsMirrored : public Checker {
   };
   std::vector<Snapshot> snapshots_;
   bool was_read_whole_ = false;
+  sim::SharedView<Redeliveries> redeliveries_;
+  std::set<database::CommitNumber> unlogged_;
+  bool has_foreign_keys_ = false;
+  bool has_source_crashed_ = false;
+  // Of a source connector that a command has changed:
+  Instant last_activity_{};
+  bool has_lasting_fault_ = false;
+  bool is_source_halted_ = false;
+  bool may_be_behind_ = false;
 };
 
 }  // namespace

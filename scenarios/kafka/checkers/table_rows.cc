@@ -1,8 +1,14 @@
 #include "scenarios/kafka/checkers/table_rows.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/kafka/checkers/row_images.h"
+
 namespace logquake::scenario {
 
 void TableRows::on_fact(const sim::TraceEvent& event) {
+  if (follow_rename(event)) return;
   const auto is_news = [&](const auto* fact) {
     if (fact == nullptr || fact->table != table_ || stated_.contains(fact->commit)) return false;
     server_ = event.node;
@@ -34,6 +40,37 @@ void TableRows::on_fact(const sim::TraceEvent& event) {
     }
     stated_.erase(lost, stated_.end());
   }
+}
+
+bool TableRows::follow_rename(const sim::TraceEvent& event) {
+  const auto before = std::exchange(rename_, Rename::none);
+  if (const auto* emptied = event.as<database::TableEmptied>()) {
+    if (emptied->dropped && emptied->table != table_) rename_ = Rename::other_dropped;
+  } else if (const auto* created = event.as<database::TableCreated>()) {
+    if (before == Rename::other_dropped && created->table == table_) rename_ = Rename::rows_follow;
+  }
+  if (before != Rename::rows_follow) return false;
+  const auto* inserted = event.as<database::RowInserted>();
+  if (inserted == nullptr || inserted->table != table_) return false;
+  rename_ = Rename::rows_follow;
+  server_ = event.node;
+  Versions& versions = keys_[inserted->key];
+  // A row that the old table had, too, is unchanged: new columns are NULL, as after ADD COLUMN.
+  if (versions.size() > 1 && versions.back().fact == emptied_ &&
+      versions[versions.size() - 2].row) {
+    const auto& old = *versions[versions.size() - 2].row;
+    const bool is_same = std::ranges::all_of(inserted->row, [&old](const auto& column) {
+      const auto* known = find_column(old, column.column);
+      return known == nullptr ? !column.value : known->value == column.value;
+    });
+    if (is_same) {
+      versions.pop_back();
+      return true;
+    }
+  }
+  versions.push_back(
+      {.row = inserted->row, .commit = inserted->commit, .fact = event.id, .is_renamed = true});
+  return true;
 }
 
 void TableRows::change(const std::string& key, Version version) {

@@ -20,7 +20,8 @@ class TableRows {
     std::optional<database::RowImage> row;  // nothing: deleted
     database::CommitNumber commit;
     sim::EventId fact;
-    bool is_lost = false;  // a recovery has taken it back
+    bool is_lost = false;     // a recovery has taken it back
+    bool is_renamed = false;  // it came with another table that took this one's name
   };
   using Versions = std::vector<Version>;  // oldest first
 
@@ -38,6 +39,8 @@ class TableRows {
 
  private:
   void change(const std::string& key, Version version);
+  /// Whether the fact states a row that RENAME TABLE has brought; takes that row in.
+  bool follow_rename(const sim::TraceEvent& event);
 
   std::string table_;
   sim::NodeId server_{};
@@ -46,6 +49,8 @@ class TableRows {
   std::set<database::CommitNumber> stated_;  // a recovery may state them again
   std::optional<sim::EventId> emptied_;
   std::set<std::string> lost_;
+  // RENAME TABLE is stated as a drop of the other table, a creation of this one, and its rows.
+  enum class Rename : std::uint8_t { none, other_dropped, rows_follow } rename_ = Rename::none;
 };
 
 }  // namespace logquake::scenario

@@ -6,8 +6,11 @@
 
 #include "models/database/execution/log_applier.h"
 #include "models/database/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/disk_damage.h"
+#include "scenarios/kafka/connect_excuses.h"
+#include "scenarios/kafka/database_excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -114,14 +117,16 @@ class TablesEqualTheirLog : public Checker {
     const auto what =
         format("the tables of {} are not those of its binary log: {}", event.node_name, difference);
     if (server.unlogged) {
-      findings.anomaly("C-DBZ-59 (sql_log_bin=0)", what, 1, {*server.unlogged});
+      findings.breach({"C-INV-80", Harm::loss, what, {}, 1, {*server.unlogged}},
+                      {&excuses::unlogged_change});
     } else if (server.is_damaged) {
-      findings.anomaly("C-DB-62 (precondition: a disk that keeps what was synced)", what, 1,
-                       {event.id});
+      findings.breach({"C-INV-80", Harm::loss, what, {}, 1, {event.id}},
+                      {&excuses::damaged_database_disk});
     } else if (may_have_lost) {
-      findings.anomaly(format("C-DB-62 (innodb_flush_log_at_trx_commit={}, sync_binlog={})",
-                              summed.flush_log_at_commit, summed.sync_binlog),
-                       what, 1, {event.id});
+      findings.breach(
+          {"C-INV-80", Harm::loss, what, {}, 1, {event.id}},
+          {&excuses::unsynced_commit, format("innodb_flush_log_at_trx_commit={}, sync_binlog={}",
+                                             summed.flush_log_at_commit, summed.sync_binlog)});
     } else {
       findings.violation("C-INV-80", what, {event.id});
     }

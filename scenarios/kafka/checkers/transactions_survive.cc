@@ -3,8 +3,10 @@
 #include <string>
 
 #include "models/database/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/disk_damage.h"
+#include "scenarios/kafka/database_excuses.h"
 #include "scenarios/kafka/doors/facts.h"
 #include "scenarios/kafka/workloads/sql_workload.h"
 #include "sim/base/format.h"
@@ -46,8 +48,8 @@ class CommittedTransactionsSurvive : public Checker {
       const auto what = format("{} has recovered up to commit {}, but commit {} was durable",
                                event.node_name, recovered->last_commit, last->second.commit);
       if (damage_.has_struck(event.node_name)) {
-        findings.anomaly("C-DB-62 (precondition: a disk that keeps what was synced)", what, 1,
-                         {last->second.fact});
+        findings.breach({"C-DB-62", Harm::loss, what, {}, 1, {last->second.fact}},
+                        {&excuses::damaged_database_disk});
         last_.erase(last);
       } else {
         findings.violation("C-DB-62", what, {last->second.fact});

@@ -34,8 +34,18 @@ void UnwrittenChanges::on_fact(const sim::TraceEvent& event) {
 }
 
 bool UnwrittenChanges::has_any(const database::BinlogPosition& transaction) const {
+  return !places_of(transaction).empty();
+}
+
+std::vector<UnwrittenChanges::Place> UnwrittenChanges::places_of(
+    const database::BinlogPosition& transaction) const {
+  std::vector<Place> places;
   const auto records = produced_.find(transaction);
-  return records != produced_.end() && !std::ranges::includes(written_, records->second);
+  if (records == produced_.end()) return places;
+  for (const Record& record : records->second) {
+    if (!written_.contains(record)) places.push_back(std::get<Place>(record));
+  }
+  return places;
 }
 
 }  // namespace logquake::scenario

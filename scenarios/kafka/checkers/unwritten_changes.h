@@ -8,6 +8,7 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "models/database/binlog/binary_log.h"
 #include "scenarios/kafka/checkers/mirror.h"
@@ -22,6 +23,9 @@ class UnwrittenChanges {
 
   /// Of the transaction that begins there; without a file, of any snapshot.
   bool has_any(const database::BinlogPosition& transaction) const;
+  /// The partitions and offsets of those records.
+  std::vector<std::pair<std::string, std::int64_t>> places_of(
+      const database::BinlogPosition& transaction) const;
   /// Whether any record was streamed from there.
   bool knows(const database::BinlogPosition& transaction) const {
     return produced_.contains(transaction);

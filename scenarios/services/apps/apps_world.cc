@@ -13,9 +13,11 @@
 #include "models/scheduling/facts.h"
 #include "models/services/facts.h"
 #include "models/services/push_service.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/apps/apps_checkers.h"
 #include "scenarios/services/apps/apps_plan.h"
 #include "scenarios/services/apps/visitors.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/ledger/reader_flows.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
@@ -206,13 +208,14 @@ class AppsWorld : public World {
         const auto deciding =
             is_by_database ? std::vector{service.database->address.host} : service.nodes();
         if (job.lock && view_->is_lock_deleted) {
-          all.push_back(
-              {line_of(job), "S-LCK-8", "its row was deleted, and running instances only update"});
+          all.push_back(dead_end({line_of(job), {}}, excuses::deleted_lock,
+                                 "its row was deleted, and running instances only update"));
         } else if (std::ranges::any_of(deciding, [this](const auto& node) {
                      return view_->set_clocks.contains(node);
                    })) {
-          all.push_back({line_of(job), "S-LCK-23",
-                         "a clock that decides was set, and its next time lies in the future"});
+          all.push_back(
+              dead_end({line_of(job), {}}, excuses::skewed_clock,
+                       "a clock that decides was set, and its next time lies in the future"));
         }
       }
     }

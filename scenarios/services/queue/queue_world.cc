@@ -12,6 +12,8 @@
 #include <vector>
 
 #include "models/queue/facts.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "scenarios/services/ledger/queue_flows.h"
 #include "scenarios/services/queue/queue_checkers.h"
@@ -209,8 +211,9 @@ class QueueWorld : public World {
     std::vector<Hopeless> all;
     for (const auto& load : plan_.receivers) {
       if (load.rejects == Ratio{1, 1}) {
-        all.push_back({line_of(load.queue), "S-QUE-30",
-                       "its consumer rejects everything, and it comes back for ever"});
+        all.push_back(dead_end({line_of(load.queue), {}}, excuses::endless_requeue,
+                               "its consumer rejects everything, and it comes back for ever",
+                               {report::queue_scope(load.queue)}));
       } else if (platform_.simulation.now() - view_->last_change <= 2 * load.processing &&
                  load.processing >= 100ms) {
         all.push_back({line_of(load.queue),

@@ -13,6 +13,7 @@
 #include "models/client/producer.h"
 #include "models/streams/facts.h"
 #include "models/streams/runtime/kafka_streams.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/ledger/reader_flows.h"
 #include "scenarios/services/streams/streams_plan.h"
 #include "sim/base/format.h"
@@ -164,7 +165,12 @@ class StreamsWorld : public World {
       const auto why = fails ? failure->second : instances_->all[application.nodes().front()].why;
       // Without a fault to explain it that proves nothing.
       for (const auto& each : lines)
-        all.push_back({each.line, "S-APP-8", why, !platform_.has_had_faults()});
+        all.push_back({each.line,
+                       "S-APP-8",
+                       why,
+                       !platform_.has_had_faults(),
+                       &excuses::failed_thread,
+                       {report::group_scope(application.id())}});
     }
     return all;
   }

@@ -47,6 +47,7 @@ Watched watch_applications(const StreamsPlan& plan) {
 
 void TaskLives::on_fact(const sim::TraceEvent& event) {
   losses_.on_fact(event);
+  redeliveries_.on_fact(event);
   if (const auto* taken = event.as<streams::RecordTaken>()) {
     auto& life = lives_.at(taken->life);
     life.has_worked = true;
@@ -123,10 +124,21 @@ std::int64_t TaskLives::unanswered(const std::string& producer) const {
   return sum;
 }
 
+std::vector<std::string> TaskLives::scopes_of(const std::string& application_id) const {
+  std::vector scopes{report::group_scope(application_id)};
+  for (const auto& topic : application(application_id).topics) {
+    if (!topic.ends_with('-') && topic != kafka::offsets_topic)
+      scopes.push_back(report::topic_scope(topic));
+  }
+  return scopes;
+}
+
 void TaskLives::accuse(Findings& findings, const std::string& application_id, std::string clause,
                        std::string message, std::vector<sim::EventId> facts) const {
-  losses_.accuse(findings, application(application_id).topics, std::move(clause),
-                 std::move(message), std::move(facts));
+  KafkaLosses::judge(findings,
+                     {std::move(clause), report::Harm::loss, std::move(message),
+                      scopes_of(application_id), 1, std::move(facts)},
+                     losses_.grant_in(application(application_id).topics));
 }
 
 }  // namespace logquake::scenario

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/kafka/checkers/redeliveries.h"
 #include "scenarios/services/kafka_losses.h"
 #include "scenarios/services/streams/streams_checkers.h"
 
@@ -46,6 +47,14 @@ class TaskLives {
   /// Records that the producer was given and has neither an answer for nor given up.
   std::int64_t unanswered(const std::string& producer) const;
 
+  /// The application's group, and the topics that it reads.
+  std::vector<std::string> scopes_of(const std::string& application) const;
+  const KafkaLosses& losses() const { return losses_; }
+  /// Whether the application read records again below an offset that it had committed.
+  bool has_reread(const std::string& application) const {
+    return redeliveries_->has_any(application);
+  }
+  /// A result is wrong that rests on all topics of the application.
   void accuse(Findings& findings, const std::string& application, std::string clause,
               std::string message, std::vector<sim::EventId> facts = {}) const;
 
@@ -60,6 +69,7 @@ class TaskLives {
 
   Watched watched_;
   KafkaLosses losses_;
+  sim::SharedView<Redeliveries> redeliveries_;
   std::map<std::int64_t, Life> lives_;
   std::map<std::string, Task> tasks_;
   std::map<std::string, std::map<std::int64_t, std::int64_t>>

@@ -10,10 +10,12 @@
 #include "models/quorum/ensemble_facts.h"
 #include "models/quorum/facts.h"
 #include "models/quorum/service/reply_facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/by_zxid.h"
 #include "scenarios/zookeeper/checkers/horizon.h"
 #include "scenarios/zookeeper/checkers/member_logs.h"
+#include "scenarios/zookeeper/excuses.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -83,9 +85,11 @@ class Committed : public Checker {
   void broken(std::string clause, Zxid zxid, std::string message, std::vector<sim::EventId> facts,
               Findings& findings) const {
     if (was_taken_along(zxid)) {
-      findings.anomaly("Z-ST-7", std::move(message), 1, std::move(facts));
+      findings.breach({std::move(clause), Harm::loss, std::move(message), {}, 1, std::move(facts)},
+                      {&excuses::lost_zookeeper_disk});
     } else if (!force_sync_ && clause == "Z-INV-11") {
-      findings.anomaly("Z-BC-2", "a commit counted servers that had not synced");
+      findings.breach({"Z-INV-11", Harm::loss, "a commit counted servers that had not synced"},
+                      {&excuses::no_force_sync});
     } else {
       findings.violation(std::move(clause), std::move(message), std::move(facts));
     }

@@ -7,8 +7,10 @@
 #include "models/quorum/ensemble_facts.h"
 #include "models/quorum/facts.h"
 #include "models/quorum/history_facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/member_logs.h"
+#include "scenarios/zookeeper/excuses.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -78,7 +80,9 @@ class Epochs : public Checker {
 
   // Whether an ack before the sync is more than what the settings allow.
   bool is_early(Findings& findings) const {
-    if (!force_sync_) findings.anomaly("Z-BC-2", "a server acknowledged what it had not synced");
+    if (!force_sync_)
+      findings.breach({"Z-INV-10", Harm::loss, "a server acknowledged what it had not synced"},
+                      {&excuses::no_force_sync});
     return force_sync_;
   }
 

@@ -6,9 +6,11 @@
 
 #include "models/quorum/ensemble_facts.h"
 #include "models/quorum/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/by_zxid.h"
 #include "scenarios/zookeeper/checkers/horizon.h"
+#include "scenarios/zookeeper/excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
@@ -64,7 +66,8 @@ class Leadership : public Checker {
     auto message = format("{} is established in epoch {}, which {} leads", event.node_name, epoch,
                           at->second.node);
     if (epoch <= forgotten_) {
-      findings.anomaly("Z-ST-7", std::move(message), 1, {at->second.fact});
+      findings.breach({"Z-INV-1", Harm::divergence, std::move(message), {}, 1, {at->second.fact}},
+                      {&excuses::lost_zookeeper_disk});
     } else {
       findings.violation("Z-INV-1", std::move(message), {at->second.fact});
     }

@@ -2,7 +2,9 @@
 #include <string>
 
 #include "models/quorum/ensemble_facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -19,7 +21,8 @@ class Protocol : public Checker {
     } else if (const auto* violated = event.as<zookeeper::ProtocolViolated>()) {
       auto message = format("{} cannot go on with its peer: {}", event.node_name, violated->why);
       if (disk_was_lost_) {
-        findings.anomaly("Z-ST-7", std::move(message));
+        findings.breach({"Z-INV-24", Harm::divergence, std::move(message)},
+                        {&excuses::lost_zookeeper_disk});
       } else {
         findings.violation("Z-INV-24", std::move(message));
       }

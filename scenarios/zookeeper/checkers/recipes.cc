@@ -8,8 +8,10 @@
 #include "models/quorum/client/recipes/place_in_line.h"
 #include "models/quorum/client/recipes/recipe_facts.h"
 #include "models/quorum/wire/path.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/zookeeper/checkers.h"
 #include "scenarios/zookeeper/checkers/znode_history.h"
+#include "scenarios/zookeeper/excuses.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -105,8 +107,13 @@ class Recipes : public Checker {
                                   used.line, event.node_name, hex_of(used.token)),
                            {newest.fact});
       } else {
-        findings.anomaly("Z-RC-3", "somebody acted on a place that it had lost, and was fenced off",
-                         1, {newest.fact});
+        findings.breach({"Z-RC-3",
+                         Harm::lost_locks,
+                         "somebody acted on a place that it had lost, and was fenced off",
+                         {},
+                         1,
+                         {newest.fact}},
+                        {&excuses::fenced_holder});
       }
       return;
     }

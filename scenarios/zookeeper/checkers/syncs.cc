@@ -6,7 +6,9 @@
 #include "models/quorum/client/client_facts.h"
 #include "models/quorum/ensemble_facts.h"
 #include "models/quorum/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/excuses.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -56,7 +58,9 @@ class Syncs : public Checker {
     ++syncs_;
     if (reply.zxid >= due.zxid) return;
     if (epoch_of(reply.zxid) < newest_epoch_) {
-      findings.anomaly("Z-SN-3", "a deposed leader answered a sync", 1, {due.fact});
+      findings.breach(
+          {"Z-INV-20", Harm::stale_reads, "a deposed leader answered a sync", {}, 1, {due.fact}},
+          {&excuses::deposed_sync});
       return;
     }
     findings.violation(

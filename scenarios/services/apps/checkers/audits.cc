@@ -7,7 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/apps/apps_checkers.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "scenarios/services/kafka_losses.h"
 #include "sim/base/format.h"
@@ -55,6 +57,13 @@ class AuditChecker : public Checker {
   void accuse(Findings& findings, const std::set<std::string>& topics, std::string clause,
               std::string message) {
     losses_.accuse(findings, topics, std::move(clause), std::move(message), facts_);
+  }
+
+  void report_reordering(Findings& findings, const std::string& topic, std::string message) {
+    KafkaLosses::judge(
+        findings,
+        {"S-INV-54", Harm::reordering, std::move(message), {report::topic_scope(topic)}, 1, facts_},
+        losses_.grant_in({topic}));
   }
 
  private:
@@ -108,17 +117,21 @@ class EventsFollowCommits : public AuditChecker {
       const auto tab = record.rfind('\t');
       const auto id = record.substr(tab + 1);
       if (!seen.insert(id).second) {
-        findings.anomaly("S-PAT-31", format("an event is in {} twice; its {} tells it",
-                                            events_.topic, events_.field));
+        findings.breach(
+            {"S-INV-54",
+             Harm::duplicates,
+             format("an event is in {} twice; its {} tells it", events_.topic, events_.field),
+             {report::topic_scope(events_.topic)}},
+            {&excuses::repeated_event});
         continue;
       }
       events.push_back(id);
       const auto number = services::number_in(id).value_or(0);
       if (const auto last = std::exchange(last_of_key[record.substr(0, tab)], number);
           is_ordered_ && last > number)
-        accuse(findings, {events_.topic}, "S-INV-54",
-               format("under the key {} of {}, {} comes after {}", record.substr(0, tab),
-                      events_.topic, id, last));
+        report_reordering(findings, events_.topic,
+                          format("under the key {} of {}, {} comes after {}", record.substr(0, tab),
+                                 events_.topic, id, last));
     }
     const auto lost = only_in(*rows, events);
     const auto phantoms = only_in(events, *rows);

@@ -9,10 +9,15 @@
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
 #include "models/services/facts.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/kafka/checkers/redeliveries.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/services/apps/apps_checkers.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/kafka_losses.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -23,6 +28,7 @@ class EveryServiceHears : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     losses_.on_fact(event);
+    redeliveries_.on_fact(event);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
       if (acknowledged->acks == -1 && acknowledged->offset.value() >= 0)
         records_[to_string(acknowledged->partition)][acknowledged->offset.value()] = {
@@ -31,10 +37,15 @@ class EveryServiceHears : public Checker {
       by_service_.emplace(handled->service, handled->partition, handled->offset);
       by_group_.emplace(handled->group, handled->partition, handled->offset);
       if (handled->outcome == "skipped")
-        findings.anomaly(
-            "S-LSN-3",
-            format("{} gives a record up and goes on: {}", handled->service, handled->why), 1,
-            {event.id});
+        findings.breach(
+            {"S-INV-52",
+             Harm::loss,
+             format("{} gives a record up and goes on: {}", handled->service, handled->why),
+             {report::topic_scope(topic_part(handled->partition)),
+              report::group_scope(handled->group)},
+             1,
+             {event.id}},
+            {&excuses::skipped_record});
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
       if (set->why == "latest")
         latest_[{set->group, to_string(set->partition)}] = set->offset.value();
@@ -46,6 +57,7 @@ class EveryServiceHears : public Checker {
     } else if (const auto* ended = event.as<services::WorkEnded>()) {
       if (!ended->failure.empty()) taken_.erase({ended->service, ended->what});
     } else if (const auto* rewound = event.as<services::ListenerRewound>()) {
+      redeliveries_.allow_rewinds(rewound->group);
       std::erase_if(taken_, [&](const auto& each) { return each.first.first == rewound->service; });
     } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
       given_.emplace(delivered->group, to_string(delivered->partition), delivered->offset.value());
@@ -80,15 +92,29 @@ class EveryServiceHears : public Checker {
     if (std::ranges::count_if(plan_.service(began.service)->listeners, is_one_group) != 1) return;
     const auto [first, is_new] = taken_.try_emplace({began.service, began.what}, fact);
     if (is_new) return;
-    findings.anomaly("S-LSN-1",
-                     format("{} takes a record of {} up again, for its offset is not committed",
-                            began.service, topic),
-                     1, {first->second, fact});
+    const auto& group =
+        std::ranges::find_if(plan_.service(began.service)->listeners, is_one_group)->group;
+    const auto at = began.what.rfind(" at ");
+    const kafka::Offset offset(parse_number<std::int64_t>(began.what.substr(at + 4)).value_or(-1));
+    const bool is_committed = redeliveries_.has(group, began.what.substr(0, at), offset);
+    findings.breach(
+        {"S-LSN-1",
+         Harm::duplicates,
+         is_committed ? format("{} takes {} up again, although it has committed that offset",
+                               began.service, began.what)
+                      : format("{} takes a record of {} up again, for its offset is not committed",
+                               began.service, topic),
+         {report::topic_scope(topic), report::group_scope(group)},
+         1,
+         {first->second, fact}},
+        {is_committed ? nullptr : &excuses::redelivered_record});
   }
 
   void judge(const services::Service& service, const services::Listener& listener,
              const std::string& partition, const Records& records, Findings& findings) {
     const auto group = listener.group_on(service.nodes().front());
+    const std::vector scopes{report::topic_scope(topic_part(partition)),
+                             report::group_scope(group)};
     std::map<std::int64_t, std::int64_t> last_of_key;
     for (const auto& [offset, record] : records) last_of_key[record.second] = offset;
     for (const auto& [offset, record] : records) {
@@ -96,27 +122,48 @@ class EveryServiceHears : public Checker {
       const auto missed =
           format("{} never hears of a record of {}", service.name, topic_part(partition));
       if (by_group_.contains({group, partition, offset})) {
-        findings.anomaly("S-PAT-10",
+        findings.breach({"S-INV-52",
+                         Harm::loss,
                          format("{}: another service of the group {} has taken it", missed, group),
-                         1, {record.first});
+                         scopes,
+                         1,
+                         {record.first}},
+                        {&excuses::shared_group});
       } else if (offset < latest_[{group, partition}]) {
-        findings.anomaly("K-CON-6", missed + ": it begins at the end (auto.offset.reset=latest)", 1,
-                         {record.first});
+        findings.breach({"S-INV-52",
+                         Harm::loss,
+                         missed + ": it begins at the end (auto.offset.reset=latest)",
+                         scopes,
+                         1,
+                         {record.first}},
+                        {&excuses::begins_at_latest});
       } else if (offset < log_starts_[partition] && !given_.contains({group, partition, offset})) {
-        findings.anomaly("K-RET-1", missed + ": retention has deleted it", 1, {record.first});
+        findings.breach({"S-INV-52",
+                         Harm::loss,
+                         missed + ": retention has deleted it",
+                         scopes,
+                         1,
+                         {record.first}},
+                        {&excuses::retention});
       } else if (given_.contains({group, partition, offset}) ||
                  last_of_key[record.second] == offset) {
         // Else compaction may have taken it, which Kafka's own checkers judge.
-        losses_.accuse(
-            findings, {std::string(topic_part(partition))}, "S-INV-52",
-            format("{} has never handled offset {} of {}", service.name, offset, partition),
-            {record.first});
+        KafkaLosses::judge(
+            findings,
+            {"S-INV-52",
+             Harm::loss,
+             format("{} has never handled offset {} of {}", service.name, offset, partition),
+             scopes,
+             1,
+             {record.first}},
+            losses_.grant_at(partition, offset));
       }
     }
   }
 
   const AppsPlan& plan_;
   KafkaLosses losses_;
+  Redeliveries redeliveries_;
   std::map<std::string, Records> records_;
   Handled by_service_;
   Handled by_group_;

@@ -7,7 +7,9 @@
 #include <utility>
 
 #include "models/services/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/apps/apps_checkers.h"
+#include "scenarios/services/excuses.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -44,13 +46,16 @@ class NotificationsArrive : public Checker {
       due += told.facts.size();
       for (const auto& [id, fact] : told.facts) {
         if (shown_.contains({name, id})) continue;
-        const auto [clause, why] = excuse(device, name, id, told.is_in_order);
-        if (clause.empty())
-          findings.violation("S-INV-55",
-                             format("{} never shows {} (audience {})", name, id, device.audience),
-                             {fact});
-        if (!clause.empty())
-          findings.anomaly(clause, "a device never shows a notification: " + why, 1, {fact});
+        const auto grant = excuse(device, name, id, told.is_in_order);
+        findings.breach(
+            {"S-INV-55",
+             Harm::loss,
+             grant ? "a device never shows a notification"
+                   : format("{} never shows {} (audience {})", name, id, device.audience),
+             {},
+             1,
+             {fact}},
+            grant);
       }
     }
     if (due == 0) return findings.unknown("nothing was emitted or pushed to any device's audience");
@@ -65,24 +70,25 @@ class NotificationsArrive : public Checker {
     bool is_in_order = true;
   };
 
-  std::pair<std::string, std::string> excuse(const DeviceWorkload& device, const std::string& name,
-                                             const std::string& id, bool is_in_order) const {
+  Grant excuse(const DeviceWorkload& device, const std::string& name, const std::string& id,
+               bool is_in_order) const {
     if (device.service.empty()) {
       const auto dropped = dropped_.find({device.audience, id});
       if (dropped == dropped_.end()) return {};
-      return {"S-PAT-42", dropped->second};
+      return {&excuses::dropped_push, dropped->second};
     }
     const auto& service = *plan_.service(device.service);
     const bool reaches_all = std::ranges::any_of(
         service.listeners, [](const auto& each) { return each.group_on("") != each.group; });
     if (given_up_.contains(name))
-      return {"S-PAT-40", "its EventSource has given up after an answer that was not 200"};
+      return {&excuses::missed_notification,
+              "its EventSource has given up after an answer that was not 200"};
     if (service.instances > 1 && !reaches_all)
-      return {"S-PAT-41", "another instance has its connection, or none has"};
+      return {&excuses::other_instance, "another instance has its connection, or none has"};
     if (service.replay.empty())
-      return {"S-PAT-40", "it was not connected, and nothing is replayed"};
+      return {&excuses::missed_notification, "it was not connected, and nothing is replayed"};
     if (!is_in_order)
-      return {"S-PAT-40",
+      return {&excuses::missed_notification,
               "ids were not given in the order of commits, and the replay passes over one"};
     return {};
   }

@@ -11,7 +11,9 @@
 
 #include "models/database/facts.h"
 #include "models/scheduling/facts.h"
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/apps/apps_checkers.h"
+#include "scenarios/services/excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -71,10 +73,6 @@ class OneRunAtATime : public Checker {
     std::optional<Instant> released{};
     bool is_dead = false;
   };
-  struct Excuse {
-    std::string clause;
-    std::string why;
-  };
 
   void begin(std::int64_t run, const sim::TraceEvent& event, Findings& findings) {
     ++runs_;
@@ -104,46 +102,53 @@ class OneRunAtATime : public Checker {
     }
   }
 
-  static void tell(std::string clause, std::string_view what, const std::optional<Excuse>& excuse,
+  static void tell(std::string clause, std::string_view what, const Grant& excuse,
                    const Attempt& first, const Attempt& second, Findings& findings) {
     if (excuse)
-      return findings.anomaly(excuse->clause, format("{} {}: {}", first.job, what, excuse->why), 1,
-                              {first.fact, second.fact});
+      return findings.breach({std::move(clause),
+                              Harm::double_runs,
+                              format("{} {}", first.job, what),
+                              {},
+                              1,
+                              {first.fact, second.fact}},
+                             excuse);
     findings.violation(
         std::move(clause),
         format("{} {}, on {} and on {}", first.job, what, first.instance, second.instance),
         {first.fact});
   }
 
-  std::optional<Excuse> excuse(const scheduling::Job& job, const Attempt& first,
-                               const Attempt& second, bool overlaps) const {
+  Grant excuse(const scheduling::Job& job, const Attempt& first, const Attempt& second,
+               bool overlaps) const {
     if (job.quartz) {
-      if (!recovered_.contains(first.instance) && !recovered_.contains(second.instance))
-        return std::nullopt;
-      return Excuse{"S-SCH-7", "Quartz has taken an instance for dead, and its firing over"};
+      if (!recovered_.contains(first.instance) && !recovered_.contains(second.instance)) return {};
+      return {&excuses::quartz_recovery,
+              "Quartz has taken an instance for dead, and its firing over"};
     }
     if (!job.lock)
-      return Excuse{"S-SCH-1", "it has no lock, and every instance has its own scheduler"};
+      return {&excuses::no_lock, "it has no lock, and every instance has its own scheduler"};
     const auto& lock = *job.lock;
-    if (is_lock_edited_) return Excuse{"S-LCK-8", "its lock's row was deleted"};
+    if (is_lock_edited_) return {&excuses::deleted_lock, "its lock's row was deleted"};
     if (!job.trigger.cron && !overlaps)
-      return Excuse{"S-LCK-29", "each instance counts its periods from its own start"};
+      return {&excuses::own_periods, "each instance counts its periods from its own start"};
     // Timestamps have milliseconds.
     const auto apart = *second.began - std::min(first.due, second.due) + 2ms;
     const auto holds_for = overlaps ? lock.at_most_for : lock.at_least_for;
     if (overlaps && apart >= holds_for)
-      return Excuse{"S-LCK-20", "work and pauses have lasted longer than lockAtMostFor"};
+      return {&excuses::expired_lock, "work and pauses have lasted longer than lockAtMostFor"};
     const auto skew =
         lock.uses_database_time ? Duration() : std::chrono::abs(second.skew - first.skew);
     if (!overlaps && apart >= holds_for)
-      return Excuse{"S-LCK-22", "the instances' triggers are further apart than lockAtLeastFor"};
+      return {&excuses::short_lock,
+              "the instances' triggers are further apart than lockAtLeastFor"};
     const auto is_set = [this](const std::string& node) { return set_clocks_.contains(node); };
     if (apart + skew >= holds_for ||
         (lock.uses_database_time && std::ranges::any_of(databases_, is_set)))
-      return Excuse{"S-LCK-23", "by the clock that decides, the lock had run out"};
+      return {&excuses::skewed_clock, "by the clock that decides, the lock had run out"};
     if (has_stale_release(lock, first, second))
-      return Excuse{"S-LCK-24", "an earlier run has released a lock that was not its own any more"};
-    return std::nullopt;
+      return {&excuses::stale_release,
+              "an earlier run has released a lock that was not its own any more"};
+    return {};
   }
 
   bool has_stale_release(const scheduling::LockOptions& lock, const Attempt& first,

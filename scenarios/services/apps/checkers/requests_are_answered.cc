@@ -4,7 +4,9 @@
 #include <map>
 #include <string>
 
+#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/apps/apps_checkers.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "sim/base/format.h"
 
@@ -21,12 +23,16 @@ class RequestsAreAnswered : public Checker {
     waited_ += answered->took;
     longest_ = std::max(longest_, answered->took);
     if (answered->outcome == "ok") return;
-    findings.anomaly(
-        "S-PAT-50",
-        format("a request to {} {}: {}", answered->request.substr(0, answered->request.find(' ')),
-               answered->outcome == "failed" ? "fails" : "may or may not have been done",
-               answered->why),
-        1, {event.id});
+    findings.breach(
+        {"S-PAT-50",
+         Harm::outage,
+         format("a request to {} {}: {}", answered->request.substr(0, answered->request.find(' ')),
+                answered->outcome == "failed" ? "fails" : "may or may not have been done",
+                answered->why),
+         {},
+         1,
+         {event.id}},
+        {&excuses::failed_request});
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {

@@ -6,6 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/family.h"
 #include "scenarios/services/queue/queue_checkers.h"
 #include "sim/base/format.h"
@@ -74,10 +76,14 @@ class ConfirmedMessagesSurvive : public Checker {
     const bool is_dropped = moved.move == "expired" || moved.move == "maxlen" ||
                             moved.move == "delivery_limit" || moved.move == "rejected";
     if (is_dropped && !definitions_.queues.at(moved.queue).spec.dead_letter_exchange)
-      findings.anomaly("S-QUE-8",
+      findings.breach({"S-INV-30",
+                       Harm::loss,
                        format("{} drops a message ({}), and has no dead-letter exchange",
                               moved.queue, moved.move),
-                       1, {fact});
+                       {report::queue_scope(moved.queue)},
+                       1,
+                       {fact}},
+                      {&excuses::no_dead_letter_exchange});
     const auto message = messages_.find(moved.serial);
     if (moved.move != "enqueued" || message == messages_.end()) return;
     held_[moved.queue].insert(moved.serial);
@@ -99,13 +105,22 @@ class ConfirmedMessagesSurvive : public Checker {
           format("{} is confirmed, and {} has no copy", message.body, *message.due.begin()),
           {message.fact});
     } else if (!message.missed.empty()) {
-      findings.anomaly(
-          "S-QUE-7",
-          format("a message is confirmed and lost: the node of {} is down", message.missed), 1,
-          {message.fact, fact});
+      findings.breach(
+          {"S-INV-30",
+           Harm::loss,
+           format("a message is confirmed and lost: the node of {} is down", message.missed),
+           {report::queue_scope(message.missed)},
+           1,
+           {message.fact, fact}},
+          {&excuses::queue_is_down});
     } else if (!message.has_route) {
-      findings.anomaly("S-QUE-2", "a message is confirmed and discarded: no queue is bound for it",
-                       1, {message.fact, fact});
+      findings.breach({"S-INV-30",
+                       Harm::loss,
+                       "a message is confirmed and discarded: no queue is bound for it",
+                       {},
+                       1,
+                       {message.fact, fact}},
+                      {&excuses::unroutable});
     }
   }
 
@@ -119,21 +134,29 @@ class ConfirmedMessagesSurvive : public Checker {
       if (there.contains(serial) || found == messages_.end()) continue;
       const auto& message = found->second;
       if (!message.is_persistent || !definitions_.queues.at(recovered.queue).spec.is_durable) {
-        findings.anomaly("S-QUE-7",
+        findings.breach({"S-INV-30",
+                         Harm::loss,
                          format("{} loses a message with its node: it or the queue is transient",
                                 recovered.queue),
-                         1, {message.fact, event.id});
+                         {report::queue_scope(recovered.queue)},
+                         1,
+                         {message.fact, event.id}},
+                        {&excuses::transient_message});
       } else if (!lost_power) {
         findings.violation("S-INV-30",
                            format("{} was in {}, and is gone after a crash of its process",
                                   message.body, recovered.queue),
                            {message.fact});
       } else if (message.is_confirmed) {
-        findings.anomaly(
-            "S-QUE-28",
-            format("{} loses a confirmed message with the power: a classic queue does not sync",
-                   recovered.queue),
-            1, {message.fact, event.id});
+        findings.breach(
+            {"S-INV-30",
+             Harm::loss,
+             format("{} loses a confirmed message with the power: a classic queue does not sync",
+                    recovered.queue),
+             {report::queue_scope(recovered.queue)},
+             1,
+             {message.fact, event.id}},
+            {&excuses::unsynced_queue});
       }
     }
   }

@@ -7,6 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "scenarios/services/family.h"
 #include "scenarios/services/queue/queue_checkers.h"
@@ -31,8 +33,13 @@ class DeliveriesAreOrderly : public Checker {
       auto& queue = queues_[processed->queue];
       queue.copies[processed->serial].is_processed = true;
       if (++queue.processed[processed->body] == 2)
-        findings.anomaly("S-QUE-21", format("a message of {} is processed twice", processed->queue),
-                         1, {event.id});
+        findings.breach({"S-INV-31",
+                         Harm::duplicates,
+                         format("a message of {} is processed twice", processed->queue),
+                         {report::queue_scope(processed->queue)},
+                         1,
+                         {event.id}},
+                        {&excuses::requeued_message});
     } else if (const auto* written = event.as<queue::SettlesWritten>()) {
       auto& queue = queues_[written->queue];
       queue.written.merge(queue.unwritten);
@@ -49,10 +56,14 @@ class DeliveriesAreOrderly : public Checker {
     for (const auto& [name, queue] : queues_) {
       for (const auto& [serial, copy] : queue.copies) {
         if (copy.is_automatic && !copy.is_processed && ending.pending.empty())
-          findings.anomaly(
-              "S-QUE-20",
-              format("a message of {} was acknowledged automatically, and never processed", name),
-              1, {copy.fact});
+          findings.breach(
+              {"S-INV-32",
+               Harm::loss,
+               format("a message of {} was acknowledged automatically, and never processed", name),
+               {report::queue_scope(name)},
+               1,
+               {copy.fact}},
+              {&excuses::automatic_ack});
       }
     }
     findings.promise("S-INV-31",
@@ -137,10 +148,14 @@ class DeliveriesAreOrderly : public Checker {
             format("a message that had left {} long before is back after a crash", recovered.queue),
             {copy.fact});
       } else if (copy.state == Copy::State::gone) {
-        findings.anomaly(
-            "S-QUE-33",
-            format("a message that was settled just before a crash is back in {}", recovered.queue),
-            1, {copy.fact, fact});
+        findings.breach({"S-INV-35",
+                         Harm::duplicates,
+                         format("a message that was settled just before a crash is back in {}",
+                                recovered.queue),
+                         {report::queue_scope(recovered.queue)},
+                         1,
+                         {copy.fact, fact}},
+                        {&excuses::unwritten_ack});
       }
       copy.state = Copy::State::ready;
     }

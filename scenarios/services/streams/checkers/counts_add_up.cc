@@ -10,6 +10,8 @@
 
 #include "models/streams/facts.h"
 #include "models/streams/operators/windows.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/streams/task_lives.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -93,11 +95,15 @@ class CountsAddUp : public Checker {
       count.inputs.insert(name);
       ++count.applied;
       if (end <= ever - role.grace && !std::exchange(count.is_reopened, true))
-        findings.anomaly(
-            "S-WIN-13",
-            format("after a move of its task, a record opens a window of {} that had closed",
-                   life.application),
-            1, {fact});
+        findings.breach(
+            {"S-INV-7",
+             Harm::duplicates,
+             format("after a move of its task, a record opens a window of {} that had closed",
+                    life.application),
+             lives_.scopes_of(life.application),
+             1,
+             {fact}},
+            {&excuses::reopened_window});
     }
   }
 
@@ -118,10 +124,14 @@ class CountsAddUp : public Checker {
     } else if (value < count.last && lives_.life(emitted.life).end == TaskLives::Life::End::open &&
                lives_.history(lives_.life(emitted.life).task) == TaskLives::History::zombie &&
                !count.is_reopened) {
-      findings.anomaly(
-          "S-INV-16",
-          format("a count of {} falls, for two lives of a task have written", count.application), 1,
-          {count.last_fact, fact});
+      findings.breach(
+          {"S-INV-6",
+           Harm::reordering,
+           format("a count of {} falls, for two lives of a task have written", count.application),
+           lives_.scopes_of(count.application),
+           1,
+           {count.last_fact, fact}},
+          {&excuses::falling_count});
     }
     count.last = value;
     count.last_life = emitted.life;
@@ -137,11 +147,21 @@ class CountsAddUp : public Checker {
     const auto told = format("the count of {} in {} ends at {}, of {} records", key,
                              count.application, count.last, records);
     if (count.last > records) {
-      findings.anomaly("S-AGG-4", told + ": some were counted again after a crash", 1,
-                       {count.last_fact});
+      findings.breach({"S-INV-5",
+                       Harm::duplicates,
+                       told + ": some were counted again after a crash",
+                       lives_.scopes_of(count.application),
+                       1,
+                       {count.last_fact}},
+                      {lives_.has_reread(count.application) ? nullptr : &excuses::counted_again});
     } else if (count.last < records && history == TaskLives::History::zombie) {
-      findings.anomaly("S-EOS-9", told + ": a zombie has written older counts last", 1,
-                       {count.last_fact});
+      findings.breach({"S-INV-5",
+                       Harm::loss,
+                       told + ": a zombie has written older counts last",
+                       lives_.scopes_of(count.application),
+                       1,
+                       {count.last_fact}},
+                      {&excuses::zombie_task});
     } else if (count.last < records) {
       lives_.accuse(findings, count.application, count.is_windowed ? "S-INV-7" : "S-INV-5", told,
                     {count.last_fact});

@@ -9,6 +9,8 @@
 #include <utility>
 
 #include "models/streams/facts.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/streams/task_lives.h"
 #include "sim/base/format.h"
 
@@ -70,10 +72,14 @@ class FinalResultsAreFinal : public Checker {
     open.erase({end, key});
     for (; !role.is_buffered && !open.empty() && open.begin()->first < end;
          open.erase(open.begin()))
-      findings.anomaly("S-WIN-10",
+      findings.breach({"S-INV-8",
+                       Harm::loss,
                        format("a window of {} never has a final result: it had left the store",
                               life.application),
-                       1, {fact});
+                       lives_.scopes_of(life.application),
+                       1,
+                       {fact}},
+                      {&excuses::evicted_window});
     const auto [earlier, is_new] = results_.try_emplace({life.task, emitted.node, key}, fact);
     if (is_new) return;
     // A session or a sliding window may take a record at the very time that closes it.
@@ -81,9 +87,13 @@ class FinalResultsAreFinal : public Checker {
       findings.violation("S-INV-8", format("the window {} has a second final result", key),
                          {earlier->second});
     } else {
-      findings.anomaly("S-WIN-13",
-                       format("a window of {} has a second final result", life.application), 1,
-                       {earlier->second, fact});
+      findings.breach({"S-INV-8",
+                       Harm::duplicates,
+                       format("a window of {} has a second final result", life.application),
+                       lives_.scopes_of(life.application),
+                       1,
+                       {earlier->second, fact}},
+                      {&excuses::reopened_window});
     }
   }
 

@@ -9,6 +9,8 @@
 
 #include "models/client/facts.h"
 #include "models/streams/facts.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/streams/task_lives.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -46,9 +48,12 @@ class StoresAreRestored : public Checker {
         orphans.insert(topic_part(name));
     }
     for (const auto topic : orphans)
-      findings.anomaly(
-          "S-INV-15",
-          format("the topology has changed, and nobody restores the state in {} any more", topic));
+      findings.breach(
+          {"S-INV-4",
+           Harm::loss,
+           format("the topology has changed, and nobody restores the state in {} any more", topic),
+           {report::topic_scope(topic)}},
+          {&excuses::renamed_store});
     if (restored_ > 0)
       findings.promise("S-INV-4",
                        format("{} times a store was what its changelog says", restored_));
@@ -88,20 +93,26 @@ class StoresAreRestored : public Checker {
     if (log.task.empty()) return;
     const auto* clause = restored.life == 0 ? "S-INV-13" : "S-INV-4";
     if (restored.to < log.needed[restored.life]) {
-      return lives_.accuse(
-          findings, log.application, clause,
-          format("task {} begins with {} up to offset {}, and {} was acknowledged before it was "
-                 "assigned",
-                 log.task, restored.changelog, restored.to, log.needed[restored.life] - 1));
+      return KafkaLosses::judge(
+          findings,
+          {clause, Harm::loss,
+           format("task {} begins with {} up to offset {}, and {} was acknowledged before it was "
+                  "assigned",
+                  log.task, restored.changelog, restored.to, log.needed[restored.life] - 1),
+           lives_.scopes_of(log.application)},
+          lives_.losses().grant_in({restored.changelog}));
     }
     // A checkpoint passes over what a zombie wrote between the owner's own records.
     if (restored.digest == 0 || lives_.history(log.task) == TaskLives::History::zombie) return;
     ++restored_;
     if (restored.digest == digest_up_to(log, restored.to)) return;
-    lives_.accuse(findings, log.application, clause,
-                  format("{} of task {} does not hold what {} does up to offset {}",
-                         restored.life == 0 ? "a standby" : "the store", log.task,
-                         restored.changelog, restored.to));
+    KafkaLosses::judge(findings,
+                       {clause, Harm::loss,
+                        format("{} of task {} does not hold what {} does up to offset {}",
+                               restored.life == 0 ? "a standby" : "the store", log.task,
+                               restored.changelog, restored.to),
+                        lives_.scopes_of(log.application)},
+                       lives_.losses().grant_in({restored.changelog}));
   }
 
   TaskLives lives_;

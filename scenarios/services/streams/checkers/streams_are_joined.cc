@@ -11,6 +11,8 @@
 
 #include "models/streams/facts.h"
 #include "models/streams/operators/windows.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/streams/task_lives.h"
 #include "sim/base/format.h"
 
@@ -135,16 +137,23 @@ class StreamsAreJoined : public Checker {
     // A record that is processed again is in the store twice, for each time that its partner is.
     if (++join.results[{key, paired.left, paired.right}] >
         join.seen[0][{key, paired.left}] * join.seen[1][{key, paired.right}]) {
-      lives_.accuse(
-          findings, life.application, "S-INV-9",
-          format("task {} pairs the records of {} at {} and {} more often than it was given them",
-                 life.task, key, paired.left, paired.right));
+      KafkaLosses::judge(
+          findings,
+          {"S-INV-9", Harm::duplicates,
+           format("task {} pairs the records of {} at {} and {} more often than it was given them",
+                  life.task, key, paired.left, paired.right),
+           lives_.scopes_of(life.application)},
+          lives_.losses().grant_in(lives_.application(life.application).topics));
     }
     if (join.told_alone.erase(sides[0]) + join.told_alone.erase(sides[1]) > 0)
-      findings.anomaly(
-          "S-JOI-3",
-          format("a record of {} is joined with null, and then with a partner", life.application),
-          1, {fact});
+      findings.breach(
+          {"S-INV-10",
+           Harm::duplicates,
+           format("a record of {} is joined with null, and then with a partner", life.application),
+           lives_.scopes_of(life.application),
+           1,
+           {fact}},
+          {&excuses::early_null});
   }
 
   TaskLives lives_;

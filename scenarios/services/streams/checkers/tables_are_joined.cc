@@ -8,6 +8,8 @@
 #include <utility>
 
 #include "models/streams/facts.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/streams/task_lives.h"
 #include "sim/base/format.h"
 
@@ -85,23 +87,27 @@ class TablesAreJoined : public Checker {
     const auto expected = exists ? role.joiner(row.left, right) : std::nullopt;
     if (row.result == expected) return;
     const auto history = lives_.worst_history(application);
-    const auto excuse = [&](std::string clause, std::string_view why) {
-      findings.anomaly(std::move(clause),
-                       format("a row of a join in {} is stale: {}", application, why), 1,
-                       {row.fact});
+    const auto excuse = [&](const Excuse& entry, std::string_view why) {
+      findings.breach({"S-INV-11",
+                       Harm::staleness,
+                       format("a row of a join in {} is stale: {}", application, why),
+                       lives_.scopes_of(application),
+                       1,
+                       {row.fact}},
+                      {&entry});
     };
     const bool may_merge =
         history != TaskLives::History::clean || lives_.application(application).has_cache;
     if (history == TaskLives::History::zombie)
-      return excuse("S-EOS-9", "a zombie has written last");
+      return excuse(excuses::zombie_task, "a zombie has written last");
     if (may_merge && (!row.left || !right))
       return excuse(
-          "S-JOI-12",
+          excuses::stale_join,
           "a deletion was merged away in a cache, or is not news when it is processed again");
     if (row.foreign_keys.contains(std::nullopt) || (role.foreign_key && !expected) ||
         (row.foreign_keys.size() > 1 && role.type == streams::JoinType::left &&
          row.result == role.joiner(row.left, {})))
-      return excuse("S-JOI-12",
+      return excuse(excuses::stale_join,
                     "its foreign key has changed, and the answers have overtaken each other");
     lives_.accuse(findings, application, "S-INV-11",
                   format("the join of {} in {} ends as {}; its last values give {}", key,

@@ -11,6 +11,8 @@
 
 #include "models/client/facts.h"
 #include "models/streams/facts.h"
+#include "scenarios/engine/scenario/grants.h"
+#include "scenarios/services/excuses.h"
 #include "scenarios/services/streams/task_lives.h"
 #include "sim/base/format.h"
 
@@ -37,15 +39,38 @@ class TasksKeepOrder : public Checker {
       times_[started->life] = started->stream_time;
     } else if (const auto* dropped = event.as<streams::RecordDropped>()) {
       if (dropped->clause == "S-WIN-3")
-        findings.anomaly("S-WIN-3",
+        findings.breach({"S-INV-7",
+                         Harm::loss,
                          format("{} drops a record whose window has closed", dropped->application),
-                         1, {event.id});
+                         lives_.scopes_of(dropped->application),
+                         1,
+                         {event.id}},
+                        {&excuses::late_record});
     } else if (const auto* unnoticed = event.as<streams::NotCopartitioned>()) {
-      findings.anomaly("S-JOI-1", unnoticed->sentence(), 1, {event.id});
+      findings.breach({"S-INV-9",
+                       Harm::loss,
+                       unnoticed->sentence(),
+                       lives_.scopes_of(unnoticed->application),
+                       1,
+                       {event.id}},
+                      {&excuses::not_copartitioned});
     } else if (const auto* failed = event.as<streams::ThreadFailed>()) {
-      findings.anomaly("S-APP-8", failed->sentence(), 1, {event.id});
+      findings.breach({"S-APP-8",
+                       Harm::outage,
+                       failed->sentence(),
+                       lives_.scopes_of(failed->application),
+                       1,
+                       {event.id}},
+                      {&excuses::failed_thread});
     } else if (const auto* changed = event.as<streams::StateChanged>()) {
-      if (changed->to == "ERROR") findings.anomaly("S-APP-8", changed->sentence(), 1, {event.id});
+      if (changed->to == "ERROR")
+        findings.breach({"S-APP-8",
+                         Harm::outage,
+                         changed->sentence(),
+                         lives_.scopes_of(changed->application),
+                         1,
+                         {event.id}},
+                        {&excuses::failed_thread});
     }
   }
 
@@ -82,10 +107,18 @@ class TasksKeepOrder : public Checker {
   void judge(const kafka::client::OffsetCommitted& commit, Findings& findings) {
     const auto& waiting = inputs_[{commit.group, to_string(commit.partition)}].waiting;
     if (!waiting.empty() && waiting.begin()->first < commit.offset.value()) {
-      lives_.accuse(findings, commit.group, "S-INV-2",
-                    format("{} commits {} up to {}, and has never processed offset {}",
-                           commit.group, commit.partition, commit.offset, waiting.begin()->first),
-                    {waiting.begin()->second});
+      auto grant = lives_.losses().grant_at(to_string(commit.partition), waiting.begin()->first);
+      if (!grant) grant = lives_.losses().grant_in({"__consumer_offsets"});
+      KafkaLosses::judge(
+          findings,
+          {"S-INV-2",
+           Harm::loss,
+           format("{} commits {} up to {}, and has never processed offset {}", commit.group,
+                  commit.partition, commit.offset, waiting.begin()->first),
+           lives_.scopes_of(commit.group),
+           1,
+           {waiting.begin()->second}},
+          grant);
     }
     const auto producer = commit.client.substr(0, commit.client.rfind('-')) + "-producer";
     if (const auto open = lives_.unanswered(producer); open > 0) {
@@ -105,10 +138,15 @@ class TasksKeepOrder : public Checker {
                            assigned.member, fact)
               .first->second;
       if (member == assigned.member) continue;
-      lives_.accuse(findings, assigned.group, "S-INV-1",
-                    format("in generation {} of {}, {} belongs to two members", assigned.generation,
-                           assigned.group, partition),
-                    {earlier});
+      KafkaLosses::judge(findings,
+                         {"S-INV-1",
+                          Harm::duplicates,
+                          format("in generation {} of {}, {} belongs to two members",
+                                 assigned.generation, assigned.group, partition),
+                          lives_.scopes_of(assigned.group),
+                          1,
+                          {earlier}},
+                         lives_.losses().grant_in({"__consumer_offsets"}));
     }
   }
 

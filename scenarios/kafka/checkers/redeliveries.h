@@ -1,0 +1,39 @@
+// Records that a consumer was given again although it had committed an offset above them. At-least-once
+// delivery allows no such repetition. Where a new owner begins, commits-survive judges.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+
+#include "models/client/facts.h"
+#include "sim/trace/fact.h"
+
+namespace logquake::scenario {
+
+class Redeliveries {
+ public:
+  void on_fact(const sim::TraceEvent& event);
+  /// The group seeks backwards because its application wants to.
+  void allow_rewinds(const std::string& group) { rewinding_.insert(group); }
+
+  bool has(const std::string& group, const std::string& partition, kafka::Offset offset) const {
+    return found_.contains({group, partition, offset});
+  }
+  bool has_any(const std::string& group) const;
+
+ private:
+  struct Reader {
+    kafka::Offset delivered{};  // one past the highest, since its position was last looked up
+    kafka::Offset committed{};  // as far as it covers those deliveries
+  };
+
+  std::map<std::tuple<sim::NodeId, std::string, kafka::TopicPartition>, Reader>
+      readers_;  // by client
+  std::set<std::tuple<std::string, std::string, kafka::Offset>> found_;
+  std::set<std::string> rewinding_;
+  bool may_lose_commits_ = false;  // a consumer may then seek to a committed offset that is older
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,255 @@
+// The excuses of brokers and their clients. See docs/excuses.md.
+#pragma once
+
+#include <array>
+
+#include "scenarios/engine/scenario/excuse.h"
+
+namespace logquake::scenario::excuses {
+
+using report::Harm;
+
+// ---- brokers ----
+
+inline constexpr Excuse acks_1{.name = "kafka.acks-1",
+                               .clause = "K-REP-26",
+                               .allowed_by = "acks=1",
+                               .when = "the leader changed before its followers had copied a batch",
+                               .covers = "records acknowledged with acks=1 that were not committed",
+                               .harms = {Harm::loss}};
+inline constexpr Excuse unsynced_power_loss{
+    .name = "kafka.unsynced-power-loss",
+    .clause = "K-INV-1 (precondition: clean history under F3)",
+    .allowed_by = "power loss before fsync",
+    .when =
+        "a broker lost unsynced batches with its power or disk, and was elected before it had "
+        "copied them again",
+    .covers =
+        "those batches and the records that reuse their offsets; results of services and Streams "
+        "that rest on the same topic",
+    .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
+              Harm::outage}};
+inline constexpr Excuse lost_segment{
+    .name = "kafka.lost-segment",
+    .clause = "K-INV-1 (precondition: clean history under F3)",
+    .allowed_by = "power loss before fsync",
+    .when = "a broker lost its power while a segment in the middle of its log was not synced",
+    .covers = "a hole in the offsets that were not synced",
+    .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
+              Harm::outage}};
+inline constexpr Excuse unclean_election{
+    .name = "kafka.unclean-election",
+    .clause = "K-REP-41",
+    .allowed_by = "unclean.leader.election.enable=true",
+    .when = "a replica outside the ISR was elected",
+    .covers =
+        "the batches that it lacked and the records that reuse their offsets; results of services "
+        "and Streams that rest on the same topic",
+    .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
+              Harm::outage}};
+inline constexpr Excuse missed_leader{
+    .name = "kafka.missed-leader",
+    .clause = "K-REP-3",
+    .allowed_by = "a broker cut off from the controller",
+    .when = "a leader missed another leader's epoch, for which its followers truncated their logs",
+    .covers =
+        "the batches that those followers truncated; results of services and Streams that rest on "
+        "the same topic",
+    .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
+              Harm::outage}};
+inline constexpr Excuse deleted_topic{
+    .name = "kafka.deleted-topic",
+    .clause = "K-CTL-17",
+    .allowed_by = "topic deletion",
+    .when = "an operator deleted the topic",
+    .covers = "records of that topic that were written before the deletion was complete",
+    .harms = {Harm::loss}};
+inline constexpr Excuse retention{
+    .name = "kafka.retention",
+    .clause = "K-RET-1",
+    .allowed_by = "retention.ms or retention.bytes",
+    .when = "retention deleted a segment before a reader came to it",
+    .covers = "records below the log start offset that the reader was never given",
+    .harms = {Harm::loss}};
+inline constexpr Excuse expired_offset{
+    .name = "kafka.expired-offset",
+    .clause = "K-OFS-7",
+    .allowed_by = "offsets.retention.minutes",
+    .when = "a committed offset expired",
+    .covers = "the next position of that group in that partition",
+    .harms = {Harm::duplicates, Harm::loss}};
+inline constexpr Excuse retry_without_idempotence{
+    .name = "kafka.retry-without-idempotence",
+    .clause = "K-ANO-2",
+    .allowed_by = "enable.idempotence=false",
+    .when = "a producer without idempotence sent a batch again",
+    .covers = "further copies of that producer's records",
+    .harms = {Harm::duplicates}};
+inline constexpr Excuse overtaking_retry{
+    .name = "kafka.overtaking-retry",
+    .clause = "K-ANO-11",
+    .allowed_by = "enable.idempotence=false",
+    .when = "a producer without idempotence retried a batch while later ones were in flight",
+    .covers = "the order of that producer's records",
+    .harms = {Harm::reordering}};
+inline constexpr Excuse renumbered_batch{
+    .name = "kafka.renumbered-batch",
+    .clause = "K-PRD-25",
+    .allowed_by = "a batch refused for good",
+    .when = "an idempotent producer renumbered its batches after one was refused for good",
+    .covers = "records of that partition that were in flight at the refusal",
+    .harms = {Harm::duplicates}};
+inline constexpr Excuse forgotten_sequence{
+    .name = "kafka.forgotten-sequence",
+    .clause = "K-LOG-49",
+    .allowed_by = "broker restart",
+    .when = "a restarted leader refused a retry as out of order",
+    .covers = "records that were sent before the restart and in flight at the refusal",
+    .harms = {Harm::duplicates}};
+inline constexpr Excuse unknown_producer{
+    .name = "kafka.unknown-producer",
+    .clause = "K-LOG-43",
+    .allowed_by = "a leader without the producer's state",
+    .when = "a leader that did not know a producer accepted a later sequence first",
+    .covers = "records of that partition that were in flight then",
+    .harms = {Harm::duplicates, Harm::reordering}};
+inline constexpr Excuse begins_at_latest{
+    .name = "kafka.begins-at-latest",
+    .clause = "K-CON-6",
+    .allowed_by = "auto.offset.reset=latest",
+    .when = "a group without a valid offset began at the end of a partition",
+    .covers = "records below that position",
+    .harms = {Harm::loss}};
+
+// ---- what never recovers ----
+
+inline constexpr Excuse isr_is_gone{.name = "kafka.isr-is-gone",
+                                    .clause = "K-REP-40",
+                                    .allowed_by = "loss of all in-sync replicas",
+                                    .when = "no in-sync replica of a partition comes back",
+                                    .covers =
+                                        "that partition, its readers and writers, the groups that "
+                                        "it coordinates, and services on the cluster",
+                                    .harms = {Harm::outage}};
+inline constexpr Excuse stale_metadata{.name = "kafka.stale-metadata",
+                                       .clause = "K-CON-13",
+                                       .allowed_by = "loss of all brokers that a client knows",
+                                       .when = "a consumer knows only brokers that never come back",
+                                       .covers = "the partitions of that consumer",
+                                       .harms = {Harm::outage}};
+inline constexpr Excuse empty_static_assignment{
+    .name = "kafka.empty-static-assignment",
+    .clause = "K-GRP-15",
+    .allowed_by = "group.instance.id",
+    .when = "a static member came back to an empty assignment",
+    .covers = "the lag of that group",
+    .harms = {Harm::outage}};
+inline constexpr Excuse no_offsets_topic{
+    .name = "kafka.no-offsets-topic",
+    .clause = "K-API-19",
+    .allowed_by = "offsets.topic.replication.factor",
+    .when = "there are too few brokers to create __consumer_offsets",
+    .covers = "all groups",
+    .harms = {Harm::outage}};
+inline constexpr Excuse group_timeouts{
+    .name = "kafka.group-timeouts",
+    .clause = "K-GRP-5",
+    .allowed_by = "time-outs of the group",
+    .when =
+        "request.timeout.ms, retry.backoff.ms or group.initial.rebalance.delay.ms keep a group "
+        "from joining",
+    .covers = "a group that never read a record",
+    .harms = {Harm::outage}};
+inline constexpr Excuse short_poll_interval{.name = "kafka.short-poll-interval",
+                                            .clause = "K-CON-2",
+                                            .allowed_by = "max.poll.interval.ms",
+                                            .when = "max.poll.interval.ms is below 100 ms",
+                                            .covers = "a group that never read a record",
+                                            .harms = {Harm::outage}};
+inline constexpr Excuse no_offset_reset{
+    .name = "kafka.no-offset-reset",
+    .clause = "K-CON-6",
+    .allowed_by = "auto.offset.reset=none",
+    .when = "a group has no committed offset and may not choose one",
+    .covers = "a group that never read a record",
+    .harms = {Harm::outage}};
+inline constexpr Excuse refused_session_timeout{
+    .name = "kafka.refused-session-timeout",
+    .clause = "K-API-11",
+    .allowed_by = "session.timeout.ms",
+    .when = "the brokers refuse the session.timeout.ms of a group",
+    .covers = "a group that never read a record",
+    .harms = {Harm::outage}};
+inline constexpr Excuse small_offsets_segment{
+    .name = "kafka.small-offsets-segment",
+    .clause = "K-LOG-14",
+    .allowed_by = "offsets.topic.segment.bytes",
+    .when = "a segment of __consumer_offsets has no room for a group's record",
+    .covers = "a group that never read a record",
+    .harms = {Harm::outage}};
+inline constexpr Excuse long_fetch_backoff{
+    .name = "kafka.long-fetch-backoff",
+    .clause = "K-REP-17",
+    .allowed_by = "replica.fetch.backoff.ms",
+    .when = "followers wait more than 30 s after a failed fetch",
+    .covers = "partitions whose ISR is not whole",
+    .harms = {Harm::divergence, Harm::outage}};
+inline constexpr Excuse reused_epoch{
+    .name = "kafka.reused-epoch",
+    .clause = "K-REP-37",
+    .allowed_by = "power loss before fsync",
+    .when = "a leader came back in its own epoch and gave out offsets again that a follower has",
+    .covers = "that follower; the partition's clients if too few replicas are left",
+    .harms = {Harm::divergence, Harm::outage}};
+inline constexpr Excuse dropped_epochs{
+    .name = "kafka.dropped-epochs",
+    .clause = "K-REP-17",
+    .allowed_by = "restart after retention",
+    .when = "a follower came back with records whose epochs its leader has dropped",
+    .covers = "that follower; the partition's clients if too few replicas are left",
+    .harms = {Harm::divergence, Harm::outage}};
+inline constexpr Excuse deposed_controller{
+    .name = "kafka.deposed-controller",
+    .clause = "K-ISR-7",
+    .allowed_by = "a deposed controller",
+    .when = "a deposed controller refused an ISR change, and the leader gave it up",
+    .covers = "that partition's ISR; its clients if too few replicas are left",
+    .harms = {Harm::divergence, Harm::outage}};
+inline constexpr Excuse compacted_end{
+    .name = "kafka.compacted-end",
+    .clause = "K-INV-21",
+    .allowed_by = "log loss after compaction",
+    .when = "a leader lost the records that had replaced its compacted last ones",
+    .covers = "readers and followers that wait for the end of that partition",
+    .harms = {Harm::loss, Harm::outage}};
+
+inline constexpr std::array of_kafka{&acks_1,
+                                     &unsynced_power_loss,
+                                     &lost_segment,
+                                     &unclean_election,
+                                     &missed_leader,
+                                     &deleted_topic,
+                                     &retention,
+                                     &expired_offset,
+                                     &retry_without_idempotence,
+                                     &overtaking_retry,
+                                     &renumbered_batch,
+                                     &forgotten_sequence,
+                                     &unknown_producer,
+                                     &begins_at_latest,
+                                     &isr_is_gone,
+                                     &stale_metadata,
+                                     &empty_static_assignment,
+                                     &no_offsets_topic,
+                                     &group_timeouts,
+                                     &short_poll_interval,
+                                     &no_offset_reset,
+                                     &refused_session_timeout,
+                                     &small_offsets_segment,
+                                     &long_fetch_backoff,
+                                     &reused_epoch,
+                                     &dropped_epochs,
+                                     &deposed_controller,
+                                     &compacted_end};
+
+}  // namespace logquake::scenario::excuses

@@ -1,0 +1,64 @@
+// The excuses of ZooKeeper. See docs/excuses.md.
+#pragma once
+
+#include <array>
+
+#include "scenarios/engine/scenario/excuse.h"
+
+namespace logquake::scenario::excuses {
+
+using report::Harm;
+
+inline constexpr Excuse lost_zookeeper_disk{
+    .name = "zookeeper.lost-disk",
+    .clause = "Z-ST-7",
+    .allowed_by = "a lost disk",
+    .when = "a server lost its disk",
+    .covers =
+        "what that disk held and no quorum has without it; disagreements of servers, from then on",
+    .harms = {Harm::loss, Harm::divergence}};
+inline constexpr Excuse no_force_sync{
+    .name = "zookeeper.no-force-sync",
+    .clause = "Z-BC-2",
+    .allowed_by = "forceSync=no",
+    .when = "servers acknowledge before they sync",
+    .covers = "acknowledgements and commits of what was not synced",
+    .harms = {Harm::loss}};
+inline constexpr Excuse local_read{
+    .name = "zookeeper.local-read",
+    .clause = "Z-RD-1",
+    .allowed_by = "a read without sync",
+    .when = "a server answered a read from its own state",
+    .covers = "writes of other sessions that the session has not seen",
+    .harms = {Harm::stale_reads}};
+inline constexpr Excuse deposed_sync{.name = "zookeeper.deposed-sync",
+                                     .clause = "Z-SN-3",
+                                     .allowed_by = "a deposed leader",
+                                     .when = "the leader of an earlier epoch answered a sync",
+                                     .covers = "commits that this sync missed",
+                                     .harms = {Harm::stale_reads}};
+inline constexpr Excuse fenced_holder{.name = "zookeeper.fenced-holder",
+                                      .clause = "Z-RC-3",
+                                      .allowed_by = "an expired session",
+                                      .when = "a client used a lock that it had lost",
+                                      .covers = "work that the resource refused by its token",
+                                      .harms = {Harm::lost_locks}};
+inline constexpr Excuse no_quorum{.name = "zookeeper.no-quorum",
+                                  .clause = "Z-INV-24",
+                                  .allowed_by = "loss of the quorum",
+                                  .when = "the servers that come back are no quorum",
+                                  .covers = "everything that waits for the ensemble",
+                                  .harms = {Harm::outage}};
+inline constexpr Excuse long_init_limit{
+    .name = "zookeeper.long-init-limit",
+    .clause = "Z-INV-25",
+    .allowed_by = "initLimit",
+    .when = "a server that was elected by mistake waits for followers",
+    .covers = "that server, for initLimit ticks after healing",
+    .harms = {Harm::outage}};
+
+inline constexpr std::array of_zookeeper{&lost_zookeeper_disk, &no_force_sync, &local_read,
+                                         &deposed_sync,        &fenced_holder, &no_quorum,
+                                         &long_init_limit};
+
+}  // namespace logquake::scenario::excuses
