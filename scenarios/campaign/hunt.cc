@@ -7,6 +7,7 @@
 
 #include "scenarios/campaign/hunt_directory.h"
 #include "scenarios/campaign/stories.h"
+#include "scenarios/engine/inspect/directory_owner.h"
 #include "scenarios/engine/process/first_in_order.h"
 #include "scenarios/engine/process/worker_pool.h"
 #include "scenarios/engine/run/determinism.h"
@@ -228,7 +229,11 @@ class Hunter {
     auto sorted = sorted_timings(timings ? *timings : std::string(), campaign_, runs, report.cpu);
     if (!is_interrupted_) {
       std::error_code ignored;
-      std::filesystem::remove_all(directory + "/stories", ignored);
+      for (const auto& story :
+           std::filesystem::directory_iterator(directory + "/stories", ignored)) {
+        if (is_story_name(story.path().filename().string()))
+          std::filesystem::remove(story, ignored);
+      }
       files.emplace_back("hunt.jsonl", sorted_log(campaign_, std::move(runs), *text));
       files.emplace_back("timings.jsonl", std::move(sorted));
     }

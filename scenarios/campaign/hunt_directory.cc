@@ -10,12 +10,12 @@
 #include <fstream>
 #include <iterator>
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "reports/junit_report.h"
 #include "reports/markdown_summary.h"
 #include "scenarios/campaign/hunt_text.h"
 #include "scenarios/campaign/stories.h"
+#include "scenarios/engine/inspect/directory_owner.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 
@@ -54,14 +54,7 @@ bool is_hunt(const std::string& directory) {
   return fs::exists(directory + "/hunt.jsonl", ignored);
 }
 
-bool is_unfinished_hunt(const std::string& directory) {
-  if (!is_hunt(directory)) return false;
-  const auto report = read_hunt_file(directory, "hunt.json");
-  if (!report) return true;
-  const auto json = nlohmann::json::parse(*report, nullptr, false);
-  const auto interrupted = json.is_object() ? json.find("interrupted") : json.end();
-  return interrupted == json.end() || *interrupted != false;
-}
+bool is_unfinished_hunt(const std::string& directory) { return holds_unfinished_hunt(directory); }
 
 std::vector<std::string> scenario_file_names(std::size_t scenarios) {
   if (scenarios == 1) return {"scenario.toml"};
@@ -72,11 +65,6 @@ std::vector<std::string> scenario_file_names(std::size_t scenarios) {
 
 Status begin_hunt_directory(const std::string& directory, const Campaign& campaign,
                             const std::vector<NamedFile>& scenario_files) {
-  if (is_unfinished_hunt(directory)) {
-    return Error{
-        ErrorCode::already_exists,
-        format("{}: holds an unfinished hunt: go on with --resume, or remove it", directory)};
-  }
   auto files = scenario_files;
   files.emplace_back("hunt.jsonl", to_line(campaign) + "\n");
   return write_directory(directory, files);

@@ -9,6 +9,7 @@ add_library(logquake_engine
   document/utf16.cc
   document/value.cc
   inspect/cited_clauses.cc
+  inspect/directory_owner.cc
   inspect/event_story.cc
   inspect/lines_from_the_end.cc
   inspect/missing_facts.cc

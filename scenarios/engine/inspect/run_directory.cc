@@ -17,6 +17,7 @@
 #include "scenarios/engine/document/document.h"
 #include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/inspect/cited_clauses.h"
+#include "scenarios/engine/inspect/directory_owner.h"
 #include "scenarios/engine/inspect/page_views.h"
 #include "scenarios/engine/inspect/report_reader.h"
 #include "scenarios/engine/scenario/fault_reader.h"
@@ -46,12 +47,6 @@ Status write_file(const fs::path& path, const std::string& content) {
   if (::close(file) != 0)
     return Error{ErrorCode::io_error, format("{}: {}", path.string(), std::strerror(errno))};
   return {};
-}
-
-bool is_ours(const fs::path& path) {
-  return fs::exists(path / "result.json") || fs::exists(path / "hunt.json") ||
-         fs::exists(path / "hunt.jsonl") || fs::exists(path / "exam.json") ||
-         (fs::exists(path / journal_file) && fs::exists(path / "scenario.toml"));
 }
 
 Error error_of(const std::error_code& trouble, const fs::path& path) {
@@ -111,13 +106,25 @@ fs::path target_of(const std::string& path) {
   std::error_code ignored;
   auto target = fs::absolute(path, ignored).lexically_normal();
   if (!target.has_filename()) target = target.parent_path();  // "out/" is "out"
-  return target;
+  // A link to a directory stays: the files go where it points.
+  return fs::is_directory(target, ignored) ? fs::canonical(target, ignored) : target;
 }
 
 Status make_parents(const fs::path& target) {
   std::error_code trouble;
   fs::create_directories(target.parent_path(), trouble);
   if (trouble) return error_of(trouble, target.parent_path());
+  return {};
+}
+
+Status move_entries(const fs::path& from, const fs::path& to) {
+  std::error_code trouble;
+  fs::create_directory(to, trouble);
+  for (const auto& path : std::vector<fs::path>(fs::directory_iterator(from, trouble), {})) {
+    fs::rename(path, to / path.filename(), trouble);
+    if (trouble) break;
+  }
+  if (trouble) return error_of(trouble, from);
   return {};
 }
 
@@ -176,14 +183,20 @@ std::vector<NamedFile> files_beside_trace(const Scenario& scenario, const RunRes
 Status may_write_directory(const std::string& path) {
   std::error_code trouble;
   const auto status = fs::status(path, trouble);
-  if (!fs::exists(status)) return {};
+  if (!fs::exists(status)) {
+    if (!fs::is_symlink(target_of(path), trouble)) return {};
+    return Error{ErrorCode::already_exists, format("{}: is a link that leads nowhere", path)};
+  }
   if (!fs::is_directory(status)) {
     return Error{ErrorCode::already_exists, format("{}: expected a directory, found a file", path)};
   }
-  if (fs::is_empty(path, trouble) || is_ours(path)) return {};
-  if (trouble) return error_of(trouble, path);
+  if (const auto foreign = foreign_entry_in(path)) {
+    return Error{ErrorCode::already_exists,
+                 format("{}: holds files that logquake did not write, such as {}", path, *foreign)};
+  }
+  if (!holds_unfinished_hunt(path)) return {};
   return Error{ErrorCode::already_exists,
-               format("{}: holds files that logquake did not write", path)};
+               format("{}: holds an unfinished hunt: go on with --resume, or remove it", path)};
 }
 
 Status try_directory(const std::string& path) {
@@ -226,6 +239,11 @@ Status write_directory(const std::string& path, const std::vector<NamedFile>& fi
   for (const auto& [name, from] : written) {
     fs::rename(from, fresh.path() / name, trouble);
     if (trouble) return error_of(trouble, from);
+  }
+  // To rename the working directory would leave the user's shell in a deleted one.
+  if (fs::equivalent(target, ".", trouble)) {
+    if (auto moved = move_entries(target, old.path()); !moved) return moved;
+    return move_entries(fresh.path(), target);
   }
   if (fs::exists(target)) {
     fs::rename(target, old.path(), trouble);

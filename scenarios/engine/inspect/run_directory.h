@@ -34,7 +34,7 @@ std::vector<NamedFile> files_beside_trace(const Scenario& scenario, const RunRes
                                           const report::PageOptions& page = {});
 
 /// Writes the files (a name may begin with "folder/") into a folder next to `path` and renames it
-/// when it is complete. A folder that is there already is replaced if logquake wrote it. Errors:
+/// when it is complete. A folder that is there already is replaced if logquake wrote all of it. Errors:
 /// already_exists (somebody else's), io_error, no_space.
 Status write_directory(const std::string& path, const std::vector<NamedFile>& files);
 

@@ -1,0 +1,21 @@
+#pragma once
+
+// Tells the directories that logquake wrote, and may therefore replace, from a user's.
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+namespace logquake::scenario {
+
+/// The first entry that logquake did not write, as a path within the directory. A name alone does
+/// not decide: the `result.json` of another program is foreign, and so is all that lies beside it.
+std::optional<std::string> foreign_entry_in(const std::filesystem::path& directory);
+
+/// Whether a hunt has begun in the directory and can go on with --resume.
+bool holds_unfinished_hunt(const std::filesystem::path& directory);
+
+/// Whether a hunt gives that name to a file in its `stories` folder.
+bool is_story_name(const std::string& name);
+
+}  // namespace logquake::scenario
