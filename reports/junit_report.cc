@@ -112,6 +112,15 @@ std::string probes_suite(const CampaignSummary& summary) {
                 attribute("time", "0.000"), element);
 }
 
+std::string interruption_suite(const CampaignSummary& summary) {
+  const auto message = format("the hunt was interrupted after {}", summary.title);
+  return open_suite("hunt", {.cases = {}, .tests = 1, .errors = 1}, {}) +
+         format("    <testcase{}{}{}>\n      <error{}{}>{}</error>\n    </testcase>\n  </testsuite>\n",
+                attribute("name", "complete"), attribute("classname", "hunt"),
+                attribute("time", "0.000"), attribute("type", "interrupted"),
+                attribute("message", message), "`logquake hunt --resume` runs the remaining seeds");
+}
+
 /// How many bytes look like one character of UTF-8 at the front; one for all that do not.
 std::size_t character_bytes(std::string_view text) {
   const auto first = static_cast<unsigned char>(text.front());
@@ -171,6 +180,11 @@ std::string junit_report(const CampaignSummary& summary) {
     all.failures += suite.failures;
     all.errors += suite.errors;
     time += scenario.time;
+  }
+  if (summary.interrupted) {
+    suites += interruption_suite(summary);
+    ++all.tests;
+    ++all.errors;
   }
   if (summary.probes_are_required) {
     suites += probes_suite(summary);

@@ -112,7 +112,7 @@ int exit_code_of(const HuntReport& report) {
   const bool is_too_idle =
       std::any_of(report.scenarios.begin(), report.scenarios.end(),
                   [](const VerdictCounts& counts) { return counts.is_too_idle(); });
-  return report.counts.unknown > report.counts.idle || is_too_idle ? 2 : 0;
+  return report.interrupted || report.counts.unknown > report.counts.idle || is_too_idle ? 2 : 0;
 }
 
 }  // namespace logquake::scenario

@@ -104,7 +104,7 @@ class HuntTally {
 std::vector<HuntFailure> failures_that_count(const HuntReport& report);
 
 /// The first of 3 (nondeterministic), 1 (violated or crashed, or a required probe was not reached),
-/// 2 (unknown; or too many of a scenario's runs were idle), 0 that occurred.
+/// 2 (unknown, interrupted, or too many of a scenario's runs were idle), 0 that occurred.
 int exit_code_of(const HuntReport& report);
 
 }  // namespace logquake::scenario

@@ -188,7 +188,7 @@ std::string verdict_text(const HuntReport& report) {
   std::string_view verdict = "PASSED";
   if (code == 2) verdict = "UNKNOWN";
   if (code == 1 || code == 3) verdict = "FAILED";
-  auto text = format("\n{}{}: of {} runs {}\n", report.interrupted ? "INTERRUPTED, so far " : "",
+  auto text = format("\n{}{}: of {} runs {}\n", report.interrupted ? "INTERRUPTED, " : "",
                      verdict, report.counts.runs, counts_text(report.counts));
   for (const auto& failure : failures_that_count(report)) {
     text +=
