@@ -3,6 +3,7 @@ add_library(logquake_reports
   compared_run.cc
   deflate.cc
   field_values.cc
+  flow_table.cc
   github_annotations.cc
   harm.cc
   hidden_passwords.cc
@@ -15,6 +16,7 @@ add_library(logquake_reports
   junit_report.cc
   markdown_summary.cc
   older_texts.cc
+  outcome.cc
   page_choice.cc
   page_columns.cc
   page_data.cc

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/outcome.h"
 #include "reports/run_report.h"
 #include "sim/base/time.h"
 
@@ -37,6 +38,7 @@ struct ScenarioSummary {
   Duration time{};  // of the processor, for the one place where JUnit wants it
   std::vector<FailureSummary> failures;
   std::int64_t idle = 0;  // of the unknown: drawn faults left nothing to judge
+  std::vector<HarmTotal> outcome{};
 };
 
 struct CampaignSummary {
@@ -46,6 +48,7 @@ struct CampaignSummary {
   bool probes_are_required = false;         // whether the next is a gate
   std::vector<std::string> missing_probes;  // that were required and not reached
   bool interrupted = false;
+  std::vector<std::string> headline{};  // the verdict, then what happened to the data
 };
 
 }  // namespace logquake::report

@@ -7,10 +7,12 @@
 #include <utility>
 #include <vector>
 
+#include "reports/flow_table.h"
 #include "reports/html_chain.h"
 #include "reports/html_clauses.h"
 #include "reports/html_style.h"
 #include "reports/html_timeline.h"
+#include "reports/outcome.h"
 #include "reports/page_files.h"
 #include "reports/plain_text.h"
 #include "reports/story.h"
@@ -54,12 +56,13 @@ class Page {
     if (options_.other) out_ += comparison_section(report_, *options_.other);
     if (options_.other && !options_.lesson) picture();
     violations();
+    flows();
     if (!options_.other && !options_.lesson) picture();
     time_line();
     story();
     promises();
     anomalies();
-    pending();
+    list("pending", "Still missing at the end", report_.pending);
     faults();
     out_ += scenario_section(report_, options_.scenario);
     out_ += clauses_section(clauses_);
@@ -121,6 +124,7 @@ class Page {
   }
 
   std::string_view tone() const {
+    if (has_passed_with_harm(report_)) return "tone-warn";
     if (report_.verdict == Verdict::passed) return "tone-good";
     return report_.verdict == Verdict::unknown ? "tone-warn" : "tone-bad";
   }
@@ -133,6 +137,7 @@ class Page {
     put(R"(<header class="card banner {}">)", tone());
     put(R"(<div class="verdict">{}</div><h1>{}</h1>)", name_of(report_.verdict),
         e(report_.scenario));
+    if (has_passed_with_harm(report_)) put("<p><b>{}</b></p>", e(passed_text(outcome_of(report_))));
     if (!report_.about.empty()) put("<p>{}</p>", e(report_.about));
     if (report_.verdict != Verdict::passed && !report_.stop.empty())
       put(R"(<p class="soft">Ended: {}</p>)", e(report_.stop));
@@ -254,6 +259,24 @@ class Page {
                        });
   }
 
+  void flows() {
+    const auto table = flow_table_html(report_.flows);
+    if (!table.empty()) section("flows", "Data flows");
+    out_ += table;
+    list("not-checked", "Not checked", not_checked_of(report_));
+    list("refusals", "Requests of clients that were refused", report_.refusals);
+  }
+
+  void list(std::string_view id, std::string_view title, const std::vector<std::string>& lines) {
+    if (lines.empty()) return;
+    section(id, title);
+    out_ += "<ul class=\"card plain\">\n";
+    const auto shown = std::min(lines.size(), row_limit);
+    for (std::size_t index = 0; index < shown; ++index) item("odd", "?", e(lines[index]));
+    out_ += "</ul>\n";
+    more(lines.size(), shown);
+  }
+
   void promises() {
     if (report_.promises.empty()) return;
     section("promises", "Promises");
@@ -283,16 +306,6 @@ class Page {
     }
     out_ += "</ul>\n";
     more(report_.anomalies.size(), shown);
-  }
-
-  void pending() {
-    if (report_.pending.empty()) return;
-    section("pending", "Still missing at the end");
-    out_ += "<ul class=\"card plain\">\n";
-    const auto shown = std::min(report_.pending.size(), row_limit);
-    for (std::size_t index = 0; index < shown; ++index) item("odd", "?", e(report_.pending[index]));
-    out_ += "</ul>\n";
-    more(report_.pending.size(), shown);
   }
 
   void faults() {

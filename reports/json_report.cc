@@ -2,10 +2,12 @@
 
 #include <nlohmann/json.hpp>
 
+#include "reports/outcome.h"
 #include "reports/plain_text.h"
 #include "reports/schema.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
+#include "sim/base/ascii.h"
 
 namespace logquake::report {
 namespace {
@@ -65,8 +67,61 @@ Json anomalies_of(const RunReport& report) {
                    {"message", anomaly.message},
                    {"count", anomaly.count},
                    {"facts", ids(anomaly.facts)}});
+    if (!anomaly.harm) continue;
+    out.back().update({{"harm", name_of(*anomaly.harm)},
+                       {"excuse", anomaly.excuse},
+                       {"allowed_by", anomaly.allowed_by},
+                       {"scopes", anomaly.scopes},
+                       {"internal", anomaly.is_internal}});
   }
   return out;
+}
+
+Json flows_of(const RunReport& report) {
+  Json out = Json::array();
+  for (const auto& flow : report.flows) {
+    Json causes = Json::array();
+    for (const auto& cause : flow.causes) {
+      causes.push_back({{"harm", name_of(cause.harm)},
+                        {"count", cause.count},
+                        {"allowed_by", cause.allowed_by},
+                        {"why", cause.why},
+                        {"upstream", cause.is_upstream},
+                        {"facts", ids(cause.facts)}});
+    }
+    out.push_back({{"kind", flow.kind},
+                   {"from", flow.from},
+                   {"to", flow.to},
+                   {"unit", flow.unit},
+                   {"scopes", flow.scopes},
+                   {"total", flow.total},
+                   {"delivered", flow.delivered},
+                   {"duplicated", flow.duplicated},
+                   {"lost", flow.lost},
+                   {"stale", flow.stale},
+                   {"pending", flow.pending},
+                   {"removed", flow.removed},
+                   {"causes", causes},
+                   {"not_checked", flow.not_checked}});
+  }
+  return out;
+}
+
+Json harms_of(const RunReport& report) {
+  Json out = Json::array();
+  for (const auto& total : outcome_of(report)) {
+    out.push_back({{"harm", name_of(total.harm)},
+                   {"counts", total.counts},
+                   {"allowed_by", total.allowed_by}});
+  }
+  return out;
+}
+
+std::string headline_of(const RunReport& report) {
+  if (report.verdict == Verdict::passed) return passed_text(outcome_of(report));
+  const bool has_violation = report.verdict == Verdict::violated && !report.violations.empty();
+  return format("{}: {}", upper_case(name_of(report.verdict)),
+                has_violation ? report.violations.front().message : report.stop);
 }
 
 Json nodes_of(const RunReport& report) {
@@ -81,6 +136,8 @@ std::string json_report(const RunReport& report) {
   const Json out = {{"schema_version", result_schema_version},
                     {"logquake", report.version},
                     {"verdict", name_of(report.verdict)},
+                    {"headline", headline_of(report)},
+                    {"harms", harms_of(report)},
                     {"scenario", report.scenario},
                     {"about", report.about},
                     {"seed", report.seed},
@@ -97,6 +154,8 @@ std::string json_report(const RunReport& report) {
                     {"simulated_ns", report.simulated.count()},
                     {"wall_ns", report.wall.count()},
                     {"counts", Json(report.counts)},
+                    {"flows", flows_of(report)},
+                    {"refusals", report.refusals},
                     {"nodes", nodes_of(report)},
                     {"faults", faults_of(report)},
                     {"promises", promises_of(report)},

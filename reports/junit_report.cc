@@ -83,6 +83,17 @@ Suite suite_of(const ScenarioSummary& scenario) {
                attribute("classname", scenario.name),
                attribute("time", suite.tests == 1 ? seconds(scenario.time) : "0.000"), element);
   }
+  // Build servers show the names of passing tests, and hide their output.
+  for (const auto& total : scenario.outcome) {
+    ++suite.tests;
+    suite.cases +=
+        format("    <testcase{}{}{}>\n      <system-out>{}</system-out>\n    </testcase>\n",
+               attribute("name", format("{} that this configuration allows", title_of(total.harm))),
+               attribute("classname", scenario.name), attribute("time", "0.000"),
+               xml_escaped(format("{}, first in seed {}. --forbid {} fails on it.",
+                                  amount_text(total, scenario.runs), total.first_seed,
+                                  name_of(total.harm))));
+  }
   return suite;
 }
 
@@ -115,10 +126,11 @@ std::string probes_suite(const CampaignSummary& summary) {
 std::string interruption_suite(const CampaignSummary& summary) {
   const auto message = format("the hunt was interrupted after {}", summary.title);
   return open_suite("hunt", {.cases = {}, .tests = 1, .errors = 1}, {}) +
-         format("    <testcase{}{}{}>\n      <error{}{}>{}</error>\n    </testcase>\n  </testsuite>\n",
-                attribute("name", "complete"), attribute("classname", "hunt"),
-                attribute("time", "0.000"), attribute("type", "interrupted"),
-                attribute("message", message), "`logquake hunt --resume` runs the remaining seeds");
+         format(
+             "    <testcase{}{}{}>\n      <error{}{}>{}</error>\n    </testcase>\n  </testsuite>\n",
+             attribute("name", "complete"), attribute("classname", "hunt"),
+             attribute("time", "0.000"), attribute("type", "interrupted"),
+             attribute("message", message), "`logquake hunt --resume` runs the remaining seeds");
 }
 
 /// How many bytes look like one character of UTF-8 at the front; one for all that do not.

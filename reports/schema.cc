@@ -33,6 +33,27 @@ constexpr std::string_view result_schema = R"json({
     "simulated_ns": {"type": "integer", "minimum": 0},
     "wall_ns": {"type": "integer", "minimum": 0, "description": "real time; differs from run to run"},
     "counts": {"type": "object", "additionalProperties": {"type": "integer"}},
+    "headline": {"type": "string", "description": "the verdict with what happened to the data, for a person"},
+    "harms": {"type": "array", "description": "what happened to the data, also in a run that passed", "items": {
+      "type": "object", "required": ["harm", "counts", "allowed_by"],
+      "properties": {
+        "harm": {"type": "string", "description": "as --forbid names it"},
+        "counts": {"type": "object", "additionalProperties": {"type": "integer"}, "description": "by unit"},
+        "allowed_by": {"type": "array", "items": {"type": "string"}, "description": "settings and faults"}}}},
+    "flows": {"type": "array", "description": "the ledger: total is the sum of the six columns after it", "items": {
+      "type": "object", "required": ["kind", "from", "to", "total"],
+      "properties": {
+        "kind": {"type": "string"}, "from": {"type": "string"}, "to": {"type": "string"}, "unit": {"type": "string"},
+        "scopes": {"type": "array", "items": {"type": "string"}, "description": "for --forbid HARM:SCOPE"},
+        "total": {"type": "integer"}, "delivered": {"type": "integer", "description": "exactly once"},
+        "duplicated": {"type": "integer"}, "lost": {"type": "integer"}, "stale": {"type": "integer"},
+        "pending": {"type": "integer"}, "removed": {"type": "integer", "description": "on purpose"},
+        "causes": {"type": "array", "items": {"type": "object", "properties": {
+          "harm": {"type": "string"}, "count": {"type": "integer"}, "allowed_by": {"type": "string"},
+          "why": {"type": "string"}, "facts": {"type": "array", "items": {"type": "integer"}},
+          "upstream": {"type": "boolean", "description": "another flow counts the same items"}}}},
+        "not_checked": {"type": "string", "description": "why the counts mean nothing; empty where they do"}}}},
+    "refusals": {"type": "array", "items": {"type": "string"}, "description": "what real clients asked for in vain"},
     "nodes": {"type": "array", "items": {
       "type": "object", "required": ["name", "group"],
       "properties": {"name": {"type": "string"}, "group": {"type": "string"}}}},
@@ -59,6 +80,9 @@ constexpr std::string_view result_schema = R"json({
       "properties": {
         "checker": {"type": "string"}, "clause": {"type": "string"}, "message": {"type": "string"},
         "count": {"type": "integer", "minimum": 1},
+        "harm": {"type": "string"}, "excuse": {"type": "string", "description": "see `logquake list excuses`"},
+        "allowed_by": {"type": "string"}, "scopes": {"type": "array", "items": {"type": "string"}},
+        "internal": {"type": "boolean", "description": "about the platform's own topics"},
         "facts": {"type": "array", "items": {"type": "integer"}}}}},
     "pending": {"type": "array", "items": {"type": "string"}},
     "reproduce": {"type": "string", "description": "the command that brings the run back"}

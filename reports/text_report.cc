@@ -6,6 +6,8 @@
 #include <set>
 #include <string_view>
 
+#include "reports/flow_table.h"
+#include "reports/outcome.h"
 #include "reports/plain_text.h"
 #include "reports/story.h"
 #include "reports/way_story.h"
@@ -16,6 +18,7 @@ namespace logquake::report {
 namespace {
 
 // What each section may take, so that the whole stays on a screen or two.
+constexpr std::size_t flow_lines = 6;
 constexpr std::size_t promise_lines = 4;
 constexpr std::size_t text_violation_limit = 2;
 constexpr std::size_t text_chain_limit = 7;
@@ -56,6 +59,7 @@ class TextWriter {
 
   std::string write() && {
     heading();
+    flows();
     story();
     promises();
     violations();
@@ -141,7 +145,12 @@ class TextWriter {
     const auto what = format("  {}  seed {}{}{}", readable(report_.scenario), report_.seed,
                              defects(), why.empty() ? "" : ": ");
     const auto verdict = upper_case(name_of(report_.verdict));
-    line(painted(verdict_colour(), verdict) + beside(what, length_of(verdict), why, "  "));
+    if (has_passed_with_harm(report_)) {
+      line(painted(Colour::yellow, wrapped_with("", passed_text(outcome_of(report_)), "  ")));
+      line(what);
+    } else {
+      line(painted(verdict_colour(), verdict) + beside(what, length_of(verdict), why, "  "));
+    }
     if (!report_.about.empty()) paragraph("  ", report_.about);
     const auto figures = format(
         "{} simulated{}, {}, {} on {}, {}, strategy {}, fingerprint {}",
@@ -157,6 +166,21 @@ class TextWriter {
         settings += format("{}{}", settings.empty() ? "" : ", ", readable(setting));
       paragraph("  settings: ", settings);
     }
+  }
+
+  void flows() {
+    const auto table = flow_table_text(report_.flows, options_.columns, limited(flow_lines));
+    if (!table.empty()) section("Data flows");
+    out_ += table;
+    list("Not checked", not_checked_of(report_));
+    list("Requests of clients that were refused", report_.refusals);
+  }
+
+  void list(std::string_view title, const std::vector<std::string>& lines) {
+    if (!lines.empty()) section(title);
+    for (std::size_t index = 0; index < std::min(lines.size(), limited(flow_lines)); ++index)
+      paragraph("  ? ", lines[index]);
+    rest(lines.size(), limited(flow_lines), "line");
   }
 
   // Why it did not pass, whole: an error's last words are the telling ones.

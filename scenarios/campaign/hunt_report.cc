@@ -40,6 +40,9 @@ void HuntTally::add(const HuntedRun& run) {
   LOGQUAKE_CHECK(scenario.has_value(), "a run belongs to a scenario of its campaign");
   report_.counts.add(run.verdict);
   report_.scenarios[*scenario].add(run.verdict);
+  report::add_outcome(report_.counts.outcome, run.outcome);
+  report::add_outcome(report_.scenarios[*scenario].outcome, run.outcome);
+  for (const auto& flow : run.not_checked) ++report_.not_checked[flow];
   if (run.is_idle) {
     ++report_.counts.idle;
     ++report_.scenarios[*scenario].idle;

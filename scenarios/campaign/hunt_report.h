@@ -56,6 +56,7 @@ struct VerdictCounts {
   std::int64_t unknown = 0;
   std::int64_t nondeterministic = 0;
   std::int64_t idle = 0;  // of the unknown: drawn faults left nothing to judge
+  std::vector<report::HarmTotal> outcome{};
   void add(report::Verdict verdict);
   /// Whether so many were idle that all together prove too little: every one, or more than one in
   /// ten, where one alone is none too many.
@@ -82,6 +83,7 @@ struct HuntReport {
   /// The gate, where it was asked for: required probes that no run reached.
   bool probes_are_required = false;
   std::vector<std::string> missing_probes;
+  std::map<std::string, std::int64_t> not_checked;  // flows, and in how many runs
 };
 
 /// Adds runs to a report. They must come by scenario, then by seed.

@@ -23,6 +23,13 @@ constexpr std::string_view report_schema = R"json({
     "last_seed": {"type": "integer", "minimum": 0},
     "shard": {"type": "object", "properties": {"index": {"type": "integer"}, "count": {"type": "integer"}}},
     "interrupted": {"type": "boolean", "description": "the hunt can go on with --resume"},
+    "headline": {"type": "string", "description": "the verdict with what happened to the data, for a person"},
+    "harms": {"type": "array", "description": "what happened to the data, as in result.json", "items": {"type": "object", "properties": {
+      "harm": {"type": "string"}, "counts": {"type": "object", "additionalProperties": {"type": "integer"}},
+      "allowed_by": {"type": "array", "items": {"type": "string"}},
+      "runs": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
+    "not_checked": {"type": "object", "additionalProperties": {"type": "integer"},
+                    "description": "flows that the ledger could not follow, and in how many runs"},
     "runs": {"type": "integer", "minimum": 0},
     "passed": {"type": "integer", "minimum": 0},
     "violated": {"type": "integer", "minimum": 0},
@@ -110,6 +117,11 @@ constexpr std::string_view log_schema = R"json({
     "anomalies": {"type": "array", "items": {"type": "object", "properties": {
       "checker": {"type": "string"}, "clause": {"type": "string"}, "count": {"type": "integer"}}}},
     "pending": {"type": "array", "items": {"type": "string"}},
+    "harms": {"type": "array", "description": "what happened to the data, as in result.json", "items": {"type": "object", "properties": {
+      "harm": {"type": "string"}, "counts": {"type": "object", "additionalProperties": {"type": "integer"}},
+      "allowed_by": {"type": "array", "items": {"type": "string"}},
+      "runs": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
+    "not_checked": {"type": "array", "items": {"type": "string"}},
     "idle": {"const": 1, "description": "there where it is unknown because drawn faults left nothing to judge"}
   }
 }

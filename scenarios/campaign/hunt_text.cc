@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "reports/outcome.h"
+#include "reports/plain_text.h"
+#include "scenarios/engine/document/json_fields.h"
 #include "scenarios/engine/run/failure.h"
 #include "sim/base/format.h"
 
@@ -182,14 +185,37 @@ std::string counts_text(const VerdictCounts& counts) {
                 counts.nondeterministic);
 }
 
+/// The verdict with what happened to the data, and the lines that belong to it.
+std::vector<std::string> headline_of(const HuntReport& report) {
+  const int code = exit_code_of(report);
+  const auto& counts = report.counts;
+  const auto tally = format("of {} runs {}", counts.runs, counts_text(counts));
+  std::vector<std::string> lines;
+  if (code == 0 && !counts.outcome.empty()) {
+    lines = {report::passed_text(counts.outcome, counts.runs), tally};
+  } else {
+    lines = {format("{}{}: {}", report.interrupted ? "INTERRUPTED, " : "",
+                    code == 0   ? "PASSED"
+                    : code == 2 ? "UNKNOWN"
+                                : "FAILED",
+                    tally)};
+  }
+  for (const auto& total : counts.outcome) {
+    const auto title = report::title_of(total.harm);
+    lines.push_back(code == 0 ? format("{}: first in seed {}", title, total.first_seed)
+                              : format("{}: {}, first in seed {}", title,
+                                       report::amount_text(total, counts.runs), total.first_seed));
+  }
+  for (const auto& [flow, runs] : report.not_checked)
+    lines.push_back(format("not checked in {}: {}", report::counted(runs, "run"), flow));
+  return lines;
+}
+
 /// What nobody may miss: the last lines.
 std::string verdict_text(const HuntReport& report) {
-  const int code = exit_code_of(report);
-  std::string_view verdict = "PASSED";
-  if (code == 2) verdict = "UNKNOWN";
-  if (code == 1 || code == 3) verdict = "FAILED";
-  auto text = format("\n{}{}: of {} runs {}\n", report.interrupted ? "INTERRUPTED, " : "",
-                     verdict, report.counts.runs, counts_text(report.counts));
+  std::string text;
+  for (const auto& line : headline_of(report))
+    text += format("{}{}\n", text.empty() ? "\n" : "  ", report::readable(line));
   for (const auto& failure : failures_that_count(report)) {
     text +=
         format("  {} {} in {}\n", failure.count, report::name_of(failure.verdict), failure.checker);
@@ -220,6 +246,8 @@ std::string to_json(const HuntReport& report) {
                          {"count", anomaly.count},
                          {"first_seed", anomaly.first_seed}});
   }
+  Json harms;
+  JsonWriter{harms}("harms", report.counts.outcome);
   const bool one = campaign.scenarios.size() == 1;
   const Json out = {{"schema_version", 1},
                     {"logquake", campaign.version},
@@ -233,6 +261,9 @@ std::string to_json(const HuntReport& report) {
                     {"last_seed", report.last},
                     {"shard", {{"index", campaign.shard.index}, {"count", campaign.shard.count}}},
                     {"interrupted", report.interrupted},
+                    {"headline", headline_of(report).front()},
+                    {"harms", harms["harms"]},
+                    {"not_checked", report.not_checked},
                     {"runs", report.counts.runs},
                     {"passed", report.counts.passed},
                     {"violated", report.counts.violated},
@@ -306,6 +337,7 @@ report::CampaignSummary summary_of(const HuntReport& report) {
   summary.title = format("{} runs, seeds {} to {}{}", report.counts.runs, campaign.first,
                          report.last, shard_text(campaign));
   summary.interrupted = report.interrupted;
+  summary.headline = headline_of(report);
   summary.coverage = coverage_lines(report);
   summary.probes_are_required = report.probes_are_required;
   summary.missing_probes = report.missing_probes;
@@ -334,6 +366,7 @@ report::CampaignSummary summary_of(const HuntReport& report) {
     scenario.unknown = counts.unknown;
     scenario.nondeterministic = counts.nondeterministic;
     scenario.idle = counts.idle;
+    scenario.outcome = counts.outcome;
     if (report.counts.runs > 0) scenario.time = report.cpu / report.counts.runs * counts.runs;
     for (const auto& failure : failures) {
       if (failure.scenario != at) continue;

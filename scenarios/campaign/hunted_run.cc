@@ -46,7 +46,9 @@ HuntedRun hunted_run_of(const RunResult& result) {
                 .facts = result.fact_counts,
                 .anomalies = {},
                 .pending = report.pending,
-                .is_idle = report.is_idle};
+                .is_idle = report.is_idle,
+                .outcome = report::outcome_of(report),
+                .not_checked = report::not_checked_of(report)};
   if (report.verdict != report::Verdict::passed) {
     run.command = report.replay_command;
     // Verdicts come with a reason; a run without one would not come back from its line.

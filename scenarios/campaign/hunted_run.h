@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reports/outcome.h"
 #include "reports/run_report.h"
 #include "scenarios/engine/run/failure.h"
 #include "scenarios/engine/run/runner.h"
@@ -44,6 +45,8 @@ struct HuntedRun {
   std::vector<CountedAnomaly> anomalies;          // by checker and clause
   std::vector<std::string> pending;
   bool is_idle = false;  // unknown, for drawn faults left nothing to judge
+  std::vector<report::HarmTotal> outcome{};
+  std::vector<std::string> not_checked{};  // flows that the ledger could not follow
   bool operator==(const HuntedRun&) const = default;
 
   /// Its line of hunt.jsonl: a format that other versions read.
@@ -78,6 +81,8 @@ struct HuntedRun {
     std::int64_t idle = is_idle ? 1 : 0;
     io.unless_zero("idle", idle);
     is_idle = idle != 0;
+    io.unless_empty("harms", outcome);
+    io.unless_empty("not_checked", not_checked);
   }
 };
 

@@ -135,9 +135,9 @@ TEST_F(CommandLine, RefusesEveryBadWordWithExitCodeFour) {
        "/scenarios/library/gossip.toml: defects: unknown defect \"gossip.forget\"; did you mean "
        "\"gossip.forget-after-restart\"?\n"},
       {{"run", "gossip", "--out", "somewhere"},
-       "logquake: --out somewhere: holds files that logquake did not write\n"},
+       "logquake: --out somewhere: holds files that logquake did not write, such as photo.jpg\n"},
       {{"hunt", "gossip", "--out", "somewhere"},
-       "logquake: --out somewhere: holds files that logquake did not write\n"},
+       "logquake: --out somewhere: holds files that logquake did not write, such as photo.jpg\n"},
       {{"run", "gossip", "--out", "somewhere/photo.jpg"},
        "logquake: --out somewhere/photo.jpg: expected a directory, found a file\n"},
       {{"run", "gossip", "--out", "/proc/logquake"},

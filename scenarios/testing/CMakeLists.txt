@@ -2,7 +2,8 @@
 if(NOT LOGQUAKE_BUILD_TESTS)
   return()
 endif()
-add_library(logquake_scenario_testing drawn_case.cc fault_plans.cc property_size.cc run_passes.cc)
+add_library(logquake_scenario_testing drawn_case.cc fault_plans.cc property_size.cc
+  property_tally.cc run_passes.cc)
 add_library(logquake::scenario_testing ALIAS logquake_scenario_testing)
 set_target_properties(logquake_scenario_testing PROPERTIES EXPORT_NAME scenario_testing)
 logquake_public_headers(logquake_scenario_testing)

@@ -12,6 +12,7 @@
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/shrink/shrink.h"
 #include "scenarios/shrink/shrunk_story.h"
+#include "scenarios/testing/property_tally.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -55,11 +56,12 @@ std::string shrunk(const Scenario& failed, std::uint64_t seed, const Catalog& ca
                 to_text(found->before), to_text(found->after), tell(report, path));
 }
 
-}  // namespace
+report::RunReport report_of_case(const DrawnCase& drawn, const Catalog& catalog) {
+  return run(scenario_of(drawn.document, catalog), {.seed = drawn.seed}).report;
+}
 
-std::optional<std::string> trouble_with_run(const DrawnCase& drawn, const Catalog& catalog,
-                                            const RunPassesOptions& options) {
-  const auto first = run(scenario_of(drawn.document, catalog), {.seed = drawn.seed}).report;
+std::optional<std::string> trouble_with(const report::RunReport& first, const DrawnCase& drawn,
+                                        const Catalog& catalog, const RunPassesOptions& options) {
   if (first.verdict == report::Verdict::passed) return std::nullopt;
   const bool is_doubted = first.verdict == report::Verdict::unknown && !first.doubts.empty();
   if (is_doubted && options.may_prove_nothing) return std::nullopt;
@@ -74,9 +76,18 @@ std::optional<std::string> trouble_with_run(const DrawnCase& drawn, const Catalo
   return trouble;
 }
 
+}  // namespace
+
+std::optional<std::string> trouble_with_run(const DrawnCase& drawn, const Catalog& catalog,
+                                            const RunPassesOptions& options) {
+  return trouble_with(report_of_case(drawn, catalog), drawn, catalog, options);
+}
+
 void expect_run_passes(const DrawnCase& drawn, const Catalog& catalog,
                        const RunPassesOptions& options) {
-  if (const auto trouble = trouble_with_run(drawn, catalog, options)) RC_FAIL(*trouble);
+  const auto report = report_of_case(drawn, catalog);
+  if (const auto trouble = trouble_with(report, drawn, catalog, options)) RC_FAIL(*trouble);
+  count_for_current_test(report);
 }
 
 }  // namespace logquake::scenario

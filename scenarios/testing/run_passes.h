@@ -36,7 +36,8 @@ std::optional<std::string> trouble_with_run(const DrawnCase& drawn, const Catalo
                                             const RunPassesOptions& options = {});
 
 /// Inside a property: fails it unless the run passes. RapidCheck then shrinks the case; its last
-/// line is the string for RC_PARAMS that repeats the search.
+/// line is the string for RC_PARAMS that repeats the search. A test that passes prints what happened to
+/// the data in its cases; it fails if more than half of them proved nothing.
 void expect_run_passes(const DrawnCase& drawn, const Catalog& catalog,
                        const RunPassesOptions& options = {});
 

@@ -35,6 +35,11 @@ class JsonWriter {
   void unless_zero(std::string_view name, std::int64_t value) {
     if (value != 0) (*this)(name, value);
   }
+  /// A list that is left out where it is empty.
+  template <class T>
+  void unless_empty(std::string_view name, const std::vector<T>& list) {
+    if (!list.empty()) (*this)(name, list);
+  }
   /// A number as 16 hex digits.
   void hex(std::string_view name, std::uint64_t value) { (*this)(name, report::hex(value)); }
 
@@ -86,6 +91,10 @@ class JsonReader {
   void unless_zero(std::string_view name, std::int64_t& value) {
     value = in_.value(std::string(name), std::int64_t{0});
   }
+  template <class T>
+  void unless_empty(std::string_view name, std::vector<T>& list) {
+    if (in_.contains(name)) (*this)(name, list);
+  }
   void hex(std::string_view name, std::uint64_t& value) {
     const auto text = in_.at(std::string(name)).get<std::string>();
     const auto* end = text.data() + text.size();
@@ -94,6 +103,12 @@ class JsonReader {
   }
 
  private:
+  static void read(const OrderedJson& json, report::Harm& value) {
+    const auto harm = report::harm_named(json.get<std::string>());
+    if (!harm) throw std::out_of_range("harm: " + json.dump() + " is none");
+    value = *harm;
+  }
+
   static void read(const OrderedJson& json, report::Verdict& value) {
     using enum report::Verdict;
     const auto text = json.get<std::string>();

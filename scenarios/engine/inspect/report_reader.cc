@@ -42,6 +42,29 @@ std::vector<sim::EventId> ids(const Json& value) {
   return ids;
 }
 
+report::Flow read_flow(const Json& json) {
+  report::Flow flow{json.at("kind"),
+                    json.at("from"),
+                    json.at("to"),
+                    json.at("unit"),
+                    json.at("scopes"),
+                    json.at("total"),
+                    json.at("delivered"),
+                    json.at("duplicated"),
+                    json.at("lost"),
+                    json.at("stale"),
+                    json.at("pending"),
+                    json.at("removed"),
+                    {},
+                    json.at("not_checked")};
+  for (const auto& cause : json.at("causes")) {
+    flow.causes.push_back({named(every(report::Harm()), cause.at("harm")), cause.at("count"),
+                           cause.at("allowed_by"), cause.at("why"), cause.at("upstream"),
+                           ids(cause.at("facts"))});
+  }
+  return flow;
+}
+
 void read_lists(const Json& json, report::RunReport& report) {
   for (const auto& node : json.at("nodes"))
     report.nodes.push_back({node.at("name"), node.at("group")});
@@ -64,8 +87,18 @@ void read_lists(const Json& json, report::RunReport& report) {
   for (const auto& anomaly : json.at("anomalies")) {
     report.anomalies.push_back({anomaly.at("checker"), anomaly.at("clause"), anomaly.at("message"),
                                 anomaly.at("count").get<std::int64_t>(), ids(anomaly.at("facts"))});
+    if (!anomaly.contains("harm")) continue;
+    auto& read = report.anomalies.back();
+    read.harm = named(every(report::Harm()), anomaly.at("harm"));
+    anomaly.at("excuse").get_to(read.excuse);
+    anomaly.at("allowed_by").get_to(read.allowed_by);
+    anomaly.at("scopes").get_to(read.scopes);
+    anomaly.at("internal").get_to(read.is_internal);
   }
   json.at("pending").get_to(report.pending);
+  for (const auto& flow : json.value("flows", Json::array()))
+    report.flows.push_back(read_flow(flow));
+  report.refusals = json.value("refusals", report.refusals);
 }
 
 report::RunReport read_report(const Json& json) {

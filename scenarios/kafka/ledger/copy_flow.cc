@@ -268,7 +268,7 @@ class Comparison {
       const auto renamed = columns_.renamed.find(name);
       return contains(own, renamed == columns_.renamed.end() ? name : renamed->second);
     };
-    return std::ranges::all_of(capture_.key_columns(), is_kept) ? "" : joined(own);
+    return std::ranges::all_of(capture_.key_columns(), is_kept) ? "" : logquake::joined(own);
   }
 
   bool has_other_writers(const std::string& key) const {

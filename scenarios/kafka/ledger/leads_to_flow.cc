@@ -26,8 +26,8 @@ struct Item {
 std::optional<std::string> part_of(const kafka::Record& record, std::string_view match) {
   const auto& bytes = match.starts_with("key") ? record.key : record.value;
   if (!bytes) return std::nullopt;
-  if (match.find('.') == std::string_view::npos) return std::string(text_of(*bytes));
-  const auto json = connect::parse_json(text_of(*bytes));
+  if (match.find('.') == std::string_view::npos) return std::string(logquake::text_of(*bytes));
+  const auto json = connect::parse_json(logquake::text_of(*bytes));
   const connect::Json* node = json ? &*json : nullptr;
   for (auto dot = match.find('.'); node != nullptr && dot != std::string_view::npos;
        dot = match.find('.')) {

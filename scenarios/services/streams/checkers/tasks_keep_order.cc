@@ -15,6 +15,7 @@
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/streams/task_lives.h"
 #include "sim/base/format.h"
+#include "models/protocol/internal_topics.h"
 
 namespace logquake::scenario {
 namespace {
@@ -108,7 +109,7 @@ class TasksKeepOrder : public Checker {
     const auto& waiting = inputs_[{commit.group, to_string(commit.partition)}].waiting;
     if (!waiting.empty() && waiting.begin()->first < commit.offset.value()) {
       auto grant = lives_.losses().grant_at(to_string(commit.partition), waiting.begin()->first);
-      if (!grant) grant = lives_.losses().grant_in({"__consumer_offsets"});
+      if (!grant) grant = lives_.losses().grant_in({std::string(kafka::offsets_topic)});
       KafkaLosses::judge(
           findings,
           {"S-INV-2",
@@ -146,7 +147,7 @@ class TasksKeepOrder : public Checker {
                           lives_.scopes_of(assigned.group),
                           1,
                           {earlier}},
-                         lives_.losses().grant_in({"__consumer_offsets"}));
+                         lives_.losses().grant_in({std::string(kafka::offsets_topic)}));
     }
   }
 

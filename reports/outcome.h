@@ -1,0 +1,61 @@
+#pragma once
+
+// What happened to the user's data, as a headline: of one run, or added up over many.
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "reports/harm.h"
+#include "reports/run_report.h"
+
+namespace logquake::report {
+
+/// All harm of one kind.
+struct HarmTotal {
+  Harm harm = Harm::loss;
+  std::map<std::string, std::int64_t> counts{};  // by unit: {"acknowledged record", 12}
+  std::vector<std::string> allowed_by{};         // the settings and faults: "acks=1"
+  std::int64_t runs = 1;
+  std::uint64_t first_seed = 0;
+
+  bool operator==(const HarmTotal&) const = default;
+
+  template <class Io>
+  void io(Io& io) {
+    io("harm", harm);
+    io("counts", counts);
+    io("allowed_by", allowed_by);
+    io("runs", runs);
+    io("first_seed", first_seed);
+  }
+};
+
+/// By harm, loss first. The ledger gives the counts. For a harm that it does not show, such as a
+/// job that ran twice, the excused anomalies are counted.
+std::vector<HarmTotal> outcome_of(const RunReport& report);
+
+/// Adds the outcome of another run.
+void add_outcome(std::vector<HarmTotal>& all, const std::vector<HarmTotal>& more);
+
+/// "1,167 acknowledged records in 16 of 200 runs (acks=1)". `runs` is zero for a single run.
+std::string amount_text(const HarmTotal& total, std::int64_t runs = 0);
+
+/// "data loss", "duplicates".
+std::string_view title_of(Harm harm);
+
+/// "PASSED", or "PASSED, with data loss that this configuration allows: 12 rows (acks=1).
+/// --forbid loss fails on it." and a further sentence for each other harm.
+std::string passed_text(const std::vector<HarmTotal>& outcome, std::int64_t runs = 0);
+
+/// Whether the run passed, and data was harmed all the same.
+bool has_passed_with_harm(const RunReport& report);
+
+/// "topic orders to group billing: why" for each flow that the ledger could not follow.
+std::vector<std::string> not_checked_of(const RunReport& report);
+
+/// "12 lost (acks=1): the leader changed before a follower had them".
+std::string cause_text(const FlowCause& cause);
+
+}  // namespace logquake::report
