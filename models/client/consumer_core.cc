@@ -45,6 +45,9 @@ ConsumerCore::ConsumerCore(sim::Node& node, const ConsumerConfig& config)
   options.heartbeat_interval = config.heartbeat_interval;
   options.max_poll_interval = config.max_poll_interval;
   options.keeps_partitions = are_cooperative;
+  options.on_skipped_assignment = [this](const std::vector<JoinGroupMember>& members) {
+    watch_topics_of(members);
+  };
   group_ = std::make_unique<GroupMembership>(
       cluster_, std::move(options),
       [this](const std::string& protocol, const std::vector<JoinGroupMember>& members) {

@@ -102,6 +102,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   void revoke(const std::vector<TopicPartition>& revoked);
   void lose_partitions();
   Outcome<> take_assignment();
+  void watch_topics_of(const std::vector<JoinGroupMember>& members);
   std::map<std::string, Bytes> assign_members(const std::string& protocol,
                                               const std::vector<JoinGroupMember>& members);
   std::map<std::string, Bytes> assign_by_own(const std::vector<JoinGroupMember>& members);

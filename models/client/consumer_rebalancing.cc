@@ -181,6 +181,19 @@ std::map<std::string, std::int32_t> ConsumerCore::partition_counts(
   return counts;
 }
 
+// Without this, partitions that are added later would never be assigned. Source: K-GRP-15.
+void ConsumerCore::watch_topics_of(const std::vector<JoinGroupMember>& members) {
+  if (own_assignor_) return;
+  group_topics_.clear();
+  for (const auto& member : members) {
+    if (const auto subscription = decode_subscription(member.metadata))
+      group_topics_.insert(subscription->topics.begin(), subscription->topics.end());
+  }
+  want_topics();
+  if (partition_counts(group_topics_).size() < group_topics_.size()) (void)cluster_.refresh();
+  assigned_counts_ = partition_counts(group_topics_);
+}
+
 // Runs on the group's task, while the coordinator waits for this member's SyncGroup.
 std::map<std::string, Bytes> ConsumerCore::assign_members(
     const std::string& protocol, const std::vector<JoinGroupMember>& members) {

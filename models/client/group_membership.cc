@@ -152,6 +152,8 @@ bool GroupMembership::sync(Channel& channel, const JoinGroupResponse& joined) {
       request.assignments.push_back({member, std::move(assignment)});
     }
   }
+  if (is_leader_ && joined.skip_assignment && options_.on_skipped_assignment)
+    options_.on_skipped_assignment(joined.members);
   // Only JoinGroup waits longer than other requests do.
   const auto answer = channel.call(std::move(request), cluster_.config().request_timeout);
   if (is_closed_) return false;

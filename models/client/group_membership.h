@@ -28,6 +28,8 @@ struct MembershipOptions {
   /// The user goes on with what it owns while it joins, so it has to hear of it at once when that
   /// is lost.
   bool keeps_partitions = false;
+  /// A static leader that comes back assigns nothing, but learns the members (KIP-814). May block.
+  std::function<void(const std::vector<JoinGroupMember>&)> on_skipped_assignment{};
 };
 
 /// One member. run() is its background task; the other calls are its user's. The user keeps it

@@ -35,6 +35,20 @@ std::string usual_platform(const Catalog& catalog) {
   return "platform";
 }
 
+/// The usual platform replicates three times. With fewer brokers no topic could be created.
+void fit_replication(std::vector<std::string>& sets) {
+  std::string brokers;
+  for (auto set : sets) {
+    std::erase(set, ' ');
+    if (set.starts_with("cluster.brokers=")) brokers = set.substr(set.find('=') + 1);
+  }
+  if (brokers != "1" && brokers != "2") return;
+  // In front, so that the user's own settings win.
+  sets.insert(sets.begin(), {"cluster.properties/default.replication.factor=" + brokers,
+                             "cluster.properties/offsets.topic.replication.factor=" + brokers,
+                             "cluster.properties/min.insync.replicas=1"});
+}
+
 std::string verdict_text(const report::RunReport& report, const Catalog& catalog) {
   return report::text_report(
       report, {.columns = columns_to_print(), .clauses = cited_clauses(report, &catalog)});
@@ -57,7 +71,10 @@ int serve_command(const Settings& settings, const Catalog& catalog) {
   const auto speed = parse_speed(settings.speed);
   if (!speed) return bad_input("--speed: " + speed.error().message);
   auto named = settings;
-  if (named.subject.empty() || named.subject == "platform") named.subject = usual_platform(catalog);
+  if (named.subject.empty() || named.subject == "platform") {
+    named.subject = usual_platform(catalog);
+    fit_replication(named.sets);
+  }
   const auto platform = load(named, catalog);
   if (!platform) return exit_bad_input;
 

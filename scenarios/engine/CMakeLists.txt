@@ -37,6 +37,7 @@ add_library(logquake_engine
   run/failure.cc
   run/flow_verdict.cc
   run/missed_steps.cc
+  run/patience.cc
   run/regression.cc
   run/replay_command.cc
   run/run_name.cc

@@ -88,6 +88,7 @@ add_library(logquake_kafka_scenarios
   kafka_world.cc
   key_choices.cc
   load_rehearsal.cc
+  longest_timeout.cc
   mirror_reader.cc
   misled_workers.cc
   operator.cc

@@ -121,6 +121,14 @@ inline constexpr Excuse begins_at_latest{
     .covers = "records below that position",
     .harms = {Harm::loss}};
 
+inline constexpr Excuse long_timeout{
+    .name = "kafka.long-timeout",
+    .clause = "K-INV-81",
+    .allowed_by = "a client time-out of minutes",
+    .when = "the run converged after `settle`, but within the longest time-out in force",
+    .covers = "the time until then",
+    .harms = {Harm::outage}};
+
 // ---- what never recovers ----
 
 inline constexpr Excuse isr_is_gone{.name = "kafka.isr-is-gone",
@@ -237,6 +245,7 @@ inline constexpr std::array of_kafka{&acks_1,
                                      &forgotten_sequence,
                                      &unknown_producer,
                                      &begins_at_latest,
+                                     &long_timeout,
                                      &isr_is_gone,
                                      &stale_metadata,
                                      &empty_static_assignment,

@@ -18,6 +18,7 @@
 #include "scenarios/kafka/kafka_rehearsal.h"
 #include "scenarios/kafka/kafka_world.h"
 #include "scenarios/kafka/ledger/ledger.h"
+#include "scenarios/kafka/longest_timeout.h"
 #include "scenarios/kafka/planned_sinks.h"
 #include "scenarios/kafka/platform_reader.h"
 #include "scenarios/kafka/replica_reader.h"
@@ -102,6 +103,8 @@ std::vector<CheckerFactory> KafkaSetup::checkers() const {
   for (auto& each : standing_checkers(plan_)) factories.push_back(std::move(each));
   return factories;
 }
+
+std::optional<Timeout> KafkaSetup::longest_timeout() const { return longest_timeout_of(plan_); }
 
 std::set<std::string> KafkaSetup::internal_scopes() const {
   std::set<std::string> scopes;

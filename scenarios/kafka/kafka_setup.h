@@ -28,6 +28,7 @@ class KafkaSetup : public Setup {
     return plan_.topic_discovery + plan_.capture_delay + plan_.lost_worker_delay +
            plan_.replica_delay;
   }
+  std::optional<Timeout> longest_timeout() const override;
   std::vector<CheckerFactory> checkers() const override;
   std::set<std::string> internal_scopes() const override;
   FaultTargets targets() const override;

@@ -89,9 +89,13 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
       });
   if (plan.has_replicas) {
     replicas_ = sim::SharedView<ReplicaLag>().fed_by(simulation.trace());
-    operator_->are_replicas_ready = [this] {
+    std::set<std::string> delayed;  // their schema would come after the time to get ready
+    for (const auto& server : plan.cluster.databases) {
+      if (server.delay >= 1min) delayed.insert(server.node);
+    }
+    operator_->are_replicas_ready = [this, delayed] {
       return view_->started_databases().size() == plan_.cluster.databases.size() &&
-             replicas_->lagging().empty();
+             replicas_->lagging(delayed).empty();
     };
   }
   operator_->lacks_tasks = [obstacles = obstacles_](const std::string& connector) {
@@ -449,14 +453,19 @@ std::vector<std::string> KafkaWorld::idle() const {
   if (unready_) return {format("nothing could begin: {}: {}", unready_->pending, unready_->why)};
   if (!failed_sql_->empty())
     return {format("{} did not do what it was to: {}", run_sql_action, *failed_sql_)};
-  return idle_parts({.plan = plan_,
-                     .view = *view_,
-                     .obstacles = *obstacles_,
-                     .copies = *copies_,
-                     .databases = clients("sql"),
-                     .producers = clients("produce"),
-                     .consumers = clients("consume"),
-                     .terminals = clients("commands")});
+  auto lines = idle_parts({.plan = plan_,
+                           .view = *view_,
+                           .obstacles = *obstacles_,
+                           .copies = *copies_,
+                           .databases = clients("sql"),
+                           .producers = clients("produce"),
+                           .consumers = clients("consume"),
+                           .terminals = clients("commands")});
+  for (auto& flow : ledger_->idle_connectors()) {
+    if (flow.kind == "capture" && lines.empty() && !plan_.is_served)
+      lines.push_back(std::move(flow.not_checked));
+  }
+  return lines;
 }
 
 std::vector<GroupBehind> KafkaWorld::groups_behind(std::size_t most) const {

@@ -82,7 +82,6 @@ class ServicesWorld : public World {
       std::ranges::move(world->flows(has_settled), std::back_inserter(all));
     return all;
   }
-  std::vector<std::string> refusals() const override { return kafka_->refusals(); }
   Sight sight() const override { return kafka_->sight(); }
 
  private:
@@ -158,6 +157,7 @@ class ServicesSetup : public Setup {
     return targets;
   }
 
+  std::optional<Timeout> longest_timeout() const override { return kafka_.longest_timeout(); }
   std::set<std::string> internal_scopes() const override { return kafka_.internal_scopes(); }
   std::vector<Door> doors() const override { return kafka_.doors(); }
 

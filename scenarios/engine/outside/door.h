@@ -26,6 +26,8 @@ struct Passage {
   /// The connection is to be closed: what is wrong with the client's bytes, or empty.
   std::optional<std::string> hang_up{};
   std::vector<std::function<void(sim::Node&)>> facts{};  // about `outward`
+  /// What `outward` refuses, for the verdict: a kind, such as "ERROR 1235", and an example of it.
+  std::vector<std::pair<std::string, std::string>> refusals{};
 
   void tell(ByteView bytes) { outward.insert(outward.end(), bytes.begin(), bytes.end()); }
   template <sim::FactLike Fact>

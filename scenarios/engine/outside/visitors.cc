@@ -143,8 +143,24 @@ void Visitors::pump(Visit& visit) {
     end(visit);
 }
 
+std::vector<std::string> Visitors::refusals() const {
+  std::vector<std::string> lines;
+  for (const auto& [kind, refused] : refusals_) {
+    const auto& [count, example] = refused;
+    lines.push_back(
+        format("{}{}: {}", kind, count > 1 ? format(" ({} times)", count) : "", example));
+  }
+  return lines;
+}
+
 void Visitors::pass(Visit& visit, Passage passage) {
   for (const auto& state : passage.facts) state(*node_);
+  if (passage.hang_up && !passage.hang_up->empty())
+    passage.refusals.emplace_back("closed the connection", *passage.hang_up);
+  for (auto& [kind, example] : passage.refusals) {
+    const auto key = format("{} {}", visit.door->inside.host, kind);
+    ++refusals_.try_emplace(key, 0, std::move(example)).first->second.first;
+  }
   visit.credit -= std::ssize(passage.outward);
   if (!passage.outward.empty() && listener_.on_bytes)
     listener_.on_bytes(visit.number, std::move(passage.outward));

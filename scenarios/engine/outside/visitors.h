@@ -47,6 +47,8 @@ class Visitors : public std::enable_shared_from_this<Visitors> {
   bool is_hungry(std::int64_t connection) const;
   bool awaits_reader(std::int64_t connection) const;
   bool were_heard() const { return were_heard_; }
+  /// What clients were refused: a line for each door and kind, with a count and the first example.
+  std::vector<std::string> refusals() const;
 
  private:
   struct Visit;
@@ -65,6 +67,7 @@ class Visitors : public std::enable_shared_from_this<Visitors> {
   Listener listener_;
   std::map<std::int64_t, std::shared_ptr<Visit>> visits_;
   bool were_heard_ = false;
+  std::map<std::string, std::pair<std::int64_t, std::string>> refusals_;  // by door and kind
 };
 
 }  // namespace logquake::scenario

@@ -10,6 +10,7 @@
 #include "scenarios/engine/run/failure.h"
 #include "scenarios/engine/run/flow_verdict.h"
 #include "scenarios/engine/run/missed_steps.h"
+#include "scenarios/engine/run/patience.h"
 #include "scenarios/engine/run/stage.h"
 #include "scenarios/engine/scenario/grants.h"
 #include "scenarios/engine/scenario/healing.h"
@@ -230,6 +231,7 @@ class OneRun {
       stage.play(*scenario_.journal);
     }
     was_visited_ = stage.was_visited();
+    refusals_ = stage.visitors().refusals();
     return stage.goes_on();
   }
 
@@ -263,10 +265,7 @@ class OneRun {
     gone_ = heal(simulation_, *world_, healing_for(scenario_.healing, simulation_.options().seed),
                  healing);
     world_->healed(gone_);
-    if (!run_until([this] { return world_->load_done() && world_->is_settled(); },
-                   scenario_.settle))
-      return;
-    pending_ = world_->pending();
+    if (!converge()) return;
     if (!world_->load_done() && pending_.empty()) {
       pending_.push_back({"the load has not come to its end", {}});
     }
@@ -290,12 +289,36 @@ class OneRun {
       violated_ = violated_ || !watcher.findings.violations().empty();
     }
     if (!violated_ && !unexplained.empty())
-      give_up("not converged after healing", scenario_.settle, unexplained.front());
+      give_up("not converged after healing", time_given_, unexplained.front());
     if (!violated_) doubt();
   }
 
+  /// False where the run has come to its end by itself.
+  bool converge() {
+    Patience patience(scenario_, *world_, simulation_.now());
+    bool is_done = false;
+    const auto look = [&] {
+      patience.glance(simulation_.now());
+      is_done = world_->load_done() && world_->is_settled();
+      return is_done;
+    };
+    for (std::optional wait = scenario_.settle; wait; wait = patience.more_time(pending_)) {
+      if (!run_until(look, *wait)) return false;
+      pending_ = world_->pending();
+      if (is_done || stop_.reason == Reason::idle || is_deadlocked()) break;
+    }
+    time_given_ = patience.time_given();
+    is_still_catching_up_ = patience.is_still_catching_up();
+    if (!pending_.empty()) return true;
+    auto& findings = own_findings_.emplace_back(findings_of(std::string(liveness_checker)));
+    findings.judge(simulation_.now(), sim::EventId());
+    patience.report_slow_recovery(simulation_.now(), findings);
+    violated_ = !findings.violations().empty();
+    return !violated_;
+  }
+
   void close_ledger(report::RunReport& report) {
-    auto flows = world_->flows(has_settled_);
+    auto flows = world_->flows(has_settled_ && !is_still_catching_up_);
     const bool has_ledger = !flows.empty() || !scenario_.bans.internal.empty();
     // A run that has failed already keeps its first reason.
     if (has_settled_ && !violated_ && has_ledger) {
@@ -346,6 +369,11 @@ class OneRun {
         findings.anomaly(each.clause, format("{}: {}", each.pending, each.why));
       }
     }
+    if (is_still_catching_up_ && !unexplained.empty()) {
+      findings.unknown(format("still catching up {} after healing: {}", to_text(time_given_),
+                              line_of(unexplained.front())));
+      unexplained.clear();
+    }
     violated_ = violated_ || !findings.violations().empty();
     if (unexplained.size() < pending_.size()) own_findings_.push_back(std::move(findings));
     return unexplained;
@@ -356,7 +384,8 @@ class OneRun {
     Findings findings{std::string(liveness_checker)};
     findings.judge(simulation_.now(), sim::EventId());
     findings.violation(missing.clause,
-                       format("{} within {}: {}", what, to_text(bound), line_of(missing)));
+                       format("{} within {}: {}", what, to_text(bound), line_of(missing)), {},
+                       lag_lines(world_->flows(true)));
     violated_ = true;
     own_findings_.push_back(std::move(findings));
   }
@@ -415,7 +444,7 @@ class OneRun {
     report.facts_stated = simulation_.trace().facts();
     report.simulated = simulation_.now().time_since_epoch();
     if (world_) report.counts = world_->counts();
-    if (world_) report.refusals = world_->refusals();
+    report.refusals = std::move(refusals_);
     for (const auto id : simulation_.nodes()) {
       report.nodes.push_back({simulation_.node(id).name(), simulation_.node(id).group()});
     }
@@ -456,6 +485,9 @@ class OneRun {
   std::set<std::string> gone_;  // machines that never come back
   std::optional<Instant> load_began_;
   std::optional<Instant> healing_began_;
+  Duration time_given_{};              // to converge
+  bool is_still_catching_up_ = false;  // when that was over
+  std::vector<std::string> refusals_;
   bool was_visited_ = false;  // by a client from outside
   bool has_settled_ = false;  // the time to converge is over
   bool violated_ = false;

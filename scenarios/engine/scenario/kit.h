@@ -125,6 +125,13 @@ struct Hopeless {
   std::vector<std::string> scopes{};
 };
 
+/// A time for which the models may wait by their settings, although all faults are healed.
+struct Timeout {
+  Duration length{};
+  std::string setting;             // "max.poll.interval.ms"
+  const Excuse* excuse = nullptr;  // for the outage of a run that needs it
+};
+
 /// What of a kit's keys can be made smaller without changing what a scenario is about: for the
 /// shrinker and for properties. The engine knows its own keys.
 struct Shrinkable {
@@ -170,8 +177,7 @@ class World {
   /// Called when the faults have been healed; the machines of `gone` never come back. Liveness is
   /// demanded from here on, of what the others can do.
   virtual void healed(const std::set<std::string>& gone) { static_cast<void>(gone); }
-  /// Of what is pending that which can never happen, though every rule is kept. Asked once, when
-  /// the time to converge is over.
+  /// Of what is pending that which can never happen, though every rule is kept. Asked when the time to converge is over.
   virtual std::vector<Hopeless> hopeless() const { return {}; }
   /// The parts of the load that were to do something and achieved nothing, each with the reason in
   /// the system's own words: "120 of 120 statements on shop failed: ERROR 1054 ...". Asked once, at
@@ -189,14 +195,12 @@ class World {
   virtual std::map<std::string, std::int64_t> counts() const { return {}; }
   /// How things stand, for who watches a served platform or waits for it.
   virtual Sight sight() const { return {}; }
-  /// The ledger: what has happened to the data so far. Asked once, however the run ends.
+  /// The ledger: what has happened to the data so far. Asked at the end, and of slow runs before.
   /// `has_settled`: the time to converge was given, so what is not on its way will never come.
   virtual std::vector<report::Flow> flows(bool has_settled) const {
     static_cast<void>(has_settled);
     return {};
   }
-  /// What real clients asked for and were refused, a line for each kind of request.
-  virtual std::vector<std::string> refusals() const { return {}; }
 };
 
 /// What a scenario says about one kit's models: a value that builds any number of runs.
@@ -222,6 +226,8 @@ class Setup {
   }
   /// By how much the usual `settle` is too short for what these settings make systems wait for.
   virtual Duration further_settle() const { return {}; }
+  /// A run that has not converged within the default `settle` is given this much more.
+  virtual std::optional<Timeout> longest_timeout() const { return std::nullopt; }
   /// Scopes of the platform's own state, "topic=__consumer_offsets": see Bans::internal.
   virtual std::set<std::string> internal_scopes() const { return {}; }
   /// The checkers that watch every run of this setup, whether asked for or not.

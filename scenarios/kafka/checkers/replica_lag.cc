@@ -88,10 +88,11 @@ std::int64_t ReplicaLag::behind(const std::string& primary, const std::string& p
   return std::find(logged.rbegin(), logged.rend(), position) - logged.rbegin();
 }
 
-std::vector<std::pair<std::string, std::string>> ReplicaLag::lagging() const {
+std::vector<std::pair<std::string, std::string>> ReplicaLag::lagging(
+    const std::set<std::string>& except) const {
   std::vector<std::pair<std::string, std::string>> lines;
   for (const auto& [name, replica] : servers_) {
-    if (!replica.runs) continue;
+    if (!replica.runs || except.contains(name)) continue;
     const std::int64_t groups = behind(replica.primary, replica.position);
     // Of a log that has lost its end a replica may be ahead for good.
     const bool is_lost = groups > 0 && excuse(name) &&

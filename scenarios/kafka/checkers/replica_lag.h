@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -44,7 +45,8 @@ class ReplicaLag {
   /// How many groups of the primary's log come behind the position.
   std::int64_t behind(const std::string& primary, const std::string& position) const;
   /// For each replica that runs and has yet to catch up: a line, and what it has met.
-  std::vector<std::pair<std::string, std::string>> lagging() const;
+  std::vector<std::pair<std::string, std::string>> lagging(
+      const std::set<std::string>& except = {}) const;
 
  private:
   void as_primary(const sim::TraceEvent& event);

@@ -88,6 +88,12 @@ class TableIsMirrored : public Checker {
           format("{} has snapshot.mode={}, and no signal has had it read all of {}",
                  mirror_.capture.connector, mode, mirror_.from));
     }
+    if (types_.empty()) {
+      return findings.unknown(
+          format("the binary log of {} has nothing of {}; a replica logs what it applies only with "
+                 "log_slave_updates",
+                 mirror_.capture.server, mirror_.from));
+    }
     if (key_columns_.empty()) {
       return findings.unknown(
           format("{} has no primary key of whole numbers or texts, by which rows are told apart",

@@ -93,6 +93,10 @@ class HttpInterpreter : public Interpreter {
   }
 
   void answer(const connect::HttpResponse& response, Passage& passage) const {
+    // 404 and 409 are what clients get while they wait. The body may quote a password.
+    if (response.status >= 400 && response.status != 404 && response.status != 409)
+      passage.refusals.emplace_back(format("answered HTTP {}", response.status),
+                                    reason_of(response.status));
     auto text = format("HTTP/1.1 {} {}\r\n", response.status, reason_of(response.status));
     if (!response.location.empty())
       text += format("Location: {}\r\n", location_of(response.location));

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/protocol/api_versions.h"
+#include "models/protocol/group_membership.h"
 #include "models/protocol/produce.h"
 #include "models/protocol/wire/api.h"
 #include "models/protocol/wire/frame.h"
@@ -87,6 +88,9 @@ class KafkaInterpreter : public Interpreter {
     }
     has_asked_for_ids_ = false;
     client_ = request->client_id;
+    const auto* sought = request->body.as<kafka::FindCoordinatorRequest>();
+    if (sought != nullptr && static_cast<int>(sought->key_type) == 1)
+      passage.refusals.emplace_back("refused a transactional.id", "transactions are not simulated");
     auto exchange = exchange_for(*request, ids_, advertise_);
     if (!exchange) {
       passage.hang_up = exchange.error().message;
@@ -130,7 +134,13 @@ class KafkaInterpreter : public Interpreter {
   void state_acknowledged(const kafka::ProduceResponse& response, Passage& passage) const {
     for (const auto& topic : response.responses) {
       for (const auto& each : topic.partition_responses) {
-        if (each.error_code != kafka::ErrorCode::none) continue;
+        if (each.error_code != kafka::ErrorCode::none) {
+          if (!is_retriable(each.error_code))
+            passage.refusals.emplace_back(
+                format("answered a Produce with {}", name_of(each.error_code)),
+                "topic " + topic.name);
+          continue;
+        }
         passage.state(BatchAcknowledgedOutside{client_, format("{}-{}", topic.name, each.index),
                                                each.base_offset});
       }

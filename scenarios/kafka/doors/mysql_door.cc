@@ -87,7 +87,8 @@ class MysqlInterpreter : public scenario::Interpreter {
       awaited_ = Awaited::log_in;
       tell(greeting_packet(*greeting), passage);
     } else if (const auto* welcome = message.as<Welcome>()) {
-      tell(welcome->error ? error_packet(*welcome->error) : ok(), passage);
+      if (welcome->error) return refuse(*welcome->error, passage);
+      tell(ok(), passage);
     } else if (const auto* answer = message.as<Answer>()) {
       take_answer(awaited, *answer, passage);
     } else if (const auto* news = message.as<BinlogEvents>()) {
@@ -142,6 +143,16 @@ class MysqlInterpreter : public scenario::Interpreter {
     changes_rows_ = query != nullptr && changes_rows(query->sql);
     awaited_ = awaited;
     passage.inward.push_back(std::move(question));
+  }
+
+  void refuse(const SqlError& error, Passage& passage) {
+    tell(error_packet(error), passage);
+    const auto code = static_cast<int>(error.code);
+    // Duplicate keys, lock waits and deadlocks are answers that applications expect.
+    if (code == 1062 || code == 1205 || code == 1213) return;
+    // A syntax error quotes the statement, which may hold a password.
+    passage.refusals.emplace_back(format("answered ERROR {}", code),
+                                  code == 1064 ? "an error in the SQL syntax" : error.message);
   }
 
   std::size_t fail(const SqlError& error, Passage& passage) {
@@ -210,7 +221,7 @@ class MysqlInterpreter : public scenario::Interpreter {
         statements_ = {};
         return ask(Awaited::text_rows, ResetSession{}, passage);
     }
-    tell(error_packet({SqlErrorCode{1047}, "08S01", "Unknown command"}), passage);
+    refuse({SqlErrorCode{1047}, "08S01", "Unknown command"}, passage);
   }
 
   void take_query(std::string_view sql, Passage& passage) {
@@ -232,7 +243,7 @@ class MysqlInterpreter : public scenario::Interpreter {
     const ResultSet& result = answer.result;
     if (answer.error) {
       script_.clear();
-      tell(error_packet(*answer.error), passage);
+      refuse(*answer.error, passage);
     } else if (awaited == Awaited::variables) {
       ask(Awaited::events, stream_->request(result.rows.front()), passage);
     } else if (awaited == Awaited::description) {

@@ -214,8 +214,9 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
     return {Column::removed, "skipped.operations", "the connector skips such changes"};
   if (!is_initial && change.commit > 0 && server.has_binary_log() &&
       !server.is_logged(table_, change.commit)) {
-    return missed("ON DELETE or UPDATE CASCADE, sql_log_bin=0, or log_slave_updates off",
-                  "the binary log has no row events for them");
+    return missed(
+        server.is_replica() ? "log_slave_updates=OFF" : "a foreign key's CASCADE, or sql_log_bin=0",
+        "the binary log has no row events for them");
   }
   if (!end_->has_settled || change.commit > source_->reached) return waiting();
   if (!source_->refusal.empty()) return missed("a purged binary log", source_->refusal);
@@ -261,10 +262,9 @@ report::Flow Capture::flow(bool is_compared) const {
   return flow;
 }
 
-std::vector<Capture> captures_by(const Connector& source, const EndState& end) {
-  std::vector<Capture> captures;
-  if (source.server == nullptr) return captures;
+std::set<std::string> tables_of(const Connector& source) {
   std::set<std::string> tables;
+  if (source.server == nullptr) return tables;
   for (const auto& [table, reads] : source.tables) tables.insert(table);
   const auto& placed = source.placed;
   for (const auto& name : source.server->table_names()) {
@@ -282,7 +282,12 @@ std::vector<Capture> captures_by(const Connector& source, const EndState& end) {
   }
   if (source.cdc) tables.erase(source.cdc->signal_table);
   if (!source.cdc && !placed.value("query").empty()) tables.emplace(connect::own_query);
-  for (const auto& table : tables) captures.emplace_back(source, table, end);
+  return tables;
+}
+
+std::vector<Capture> captures_by(const Connector& source, const EndState& end) {
+  std::vector<Capture> captures;
+  for (const auto& table : tables_of(source)) captures.emplace_back(source, table, end);
   return captures;
 }
 

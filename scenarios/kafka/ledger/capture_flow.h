@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -65,7 +66,9 @@ class Capture {
   std::map<std::string, KeyHistory> query_keys_;
 };
 
-/// Those of all tables that the source's settings select.
+/// The tables that the source's settings select.
+std::set<std::string> tables_of(const Connector& source);
+/// One for each of them.
 std::vector<Capture> captures_by(const Connector& source, const EndState& end);
 
 }  // namespace logquake::scenario::ledger

@@ -171,6 +171,7 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
     all.push_back(judge(leads, {fates, databases_, readers_, simulation_.now(), has_settled}).flow);
   std::set<std::string> absorbed;
   add(connector_flows(end, absorbed));
+  add(idle_connectors());
   for (const auto& reader : readers_.all()) {
     if (reader.is_hidden) continue;
     const auto& options = reader.options();
@@ -183,7 +184,9 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
   add(produce_flows(fates, absorbed));
   if (plan_.is_served) add(real_group_flows(fates));
   for (const auto& [name, server] : databases_.servers()) {
-    if (!server.is_replica()) all.push_back(server.commit_flow());
+    // What a dead primary had, the flow to its promoted replica accounts for.
+    const bool is_gone = !server.engine() && replicas_.was_replaced(name);
+    if (!server.is_replica() && !is_gone) all.push_back(server.commit_flow());
   }
   std::erase_if(all, [](const report::Flow& flow) {
     return flow.total == 0 && flow.adds_up() && flow.not_checked.empty();
@@ -307,6 +310,31 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
       effects.not_checked =
           "the wire does not show what a real consumer does with a record; a `leads-to` says it";
       flows.push_back(std::move(effects));
+    }
+  }
+  return flows;
+}
+
+std::vector<report::Flow> Ledger::idle_connectors() const {
+  std::vector<report::Flow> flows;
+  for (const auto& [name, connector] : connectors_.all()) {
+    const auto& placed = connector.placed;
+    const auto is_read = [&placed](const PartitionRecords& records) {
+      return records.acknowledged > 0 && placed.reads(records.topic);
+    };
+    if (connector.is_removed) continue;
+    if (!placed.is_source() && std::ranges::none_of(topics_.partitions(), is_read)) {
+      flows.push_back({.kind = "sink",
+                       .from = "topics " + placed.value("topics") + placed.value("topics.regex"),
+                       .to = "sink " + name,
+                       .not_checked = "no such topic has a record"});
+    } else if (placed.is_source() && connector.server != nullptr && tables_of(connector).empty()) {
+      const auto wanted = placed.value("table.include.list") + placed.value("table.whitelist");
+      flows.push_back({.kind = "capture",
+                       .from = "source " + name,
+                       .to = "its topics",
+                       .not_checked = format("the source {} captures no table{}", name,
+                                             wanted.empty() ? "" : ": none matches " + wanted)});
     }
   }
   return flows;

@@ -28,6 +28,8 @@ class Ledger {
   /// of connectors that real clients have posted. Waits for a limited time.
   bool is_in_flight();
   std::vector<report::Flow> flows(bool has_settled);
+  /// Sources without a table and sinks without a record, as flows that are not checked.
+  std::vector<report::Flow> idle_connectors() const;
   std::vector<LeadsToResult> judge_leads_to(bool has_settled);
 
  private:

@@ -1,5 +1,6 @@
 #include "scenarios/kafka/ledger/replica_flows.h"
 
+#include <algorithm>
 #include <set>
 
 #include "models/database/replication_facts.h"
@@ -39,6 +40,10 @@ void ReplicaFlows::promote(const std::string& replica, const std::string& positi
          format("{} was promoted before it had applied them", replica), fact},
         missing);
   failovers_.push_back(std::move(flow));
+}
+
+bool ReplicaFlows::was_replaced(const std::string& server) const {
+  return std::ranges::count(failovers_, server, &report::Flow::from) > 0;
 }
 
 std::vector<report::Flow> ReplicaFlows::flows(bool has_settled) const {

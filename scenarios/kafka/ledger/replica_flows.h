@@ -17,6 +17,8 @@ class ReplicaFlows {
 
   void on_fact(const sim::TraceEvent& event);
   std::vector<report::Flow> flows(bool has_settled) const;
+  /// Whether a replica was promoted in the server's place.
+  bool was_replaced(const std::string& server) const;
 
  private:
   void promote(const std::string& replica, const std::string& position, sim::EventId fact);

@@ -125,6 +125,7 @@ struct QueueView {
       if (moved->move == "enqueued") contents[moved->queue].insert(moved->serial);
       if (moved->move == "enqueued") ++enqueued;
       if (is_removal(moved->move)) contents[moved->queue].erase(moved->serial);
+      if (moved->move == "enqueued" || is_removal(moved->move)) last_turnover = event.at;
       last_change = event.at;
     } else if (event.as<MessageProcessed>() != nullptr) {
       last_change = event.at;
@@ -143,6 +144,7 @@ struct QueueView {
   std::map<std::string, std::set<std::int64_t>> contents;
   std::int64_t enqueued = 0;
   Instant last_change;
+  Instant last_turnover;  // a message came or left
   std::set<std::string> serving;
   std::string leader;
 };
@@ -182,6 +184,9 @@ class QueueWorld : public World {
     stop(publishers_);
     stop(receivers_);
   }
+  void healed(const std::set<std::string>& /*gone*/) override {
+    healed_ = platform_.simulation.now();
+  }
   bool has_load() const override { return !plan_.publishers.empty(); }
 
   std::vector<Pending> pending() const override {
@@ -204,6 +209,12 @@ class QueueWorld : public World {
   bool is_settled() const override {
     Duration quiet = 500ms;
     for (const auto& load : plan_.receivers) quiet = std::max(quiet, 2 * load.processing);
+    // A requeue loop never ends, and each second of it costs megabytes of trace.
+    const auto loops = [](const ReceiveWorkload& load) { return load.rejects == Ratio{1, 1}; };
+    if (!receivers_.empty() && std::ranges::all_of(plan_.receivers, loops) && is_ready() &&
+        platform_.simulation.now() - std::max(view_->last_turnover, healed_) > 4 * quiet &&
+        !pending().empty() && platform_.simulation.now() - view_->last_change <= quiet)
+      return true;
     return platform_.simulation.now() - view_->last_change > quiet && pending().empty();
   }
 
@@ -258,6 +269,7 @@ class QueueWorld : public World {
   std::shared_ptr<ledger::QueueFlows> flows_;
   Loads publishers_;
   Loads receivers_;
+  Instant healed_;
 };
 
 }  // namespace

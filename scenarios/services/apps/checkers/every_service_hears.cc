@@ -49,6 +49,9 @@ class EveryServiceHears : public Checker {
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
       if (set->why == "latest")
         latest_[{set->group, to_string(set->partition)}] = set->offset.value();
+    } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
+      auto& end = committed_[{committed->group, committed->partition}];
+      end = std::max(end, committed->offset.value());
     } else if (const auto* deleted = event.as<kafka::SegmentDeleted>()) {
       auto& start = log_starts_[deleted->partition];
       start = std::max(start, deleted->end_offset.value());
@@ -73,6 +76,10 @@ class EveryServiceHears : public Checker {
             judge(service, listener, partition, records, findings);
         }
       }
+    }
+    for (const auto& service : plan_.services) {
+      for (const auto& listener : service.listeners)
+        doubt_acknowledgements(service, listener, findings);
     }
     if (by_service_.empty()) return findings.unknown("no listener has handled a record");
     findings.promise(
@@ -108,6 +115,23 @@ class EveryServiceHears : public Checker {
          1,
          {first->second, fact}},
         {is_committed ? nullptr : &excuses::redelivered_record});
+  }
+
+  void doubt_acknowledgements(const services::Service& service, const services::Listener& listener,
+                              Findings& findings) {
+    if (listener.ack_mode < services::AckMode::manual) return;
+    const auto group = listener.group_on(service.nodes().front());
+    std::int64_t handled = 0;
+    for (const auto& [of, partition, offset] : by_group_) {
+      if (of != group) continue;
+      if (offset < committed_[{group, partition}]) return;
+      ++handled;
+    }
+    if (handled == 0) return;
+    findings.unknown(
+        format("{} has handled {} records and committed none, so a restart repeats them all: "
+               "ack_mode MANUAL needs an `acknowledge` step",
+               service.name, handled));
   }
 
   void judge(const services::Service& service, const services::Listener& listener,
@@ -171,6 +195,7 @@ class EveryServiceHears : public Checker {
   std::map<std::pair<std::string, std::string>, sim::EventId> taken_;  // by service and record
   std::map<std::pair<std::string, std::string>, std::int64_t>
       latest_;  // where groups have jumped to
+  std::map<std::pair<std::string, std::string>, std::int64_t> committed_;  // by group and partition
   std::map<std::string, std::int64_t> log_starts_;
 };
 

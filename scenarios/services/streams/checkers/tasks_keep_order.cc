@@ -9,13 +9,14 @@
 #include <utility>
 #include <vector>
 
+#include "models/broker/replication_facts.h"
 #include "models/client/facts.h"
+#include "models/protocol/internal_topics.h"
 #include "models/streams/facts.h"
 #include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/streams/task_lives.h"
 #include "sim/base/format.h"
-#include "models/protocol/internal_topics.h"
 
 namespace logquake::scenario {
 namespace {
@@ -166,6 +167,8 @@ class OutputsAre : public Checker {
       : topic_(std::move(topic)), records_(std::move(records)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    if (const auto* led = event.as<kafka::BecameLeader>())
+      exists_ = exists_ || led->partition == topic_ + "-0";
     const auto* emitted = event.as<streams::RecordEmitted>();
     if (emitted == nullptr || emitted->topic != topic_) return;
     const auto& found = emitted->record;
@@ -180,11 +183,13 @@ class OutputsAre : public Checker {
     if (seen_ < records_.size())
       return findings.violation("S-INV-6", format("{} ends after {} records, expected {} next",
                                                   topic_, seen_, records_[seen_]));
+    if (seen_ == 0 && !exists_) return findings.unknown(format("there is no topic {}", topic_));
     findings.promise("S-INV-6", format("{} has the {} records that were expected", topic_, seen_));
   }
 
  private:
   std::string topic_;
+  bool exists_ = false;
   std::vector<std::string> records_;
   std::size_t seen_ = 0;
 };
