@@ -36,6 +36,15 @@ def test_says_what_was_meant(serve):
         assert (done.returncode, said in done.stdout + done.stderr) == (code, True), (words, done)
 
 
+def test_the_ready_file_has_every_released_field(serve) -> None:
+    then = json.loads((ROOT / "conformance/released/stored/ready.json").read_text())
+    now = serve(replays=False)
+    now.ctl("kill broker-3")  # a session in which nothing happens does not pass
+    assert then.keys() <= now.addresses.keys()
+    for name, machine in then["machines"].items():
+        assert machine.keys() <= now.addresses["machines"][name].keys()
+
+
 def test_a_dead_machine_refuses_connections(serve):
     platform = serve()
     address = ("127.0.0.1", platform.addresses["machines"]["broker-2"]["port"])

@@ -37,7 +37,7 @@ void PrintTo(const Question& question, std::ostream* out) {
 Catalog program_catalog() {
   Catalog catalog;
   catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit());
-  catalog.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  add_library_folders(catalog, LOGQUAKE_SOURCE_DIR "/scenarios/library");
   return catalog;
 }
 
@@ -159,6 +159,22 @@ TEST_F(Stored, AHuntGoesOnWhereItWasInterrupted) {
   EXPECT_NE(answer.err.find(format("{} runs are the work of another program", then)),
             std::string::npos)
       << answer.err;
+}
+
+TEST_F(Stored, JournalReplaysToItsFingerprint) {
+  const auto answer = ask({"replay", "session", "--out", "r", "--format", "json"});
+
+  ASSERT_EQ(answer.code, 0) << answer.err;
+  const auto fingerprint = Json::parse(answer.out).at("fingerprint").get<std::string>();
+  EXPECT_TRUE(
+      testing::content_of("session/journal.txt").ends_with("fingerprint " + fingerprint + "\n"));
+}
+
+TEST_F(Stored, LessonProgressIsVerified) {
+  const auto answer = ask({"lesson", "verify", "student/progress.toml"});
+
+  EXPECT_EQ(answer.code, 0) << answer.out << answer.err;
+  EXPECT_NE(answer.out.find(" x "), std::string::npos) << answer.out;
 }
 
 class StoredThing : public Stored, public ::testing::WithParamInterface<Question> {};

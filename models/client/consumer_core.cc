@@ -320,7 +320,7 @@ Outcome<Offset> ConsumerCore::position(const TopicPartition& partition) {
             !std::binary_search(waiting.begin(), waiting.end(), partition));
   };
   // Inside on_assigned nobody has woken the tasks that look up positions yet.
-  if (!is_known()) wake();
+  if (is_in_on_assigned_ && !is_known()) wake();
   const bool came = changed_.wait_until(is_known, config_.client.default_api_timeout);
   if (!positions_.is_assigned(partition)) {
     return Error{ErrorCode::invalid_request,

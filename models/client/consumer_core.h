@@ -165,6 +165,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   // Records have come that no poll() has looked at: it alone lets the next fetches go, so that
   // these ask for all partitions and not for those without records only (K: AbstractFetch).
   bool has_news_ = false;
+  bool is_in_on_assigned_ = false;
   bool is_closed_ = false;
 };
 

@@ -167,7 +167,9 @@ Outcome<> ConsumerCore::take_assignment() {
   next_auto_commit_ = node_.now() + config_.auto_commit_interval;
   want_topics();
   follow_metadata();
+  is_in_on_assigned_ = true;
   if (listener_.on_assigned) listener_.on_assigned(rebalance.added);
+  is_in_on_assigned_ = false;
   wake();
   return {};
 }
