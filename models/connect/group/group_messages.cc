@@ -21,9 +21,11 @@ Work work_in(const Json& jobs) {
 }  // namespace
 
 Bytes bytes_of(const WorkerState& state) {
-  return to_bytes(to_json_text(Json::Object{{"url", state.worker},
-                                            {"config_offset", state.config_offset},
-                                            {"allocation", json_of_work(state.work)}}));
+  Json::Object fields{{"url", state.worker},
+                      {"config_offset", state.config_offset},
+                      {"allocation", json_of_work(state.work)}};
+  if (state.revoked_in != 0) fields.emplace_back("revoked_in", state.revoked_in);
+  return to_bytes(to_json_text(fields));
 }
 
 Bytes bytes_of(const WorkerAssignment& assignment) {

@@ -16,6 +16,9 @@ struct WorkerState {
   std::string worker{};  // where its REST interface is, "connect-1:8083"
   std::int64_t config_offset = 0;
   Work work{};
+  /// The generation that revoked only work which it did not hold; zero for none. A real worker sends
+  /// its whole last assignment, so its next JoinGroup differs and starts a rebalance (C-GRP-7).
+  std::int64_t revoked_in = 0;
 };
 
 /// What the leader answers each.

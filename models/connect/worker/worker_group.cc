@@ -98,7 +98,8 @@ void WorkerGroup::give_up(Work work) {
 
 WorkerAssignment WorkerGroup::join() {
   while (true) {
-    const Bytes state = bytes_of(WorkerState{environment_.worker_id, configs_.offset(), work_});
+    const Bytes state =
+        bytes_of(WorkerState{environment_.worker_id, configs_.offset(), work_, revoked_in_});
     membership_.join({{environment_.config.is_eager ? "default" : "compatible", state}});
     changed_.wait_until([this] { return !membership_.is_joining(); });
     membership_.note_poll();
@@ -115,6 +116,9 @@ void WorkerGroup::take(const WorkerAssignment& assignment) {
   delay_ends_.reset();
   if (assignment.delay > Duration::zero() && !mistakes_.forgets_delay)
     delay_ends_ = environment_.node.now() + assignment.delay;
+  // The leader may hand out lost work and revoke it for balance in the same round.
+  revoked_in_ =
+      !assignment.revoked.empty() && common(assignment.revoked, work_).empty() ? generation_ : 0;
   if (mistakes_.ignores_revocations) {
     work_ = without(work_, assignment.revoked);
   } else {

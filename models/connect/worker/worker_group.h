@@ -68,6 +68,7 @@ class WorkerGroup {
   kafka::GroupMembership membership_;
   CooperativeAssignor assignor_;
   Work work_;
+  int revoked_in_ = 0;   // see WorkerState
   int generation_ = -1;  // of the last assignment
   std::string leader_;
   std::map<TaskId, std::string> owners_;
