@@ -75,6 +75,11 @@ class Scanner {
   std::string_view text_;
 };
 
+// Every row image has such texts, and format() is slow with padded numbers.
+void append_two_digits(std::string& text, char separator, std::int64_t number) {
+  text += {separator, static_cast<char>('0' + number / 10), static_cast<char>('0' + number % 10)};
+}
+
 }  // namespace
 
 // Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms".
@@ -129,15 +134,21 @@ Time Time::cut_to(int to) const {
 std::string to_string(Date value) {
   if (value.is_zero()) return "0000-00-00";
   const CivilDate date = civil_of(value.days);
-  return format("{:04}-{:02}-{:02}", date.year, date.month, date.day);
+  std::string text = date.year >= 1000 ? std::to_string(date.year) : format("{:04}", date.year);
+  append_two_digits(text, '-', date.month);
+  append_two_digits(text, '-', date.day);
+  return text;
 }
 
 std::string to_string(const DateTime& value) {
   const std::int64_t in_day =
       value.is_zero() ? 0 : value.microseconds - floor_to(value.microseconds, one_day);
   const std::int64_t seconds = in_day / one_second;
-  return format("{} {:02}:{:02}:{:02}{}", to_string(value.date()), seconds / 3600,
-                seconds / 60 % 60, seconds % 60, fraction_text(in_day, value.digits));
+  std::string text = to_string(value.date());
+  append_two_digits(text, ' ', seconds / 3600);
+  append_two_digits(text, ':', seconds / 60 % 60);
+  append_two_digits(text, ':', seconds % 60);
+  return text + fraction_text(in_day, value.digits);
 }
 
 std::string to_string(const Time& value) {
