@@ -19,7 +19,8 @@ struct FlowCause {
   /// The setting or fault, in a few words: "acks=1". Empty where the ledger knows of none.
   std::string allowed_by{};
   std::string why{};  // one sentence
-  /// An earlier flow counts the same items: a group never reads what the topic has lost.
+  /// An earlier flow counts the same items: a group never reads what the topic has lost. Also
+  /// set for the lag of a group that the run does not wait for. Headlines leave such causes out.
   bool is_upstream = false;
   std::vector<sim::EventId> facts{};  // of one example
 };

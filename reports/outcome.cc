@@ -56,7 +56,8 @@ std::vector<HarmTotal> outcome_of(const RunReport& report) {
   for (const auto& anomaly : report.anomalies) {
     if (anomaly.harm && !anomaly.is_internal && is_headline_harm(*anomaly.harm) &&
         std::ranges::count(in_ledger, *anomaly.harm) == 0)
-      add(*anomaly.harm, anomaly.checker + " finding", anomaly.count, anomaly.allowed_by);
+      add(*anomaly.harm, anomaly.checker == "liveness" ? "stall" : anomaly.checker + " finding",
+          anomaly.count, anomaly.allowed_by);
   }
   return totals;
 }

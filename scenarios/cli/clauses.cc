@@ -336,6 +336,10 @@ constexpr std::array all_clauses{
     Clause{"S-JOI-1",
            "Topics that are not co-partitioned are joined with misses, often unnoticed."},
     Clause{"S-JOI-3", "A record may be joined with null, and with a partner later."},
+    Clause{
+        "S-JOI-8",
+        "A table drops a record with a null key; a versioned one also a record that is too old."},
+    Clause{"S-JOI-10", "An inner foreign-key join drops a row whose foreign key is null."},
     Clause{"S-JOI-12",
            "A join of tables may keep a stale row after a deletion or a changed foreign key."},
     Clause{"S-LCK-8", "When a lock's row is deleted, running instances never get the lock again."},
@@ -354,6 +358,7 @@ constexpr std::array all_clauses{
     Clause{"S-PAT-42", "A push service drops what expires, is collapsed, or is too much."},
     Clause{"S-PAT-50",
            "A chain of calls fails when any link does, and a time-out leaves the outcome open."},
+    Clause{"S-PRO-8", "Deduplication drops a record whose id it has seen within its retention."},
     Clause{"S-QUE-2", "A message without a queue is discarded, and confirmed."},
     Clause{
         "S-QUE-7",

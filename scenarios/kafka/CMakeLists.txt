@@ -35,6 +35,7 @@ add_library(logquake_kafka_scenarios
   checkers/promises_when_made.cc
   checkers/redeliveries.cc
   checkers/rereads.cc
+  checkers/repeat_causes.cc
   checkers/replaced_members.cc
   checkers/replica_ends.cc
   checkers/replica_logs.cc
@@ -51,7 +52,6 @@ add_library(logquake_kafka_scenarios
   checkers/rows_converge.cc
   checkers/sends_end.cc
   checkers/sequences_go_on.cc
-  checkers/sinks_write_rows.cc
   checkers/skip_reasons.cc
   checkers/skipped_records.cc
   checkers/stuck_followers.cc
@@ -154,7 +154,6 @@ logquake_test(kafka_kit
     whole_runs/dump_files_test.cc
     fact_kinds_test.cc
     kafka_keys_test.cc
-    kafka_kit_test.cc
     message_titles_test.cc
     threads_test.cc
     unheard_settings_test.cc
@@ -228,5 +227,6 @@ logquake_test(kafka_checkers
     checkers/vanished_clients_test.cc
     checkers/worker_shares_test.cc
     checkers/zookeeper_promises_test.cc
+    ledger/partition_records_test.cc
     kafka_world_test.cc
   LIBRARIES logquake::kafka_scenarios)

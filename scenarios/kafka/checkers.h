@@ -235,8 +235,6 @@ struct SinkTable {
   std::string topic;
   std::string table;  // "copy.users"
 };
-/// C-INV-63: how many records sinks have put into tables that no promise compares.
-CheckerFactory sinks_write_rows(std::vector<SinkTable> tables);
 
 /// C-INV-60: what a sink in mode upsert keeps is the fold of its topic.
 /// When all has healed, `table` ("copy.users") has as many rows as `topic` has keys whose last

@@ -62,7 +62,8 @@ inline constexpr Excuse at_least_once{
     .name = "connect.at-least-once",
     .clause = "C-INV-61",
     .allowed_by = "at-least-once delivery into a table without a key",
-    .when = "a task was restarted, or a send or put was repeated",
+    .when =
+        "a fault struck, a task stopped, a send or put was retried, or a row had to be read again",
     .covers = "records after the task's last stored offset",
     .harms = {Harm::duplicates}};
 inline constexpr Excuse zombie_sink{

@@ -96,7 +96,6 @@ std::vector<CheckerFactory> KafkaSetup::checkers() const {
   std::vector<CheckerFactory> factories;
   const auto routes = expected_routes();
   for (const auto& route : routes) factories.push_back(rows_converge_if_any(route));
-
   if (plan_.reads_in_the_end && !plan_.judges_order)
     factories.push_back(order_per_key(plan_.durability));
   if (plan_.is_served) factories.push_back(ledger::leads_to_checker(0));

@@ -322,9 +322,15 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
 std::vector<Hopeless> KafkaWorld::rows_of_busy_sinks() const {
   constexpr Duration lately = 5s;  // chosen: many polls
   std::vector<Hopeless> late;
+  std::set<std::string> unput;  // subjects
+  for (const auto& rows : rows_) {
+    std::int64_t count = 0;
+    const auto missing = rows->missing(1, count);
+    if (count > 0 && obstacles_->of_row(*rows, missing.front()).waits_for_a_sink)
+      unput.insert(rows->route().from + ">" + rows->route().to);
+  }
   for (const Pending& each : pending()) {
-    const bool waits_for_a_sink =
-        each.clause == "C-INV-60" || each.why.ends_with("no sink has put it");
+    const bool waits_for_a_sink = each.kind == pending_sink || unput.contains(each.subject);
     if (waits_for_a_sink && sink_pace_->has_advanced_since(simulation_.now() - lately))
       late.push_back(
           {each.line, {}, "a sink is still catching up: `settle` has to be longer", true});

@@ -30,12 +30,13 @@ inline constexpr Excuse shared_group{.name = "service.shared-group",
                                      .when = "another service of the same group handled the record",
                                      .covers = "that record",
                                      .harms = {Harm::loss}};
-inline constexpr Excuse repeated_event{.name = "service.repeated-event",
-                                       .clause = "S-PAT-31",
-                                       .allowed_by = "at-least-once publishing",
-                                       .when = "an event was published again",
-                                       .covers = "further copies of an event with the same id",
-                                       .harms = {Harm::duplicates}};
+inline constexpr Excuse repeated_event{
+    .name = "service.repeated-event",
+    .clause = "S-PAT-31",
+    .allowed_by = "at-least-once publishing",
+    .when = "a fault struck, a handler was retried, or a service has several instances",
+    .covers = "further copies of an event with the same id",
+    .harms = {Harm::duplicates}};
 inline constexpr Excuse missed_notification{
     .name = "service.missed-notification",
     .clause = "S-PAT-40",
@@ -56,12 +57,13 @@ inline constexpr Excuse dropped_push{.name = "service.dropped-push",
                                      .when = "the push service dropped a notification",
                                      .covers = "that notification",
                                      .harms = {Harm::loss}};
-inline constexpr Excuse failed_request{.name = "service.failed-request",
-                                       .clause = "S-PAT-50",
-                                       .allowed_by = "a failed or timed-out request",
-                                       .when = "a caller got an error or no answer",
-                                       .covers = "that request, whatever the cause",
-                                       .harms = {Harm::outage}};
+inline constexpr Excuse failed_request{
+    .name = "service.failed-request",
+    .clause = "S-PAT-50",
+    .allowed_by = "a failed or timed-out request",
+    .when = "a request timed out, or failed after a fault or a handler's exception",
+    .covers = "that request",
+    .harms = {Harm::outage}};
 
 // ---- jobs ----
 
@@ -242,7 +244,7 @@ inline constexpr Excuse evicted_window{
     .name = "streams.evicted-window",
     .clause = "S-WIN-10",
     .allowed_by = "emitting on window close",
-    .when = "a window left the store before stream time closed it",
+    .when = "a newer window started more than size + grace after a window, or the task moved",
     .covers = "the final result of that window",
     .harms = {Harm::loss}};
 inline constexpr Excuse reopened_window{

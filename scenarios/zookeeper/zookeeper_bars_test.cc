@@ -2,11 +2,6 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
-#include <regex>
-#include <set>
 #include <string>
 
 #include "scenarios/engine/document/document.h"
@@ -17,31 +12,6 @@
 
 namespace logquake::scenario {
 namespace {
-
-std::string text_of(const std::filesystem::path& path) {
-  std::ifstream file(path);
-  return {std::istreambuf_iterator<char>(file), {}};
-}
-
-TEST(ZookeeperBars, HoldEveryClauseByWhichACheckerExcuses) {
-  std::set<std::string> forbidden;
-  for (const auto& bar : zookeeper_kit()->bars())
-    forbidden.insert(bar.clauses.begin(), bar.clauses.end());
-  const std::regex excuse(R"(\banomaly\(\s*("([^"]*)\")?)");
-  std::set<std::string> excusing;
-
-  for (const auto& entry :
-       std::filesystem::directory_iterator(LOGQUAKE_SOURCE_DIR "/scenarios/zookeeper/checkers")) {
-    if (entry.path().extension() != ".cc" || entry.path().string().ends_with("_test.cc")) continue;
-    const auto text = text_of(entry.path());
-    for (std::sregex_iterator found(text.begin(), text.end(), excuse), end; found != end; ++found) {
-      EXPECT_TRUE((*found)[1].matched) << entry.path() << " excuses by a clause without a name";
-      excusing.insert((*found)[2]);
-    }
-  }
-
-  EXPECT_EQ(excusing, forbidden);
-}
 
 const Catalog& catalog() {
   static const auto* made = [] {

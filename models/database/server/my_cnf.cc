@@ -140,12 +140,12 @@ class OptionFile {
   SettingsReport finish() {
     settings_.binlog = has_binlog_ ? std::optional(binlog_) : std::nullopt;
     if (has_binlog_ && binlog_.format != "ROW") {
-      report_.notices.push_back(
-          {RemarkKind::surprising,
-           "binlog_format",
-           {},
-           format("it is {}, and is shown so; but this server logs rows only, as under ROW",
-                  binlog_.format)});
+      report_.notices.push_back({RemarkKind::surprising,
+                                 "binlog_format",
+                                 {},
+                                 format("it is {}, which Debezium refuses; for replicas this "
+                                        "server logs rows only, as under ROW",
+                                        binlog_.format)});
     }
     return std::move(report_);
   }

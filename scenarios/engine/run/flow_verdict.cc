@@ -18,7 +18,8 @@ bool is_counted_in_flows(Harm harm) {
 }
 
 bool bans_cause(const Ban& ban, const report::Flow& flow, const report::FlowCause& cause) {
-  if (ban.harm == Harm::outage) return cause.harm == Harm::outage && flow.kind != "outside";
+  if (ban.harm == Harm::outage)
+    return cause.harm == Harm::outage && flow.kind != "outside" && !cause.is_upstream;
   // Without a scope the flow that counts the same items first is the one to report.
   if (!is_counted_in_flows(ban.harm) || (cause.is_upstream && ban.scope.empty())) return false;
   if (cause.harm == Harm::divergence)

@@ -216,7 +216,7 @@ bool CapturedChanges::was_captured_in_time(const database::BinlogPosition& trans
 
 std::optional<std::string> CapturedChanges::lack() const {
   const std::string& name = capture_.connector;
-  if (is_at_rest_ || excuse_ || (never_ran_ && life_ == 0)) return std::nullopt;
+  if (is_at_rest_ || excuse_ || never_ran()) return std::nullopt;
   const Task& task = task_that_counts();
   if (task.unanswered > 0) return format("Kafka has yet to acknowledge what {} has read", name);
   if (capture_.settings.snapshot_mode == "initial_only")

@@ -45,6 +45,8 @@ class CapturedChanges {
   const PlannedCapture& capture() const { return capture_; }
   /// What has yet to reach Kafka; nothing where all is there, or is not asked for.
   std::optional<std::string> lack() const;
+  /// Its task failed before any fault and never started: failures-are-explained reports why.
+  bool never_ran() const { return never_ran_ && life_ == 0; }
   /// Row changes that are in Kafka, or were dropped as the settings say.
   std::int64_t captured() const { return captured_; }
   /// Why the connector cannot get all: the log lacks its position, or its history a table.

@@ -225,9 +225,11 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
           return *known;
         }
       }
+      const auto unread = why_unread(topic_of(place.partition));
       return {format("it is at offset {} of {}, and {}", place.offset, place.partition,
-                     why_unput(topic_of(place.partition))),
-              {place.fact}};
+                     unread.value_or("no sink has put it")),
+              {place.fact},
+              !unread};
     }
     case RowTracker::Stage::written:
       for (const auto& [name, connector] : connectors_) {
@@ -241,14 +243,13 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
   return {};
 }
 
-std::string Obstacles::why_unput(const std::string& topic) const {
+std::optional<std::string> Obstacles::why_unread(const std::string& topic) const {
   std::vector<std::string> read;
   for (const auto& [name, connector] : connectors_) {
     if (connector.type == "sink")
       read.insert(read.end(), connector.topics.begin(), connector.topics.end());
   }
-  if (read.empty() || std::find(read.begin(), read.end(), topic) != read.end())
-    return "no sink has put it";
+  if (read.empty() || std::find(read.begin(), read.end(), topic) != read.end()) return std::nullopt;
   return format("no sink reads that topic: they read {}", quoted_list(read));
 }
 

@@ -16,6 +16,7 @@ namespace logquake::scenario {
 struct Obstacle {
   std::string why;                    // whole, however long
   std::vector<sim::EventId> facts{};  // that say so
+  bool waits_for_a_sink = false;      // which reads its topic, and has not come to it
 };
 
 class Obstacles {
@@ -63,7 +64,7 @@ class Obstacles {
   void on_broker_fact(const sim::TraceEvent& event);
   void on_group_fact(const sim::TraceEvent& event);
   /// Why no sink has put a record that is in the topic, as far as their topics tell.
-  std::string why_unput(const std::string& topic) const;
+  std::optional<std::string> why_unread(const std::string& topic) const;
   /// What troubles the connector of `type` that serves the table or topic; of all of that type
   /// where none is known to.
   std::optional<Obstacle> of_connector(const std::string& type, const std::string& served) const;

@@ -10,6 +10,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::row_copies_test {
 namespace {
@@ -17,7 +18,10 @@ namespace {
 /// A row that stands in the target twice, as the checker hears of it.
 class StandsTwice {
  public:
-  StandsTwice() { state(database::RowInserted{.table = "src.items", .key = "1", .row = row_}); }
+  StandsTwice() {
+    state(sim::FaultStruck{});  // without one, no duplicate is excused
+    state(database::RowInserted{.table = "src.items", .key = "1", .row = row_});
+  }
 
   template <sim::FactLike Fact>
   sim::EventId state(const Fact& fact) {

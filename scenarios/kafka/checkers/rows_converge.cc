@@ -9,6 +9,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/obstacles.h"
 #include "scenarios/kafka/checkers/redeliveries.h"
+#include "scenarios/kafka/checkers/repeat_causes.h"
 #include "scenarios/kafka/checkers/rereads.h"
 #include "scenarios/kafka/checkers/row_copies.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
@@ -33,6 +34,7 @@ class RowsConverge : public Checker {
     vanished_clients_.on_fact(event);
     rereads_.on_fact(event);
     redeliveries_.on_fact(event);
+    repeat_causes_.on_fact(event);
     if (is_elsewhere(event, rows_->route().to, rows_->route().to_server)) return;
     if (const auto* inserted = event.as<database::RowInserted>()) {
       if (inserted->table == rows_->route().to) check_invention(inserted->key, findings);
@@ -230,10 +232,10 @@ class RowsConverge : public Checker {
          findings);
     tell(&excuses::bulk_mode, "more than once: mode bulk reads the whole table each time",
          read_again, findings);
-    tell(&excuses::at_least_once,
-         "more than once: Kafka stored one record twice, and the table has no key", stored_again,
-         findings);
-    tell(&excuses::at_least_once,
+    const auto* at_least_once = repeat_causes_->exist() ? &excuses::at_least_once : nullptr;
+    tell(at_least_once, "more than once: Kafka stored one record twice, and the table has no key",
+         stored_again, findings);
+    tell(at_least_once,
          "more than once: the sink inserted one record twice, and the table has no key",
          inserted_again, findings);
   }
@@ -308,6 +310,7 @@ class RowsConverge : public Checker {
   sim::SharedView<VanishedClients> vanished_clients_;
   sim::SharedView<Rereads> rereads_;
   sim::SharedView<Redeliveries> redeliveries_;
+  sim::SharedView<RepeatCauses> repeat_causes_;
 };
 
 CheckerFactory factory_of(RowRoute route, bool is_asked_for) {

@@ -96,7 +96,9 @@ TEST(RowsConverge, NamesCopiesUpdatesAndDeletesThatNeverArrive) {
   Route changed;
   Route removed;
 
-  copied.state(inserted(source, "1", "a")).state(inserted(target, "1", "a"));
+  copied.state(inserted(source, "1", "a"))
+      .state(inserted(target, "1", "a"))
+      .state(sim::FaultStruck{});
   copied.state(database::RowInserted{.table = target, .key = "row 2", .row = user("1", "a")}).end();
   changed.state(inserted(source, "1", "a")).state(inserted(target, "1", "a"));
   changed.state(updated(source, "1", "b")).end();

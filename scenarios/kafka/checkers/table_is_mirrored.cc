@@ -13,6 +13,7 @@
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/checkers/mirror.h"
 #include "scenarios/kafka/checkers/redeliveries.h"
+#include "scenarios/kafka/checkers/repeat_causes.h"
 #include "scenarios/kafka/checkers/row_images.h"
 #include "scenarios/kafka/checkers/row_tracker.h"
 #include "scenarios/kafka/checkers/table_place.h"
@@ -57,6 +58,7 @@ class TableIsMirrored : public Checker {
     history_.on_fact(event);
     unwritten_.on_fact(event);
     redeliveries_.on_fact(event);
+    repeat_causes_.on_fact(event);
     note_causes(event);
     if (!mirror_.former_server.empty() && event.node_name == mirror_.former_server)
       former_source_.on_fact(event);
@@ -80,6 +82,7 @@ class TableIsMirrored : public Checker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (!ending.healed || !ending.pending.empty()) return;  // the world tells what is on its way
+    if (changes_->never_ran()) return;
     if (source_.keys().empty())
       return findings.unknown(format("no row was ever in {}", mirror_.from));
     const auto& mode = mirror_.capture.settings.snapshot_mode;
@@ -203,7 +206,8 @@ class TableIsMirrored : public Checker {
       if (!is_compared(column.type) || first->second != column.type || is_rounded ||
           !settings.columns.passes(format("{}.{}", mirror_.from, column.name)))
         route_.reshaped.insert(column.name);
-      if (!column.default_value.value.is_null()) with_default_.insert(column.name);
+      if (!column.default_value.value.is_null())
+        defaults_[column.name].insert(to_string(column.default_value.value));
     }
     for (const auto& [name, type] : types_) {
       if (std::ranges::count(table.columns, name, &database::Column::name) == 0)
@@ -259,16 +263,20 @@ class TableIsMirrored : public Checker {
     auto row = *sent.row;
     std::erase_if(row, [&](const database::ColumnImage& column) {
       return find_column(*found->row, name_in_copy(column.column)) == nullptr &&
-             (!column.value || with_default_.contains(column.column));
+             (!column.value || defaults_.contains(column.column));
     });
     return losses_on(route_, row, *found->row).has_value();
   }
 
-  /// The version as it is without those of its NULLs for which a converter writes a default.
-  Version without_defaulted(Version version) const {
-    if (version.row) {
-      std::erase_if(*version.row, [this](const database::ColumnImage& column) {
-        return !column.value && with_default_.contains(column.column);
+  /// The version without those of its NULLs for which `found` has a default of the column.
+  Version without_defaulted(Version version, const Version* found) const {
+    if (version.row && found != nullptr && found->row) {
+      std::erase_if(*version.row, [&](const database::ColumnImage& column) {
+        const auto defaults = defaults_.find(column.column);
+        if (column.value || defaults == defaults_.end()) return false;
+        return std::ranges::any_of(defaults->second, [&](const std::string& value) {
+          return losses_on(route_, {{column.column, value}}, *found->row).has_value();
+        });
       });
     }
     return version;
@@ -281,9 +289,9 @@ class TableIsMirrored : public Checker {
       return judge(key, versions, copies.empty() ? nullptr : copies.front(), findings);
     std::map<const Version*, Copies> by_version;
     for (const Version* copy : copies) {
-      const auto origin =
-          std::find_if(versions.rbegin(), versions.rend(),
-                       [&](const Version& each) { return is_copy(without_defaulted(each), copy); });
+      const auto origin = std::find_if(
+          versions.rbegin(), versions.rend(),
+          [&](const Version& each) { return is_copy(without_defaulted(each, copy), copy); });
       if (origin == versions.rend()) return judge(key, versions, copy, findings);
       by_version[&*origin].push_back(copy);
     }
@@ -309,7 +317,9 @@ class TableIsMirrored : public Checker {
              "in it and in the log",
              same.size(), version->fact);
       } else {
-        tell(redeliveries_->has_any("connect-" + mirror_.sink) ? nullptr : &excuses::at_least_once,
+        const bool may_repeat =
+            repeat_causes_->exist() && !redeliveries_->has_any("connect-" + mirror_.sink);
+        tell(may_repeat ? &excuses::at_least_once : nullptr,
              "more than once: each event that comes is a row of its own", same.size(),
              same.back()->fact);
       }
@@ -363,7 +373,7 @@ class TableIsMirrored : public Checker {
   std::optional<Excuse> excuse_for(const std::string& key, const TableRows::Versions& versions,
                                    const Version* found) const {
     const Version& last = versions.back();
-    if (is_copy(without_defaulted(last), found))
+    if (is_copy(without_defaulted(last, found), found))
       return Excuse::by(
           excuses::default_for_null,
           "the converter writes a column's default for its NULL (replace.null.with.default)");
@@ -372,7 +382,7 @@ class TableIsMirrored : public Checker {
     if (target_.emptied()) return Excuse::by(excuses::no_row_events, "somebody emptied the copy");
     // Nothing below makes up a row: the copy has what the source had once.
     const auto is_found = [&](const Version& each) {
-      return is_copy(without_defaulted(each), found);
+      return is_copy(without_defaulted(each, found), found);
     };
     if (found != nullptr && found->row && std::ranges::none_of(versions, is_found))
       return std::nullopt;
@@ -450,7 +460,7 @@ class TableIsMirrored : public Checker {
     if (copies == target_.keys().end()) return false;
     if (!last.row) return last.fact < copies->second.back().fact;
     return std::ranges::any_of(copies->second, [&](const Version& each) {
-      return is_copy(without_defaulted(last), &each);
+      return is_copy(without_defaulted(last, &each), &each);
     });
   }
 
@@ -462,9 +472,9 @@ class TableIsMirrored : public Checker {
   TableRows former_source_;
   TableRows target_;
   connect::TableStructures structures_;
-  RowRoute route_;                                     // says which columns are compared
-  std::map<std::string, database::ColumnType> types_;  // as each column was first defined
-  std::set<std::string> with_default_;
+  RowRoute route_;                                         // says which columns are compared
+  std::map<std::string, database::ColumnType> types_;      // as each column was first defined
+  std::map<std::string, std::set<std::string>> defaults_;  // that each column has had
   std::map<database::CommitNumber, std::int64_t> logged_;  // rows of the table in the log
   std::map<database::CommitNumber, database::BinlogPosition> places_;
   std::set<std::int32_t> sink_tasks_;
@@ -477,6 +487,7 @@ class TableIsMirrored : public Checker {
   std::vector<Snapshot> snapshots_;
   bool was_read_whole_ = false;
   sim::SharedView<Redeliveries> redeliveries_;
+  sim::SharedView<RepeatCauses> repeat_causes_;
   std::set<database::CommitNumber> unlogged_;
   bool has_foreign_keys_ = false;
   bool has_source_crashed_ = false;

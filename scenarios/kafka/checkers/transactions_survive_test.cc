@@ -4,6 +4,7 @@
 #include "scenarios/engine/scenario/checker_testing.h"
 #include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/workloads/sql_workload.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 namespace {
@@ -26,6 +27,25 @@ Clauses broken_by_losing_the_last_of_two(bool durable) {
 TEST(CommittedTransactionsSurvive, BreaksWhereADurableOneIsGone) {
   EXPECT_EQ(broken_by_losing_the_last_of_two(true), Clauses{"C-DB-62"});
   EXPECT_EQ(broken_by_losing_the_last_of_two(false), Clauses{});
+}
+
+Witness recovering_nothing_after_a_wipe_of(const std::string& node) {
+  Witness witness(committed_transactions_survive());
+  witness.state(database::TransactionCommitted{
+      .commit = CommitNumber(1), .rows = 1, .connection = 1, .durable = true});
+  witness.state(sim::NodeLostDisk{.node = node, .now = {}}).state(database::Recovered{}).end();
+  return witness;
+}
+
+TEST(CommittedTransactionsSurvive, ExcusesWhatWentWithTheServersOwnDisk) {
+  const auto witness = recovering_nothing_after_a_wipe_of("node-1");
+
+  EXPECT_EQ(witness.broken(), Clauses{});
+  EXPECT_EQ(witness.excused().size(), 1U);
+}
+
+TEST(CommittedTransactionsSurvive, BreaksWhereAnotherServerLostItsDisk) {
+  EXPECT_EQ(recovering_nothing_after_a_wipe_of("node-2").broken(), Clauses{"C-DB-62"});
 }
 
 TEST(CommittedTransactionsSurvive, BreaksWhereAChangeIsAnsweredAndNothingCommitted) {

@@ -77,7 +77,9 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
       // After a failover the old server's commits have other numbers, and the same order.
       const auto& known = read->server->history(table_).keys;
       const auto own = known.find(key);
-      const auto seen = change_seen(own == known.end() ? row : own->second, read->commit);
+      auto seen = change_seen(own == known.end() ? row : own->second, read->commit);
+      // A snapshot without a lock also reads rows that were inserted after its position.
+      if (!seen && source_->cdc && !read->is_streamed) seen = 0;
       was_read = was_read || read->partition != nullptr;
       if (read->is_void || !seen || *seen >= reads.size()) continue;
       reads[*seen].push_back(read);
@@ -97,9 +99,11 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
     } else if (skipped != reads[at].end()) {
       trace.outcome = *(*skipped)->skipped;
     } else if (!source_->cdc) {
-      trace.outcome = !is_last            ? replaced()
-                      : reads[at].empty() ? why_not_polled(key, row, was_read)
-                                          : waiting();
+      // What a task that has ended read and never sent is not on its way.
+      const bool is_on_its_way = !reads[at].empty() && !(end_->has_settled && was_read);
+      trace.outcome = !is_last        ? replaced()
+                      : is_on_its_way ? waiting()
+                                      : why_not_polled(key, row, was_read);
     } else if (last_queried > at && source_->snapshots.size() < 2) {
       trace.outcome = replaced();
     } else if (!reads[at].empty() && reads[at].back()->life == source_->lives) {
@@ -157,8 +161,7 @@ Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
   const auto mode = source_->setting("mode");
   if (change.removes()) {
     if (!was_read) return replaced();
-    return {Column::stale, "a JDBC source, which polls", "no query sees a deleted row",
-            change.fact};
+    return unseen_delete(change.fact);
   }
   if (was_read && mode == "incrementing")
     return {Column::stale, "mode=incrementing", "no query sees an updated row", change.fact};
@@ -224,7 +227,9 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
     return missed("a failover", "the connector went on at another place of the new server's log");
   if (const auto& damage = server.log_damage()) return missed(damage->allowed_by, damage->why);
   if (snapshots.size() > 1)
-    return missed("snapshot.mode=" + mode, "they happened between two snapshots");
+    return missed(mode == "initial" ? "a restart before the snapshot's offset was stored"
+                                    : "snapshot.mode=" + mode,
+                  "they happened between two snapshots");
   if (source_->was_reconfigured)
     return missed("a change of the connector's settings", "the connector was already past them");
   if (source_->lives > 1) {

@@ -66,6 +66,10 @@ class Capture {
   std::map<std::string, KeyHistory> query_keys_;
 };
 
+inline Outcome unseen_delete(sim::EventId fact) {
+  return {Column::stale, "a JDBC source, which polls", "no query sees a deleted row", fact};
+}
+
 /// The tables that the source's settings select.
 std::set<std::string> tables_of(const Connector& source);
 /// One for each of them.

@@ -50,16 +50,20 @@ std::string incrementing_column(const Connector& source) {
 }
 
 void Connectors::on_fact(const sim::TraceEvent& event) {
+  // Looked up once for each type, because comparing the kind of every fact is slow.
+  auto [handler, is_new] = handlers_.try_emplace(event.type->kind_hash, nullptr);
+  if (is_new) handler->second = handler_of(event);
+  if (handler->second != nullptr) (this->*handler->second)(event);
+}
+
+Connectors::Handler Connectors::handler_of(const sim::TraceEvent& event) {
   const auto kind = event.kind();
   if (kind.starts_with("connect.sink-") || kind.starts_with("jdbc-sink.") ||
-      event.as<connect::DeadLetterAnswered>() != nullptr) {
-    on_sink_fact(event);
-  } else if (kind.starts_with("connect.") || kind.starts_with("jdbc-") ||
-             kind.starts_with("cdc.")) {
-    on_source_fact(event);
-  } else if (event.type->level >= sim::Level::info) {
-    on_other_fact(event);
-  }
+      event.as<connect::DeadLetterAnswered>() != nullptr)
+    return &Connectors::on_sink_fact;
+  if (kind.starts_with("connect.") || kind.starts_with("jdbc-") || kind.starts_with("cdc."))
+    return &Connectors::on_source_fact;
+  return event.type->level >= sim::Level::info ? &Connectors::on_other_fact : nullptr;
 }
 
 void Connectors::configure(const connect::ConnectorConfigured& fact) {
@@ -116,7 +120,8 @@ void Connectors::on_source_fact(const sim::TraceEvent& event) {
   } else if (const auto* taken = event.as<connect::SnapshotTaken>(); of(taken)) {
     auto& source = *of(taken);
     if (source.server != nullptr)
-      source.snapshots.push_back(source.server->commit_before({taken->file, taken->position}));
+      source.snapshots.push_back(
+          source.server->commit_before({taken->file, taken->position}, taken->gtids));
   } else if (const auto* began = event.as<connect::StreamingBegan>(); of(began)) {
     auto& source = *of(began);
     const bool is_placed = source.server != nullptr && !began->file.empty() && !source.has_moved;
@@ -238,10 +243,10 @@ RowRead* Connectors::read_from_log(Connector& source, const connect::RecordRead&
                             : std::nullopt;
   // Of that commit there may be more to come.
   if (streamed) source.reached = std::max(source.reached, *streamed - 1);
-  auto& read = reads_.emplace_back(
-      RowRead{.commit = streamed ? *streamed : source.server->commit_before(offset.start),
-              .is_streamed = streamed.has_value(),
-              .is_tombstone = fact.value == "null"});
+  auto& read = reads_.emplace_back(RowRead{
+      .commit = streamed ? *streamed : source.server->commit_before(offset.start, offset.gtids),
+      .is_streamed = streamed.has_value(),
+      .is_tombstone = fact.value == "null"});
   return source.tables[fact.table].keys[fact.key].emplace_back(&read);
 }
 

@@ -79,6 +79,9 @@ class Connectors {
   bool has_rows_in(const std::string& topic) const { return row_topics_.contains(topic); }
 
  private:
+  using Handler = void (Connectors::*)(const sim::TraceEvent&);
+
+  static Handler handler_of(const sim::TraceEvent& event);
   void configure(const connect::ConnectorConfigured& fact);
   void on_source_fact(const sim::TraceEvent& event);
   void on_sink_fact(const sim::TraceEvent& event);
@@ -95,6 +98,7 @@ class Connectors {
   Readers& readers_;
   const Databases& databases_;
   std::map<std::string, Connector> connectors_;
+  std::map<std::uint64_t, Handler> handlers_;  // by the type of a fact
   std::deque<RowRead> reads_;
   std::map<sim::EventId, RowRead*> open_;           // that Kafka has not answered
   std::map<std::string, std::string> table_names_;  // by source partition

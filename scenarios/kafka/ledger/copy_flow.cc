@@ -184,6 +184,7 @@ class Comparison {
     const auto& last = traces.back();
     const auto undeleted = [&](const Outcome& outcome) {
       if (is_live || outcome.column != Column::removed) return outcome;
+      if (!source_.cdc) return unseen_delete(outcome.fact);
       return Outcome{Column::stale, outcome.allowed_by,
                      "deleted rows stay in the copy: " + outcome.why, outcome.fact};
     };

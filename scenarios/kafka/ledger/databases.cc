@@ -9,6 +9,15 @@
 
 namespace logquake::scenario::ledger {
 
+namespace {
+
+std::uint64_t gtid_sequence(const std::string& text) {
+  const auto gtids = database::parse_gtids(text);
+  return gtids && !gtids->empty() ? static_cast<std::uint64_t>(gtids->front().sequence) : 0;
+}
+
+}  // namespace
+
 void Server::on_fact(const sim::TraceEvent& event, bool has_disk_faults) {
   has_disk_faults_ = has_disk_faults_ || has_disk_faults;
   using Kind = KeyChange::Kind;
@@ -21,7 +30,12 @@ void Server::on_fact(const sim::TraceEvent& event, bool has_disk_faults) {
     const bool moves = updated->key != updated->key_before;
     change(updated->table, updated->key_before, of(moves ? Kind::erase : Kind::update, *updated),
            &updated->before);
-    if (moves) change(updated->table, updated->key, of(Kind::insert, *updated), nullptr);
+    if (moves && keeps_history_) {
+      change(updated->table, updated->key, of(Kind::insert, *updated), nullptr);
+      // Two keys change, and the binary log has one row event.
+      if (updated->commit.value() > last_commit_)
+        --tables_[updated->table].changed[updated->commit.value()];
+    }
   } else if (const auto* deleted = event.as<database::RowDeleted>()) {
     change(deleted->table, deleted->key, of(Kind::erase, *deleted), &deleted->row);
   } else if (const auto* committed = event.as<database::TransactionCommitted>()) {
@@ -49,6 +63,8 @@ void Server::on_definition(const sim::TraceEvent& event) {
   } else if (const auto* recovered = event.as<database::Recovered>()) {
     const auto allowed_by = flush_log_at_commit_ != 1
                                 ? format("innodb_flush_log_at_trx_commit={}", flush_log_at_commit_)
+                            : has_binary_log_ && sync_binlog_ != 1
+                                ? format("sync_binlog={}", sync_binlog_)
                             : has_disk_faults_ ? "a disk fault"
                                                : "";
     lose_commits_after(
@@ -179,8 +195,13 @@ std::optional<std::int64_t> Server::commit_at(const database::BinlogPosition& po
   return found == positions_.end() ? std::nullopt : std::optional(found->second);
 }
 
-std::int64_t Server::commit_before(const database::BinlogPosition& position) const {
-  const auto next = positions_.lower_bound(position);
+std::int64_t Server::commit_before(const database::BinlogPosition& position,
+                                   const std::string& gtid) const {
+  auto next = positions_.lower_bound(position);
+  const auto last = gtid_sequence(gtid);
+  while (last > 0 && next != positions_.end() &&
+         gtid_sequence(groups_.at(next->second).gtid) <= last)
+    ++next;
   return next == positions_.end() ? last_commit_ : next->second - 1;
 }
 
@@ -196,17 +217,13 @@ bool Server::is_logged(const std::string& table, std::int64_t commit) const {
 }
 
 std::pair<std::int64_t, std::int64_t> Server::logged_rows(const std::string& gtid) const {
-  const auto sequence = [](const std::string& text) {
-    const auto gtids = database::parse_gtids(text);
-    return gtids && !gtids->empty() ? gtids->front().sequence : 0;
-  };
-  const auto applied = sequence(gtid);
+  const auto applied = gtid_sequence(gtid);
   std::pair<std::int64_t, std::int64_t> rows;
   for (const auto& [commit, changed] : rows_) {
     const auto group = groups_.find(commit);
     if (group == groups_.end()) continue;
     rows.first += changed;
-    if (sequence(group->second.gtid) > applied) rows.second += changed;
+    if (gtid_sequence(group->second.gtid) > applied) rows.second += changed;
   }
   return rows;
 }
@@ -232,7 +249,7 @@ report::Flow Server::commit_flow() const {
 }
 
 void Databases::on_fact(const sim::TraceEvent& event) {
-  if (event.kind().starts_with("database.")) {
+  if (event.kind().front() == 'd' && event.kind().starts_with("database.")) {
     if (const auto server = servers_.find(event.node_name); server != servers_.end())
       server->second.on_fact(event, damage_.has_struck(event.node_name));
   } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {

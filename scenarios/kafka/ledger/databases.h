@@ -71,8 +71,10 @@ class Server {
   bool is_replica() const { return is_replica_; }
   /// The commit whose transaction begins at that place of the binary log.
   std::optional<std::int64_t> commit_at(const database::BinlogPosition& position) const;
-  /// The last commit that lies before that place.
-  std::int64_t commit_before(const database::BinlogPosition& position) const;
+  /// The last commit that lies before that place. A snapshot without a lock reads its GTID after its
+  /// position, and streaming goes on from the GTID: commits up to `gtid` count as before, too.
+  std::int64_t commit_before(const database::BinlogPosition& position,
+                             const std::string& gtid = {}) const;
   /// Whether the binary log got every row that the commit changed in the table.
   bool is_logged(const std::string& table, std::int64_t commit) const;
   /// Rows changed by the logged transactions, and by those of them that come after `gtid`.

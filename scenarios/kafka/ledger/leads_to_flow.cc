@@ -249,6 +249,14 @@ class Matching {
           format("{} has them twice ({}): {}", leads_.from.text(), stored.allowed_by, stored.why);
       if (stored.column == Column::duplicated) return stored.upstream();
       if (auto again = at_readers(input, Column::duplicated)) return *again;
+      for (const auto& reader : sources_.readers.all()) {
+        if (reader.has_fetched_again(input.fates->records(), input.record)) {
+          return {Column::duplicated, "at-least-once offset commits",
+                  format("after an unfinished attempt {} read again from its last committed offset",
+                         reader.options().to),
+                  input.fact};
+        }
+      }
     }
     return {Column::duplicated, "the application", "they were written more than once", input.fact};
   }

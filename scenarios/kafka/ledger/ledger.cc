@@ -86,9 +86,12 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan)
     const auto& group = workload.config.at("group.id");
     const auto* commits_early = workload.commits_after_each_poll ? "a commit before the processing"
                                                                  : "enable.auto.commit=true";
+    const auto automatic = workload.config.find("enable.auto.commit");
+    const bool commits = workload.commits_after_each_poll || automatic == workload.config.end() ||
+                         automatic->second != "false";
     for (const auto& topic : workload.topics)
-      readers_.add(
-          {"consume", "group " + group, group, topic, workload.in_background ? commits_early : ""});
+      readers_.add({"consume", "group " + group, group, topic,
+                    workload.in_background ? commits_early : "", is_awaited && commits});
     for (const int last = member + members; member < last;) {
       ++member;
       if (workload.processing == Duration::zero())

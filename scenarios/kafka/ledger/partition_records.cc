@@ -80,11 +80,26 @@ void PartitionRecords::acknowledge_batch(std::int64_t offset, std::int16_t acks)
   auto number = find(offset, [this](RecordNumber each) { return !(*this)[each].is_acknowledged; });
   // A repeated answer to an idempotent producer must not reach back to a truncated record.
   if (number == no_record || ((*this)[number].producer >= 0 && number != latest_at(offset))) return;
+  if ((*this)[number].producer >= 0) acknowledge_predecessors(number, acks);
   for (; number < end(); ++number) {
     auto& record = (*this)[number];
     if (!record.is_acknowledged) ++acknowledged;
     mark_acknowledged(record, acks);
     if (record.ends_batch) return;
+  }
+}
+
+// librdkafka reports batches that had timed out as delivered once a later sequence number is
+// acknowledged, and does not send them again.
+void PartitionRecords::acknowledge_predecessors(RecordNumber number, std::int16_t acks) {
+  const auto producer = (*this)[number].producer;
+  auto& first = answered_below_.try_emplace(producer, begin()).first->second;
+  for (first = std::max(first, begin()); first < number; ++first) {
+    auto& record = (*this)[first];
+    if (record.producer != producer || record.is_acknowledged || latest_at(record.offset) != first)
+      continue;
+    ++acknowledged;
+    mark_acknowledged(record, acks);
   }
 }
 

@@ -99,12 +99,14 @@ class PartitionRecords {
     return static_cast<std::size_t>(number - retired_);
   }
   void mark_acknowledged(StoredRecord& record, std::int16_t acks) const;
+  void acknowledge_predecessors(RecordNumber number, std::int16_t acks);
   RecordNumber& slot_of(std::int64_t offset);
 
   std::deque<StoredRecord> records_;
   RecordNumber retired_ = 0;
   std::deque<RecordNumber> latest_;  // by offset, from first_offset_ on
   std::int64_t first_offset_ = 0;
+  std::map<std::int64_t, RecordNumber> answered_below_;  // by idempotent real producer
 };
 
 }  // namespace logquake::scenario::ledger

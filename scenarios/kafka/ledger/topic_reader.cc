@@ -31,7 +31,8 @@ void TopicReader::fetch(const PartitionRecords& records,
   // Later facts name only the offset, and mean the record that was fetched last.
   for (auto other = records.latest_at(offset); other > number; other = records[other].replaces)
     mark_of(records, other).is_fetched = false;
-  mark_of(records, number).is_fetched = true;
+  auto& mark = mark_of(records, number);
+  mark.is_fetched_again = std::exchange(mark.is_fetched, true);
 }
 
 void TopicReader::set_position(const PartitionRecords& records,
@@ -47,6 +48,7 @@ void TopicReader::set_position(const PartitionRecords& records,
 void TopicReader::commit(const PartitionRecords& records, std::int64_t offset) {
   auto& progress = progress_of(records);
   progress.position = std::max(progress.position, offset);
+  progress.has_committed = true;
 }
 
 void TopicReader::process(const PartitionRecords& records, std::int64_t offset) {
@@ -130,6 +132,9 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
     return {Column::lost, options_.commits_early,
             "their offsets were committed before they were processed", record.fact};
   }
+  // The replica that it fetched from had compacted them; the present leader has not.
+  if (record.was_compacted)
+    return {Column::removed, "cleanup.policy=compact", "compaction removed them for a newer value"};
   if (record.replaces >= records.begin()) {
     auto lost = fates.why_lost(record.replaces);
     if (!lost.allowed_by.empty()) {
@@ -156,6 +161,12 @@ Outcome TopicReader::why_repeated(const Progress& progress, std::int64_t offset)
       return {Column::duplicated, "at-least-once offset commits",
               "after a restart or a rebalance the group read again from its last committed offset",
               jump.fact};
+    }
+    if (jump.why == "earliest" && !progress.has_committed) {
+      return {
+          Column::duplicated, "at-least-once offset commits",
+          "after a restart or a rebalance the group read them again, for it had not committed yet",
+          jump.fact};
     }
     if (jump.why == "truncation")
       return {Column::duplicated, "log truncation", "the consumer went back after it", jump.fact};
@@ -189,6 +200,8 @@ report::Flow TopicReader::flow(const std::vector<RecordFates>& fates, bool has_s
       if (!records[number].is_acknowledged) continue;
       auto result = outcome(each, number, has_settled);
       if (result.column == Column::pending && !obstacle.empty()) result.why = obstacle;
+      if (result.column == Column::pending && !options_.is_awaited)
+        result = pending("the run does not wait for this group").upstream();
       if (result.column == Column::duplicated && is_idempotent) result = {};
       count(flow, result);
     }

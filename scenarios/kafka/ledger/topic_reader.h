@@ -20,6 +20,7 @@ class TopicReader {
     std::string topic;
     /// The setting by which it may commit what it has not processed; empty where there is none.
     std::string commits_early{};
+    bool is_awaited = true;  // the run goes on until it has read everything
   };
   explicit TopicReader(Options options, const Topics& topics);
 
@@ -46,6 +47,10 @@ class TopicReader {
   void replay(const PartitionRecords& records);
 
   Outcome outcome(const RecordFates& fates, RecordNumber number, bool has_settled) const;
+  /// Work that was begun for the record, and not finished, may then have had its effect twice.
+  bool has_fetched_again(const PartitionRecords& records, RecordNumber number) const {
+    return seen(records, number).is_fetched_again;
+  }
   /// Whether it has read anything again, which may put an old value after a new one.
   bool has_repeated() const { return has_repeated_; }
   /// Counts records that are about to be forgotten.
@@ -59,6 +64,7 @@ class TopicReader {
     std::uint32_t cause = 0;  // of the drop or the repeat: an index into causes_, plus one
     std::uint8_t times = 0;
     bool is_fetched = false;
+    bool is_fetched_again = false;
     bool may_repeat = false;
   };
   struct Jump {
@@ -72,6 +78,7 @@ class TopicReader {
     RecordNumber first = 0;     // of marks
     std::int64_t position = 0;  // it will not come back for anything below this offset
     std::vector<Jump> jumps;
+    bool has_committed = false;
   };
 
   Progress& progress_of(const PartitionRecords& records);

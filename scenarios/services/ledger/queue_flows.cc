@@ -148,7 +148,8 @@ Outcome QueueFlows::why_gone(const std::string& queue, const Message& message,
   const auto spec = queues.find(queue);
   if (spec == queues.end() || !spec->second.spec.dead_letter_exchange)
     return lost("no dead_letter_exchange", format("the queue dropped them ({})", how));
-  const auto& exchange = *spec->second.spec.dead_letter_exchange;
+  const auto& name = *spec->second.spec.dead_letter_exchange;
+  const auto exchange = name.empty() ? std::string("\"\"") : name;
   if (message.last_enqueued > copy.left)
     return {Column::removed, "dead_letter_exchange=" + exchange, "they are stored as dead letters",
             copy.left};

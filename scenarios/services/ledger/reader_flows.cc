@@ -6,6 +6,20 @@
 
 namespace logquake::scenario::ledger {
 
+namespace {
+
+Outcome why_dropped(const streams::RecordDropped& dropped, bool has_key, sim::EventId fact) {
+  const auto& clause = dropped.clause;
+  const auto why = "Kafka Streams drops a record where " + dropped.why;
+  // These operators exist to drop: deduplication, versioned tables, a foreign key that is unset.
+  if (clause == "S-PRO-8" || clause == "S-JOI-10" || (clause == "S-JOI-8" && has_key))
+    return {Column::removed, "the topology", why, fact};
+  return {Column::lost, clause == "S-WIN-3" ? "the window's grace period" : "a null key or value",
+          why, fact};
+}
+
+}  // namespace
+
 ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers) : readers_(readers) {
   for (const auto& service : plan.services) {
     for (const auto& listener : service.listeners) {
@@ -70,17 +84,12 @@ void StreamsFlows::on_fact(const sim::TraceEvent& event) {
     });
   } else if (const auto* dropped = event.as<streams::RecordDropped>()) {
     auto& task = tasks_.at(dropped->life);
-    const auto& clause = dropped->clause;
-    // These operators exist to drop: deduplication, versioned tables, a foreign key that is unset.
-    const bool is_intended = clause == "S-PRO-8" || clause == "S-JOI-8" || clause == "S-JOI-10";
-    const Outcome why{is_intended ? Column::removed : Column::lost,
-                      is_intended           ? "the topology"
-                      : clause == "S-WIN-3" ? "the window's grace period"
-                                            : "a null key or value",
-                      "Kafka Streams drops a record where " + dropped->why, event.id};
     readers_.visit(task.application, std::exchange(task.partition, {}),
                    [&](TopicReader& reader, Records records) {
-                     reader.drop(records, task.offset, why, true);
+                     const auto number = records.latest_at(task.offset);
+                     const bool has_key = number != no_record && records[number].key != 0;
+                     reader.drop(records, task.offset, why_dropped(*dropped, has_key, event.id),
+                                 true);
                    });
   } else if (const auto* assigned = event.as<streams::TaskAssigned>()) {
     tasks_.insert_or_assign(assigned->life, Task{assigned->application});

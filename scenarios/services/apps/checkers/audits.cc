@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/services/facts.h"
 #include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/apps/apps_checkers.h"
 #include "scenarios/services/excuses.h"
@@ -14,6 +15,7 @@
 #include "scenarios/services/kafka_losses.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 namespace {
@@ -106,6 +108,17 @@ class EventsFollowCommits : public AuditChecker {
   EventsFollowCommits(std::string rows, AuditSource events, bool is_ordered)
       : rows_(std::move(rows)), events_(std::move(events)), is_ordered_(is_ordered) {}
 
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    AuditChecker::on_fact(event, findings);
+    const auto* ready = event.as<services::InstanceReady>();
+    const auto* ended = event.as<services::WorkEnded>();
+    // Without a fault, a retry or a second instance nobody has a reason to publish an event again.
+    may_repeat_ = may_repeat_ || event.as<sim::FaultStruck>() != nullptr ||
+                  event.as<sim::Buggified>() != nullptr ||
+                  (ended != nullptr && !ended->failure.empty()) ||
+                  (ready != nullptr && !started_.insert(ready->service).second);
+  }
+
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     const auto* rows = rows_of(rows_, findings);
     const auto* records = rows_of(events_.name(), findings);
@@ -122,7 +135,7 @@ class EventsFollowCommits : public AuditChecker {
              Harm::duplicates,
              format("an event is in {} twice; its {} tells it", events_.topic, events_.field),
              {report::topic_scope(events_.topic)}},
-            {&excuses::repeated_event});
+            {may_repeat_ ? &excuses::repeated_event : nullptr});
         continue;
       }
       events.push_back(id);
@@ -151,6 +164,8 @@ class EventsFollowCommits : public AuditChecker {
  private:
   std::string rows_;
   AuditSource events_;
+  std::set<std::string> started_;  // services
+  bool may_repeat_ = false;
   bool is_ordered_;
 };
 

@@ -47,8 +47,11 @@ class EveryServiceHears : public Checker {
              {event.id}},
             {&excuses::skipped_record});
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
-      if (set->why == "latest")
-        latest_[{set->group, to_string(set->partition)}] = set->offset.value();
+      // It fetches these again, as after a failed attempt, unless compaction takes them first.
+      const auto partition = to_string(set->partition);
+      given_.erase(given_.lower_bound({set->group, partition, set->offset.value()}),
+                   given_.upper_bound({set->group, partition, INT64_MAX}));
+      if (set->why == "latest") latest_[{set->group, partition}] = set->offset.value();
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
       auto& end = committed_[{committed->group, committed->partition}];
       end = std::max(end, committed->offset.value());

@@ -4,11 +4,13 @@
 #include <map>
 #include <string>
 
+#include "models/services/facts.h"
 #include "scenarios/engine/scenario/grants.h"
 #include "scenarios/services/apps/apps_checkers.h"
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 namespace {
@@ -16,6 +18,10 @@ namespace {
 class RequestsAreAnswered : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    const auto* ended = event.as<services::WorkEnded>();
+    has_cause_ = has_cause_ || event.as<sim::FaultStruck>() != nullptr ||
+                 event.as<sim::Buggified>() != nullptr ||
+                 (ended != nullptr && !ended->failure.empty());
     const auto* answered = event.as<RequestAnswered>();
     if (answered == nullptr) return;
     ++outcomes_[answered->outcome];
@@ -23,6 +29,14 @@ class RequestsAreAnswered : public Checker {
     waited_ += answered->took;
     longest_ = std::max(longest_, answered->took);
     if (answered->outcome == "ok") return;
+    // A slow handler is cause enough for a time-out.
+    if (answered->outcome == "failed" && !has_cause_) {
+      if (findings.unknowns().empty())
+        findings.unknown(
+            format("{} failed, although no fault had struck and no handler had failed: {}",
+                   answered->request, answered->why));
+      return;
+    }
     findings.breach(
         {"S-PAT-50",
          Harm::outage,
@@ -49,6 +63,7 @@ class RequestsAreAnswered : public Checker {
   std::int64_t requests_ = 0;
   Duration waited_{};
   Duration longest_{};
+  bool has_cause_ = false;
 };
 
 }  // namespace

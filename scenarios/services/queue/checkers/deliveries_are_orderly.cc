@@ -33,13 +33,16 @@ class DeliveriesAreOrderly : public Checker {
       auto& queue = queues_[processed->queue];
       queue.copies[processed->serial].is_processed = true;
       if (++queue.processed[processed->body] == 2)
-        findings.breach({"S-INV-31",
-                         Harm::duplicates,
-                         format("a message of {} is processed twice", processed->queue),
-                         {report::queue_scope(processed->queue)},
-                         1,
-                         {event.id}},
-                        {&excuses::requeued_message});
+        findings.breach(
+            {"S-INV-31",
+             Harm::duplicates,
+             format("a message of {} is processed twice", processed->queue),
+             {report::queue_scope(processed->queue)},
+             1,
+             {event.id}},
+            {queue.received[processed->body] > 1 ? &excuses::requeued_message : nullptr});
+    } else if (const auto* received = event.as<queue::MessageReceived>()) {
+      ++queues_[received->queue].received[received->body];
     } else if (const auto* written = event.as<queue::SettlesWritten>()) {
       auto& queue = queues_[written->queue];
       queue.written.merge(queue.unwritten);
@@ -82,6 +85,7 @@ class DeliveriesAreOrderly : public Checker {
     std::deque<std::int64_t> fresh;  // never delivered, as they came
     std::map<std::int64_t, sim::EventId> last_of_channel;
     std::map<std::string, int> processed;  // by body
+    std::map<std::string, int> received;   // likewise
     std::set<std::int64_t> unwritten;      // settled
     std::set<std::int64_t> written;
   };

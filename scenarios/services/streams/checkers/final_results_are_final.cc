@@ -70,6 +70,13 @@ class FinalResultsAreFinal : public Checker {
     const auto end = streams::Windowed::parse(key).value_or(streams::Windowed{}).end;
     auto& open = operators_[{emitted.life, emitted.node}].open;
     open.erase({end, key});
+    // The store keeps a window until a newer one starts more than size + grace after it. Of a
+    // restored store the newest window is unknown.
+    const auto may_be_evicted = [&](std::int64_t window_end) {
+      const auto newest_start =
+          operators_[{emitted.life, emitted.node}].time / role.advance * role.advance;
+      return !life.is_first || newest_start > window_end + role.grace;
+    };
     for (; !role.is_buffered && !open.empty() && open.begin()->first < end;
          open.erase(open.begin()))
       findings.breach({"S-INV-8",
@@ -79,7 +86,7 @@ class FinalResultsAreFinal : public Checker {
                        lives_.scopes_of(life.application),
                        1,
                        {fact}},
-                      {&excuses::evicted_window});
+                      {may_be_evicted(open.begin()->first) ? &excuses::evicted_window : nullptr});
     const auto [earlier, is_new] = results_.try_emplace({life.task, emitted.node, key}, fact);
     if (is_new) return;
     // A session or a sliding window may take a record at the very time that closes it.
