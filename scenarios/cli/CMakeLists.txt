@@ -52,6 +52,7 @@ logquake_test(cli
     hunt_command_test.cc
     lesson_command_test.cc
     misbehaving_model_test.cc
+    out_folder_test.cc
     regressions_command_test.cc
     replay_command_test.cc
     shrink_command_test.cc
@@ -67,6 +68,7 @@ logquake_test(exam
 
 logquake_test(readme
   SOURCES
+    outcome_test.cc
     readme_test.cc
   LIBRARIES logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
     nlohmann_json::nlohmann_json)

@@ -143,7 +143,9 @@ TEST_F(HuntCommand, GoesOnByItsDirectoryAlone) {
   ::kill(child, SIGTERM);
   ASSERT_EQ(::waitpid(child, &status, 0), child);
   ASSERT_TRUE(WIFEXITED(status)) << "it ended by itself, after a summary";
-  EXPECT_EQ(WEXITSTATUS(status), 0);
+  EXPECT_EQ(WEXITSTATUS(status), 2) << "seeds that never ran have not passed";
+  EXPECT_NE(read("h/junit.xml").find("<error "), std::string::npos);
+  EXPECT_NE(read("child.out").find("INTERRUPTED"), std::string::npos);
   EXPECT_TRUE(Json::parse(read("h/hunt.json")).at("interrupted"));
   EXPECT_NE(read("child.err").find("go on with `logquake hunt --resume h`"), std::string::npos);
 

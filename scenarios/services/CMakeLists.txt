@@ -43,7 +43,10 @@ target_compile_options(logquake_services_kit PRIVATE $<$<CONFIG:Release>:-O1>)
 logquake_test(services_runs
   SOURCES
     whole_runs/defects_test.cc
+    whole_runs/leads_to_test.cc
+    whole_runs/ledger_runs_test.cc
     whole_runs/library_test.cc
+    whole_runs/patience_test.cc
     whole_runs/service_runs_test.cc
     whole_runs/streams_runs_test.cc
   LIBRARIES logquake::services_kit logquake::sim_testing

@@ -14,4 +14,5 @@ target_link_libraries(logquake_scenario_testing
 logquake_test(property_size
   SOURCES
     property_size_test.cc
+    property_tally_test.cc
   LIBRARIES logquake::scenario_testing)
