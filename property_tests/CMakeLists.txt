@@ -76,6 +76,13 @@ logquake_test(kafka_property
     pipelines_test.cc
   LIBRARIES logquake::gen logquake::kafka_scenarios
   LABEL property)
+logquake_test(ledger_property
+  SOURCES
+    gen/careless_pipelines.cc
+    ledger_oracle.cc
+    ledger_test.cc
+  LIBRARIES logquake::scenario_testing logquake::services_kit
+  LABEL property)
 logquake_test(reductions_property
   SOURCES
     main.cc
