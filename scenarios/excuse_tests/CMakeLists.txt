@@ -1,0 +1,8 @@
+logquake_test(excuses
+  SOURCES
+    connect_cases.cc
+    excuses_test.cc
+    kafka_cases.cc
+    service_cases.cc
+  LIBRARIES logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
+  LABEL scenario)

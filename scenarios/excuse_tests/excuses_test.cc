@@ -1,0 +1,220 @@
+// Every excuse of the catalogue covers one run, and does not cover a near miss.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <iterator>
+#include <memory>
+#include <set>
+#include <stdexcept>
+
+#include "scenarios/engine/document/document.h"
+#include "scenarios/engine/run/runner.h"
+#include "scenarios/engine/scenario/run_facts.h"
+#include "scenarios/excuse_tests/excuse_case.h"
+#include "scenarios/gossip/gossip_kit.h"
+#include "scenarios/kafka/kafka_kit.h"
+#include "scenarios/services/services_kit.h"
+#include "scenarios/zookeeper/zookeeper_kit.h"
+
+namespace logquake::scenario::excuse_tests {
+namespace {
+
+const std::vector<ExcuseByUnitTests> by_unit_tests{
+    {"zookeeper.local-read", "ZookeeperConsistentReads, MayBeStale",
+     "ZookeeperConsistentReads, ShowTheSessionsOwnWrites"},
+    {"zookeeper.deposed-sync", "ZookeeperSyncs, AreExcusedAtADeposedLeader",
+     "ZookeeperSyncs, WaitForWhatWasAcknowledgedBefore"},
+    {"kafka.renumbered-batch",
+     "OrderPerKey, ExcusesADuplicateOfWhatWasRenumberedWhenAnotherRecordWasRefused",
+     "OrderPerKey, BreaksWhereOneRecordIsAtTwoOffsets"},
+    {"kafka.reused-epoch", "StuckFollower, IsExcusedWhereItsLeaderCameBackInItsEpochWithLess",
+     "StuckFollower, IsNotExcusedWhereItsLeaderCameBackWithEverything"},
+    {"kafka.dropped-epochs", "StuckFollower, IsExcusedBelowWhereItsLeadersLogHadBegunBefore",
+     "StuckFollower, IsToldAndNotExcusedWhereEpochsSayWhatToCut"},
+    {"kafka.deleted-topic", "RowsConverge, ExcusesWhatRetentionAndTheDeletionOfTheTopicTook",
+     "RowsConverge, BreaksWhereARowNeverArrivesOnceAllIsHealed"},
+    {"kafka.retention", "RowsConverge, ExcusesWhatRetentionAndTheDeletionOfTheTopicTook",
+     "RowsConverge, BreaksWhereARowNeverArrivesOnceAllIsHealed"},
+    {"database.damaged-disk", "CommittedTransactionsSurvive, ExcusesWhatWentWithTheServersOwnDisk",
+     "CommittedTransactionsSurvive, BreaksWhereAnotherServerLostItsDisk"},
+    // These have both halves in one test.
+    {"kafka.deposed-controller",
+     "StuckFollower, IsExcusedWhereADeposedControllerMadeItsLeaderGiveUp",
+     "StuckFollower, IsExcusedWhereADeposedControllerMadeItsLeaderGiveUp"},
+    {"kafka.empty-static-assignment",
+     "InheritedShares, AreEmptyWhereANewLifeGetsNothingWithoutARebalance",
+     "InheritedShares, AreEmptyWhereANewLifeGetsNothingWithoutARebalance"},
+    {"jdbc.unordered-versions",
+     "RowsConverge, ExcusesAnEarlierVersionOnlyWhereItCameFromAnotherPartition",
+     "RowsConverge, ExcusesAnEarlierVersionOnlyWhereItCameFromAnotherPartition"},
+    {"connect.zombie-sink", "TableIsFold, ExcusesOnlyWhatATaskHadInHandWhenItWasGivenUp",
+     "TableIsFold, ExcusesOnlyWhatATaskHadInHandWhenItWasGivenUp"},
+    {"connect.lost-dead-letter", "NoSilentDrop, ExcusesAMissingDeadLetterOnlyByAFault",
+     "NoSilentDrop, ExcusesAMissingDeadLetterOnlyByAFault"}};
+
+std::vector<ExcuseCase> all_cases() {
+  auto cases = kafka_cases();
+  for (const auto& more : {connect_cases(), service_cases()})
+    cases.insert(cases.end(), more.begin(), more.end());
+  return cases;
+}
+
+const Catalog& whole_catalog() {
+  static const auto* made = [] {
+    auto* catalog = new Catalog;
+    catalog->add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
+    return catalog;
+  }();
+  return *made;
+}
+
+/// With the settings that its seed draws, and without what it forbids.
+Scenario scenario_for(const CoveredRun& run, const NearMiss& changes = {}) {
+  Overrides overrides{.sets = run.sets, .defects = {}};
+  overrides.sets.insert(overrides.sets.end(), changes.sets.begin(), changes.sets.end());
+  if (!changes.defect.empty()) overrides.defects.push_back(changes.defect);
+  Problems problems("excuse.toml");
+  std::optional<Scenario> read;
+  if (run.scenario.find('\n') == std::string::npos) {
+    read = load_scenario(format("{}/scenarios/library/{}.toml", LOGQUAKE_SOURCE_DIR, run.scenario),
+                         whole_catalog(), overrides, problems);
+  } else if (auto document = parse_document(run.scenario, problems)) {
+    read = read_scenario(std::move(*document), "excuse.toml", whole_catalog(), overrides, problems);
+  }
+  if (!read) throw std::invalid_argument(problems.to_text());
+  auto scenario = for_seed(*read, run.seed).value();
+  scenario.bans = {.internal = scenario.bans.internal};
+  scenario.forbidden.clear();
+  return scenario;
+}
+
+/// A second set of checkers, which gets a run's facts through the relay of a near miss.
+class SecondOpinion {
+ public:
+  SecondOpinion(const Scenario& scenario, NearMiss near_miss) : near_miss_(std::move(near_miss)) {
+    for (const auto& factory : scenario.checkers)
+      judges_.emplace_back(factory.make(), Findings(factory.name));
+  }
+
+  void hear(sim::TraceEvent event) {
+    event.trace = nullptr;  // or they would share their views with the run's own checkers
+    const Listener listener = [this](const sim::TraceEvent& heard) {
+      for (auto& [checker, findings] : judges_) {
+        if (findings.violations().empty()) checker->on_fact(heard, findings);
+      }
+    };
+    if (near_miss_.relay) return near_miss_.relay(event, listener);
+    listener(event);
+  }
+
+  Texts objections(const report::RunReport& report) {
+    Texts texts;
+    for (auto& [checker, findings] : judges_) {
+      if (findings.violations().empty())
+        checker->at_end(
+            {Instant(report.simulated), report.pending.empty(), report.pending, {}, report.pending},
+            findings);
+      if (near_miss_.is_unknown) {
+        for (const auto& why : findings.unknowns())
+          texts.push_back(findings.checker() + ": " + why);
+      }
+      for (const auto& each : findings.violations())
+        texts.push_back(each.checker + ": " + each.message);
+    }
+    return texts;
+  }
+
+ private:
+  NearMiss near_miss_;
+  std::vector<std::pair<std::unique_ptr<Checker>, Findings>> judges_;
+};
+
+class Excuses : public ::testing::TestWithParam<std::size_t> {};
+
+TEST_P(Excuses, CoverARunAndNotItsNearMiss) {
+  const auto [excuse, covered, near_miss] = all_cases().at(GetParam());
+  const auto scenario = scenario_for(covered);
+  const auto other = scenario_for(
+      near_miss.scenario.empty() ? covered : CoveredRun{near_miss.scenario}, near_miss);
+  SecondOpinion control(scenario, {.is_unknown = near_miss.is_unknown});
+  SecondOpinion second(other, near_miss);
+  RunRequest request;
+  request.seed = covered.seed;
+  if (!near_miss.runs_again) {
+    request.watch = [&](sim::Simulation& simulation) {
+      simulation.trace().subscribe([&](const sim::TraceEvent& event) {
+        control.hear(event);
+        second.hear(event);
+      });
+    };
+  }
+
+  const auto report = run(scenario, request).report;
+
+  ASSERT_EQ(report.violations.empty(), !covered.fails_otherwise)
+      << (report.violations.empty() ? report.stop : report.violations.front().message);
+  std::set<std::string> checkers;
+  for (const auto& anomaly : report.anomalies) {
+    if (anomaly.excuse == excuse)
+      checkers.insert(near_miss.checker.empty() ? anomaly.checker : near_miss.checker);
+  }
+  ASSERT_FALSE(checkers.empty()) << "it is not covered: " << report.stop;
+  Texts objections;
+  if (near_miss.runs_again) {
+    if (!near_miss.scenario.empty()) request.seed = 1;
+    const auto again = run(other, request).report;
+    if (near_miss.is_unknown) objections = again.doubts;
+    for (const auto& each : again.violations)
+      objections.push_back(each.checker + ": " + each.message);
+  } else {
+    objections = second.objections(report);
+    for (const auto& anyway : control.objections(report)) std::erase(objections, anyway);
+  }
+  const auto red = std::ranges::find_if(objections, [&checkers](const std::string& each) {
+    return checkers.contains(each.substr(0, each.find(':')));
+  });
+  ASSERT_TRUE(red != objections.end())
+      << "the near miss is green; " << ::testing::PrintToString(objections);
+  std::cout << excuse << " does not cover " << *red << '\n';
+}
+
+INSTANTIATE_TEST_SUITE_P(Catalogue, Excuses, ::testing::Range<std::size_t>(0, all_cases().size()),
+                         [](const auto& tested) {
+                           auto name = all_cases().at(tested.param).excuse;
+                           std::ranges::replace(name, '.', '_');
+                           std::ranges::replace(name, '-', '_');
+                           return name;
+                         });
+
+TEST(ExcuseCatalogue, HasTwoTestsForEachEntry) {
+  std::string unit_tests;
+  for (const auto& entry :
+       std::filesystem::recursive_directory_iterator(LOGQUAKE_SOURCE_DIR "/scenarios")) {
+    if (!entry.path().string().ends_with("_test.cc")) continue;
+    std::ifstream file(entry.path());
+    unit_tests.append(std::istreambuf_iterator<char>(file), {});
+  }
+  std::set<std::string> tested;
+  for (const auto& each : all_cases()) tested.insert(each.excuse);
+  for (const auto& [excuse, covered, near_miss] : by_unit_tests) {
+    tested.insert(excuse);
+    for (const auto& test : {covered, near_miss})
+      EXPECT_NE(unit_tests.find("(" + test + ")"), std::string::npos)
+          << "there is no test " << test;
+  }
+
+  std::set<std::string> untested;
+  std::set<std::string> listed;
+  for (const auto& kit : {gossip_kit(), kafka_kit(), zookeeper_kit(), services_kit()}) {
+    for (const auto* excuse : kit->excuses()) listed.emplace(excuse->name);
+  }
+  std::ranges::set_symmetric_difference(listed, tested, std::inserter(untested, untested.end()));
+
+  EXPECT_EQ(untested, std::set<std::string>{});
+}
+
+}  // namespace
+}  // namespace logquake::scenario::excuse_tests
