@@ -5,9 +5,9 @@
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
 #include "reports/schema.h"
+#include "sim/base/ascii.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
-#include "sim/base/ascii.h"
 
 namespace logquake::report {
 namespace {

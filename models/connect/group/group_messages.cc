@@ -24,7 +24,7 @@ Bytes bytes_of(const WorkerState& state) {
   Json::Object fields{{"url", state.worker},
                       {"config_offset", state.config_offset},
                       {"allocation", json_of_work(state.work)}};
-  if (state.revoked_in != 0) fields.emplace_back("revoked_in", state.revoked_in);
+  if (state.revoked_in != 0) fields.push_back({"revoked_in", state.revoked_in});
   return to_bytes(to_json_text(fields));
 }
 
