@@ -73,14 +73,24 @@ bool belongs_at_the_top(const Value::Entry& entry) {
   return std::find(keys.begin(), keys.end(), entry.key) != keys.end();
 }
 
+const TextSource::Mark& mark_before(const TextSource& source, std::size_t offset) {
+  const auto after =
+      std::upper_bound(source.marks.begin() + 1, source.marks.end(), offset,
+                       [](std::size_t wanted, const auto& mark) { return wanted < mark.offset; });
+  return *(after - 1);
+}
+
 }  // namespace
+
+std::string PlacedText::file_at(std::size_t offset) const {
+  if (source == nullptr) return {};
+  const auto own = source->marks.empty() ? std::string() : mark_before(*source, offset).file;
+  return own.empty() ? source->file : own;
+}
 
 Place PlacedText::place_at(std::size_t offset) const {
   if (source == nullptr || source->marks.empty()) return place_in(text, offset, place);
-  const auto after =
-      std::upper_bound(source->marks.begin() + 1, source->marks.end(), offset,
-                       [](std::size_t wanted, const auto& mark) { return wanted < mark.offset; });
-  const auto& mark = *(after - 1);
+  const auto& mark = mark_before(*source, offset);
   const std::string_view rest = std::string_view(text).substr(std::min(mark.offset, text.size()));
   return place_in(rest, offset - std::min(offset, mark.offset), mark.place);
 }
@@ -94,14 +104,14 @@ std::size_t PlacedText::offset_of(int line, int column) const {
 
 void PlacedText::add_problem(Problems& problems, std::size_t offset,
                              const std::string& message) const {
-  const bool has_file = source != nullptr && !source->file.empty();
-  problems.add_in(has_file ? source->file : problems.file(), place_at(offset), message);
+  const auto file = file_at(offset);
+  problems.add_in(file.empty() ? problems.file() : file, place_at(offset), message);
 }
 
 void PlacedText::add_notice(Problems& problems, std::size_t offset,
                             const std::string& message) const {
-  const bool has_file = source != nullptr && !source->file.empty();
-  problems.notice_in(has_file ? source->file : problems.file(), place_at(offset), message);
+  const auto file = file_at(offset);
+  problems.notice_in(file.empty() ? problems.file() : file, place_at(offset), message);
 }
 
 PlacedText placed(const Value& text) { return {text.text(), text.text_place, text.text_source}; }

@@ -27,6 +27,8 @@ struct PlacedText {
 
   /// The place of the character at `offset`, as it stands in the file.
   Place place_at(std::size_t offset) const;
+  /// The file that has that character; empty for the scenario itself.
+  std::string file_at(std::size_t offset) const;
   /// Where a line and a column of the text are in it, both counted from 1; columns count bytes.
   std::size_t offset_of(int line, int column) const;
   /// Adds a problem, or a notice, at the character at `offset`, in the file that has it.

@@ -108,18 +108,12 @@ class FileTexts {
   Value text_of(const Value& name, const std::string& path) {
     const auto file = name.text().starts_with('/') ? name.text() : folder_ + name.text();
     Problems own(file);
-    auto text = read_text_file(
+    auto text = read_plain_text(
         file, own, path.starts_with(journal_key) ? most_journal_bytes : most_text_bytes);
-    if (text) {
-      if (const auto problem = no_text(*text, file)) {
-        own.add(problem->place, problem->message);
-        text.reset();
-      }
-    }
     for (const auto& problem : own.sorted())
       problems_.add(name.place, format("{}: {}", path, to_string(problem)));
     const bool is_missing = !text;
-    auto value = Value::of_text(plain(std::move(text).value_or(std::string())));
+    auto value = Value::of_text(std::move(text).value_or(std::string()));
     value.place = name.place;
     value.text_place = {1, 1};
     value.text_source = std::make_shared<const TextSource>(TextSource{file, {}, is_missing});
@@ -176,6 +170,17 @@ std::vector<std::pair<std::string, std::string>> take_long_texts(
   std::vector<std::pair<std::string, std::string>> taken;
   for (const auto& key : keys) take_texts(document, key, prefix, taken);
   return taken;
+}
+
+std::optional<std::string> read_plain_text(const std::string& file, Problems& problems,
+                                           std::size_t most_bytes) {
+  auto text = read_text_file(file, problems, most_bytes);
+  if (!text) return std::nullopt;
+  if (const auto problem = no_text(*text, file)) {
+    problems.add(problem->place, problem->message);
+    return std::nullopt;
+  }
+  return plain(std::move(*text));
 }
 
 std::vector<std::string> files_named_in(const Value& document) {

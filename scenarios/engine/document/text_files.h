@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -27,6 +28,10 @@ inline constexpr std::size_t most_journal_bytes = std::size_t{128} << 20;  // ch
 /// key, the list may be of file names: `connector = ["source.json", "sink.json"]`. A file that
 /// cannot be read is a problem, and its text empty.
 void read_text_files(Value& document, const std::vector<std::string>& keys, Problems& problems);
+
+/// One such file, in UTF-8 with plain line ends. Otherwise `problems` says why not.
+std::optional<std::string> read_plain_text(const std::string& file, Problems& problems,
+                                           std::size_t most_bytes = most_text_bytes);
 
 /// The other way round, for a document that is to be written and read again: takes out the texts
 /// that are too long to stand in it, and names their files there instead: "database-1.sql", with

@@ -16,6 +16,7 @@ struct TextSource {
   struct Mark {
     std::size_t offset = 0;
     Place place;
+    std::string file{};  // for a text that is assembled from several files
     bool operator==(const Mark&) const = default;
   };
   std::string file;         // that the text is all of; empty: the document's own

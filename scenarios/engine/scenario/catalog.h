@@ -25,6 +25,14 @@ struct ListedDefect {
   std::string kit;
 };
 
+/// What `logquake init` makes of a project's folder.
+struct ScenarioDraft {
+  std::string toml;
+  std::vector<std::string> found;
+  std::vector<std::string> guessed;
+  std::vector<std::string> skipped;
+};
+
 ///     Catalog catalog;
 ///     catalog.add(std::make_unique<KafkaKit>()).add_library("/usr/share/logquake/library");
 class Catalog {
@@ -37,6 +45,10 @@ class Catalog {
   Catalog& add_lessons(std::string folder);
   /// How the program was called, for the commands that bring runs back; "logquake" unless told.
   Catalog& call_program(std::string name);
+  /// Enables `init`. The function only reads the folder.
+  using Drafter = ScenarioDraft (*)(const std::string& folder, const Catalog& catalog);
+  void set_drafter(Drafter drafter) { drafter_ = drafter; }
+  Drafter drafter() const { return drafter_; }
 
   const std::vector<std::unique_ptr<Kit>>& kits() const { return kits_; }
   const Kit* find_kit(std::string_view name) const;
@@ -58,6 +70,7 @@ class Catalog {
   std::vector<std::string> folders_;
   std::vector<std::string> lesson_folders_;
   std::string program_ = "logquake";
+  Drafter drafter_ = nullptr;
 };
 
 }  // namespace logquake::scenario

@@ -256,6 +256,9 @@ class Kit {
   /// file of its own: its name relative to the scenario then stands here, or under the key with
   /// "_file" at its end.
   virtual std::vector<std::string> file_keys() const { return {}; }
+  /// Rewrites texts that are in another tool's format, such as a compose file, as the settings that
+  /// they mean. Called before `--set` is applied, and perhaps again after it; runs store the result.
+  virtual void import_configuration(Value& /*document*/, Problems& /*problems*/) const {}
   virtual std::vector<Choice> workloads() const = 0;
   virtual std::vector<Choice> checkers() const = 0;
   /// Every clause that a checker of the kit may excuse something by belongs to one of these.

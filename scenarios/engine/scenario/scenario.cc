@@ -63,6 +63,10 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
     if (origin == Origin::memory) return;
     for (const auto& kit : catalog.kits())
       read_text_files(scenario.document, file_keys_of(*kit), problems);
+    // A served session is a stored directory: its texts must not lead to other files.
+    const bool is_session = overrides.is_recorded && scenario.document.find(journal_key) != nullptr;
+    if (overrides.is_verbatim || is_session) return;
+    for (const auto& kit : catalog.kits()) kit->import_configuration(scenario.document, problems);
   };
   read_files();
   apply(overrides, scenario.document, problems);

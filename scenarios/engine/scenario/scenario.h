@@ -77,6 +77,8 @@ struct Overrides {
   /// For `logquake check`: what would go wrong in every run fails the file. A run tells it, and
   /// goes on to show it.
   bool is_checked = false;
+  /// Skips Kit::import_configuration. Hunts and run names of format 1 hash the files as written.
+  bool is_verbatim = false;
 };
 
 /// Finds and reads a scenario: `name` is a path (anything with a slash or ".toml") or a library
