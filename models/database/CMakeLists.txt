@@ -106,7 +106,10 @@ add_library(logquake_database
   server/redo_log.cc
   server/server.cc
   client/database_client.cc
-  wire/message_title.cc)
+  wire/message_title.cc
+  server/option_lines.cc
+  server/option_names.cc
+  server/unmodelled_options.cc)
 add_library(logquake::database ALIAS logquake_database)
 set_target_properties(logquake_database PROPERTIES EXPORT_NAME database)
 logquake_public_headers(logquake_database)

@@ -1,12 +1,12 @@
 #include "models/database/server/my_cnf.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "models/database/execution/replica_commands.h"
 #include "models/database/rows/sql_mode.h"
-#include "models/database/sql/system_variables.h"
+#include "models/database/server/option_lines.h"
+#include "models/database/server/unmodelled_options.h"
 #include "models/database/values/character_sets.h"
 #include "models/database/values/time_zone.h"
 #include "sim/base/ascii.h"
@@ -14,69 +14,12 @@
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/suggestion.h"
+#include "sim/base/text.h"
 
 namespace logquake::database {
 namespace {
 
 using RemarkKind = SettingRemark::Kind;
-
-// Options of the command line that are no variables, or whose variables tell of one machine.
-constexpr auto harmless_options = std::to_array<std::string_view>(
-    {"user", "host_cache", "name_resolve", "symbolic_links", "external_locking",
-     "character_set_client_handshake", "default_authentication_plugin", "general_log_file",
-     "slow_query_log_file", "log_slow_query_file", "log_basename", "pid_file", "socket", "ssl",
-     "optimizer_switch"});
-// Each would change what a run shows, unless it says what is so anyhow.
-constexpr auto not_modelled_options =
-    std::to_array<std::string_view>({"auto_increment_increment",
-                                     "auto_increment_offset",
-                                     "autocommit",
-                                     "binlog_annotate_row_events",
-                                     "binlog_checksum",
-                                     "binlog_do_db",
-                                     "binlog_ignore_db",
-                                     "binlog_row_image",
-                                     "default_storage_engine",
-                                     "div_precision_increment",
-                                     "explicit_defaults_for_timestamp",
-                                     "grant_tables",
-                                     "gtid_domain_id",
-                                     "init_connect",
-                                     "init_file",
-                                     "innodb_deadlock_detect",
-                                     "innodb_rollback_on_timeout",
-                                     "innodb_snapshot_isolation",
-                                     "lower_case_table_names",
-                                     "max_statement_time",
-                                     "networking",
-                                     "port",
-                                     "replicate_do_db",
-                                     "replicate_do_table",
-                                     "replicate_ignore_db",
-                                     "replicate_ignore_table",
-                                     "replicate_rewrite_db",
-                                     "replicate_wild_do_table",
-                                     "replicate_wild_ignore_table",
-                                     "rpl_semi_sync_master_wait_no_slave",
-                                     "slave_ddl_exec_mode",
-                                     "slave_exec_mode",
-                                     "slave_skip_errors",
-                                     "wait_timeout",
-                                     "wsrep_on"});
-
-struct Option {
-  std::string name;  // with underscores
-  std::string value;
-  bool has_value = false;
-  TextPlace place;
-};
-
-std::optional<bool> option_switch(const Option& option) {
-  const std::string value = lower_case(option.value);
-  if (!option.has_value || value == "on" || value == "1" || value == "true") return true;
-  if (value == "off" || value == "0" || value == "false") return false;
-  return std::nullopt;
-}
 
 /// "100M".
 std::optional<std::int64_t> option_number(std::string_view text, std::int64_t least,
@@ -89,56 +32,29 @@ std::optional<std::int64_t> option_number(std::string_view text, std::int64_t le
   return number && *number << shift >= least ? std::optional(*number << shift) : std::nullopt;
 }
 
-Option option_in(std::string_view line, TextPlace place) {
-  const auto equals = line.find('=');
-  const auto comment = line.find('#');
-  Option option{.has_value = equals < comment, .place = place};
-  option.name = lower_case(trimmed_value(line.substr(0, std::min(equals, comment))));
-  std::ranges::replace(option.name, '-', '_');
-  if (option.has_value) {
-    const std::string_view value = trimmed_value(line.substr(equals + 1));
-    const bool is_quoted = value.starts_with('"') || value.starts_with('\'');
-    const auto close = is_quoted ? value.find(value.front(), 1) : std::string_view::npos;
-    option.value = close != std::string_view::npos
-                       ? value.substr(1, close - 1)
-                       : trimmed_value(value.substr(0, value.find('#')));
-  }
-  for (const std::string_view prefix : {"skip_", "disable_"}) {
-    if (!option.name.starts_with(prefix) || !find_system_variable(option.name).name.empty())
-      continue;
-    option = {option.name.substr(prefix.size()), "OFF", true, place};
-  }
-  return option;
-}
-
 class OptionFile {
  public:
-  explicit OptionFile(ServerSettings& settings)
-      : settings_(settings),
+  OptionFile(std::string_view text, ServerSettings& settings)
+      : lines_(read_option_lines(text)),
+        settings_(settings),
         binlog_(settings.binlog.value_or(BinlogSettings{})),
         has_binlog_(settings.binlog) {}
 
-  void take_line(std::string_view line, TextPlace place) {
-    if (line.empty() || line.starts_with('#') || line.starts_with(';')) return;
-    if (line.starts_with('!')) {
-      report_.notices.push_back({RemarkKind::surprising, std::string(line), place,
-                                 "other files are not read: paste what counts"});
-    } else if (line.starts_with('[')) {
-      constexpr auto own = std::to_array<std::string_view>(
-          {"mysqld", "server", "mariadb", "mariadbd", "client-server", "mysqld-10.11",
-           "mariadb-10.11", "mariadbd-10.11"});
-      const std::string group = lower_case(trimmed_value(line.substr(1, line.find(']') - 1)));
-      is_read_ = contains(own, group);
-      if (!is_read_)
-        report_.notices.push_back(
-            {RemarkKind::without_effect, format("[{}]", group), place, "it is not the server's"});
-    } else if (is_read_) {
-      take(option_in(line, place));
+  SettingsReport apply() {
+    for (const auto& skipped : lines_.skipped) {
+      if (skipped.kind == RemarkKind::surprising) {
+        note_difference({.written_name = skipped.key, .place = skipped.place}, skipped.message);
+      } else {
+        (skipped.kind == RemarkKind::conflict ? report_.problems : report_.notices)
+            .push_back(skipped);
+      }
     }
-  }
-
-  SettingsReport finish() {
+    for (const auto& option : lines_.options) take(option);
+    take_mysql_defaults();
+    if (!purges_logs_) binlog_.expire_seconds = 0;
+    if (is_super_read_only_) settings_.replication.is_read_only = true;
     settings_.binlog = has_binlog_ ? std::optional(binlog_) : std::nullopt;
+    report_differences();
     if (has_binlog_ && binlog_.format != "ROW") {
       report_.notices.push_back({RemarkKind::surprising,
                                  "binlog_format",
@@ -151,40 +67,68 @@ class OptionFile {
   }
 
  private:
-  void take(Option option) {
-    const bool is_loose = option.name.starts_with("loose_");
-    if (is_loose) option.name.erase(0, std::string_view("loose_").size());
+  void take(const ServerOption& option) {
     report_.settings[option.name] = option.value;
-    if (take_number(option) || take_word(option) || take_text_rule(option) ||
-        take_replication(option))
-      return;
-    const SystemVariable known = find_system_variable(option.name);
-    if (contains(not_modelled_options, option.name)) {
-      const auto on = option_switch(option);
-      const bool is_so = known.kind == SystemVariable::Kind::on_or_off
-                             ? on == (known.text == "ON")
-                             : !known.name.empty() && same_name(known.text, option.value);
-      if (!is_so)
-        refuse(RemarkKind::refused, option, "it would change the run, and is not modelled");
-    } else if (!known.name.empty() || is_loose || contains(harmless_options, option.name)) {
-      report_.notices.push_back(
-          {RemarkKind::without_effect, option.name, option.place, "it changes nothing here"});
+    if (option.dialect != OptionDialect::unknown) {
+      if (!take_number(option) && !take_word(option) && !take_text_rule(option) &&
+          !take_switch(option) && !take_replication(option))
+        take_unmodelled(option);
+    } else if (option.is_loose) {
+      note_no_effect(option);
     } else {
-      std::vector<std::string> names{"default_time_zone", "transaction_isolation"};
-      for_each_system_variable(
-          [&names](const SystemVariable& each) { names.emplace_back(each.name); });
       refuse(RemarkKind::unknown, option,
-             format("unknown variable '{}': MariaDB 10.11 would not start{}", option.name,
-                    suggestion(option.name, names)));
+             format("unknown variable '{}': neither MariaDB 10.11 nor MySQL would start{}",
+                    option.written_name, suggestion(option.written_name, all_option_names())));
     }
   }
 
-  bool take_number(const Option& option) {
+  void take_unmodelled(const ServerOption& option) {
+    const auto effect = effect_of_unmodelled(option, lines_.options, settings_.databases);
+    switch (effect.kind) {
+      case OptionEffect::Kind::none:
+        return note_no_effect(option);
+      case OptionEffect::Kind::is_default:
+        return;
+      case OptionEffect::Kind::differs:
+        return note_difference(option, effect.explanation);
+      case OptionEffect::Kind::changes_verdict:
+        return refuse(RemarkKind::refused, option, effect.explanation);
+    }
+  }
+
+  /// A file that only MySQL starts with relies on MySQL's defaults, those of 5.7 and later.
+  void take_mysql_defaults() {
+    const auto proof = std::ranges::find_if(lines_.options, [](const ServerOption& option) {
+      return option.dialect == OptionDialect::mysql_only && !option.is_loose;
+    });
+    if (proof == lines_.options.end() || !has_binlog_) return;
+    const auto assume = [&](const std::string& name, const std::string& value) {
+      if (report_.settings.contains(name)) return;
+      const ServerOption option{.name = name,
+                                .written_name = format("{}={}", name, value),
+                                .value = value,
+                                .has_value = true,
+                                .dialect = OptionDialect::mariadb,
+                                .place = proof->place};
+      take(option);
+      note_difference(option, "assumed, as MySQL's default");
+    };
+    assume("binlog_format", "ROW");
+    assume("sync_binlog", "1");
+    if (settings_.replication.awaits_replicas)
+      assume("rpl_semi_sync_master_wait_point", "AFTER_SYNC");
+  }
+
+  bool take_number(const ServerOption& option) {
     const auto is = [&](std::string_view name, std::int64_t least, std::int64_t most,
                         const auto& use) {
       if (option.name != name) return false;
       if (const auto number = option_number(option.value, least, most)) {
         use(*number);
+      } else if (name != "server_id" && name != "innodb_flush_log_at_trx_commit" &&
+                 option_number(option.value, most, INT64_MAX)) {
+        use(most);  // as both servers do
+        note_difference(option, format("lowered to the maximum, {}", most));
       } else {
         refuse(RemarkKind::unfit, option,
                format("expected a whole number from {} to {}", least, most));
@@ -208,13 +152,13 @@ class OptionFile {
               [this](Number groups) { binlog_.groups_between_syncs = groups; }) ||
            is("max_binlog_size", 4096, 1 << 30,
               [this](Number bytes) { binlog_.file_bytes = bytes; }) ||
-           is("binlog_expire_logs_seconds", 0, 8'553'600,
+           is("binlog_expire_logs_seconds", 0, UINT32_MAX,
               [this](Number seconds) { binlog_.expire_seconds = seconds; }) ||
            is("expire_logs_days", 0, 99,
               [this](Number days) { binlog_.expire_seconds = days * 86'400; });
   }
 
-  bool take_word(const Option& option) {
+  bool take_word(const ServerOption& option) {
     if (option.name == "log_bin") {
       has_binlog_ = option.value != "OFF";
       const std::string name = option.value.substr(option.value.rfind('/') + 1);
@@ -230,24 +174,45 @@ class OptionFile {
         refuse(RemarkKind::unfit, option,
                "expected READ-UNCOMMITTED, READ-COMMITTED, REPEATABLE-READ or SERIALIZABLE");
     } else if (option.name == "default_time_zone") {
-      const auto offset = zone_offset_of(option.value);
-      if (!offset)
-        refuse(
-            RemarkKind::unfit, option,
-            "expected an offset such as +09:00, or a zone without summer time such as Asia/Seoul");
-      settings_.time_zone = option.value;
-      settings_.zone_offset_seconds = offset.value_or(0);
+      take_time_zone(option);
     } else {
       return false;
     }
     return true;
   }
 
-  bool take_replication(const Option& option) {
-    if (option.name == "slave_start") {  // without its "skip_"
-      settings_.replication.starts_itself = false;
-      return true;
+  void take_time_zone(const ServerOption& option) {
+    if (const auto offset = zone_offset_of(option.value)) {
+      settings_.time_zone = option.value;
+      settings_.zone_offset_seconds = *offset;
+      return;
     }
+    const auto names = TimeZone::names();
+    const auto name = std::ranges::find_if(
+        names, [&](const std::string& each) { return same_name(each, option.value); });
+    if (name == names.end())
+      return refuse(RemarkKind::unfit, option,
+                    "expected an offset such as +09:00, or a common zone such as Asia/Seoul");
+    const TimeZone zone = *TimeZone::named(*name);
+    settings_.time_zone = *name;
+    settings_.zone_offset_seconds = zone.offset_at(0);  // January: standard time
+    if (zone.changes()) note_difference(option, "standard time applies all year");
+  }
+
+  bool take_switch(const ServerOption& option) {
+    bool* const target = option.name == "slave_start" ? &settings_.replication.starts_itself
+                         : option.name == "binlog_expire_logs_auto_purge" ? &purges_logs_
+                         : option.name == "super_read_only"               ? &is_super_read_only_
+                                                                          : nullptr;
+    if (target == nullptr) return false;
+    if (!option.as_switch()) refuse(RemarkKind::unfit, option, "expected ON or OFF");
+    *target = option.as_switch().value_or(*target);
+    if (target == &is_super_read_only_ && *target)
+      note_difference(option, "taken as read_only, so root can still write");
+    return true;
+  }
+
+  bool take_replication(const ServerOption& option) {
     const auto is_fit = set_replication_option(settings_.replication, option.name,
                                                option.has_value ? option.value : "ON");
     if (is_fit == false) {
@@ -259,7 +224,7 @@ class OptionFile {
     return is_fit.has_value();
   }
 
-  bool take_text_rule(const Option& option) {
+  bool take_text_rule(const ServerOption& option) {
     const auto is_fit = [&](const auto& result) {
       if (result) return true;
       const bool is_left_out = result.error().code == SqlErrorCode::not_supported_yet;
@@ -272,45 +237,75 @@ class OptionFile {
       if (const auto set = character_set_named(option.value); is_fit(set))
         settings_.character_set = *set;
     } else if (option.name == "collation_server") {
-      const auto collation = collation_named(option.value);
+      const std::string name = lower_case(option.value);
+      const bool is_mysql_8 =
+          name.starts_with("utf8mb4_") && name.find("_0900_") != std::string::npos;
+      const auto collation = is_mysql_8 || name == "utf8mb4_uca1400_ai_ci"
+                                 ? SqlResult<std::string>(name)
+                                 : collation_named(name);
       if (!is_fit(collation)) return true;
       settings_.character_set = character_set_of(*collation);
-      if (*collation != default_collation(settings_.character_set))
-        report_.notices.push_back({RemarkKind::surprising, option.name, option.place,
-                                   format("tables get {}; texts compare alike under both",
-                                          default_collation(settings_.character_set))});
+      const std::string used = default_collation(settings_.character_set);
+      if (!name.ends_with("_ci")) {
+        refuse(RemarkKind::refused, option, "a case-sensitive default collation is not modelled");
+      } else if (*collation != used) {
+        note_difference(option, format("tables get {}{}", used,
+                                       is_mysql_8 ? ", which ignores trailing spaces" : ""));
+      }
     } else {
       return false;
     }
     return true;
   }
 
-  void refuse(RemarkKind kind, const Option& option, std::string why) {
-    report_.problems.push_back({kind, option.name, option.place, std::move(why), option.value});
+  void refuse(RemarkKind kind, const ServerOption& option, std::string why) {
+    report_.problems.push_back(
+        {kind, option.written_name, option.place, std::move(why), option.value});
   }
 
+  void note_no_effect(const ServerOption& option) {
+    if (option.dialect == OptionDialect::mysql_only)
+      return note_difference(option, "MySQL only, no effect");
+    report_.notices.push_back(
+        {RemarkKind::without_effect, option.written_name, option.place, "it changes nothing here"});
+  }
+
+  void note_difference(const ServerOption& option, const std::string& how) {
+    auto same = std::ranges::find(differences_, how, &Difference::how);
+    if (same == differences_.end()) same = differences_.insert(same, {how, option.place, {}});
+    if (!contains(same->options, option.written_name)) same->options.push_back(option.written_name);
+  }
+
+  void report_differences() {
+    if (differences_.empty()) return;
+    std::vector<std::string> parts;
+    for (const auto& each : differences_)
+      parts.push_back(format("{} ({})", joined(each.options), each.how));
+    report_.notices.push_back(
+        {RemarkKind::surprising, "", differences_.front().place,
+         format("the simulated server is MariaDB 10.11: {}", joined(parts, "; "))});
+  }
+
+  struct Difference {
+    std::string how;
+    TextPlace place;
+    std::vector<std::string> options;
+  };
+
+  OptionLines lines_;
   ServerSettings& settings_;
   BinlogSettings binlog_;
   bool has_binlog_;
-  bool is_read_ = true;
+  bool purges_logs_ = true;
+  bool is_super_read_only_ = false;
+  std::vector<Difference> differences_;
   SettingsReport report_;
 };
 
 }  // namespace
 
 SettingsReport read_my_cnf(std::string_view text, ServerSettings& settings) {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-  OptionFile file(settings);
-  int number = 1;
-  for (std::size_t begin = text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0;
-       begin < text.size(); ++number) {
-    const std::size_t end = std::min(text.find('\n', begin), text.size());
-    const std::size_t first = std::min(text.find_first_not_of(" \t", begin), end);
-    file.take_line(trimmed_value(text.substr(first, end - first)),
-                   {number, static_cast<int>(first - begin) + 1, first});
-    begin = end + 1;
-  }
-  return file.finish();
+  return OptionFile(text, settings).apply();
 }
 
 }  // namespace logquake::database
