@@ -19,7 +19,7 @@ struct CronField {
   std::string_view name;
   int least;
   int most;
-  std::string_view words;  // of three letters each, from `least`
+  std::string_view words;  // of three letters each, numbered from 1
 };
 
 constexpr std::array<CronField, 6> cron_fields{
@@ -28,13 +28,14 @@ constexpr std::array<CronField, 6> cron_fields{
      {"hour", 0, 23, ""},
      {"day", 1, 31, ""},
      {"month", 1, 12, "janfebmaraprmayjunjulaugsepoctnovdec"},
-     {"weekday", 0, 7, "sunmontuewedthufrisat"}}};
+     {"weekday", 0, 7, "montuewedthufrisatsun"}}};
 constexpr auto cron_macros =
     std::to_array<std::pair<std::string_view, std::string_view>>({{"@hourly", "0 0 * * * *"},
                                                                   {"@daily", "0 0 0 * * *"},
                                                                   {"@midnight", "0 0 0 * * *"},
                                                                   {"@weekly", "0 0 0 * * 0"},
                                                                   {"@monthly", "0 0 0 1 * *"},
+                                                                  {"@annually", "0 0 0 1 1 *"},
                                                                   {"@yearly", "0 0 0 1 1 *"}});
 constexpr std::int64_t seconds_a_day = 86'400;
 constexpr std::int64_t calendar_cycle = 28 * 366;  // days in which every date has had every weekday
@@ -48,8 +49,7 @@ std::vector<std::string_view> split_at(std::string_view text, char between) {
 
 std::optional<int> value_in(const CronField& field, std::string_view text) {
   const auto word = text.size() == 3 ? field.words.find(lower_case(text)) : std::string_view::npos;
-  if (word != std::string_view::npos && word % 3 == 0)
-    return field.least + static_cast<int>(word / 3);
+  if (word != std::string_view::npos && word % 3 == 0) return 1 + static_cast<int>(word / 3);
   const auto number = parse_number<int>(text);
   return number >= field.least && number <= field.most ? number : std::nullopt;
 }
@@ -61,13 +61,16 @@ std::optional<std::uint64_t> bits_of(const CronField& field, std::string_view te
     const auto range = split_at(stepped.front(), '-');
     const bool is_all = stepped.front() == "*" || stepped.front() == "?";
     const auto step = stepped.size() == 1 ? 1 : parse_number<int>(stepped.back());
-    const auto from = is_all ? field.least : value_in(field, range.front());
+    auto from = is_all ? field.least : value_in(field, range.front());
+    // Spring's week runs from Monday, 1, to Sunday, 7, which is 0 at the start of a range.
+    if (field.name == "weekday" && is_all) from = 1;
+    if (field.name == "weekday" && range.size() == 2 && from == 7) from = 0;
     const bool is_open = is_all || (range.size() == 1 && stepped.size() == 2);
     const auto to = is_open ? field.most : value_in(field, range.back());
-    if (stepped.size() > 2 || range.size() > 2 || !from || !to || *to < *from || step < 1 ||
-        step > 60)
+    if (stepped.size() > 2 || range.size() > 2 || !from || !to || *to < *from || step < 1)
       return std::nullopt;
-    for (int value = *from; value <= *to; value += *step) bits |= std::uint64_t{1} << value;
+    for (std::int64_t value = *from; value <= *to; value += *step)
+      bits |= std::uint64_t{1} << value;
   }
   return bits;
 }
@@ -78,7 +81,7 @@ bool has_bit(std::uint64_t bits, std::int64_t value) { return ((bits >> value) &
 
 Result<Cron> Cron::parse(std::string_view text) {
   for (const auto& [name, meaning] : cron_macros) {
-    if (text == name) text = meaning;
+    if (lower_case(text) == name) text = meaning;
   }
   auto parts = split_at(text, ' ');
   std::erase(parts, "");

@@ -31,5 +31,14 @@ TEST(Cron, SaysWhatIsWrong) {
     EXPECT_FALSE(Cron::parse(text)) << text;
 }
 
+TEST(Cron, CountsWeekdaysAsSpringDoes) {
+  constexpr std::int64_t wednesday = 6400;
+  EXPECT_EQ(seconds_until("0 0 0 * * SAT-SUN"), wednesday + 3 * 86'400);
+  EXPECT_EQ(seconds_until("0 0 0 * * SUN-TUE"), wednesday + 4 * 86'400);
+  EXPECT_EQ(seconds_until("0 0 0 * * 7-1"), wednesday + 4 * 86'400);
+  EXPECT_EQ(seconds_until("0 0 0 * * SUN/2"), wednesday + 4 * 86'400);
+  EXPECT_EQ(seconds_until("0 0 0 * * */2"), wednesday);
+}
+
 }  // namespace
 }  // namespace logquake::scheduling

@@ -17,7 +17,8 @@ sim::Program registry(DiscoverySettings settings) {
       for (;;) {
         node.sleep_for(settings.evict_every);
         std::erase_if(leases, [&](const auto& lease) {
-          const bool is_over = node.now() - lease.second.second > settings.lease;
+          // Eureka adds the duration in Lease.renew() and again in Lease.isExpired().
+          const bool is_over = node.now() - lease.second.second > 2 * settings.lease;
           if (is_over) node.record(InstanceEvicted{lease.second.first, lease.first}, {});
           return is_over;
         });

@@ -96,7 +96,7 @@ std::vector<Choice> services_keys() {
       {"discovery",
        "[discovery]: callers find instances through a registry, and not in a fixed list",
        {{"renew_every", "a duration", "30s", "between two renewals of a lease"},
-        {"lease", "a duration", "90s", "after which an instance may be evicted"},
+        {"lease", "a duration", "90s", "an instance is evicted after twice this, as in Eureka"},
         {"evict_every", "a duration", "60s", "between two looks for such"},
         {"response_cache", "a duration", "30s", "for which the registry answers the same"},
         {"fetch_every", "a duration", "30s", "for which a caller keeps its list"}}},

@@ -165,8 +165,8 @@ TEST(Discovery, KeepsADeadInstanceForMinutes) {
   const auto in_vain = run.facts("service.call-failed", "payments-2");
 
   ASSERT_GT(in_vain.size(), 3U);
-  EXPECT_GT(in_vain.back().at - in_vain.front().at, 90s);
-  EXPECT_LT(in_vain.back().at - in_vain.front().at, 215s);
+  EXPECT_GT(in_vain.back().at - in_vain.front().at, 180s);
+  EXPECT_LT(in_vain.back().at - in_vain.front().at, 305s);
   EXPECT_EQ(run.count("discovery.evicted"), 1U);
 }
 
