@@ -108,11 +108,21 @@ void read_several(const Reader& reader, const Request& request, const ZnodeTree&
     reply.error = ErrorCode::marshalling_error;
     return;
   }
+  // Chosen: one request can name a large znode 60,000 times. Java's client takes 1 MiB by default.
+  constexpr std::size_t most_bytes = 16 << 20;
+  std::size_t bytes = 0;
   for (const auto& member : request.members) {
     auto read = member;
     read.watch = false;  // a member's wish for a watch is not heard (Z-MU-6)
     auto result = read_node(reader, read, tree, watches);
     result.op = member_type(result);
+    if (result.data) bytes += result.data->size();
+    for (const auto& name : result.names) bytes += sizeof(std::int32_t) + name.size();
+    if (bytes > most_bytes) {
+      reply.members.clear();
+      reply.error = ErrorCode::bad_arguments;
+      return;
+    }
     reply.members.push_back(std::move(result));
   }
 }

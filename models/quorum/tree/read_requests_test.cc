@@ -222,5 +222,13 @@ TEST(Reads, SendWhatWasMissedBeforeTheAnswer) {  // Z-WT-12, Z-WT-15, Z-OBS-51, 
   EXPECT_EQ(answer.reply.error, ok);
 }
 
+TEST(MultiRead, RefusesAnOversizedAnswer) {
+  Reads reads;
+  reads.make(std::string("/").append(100'000, 'a'), open_acl());
+
+  EXPECT_EQ(reads.answer(reading(std::vector(160, list_op("/")))).members.size(), 160U);
+  EXPECT_EQ(reads.answer(reading(std::vector(170, list_op("/")))).error, ErrorCode::bad_arguments);
+}
+
 }  // namespace
 }  // namespace logquake::zookeeper

@@ -1,14 +1,16 @@
 #include "models/quorum/wire/acl.h"
 
 #include <algorithm>
+#include <set>
 
 namespace logquake::zookeeper {
 namespace {
 
 Acl without_doubles(const Acl& acl) {
   Acl kept;
+  std::set<AclEntry> seen;
   for (const auto& entry : acl) {
-    if (std::find(kept.begin(), kept.end(), entry) == kept.end()) kept.push_back(entry);
+    if (seen.insert(entry).second) kept.push_back(entry);
   }
   return kept;
 }

@@ -31,12 +31,25 @@ void vector_io(JuteWriter& out, std::vector<T>& values) {
   out.put(values);
 }
 template <class T>
+void read_element(JuteReader& in, T& value) {
+  in.get(value);
+}
+// kazoo sends every empty string as null, such as the id of the scheme "auth".
+void read_element(JuteReader& in, AclEntry& entry) {
+  in.get(entry.permissions);
+  for (auto* text : {&entry.scheme, &entry.id}) {
+    std::optional<std::string> nullable;
+    in.get(nullable);
+    *text = nullable.value_or("");
+  }
+}
+template <class T>
 void vector_io(JuteReader& in, std::vector<T>& values) {
   std::int32_t count = 0;
   in.get(count);
   values.clear();
   if (count < -1) in.fail();
-  for (; count > 0 && !in.failed(); --count) in.get(values.emplace_back());
+  for (; count > 0 && !in.failed(); --count) read_element(in, values.emplace_back());
 }
 
 // Whether the body is known at all.

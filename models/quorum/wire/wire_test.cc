@@ -422,5 +422,15 @@ TEST(Wire, MakesTheSameOfSpoiltBytesTwice) {
   EXPECT_GT(decoded, 2000u);
 }
 
+TEST(AclOnTheWire, MayHaveANullId) {  // Z-WP-2
+  const auto request =
+      decode_request(from_hex("0000000700000001000000022f6100000000"      // create /a
+                              "000000010000001f0000000461757468ffffffff"  // all, "auth", null
+                              "00000000"));
+
+  EXPECT_FALSE(request->undecodable);
+  EXPECT_EQ(request->operation.acl, (Acl{{permission::all, "auth", ""}}));
+}
+
 }  // namespace
 }  // namespace logquake::zookeeper
