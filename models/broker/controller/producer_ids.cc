@@ -15,9 +15,8 @@ ProducerIds::ProducerIds(sim::Node& node, ControlPlane& control_plane, BrokerId 
 InitProducerIdResponse ProducerIds::handle(const InitProducerIdRequest& request) {
   InitProducerIdResponse response;
   if (request.transactional_id) {
-    response.error_code = request.transactional_id->empty()
-                              ? ErrorCode::invalid_request
-                              : ErrorCode::transactional_id_authorization_failed;
+    response.error_code = request.transactional_id->empty() ? ErrorCode::invalid_request
+                                                            : ErrorCode::unsupported_version;
     return response;
   }
   const std::lock_guard<sim::Mutex> lock(reserving_);

@@ -9,7 +9,8 @@ namespace logquake::kafka {
 FindCoordinatorResponse CoordinatorFinder::handle(const FindCoordinatorRequest& request) {
   FindCoordinatorResponse response;
   if (request.key_type == CoordinatorKeyType::transaction) {
-    response.error_code = ErrorCode::transactional_id_authorization_failed;
+    response.error_code = ErrorCode::unsupported_version;
+    response.error_message = "Transactions are unsupported: logquake does not simulate them.";
     return response;
   }
   if (request.key_type != CoordinatorKeyType::group) {

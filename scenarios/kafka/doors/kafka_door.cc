@@ -89,8 +89,19 @@ class KafkaInterpreter : public Interpreter {
     has_asked_for_ids_ = false;
     client_ = request->client_id;
     const auto* sought = request->body.as<kafka::FindCoordinatorRequest>();
-    if (sought != nullptr && static_cast<int>(sought->key_type) == 1)
+    if (sought != nullptr && sought->key_type == kafka::CoordinatorKeyType::transaction)
       passage.refusals.emplace_back("refused a transactional.id", "transactions are not simulated");
+    if (const auto* hello = request->body.as<kafka::ApiVersionsRequest>()) {
+      const auto& software = hello->client_software_name;
+      is_librdkafka_ =
+          software.starts_with("confluent-kafka") ||
+          (software + hello->client_software_version).find("rdkafka") != std::string::npos;
+    }
+    if (auto refusal =
+            is_librdkafka_ ? refuse_librdkafka_transaction(*request, advertise_) : std::nullopt) {
+      ask(*request, std::move(*refusal), passage);
+      return true;
+    }
     auto exchange = exchange_for(*request, ids_, advertise_);
     if (!exchange) {
       passage.hang_up = exchange.error().message;
@@ -119,10 +130,13 @@ class KafkaInterpreter : public Interpreter {
   }
 
   void ask(const kafka::RequestEnvelope& request, KafkaExchange exchange, Passage& passage) {
-    const auto* range = kafka::range_of(request.api_key);
     for (auto& question : exchange.questions) {
+      // Another request's answer may be made from metadata.
+      const auto key = question.as<kafka::MetadataRequest>() != nullptr ? kafka::ApiKey::metadata
+                                                                        : request.api_key;
+      const auto* range = kafka::range_of(key);
       passage.inward.emplace_back(kafka::RequestEnvelope{
-          request.api_key, request.correlation_id, request.client_id, std::move(question),
+          key, request.correlation_id, request.client_id, std::move(question),
           std::clamp(request.api_version, range->min, range->max)});
     }
     if (!exchange.answer) return;
@@ -170,6 +184,7 @@ class KafkaInterpreter : public Interpreter {
   std::string client_;  // as it calls itself
   TopicIds ids_;
   std::deque<Open> open_;
+  bool is_librdkafka_ = false;
   bool has_asked_for_ids_ = false;  // for the frame that comes next
 };
 

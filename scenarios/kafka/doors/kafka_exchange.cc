@@ -9,6 +9,7 @@
 #include "models/protocol/fetch.h"
 #include "models/protocol/group_membership.h"
 #include "models/protocol/group_offsets.h"
+#include "models/protocol/init_producer_id.h"
 #include "models/protocol/list_offsets.h"
 #include "models/protocol/produce.h"
 #include "models/protocol/wire/api.h"
@@ -174,6 +175,25 @@ KafkaExchange coordinators(const FindCoordinatorRequest& request, std::int16_t v
   return exchange;
 }
 
+KafkaExchange any_broker_as_coordinator(const FindCoordinatorRequest& request,
+                                        const Advertise& advertise) {
+  MetadataRequest brokers_only;
+  brokers_only.topics.emplace();
+  return {{sim::Payload(std::move(brokers_only))},
+          [&advertise, keys = request.coordinator_keys](const Answers& answers) {
+            const auto& brokers = answers.front().as<MetadataResponse>()->brokers;
+            FindCoordinatorResponse found{.error_code = ErrorCode::coordinator_not_available};
+            if (!brokers.empty())
+              found = {
+                  .node_id = brokers[0].node_id, .host = brokers[0].host, .port = brokers[0].port};
+            advertise_in(found, advertise);
+            for (const auto& key : keys)
+              found.coordinators.push_back(
+                  {key, found.node_id, found.host, found.port, found.error_code});
+            return sim::Payload(std::move(found));
+          }};
+}
+
 // K-API-9
 KafkaExchange offsets_of_groups(const OffsetFetchRequest& request) {
   KafkaExchange exchange;
@@ -275,6 +295,19 @@ bool needs_topic_ids(const kafka::RequestEnvelope& request, const TopicIds& ids)
 kafka::Outcome<KafkaExchange> exchange_for(const kafka::RequestEnvelope& request, TopicIds& ids,
                                            const Advertise& advertise) {
   return kafka::door::exchange(request, ids, advertise);
+}
+
+std::optional<KafkaExchange> refuse_librdkafka_transaction(const kafka::RequestEnvelope& request,
+                                                           const Advertise& advertise) {
+  const auto* sought = request.body.as<kafka::FindCoordinatorRequest>();
+  if (sought != nullptr && sought->key_type == kafka::CoordinatorKeyType::transaction)
+    return kafka::door::any_broker_as_coordinator(*sought, advertise);
+  const auto* init = request.body.as<kafka::InitProducerIdRequest>();
+  if (init == nullptr || !init->transactional_id) return std::nullopt;
+  return kafka::door::one(*init, [](kafka::InitProducerIdResponse& response) {
+    constexpr std::int16_t unsupported_feature = -165;  // RD_KAFKA_RESP_ERR__UNSUPPORTED_FEATURE
+    response.error_code = static_cast<kafka::ErrorCode>(unsupported_feature);
+  });
 }
 
 }  // namespace logquake::scenario

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "models/protocol/envelope.h"
@@ -24,5 +25,11 @@ bool needs_topic_ids(const kafka::RequestEnvelope& request, const TopicIds& ids)
 /// may ask each other and for records that are none.
 kafka::Outcome<KafkaExchange> exchange_for(const kafka::RequestEnvelope& request, TopicIds& ids,
                                            const Advertise& advertise);
+
+/// librdkafka retries UNSUPPORTED_VERSION until the application's timeout, if it has one. It is
+/// therefore given a coordinator, whose InitProducerId answers with librdkafka's own fatal code for
+/// an unsupported feature. Nothing for a request that is not about a transaction.
+std::optional<KafkaExchange> refuse_librdkafka_transaction(const kafka::RequestEnvelope& request,
+                                                           const Advertise& advertise);
 
 }  // namespace logquake::scenario
