@@ -77,7 +77,8 @@ add_library(logquake_broker
   protocol_level.cc
   replication_facts.cc
   storage_facts.cc
-  topic_facts.cc)
+  topic_facts.cc
+  controller/size_limits.cc)
 logquake_apart(config_table.cc)
 add_library(logquake::broker ALIAS logquake_broker)
 set_target_properties(logquake_broker PROPERTIES EXPORT_NAME broker)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/broker/config_table.h"
+#include "models/protocol/partition_limit.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_binder.h"
 #include "sim/base/setting_values.h"
@@ -98,14 +99,14 @@ void check_listeners(SettingsReport& report, const PropertiesText& text) {
 
 /// Kafka sets no limit, and dies of a topic with millions of partitions.
 void check_partition_counts(SettingsReport& report, const PropertiesText& text) {
-  constexpr std::int64_t most = 10'000;  // chosen: what a run has room for
   for (const auto* key :
        {"num.partitions", "offsets.topic.num.partitions", "transaction.state.log.num.partitions"}) {
     const auto* entry = text.find(key);
-    if (entry == nullptr || !whole_number_value(entry->value, most + 1, 2'147'483'647)) continue;
-    report.problems.push_back({Kind::refused, key, entry->value_place,
-                               format("a run has no room for more than {} partitions", most),
-                               entry->value});
+    if (entry == nullptr || !whole_number_value(entry->value, partition_limit + 1, 2'147'483'647))
+      continue;
+    report.problems.push_back(
+        {Kind::refused, key, entry->value_place,
+         format("a run has no room for more than {} partitions", partition_limit), entry->value});
   }
 }
 

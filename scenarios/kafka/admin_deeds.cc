@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "models/protocol/partition_limit.h"
 #include "scenarios/kafka/cluster_view.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -129,6 +130,9 @@ std::optional<std::string> slip_in(std::string_view action, const AdminOrder& or
     return expected("\"all\" or a broker", order.subject);
   if (action == "grow-topic" && !number_of<std::int32_t>(order, "partitions"))
     return "expected partitions=, and how many there are to be";
+  if (number_of<std::int64_t>(order, "partitions") > kafka::partition_limit)
+    return expected(format("at most {} partitions", kafka::partition_limit),
+                    order.words.at("partitions"));
   // Those about one partition, and the one word that each takes.
   const std::string_view word = action == "elect-leader"          ? "unclean"
                                 : action == move_partition_action ? "to"

@@ -6,6 +6,7 @@
 
 #include "models/broker/controller/controller.h"
 #include "models/broker/controller/metadata_image.h"
+#include "models/broker/controller/size_limits.h"
 #include "models/broker/controller/zookeeper_schema.h"
 #include "models/broker/described_settings.h"
 #include "models/broker/facts.h"
@@ -86,6 +87,11 @@ CreatableTopic TopicCreation::defaults_of(const std::string& topic) const {
   return wanted;
 }
 
+std::int64_t TopicCreation::partitions_of(const CreatableTopic& wanted) const {
+  if (!wanted.assignments.empty()) return std::ssize(wanted.assignments);
+  return wanted.num_partitions == -1 ? config_.num_partitions : wanted.num_partitions;
+}
+
 Outcome<CreatedTopic> TopicCreation::create_by_default(const std::string& topic) {
   return make(defaults_of(topic), false, true);
 }
@@ -105,6 +111,8 @@ Outcome<TopicSettings> TopicCreation::check_settings(const CreatableTopic& wante
   }
   const auto judged = config_.topic_defaults.with(settings);
   if (!judged) return Error{ErrorCode::invalid_config, judged.error().message};
+  if (auto fits = check_znode_size(znode::write_config(settings), ErrorCode::invalid_config); !fits)
+    return fits.error();
   return settings;
 }
 
@@ -115,6 +123,11 @@ Outcome<TopicAssignment> TopicCreation::take_assignment(const CreatableTopic& wa
   };
   TopicAssignment assignment;
   std::size_t width = wanted.assignments.front().broker_ids.size();
+  // Chosen: more than a scenario has brokers. Replica lists are searched linearly.
+  constexpr std::size_t most_replicas = 100;
+  if (width > most_replicas)
+    return invalid(format("logquake allows at most {} replicas per partition, found {}.",
+                          most_replicas, width));
   for (const auto& entry : wanted.assignments) {
     const std::set<BrokerId> distinct(entry.broker_ids.begin(), entry.broker_ids.end());
     if (entry.broker_ids.empty() || distinct.size() != entry.broker_ids.size()) {
@@ -128,14 +141,14 @@ Outcome<TopicAssignment> TopicCreation::take_assignment(const CreatableTopic& wa
     }
   }
   if (assignment.partitions.begin()->first != 0 ||
-      assignment.partitions.rbegin()->first + 1 !=
-          static_cast<std::int32_t>(assignment.partitions.size())) {
+      assignment.partitions.rbegin()->first != std::ssize(assignment.partitions) - 1) {
     return invalid("Partitions should be a consecutive 0-based integer sequence");
   }
   return assignment;
 }
 
 Outcome<TopicAssignment> TopicCreation::assign(const CreatableTopic& wanted, const Racks& live) {
+  if (auto fits = check_partitions_of_topic(partitions_of(wanted)); !fits) return fits.error();
   if (!wanted.assignments.empty()) {
     if (wanted.num_partitions != -1 || wanted.replication_factor != -1) {
       return Error{ErrorCode::invalid_request,
@@ -143,8 +156,7 @@ Outcome<TopicAssignment> TopicCreation::assign(const CreatableTopic& wanted, con
     }
     return take_assignment(wanted);
   }
-  const std::int32_t partitions =
-      wanted.num_partitions == -1 ? config_.num_partitions : wanted.num_partitions;
+  const auto partitions = static_cast<std::int32_t>(partitions_of(wanted));
   const std::int32_t replicas = wanted.replication_factor == -1 ? config_.default_replication_factor
                                                                 : wanted.replication_factor;
   if (partitions <= 0) {
@@ -221,6 +233,10 @@ Outcome<CreatedTopic> TopicCreation::try_to_make(const CreatableTopic& wanted, b
   const auto high = random_.next();
   const auto low = random_.next();
   assignment->topic_id = {high, low};
+  if (auto fits =
+          check_znode_size(znode::write_topic(*assignment), ErrorCode::invalid_replica_assignment);
+      !fits)
+    return fits.error();
   const CreatedTopic created{.id = assignment->topic_id,
                              .partitions = static_cast<std::int32_t>(assignment->partitions.size()),
                              .replication_factor = static_cast<std::int16_t>(

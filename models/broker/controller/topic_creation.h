@@ -37,6 +37,8 @@ class TopicCreation {
   Outcome<CreatedTopic> create_by_default(const std::string& topic);
   /// How many partitions the internal topic of the groups has, by this broker's configuration.
   CreatableTopic defaults_of(const std::string& topic) const;
+  /// The number asked for, explicitly, by assignments or by default; not validated.
+  std::int64_t partitions_of(const CreatableTopic& wanted) const;
 
  private:
   Outcome<CreatedTopic> make(const CreatableTopic& wanted, bool validate_only, bool automatic);

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/broker/controller/size_limits.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -77,6 +78,7 @@ Outcome<TopicAssignment> grown(const TopicAssignment& existing, const CreatePart
   if (wanted.count == before) {
     return Error{ErrorCode::invalid_partitions, format("Topic already has {} partitions.", before)};
   }
+  if (auto fits = check_partitions_of_topic(wanted.count); !fits) return fits.error();
   const auto& first = existing.partitions.begin()->second;
   const auto added = wanted.count - before;
   Outcome<std::vector<Replicas>> placed = std::vector<Replicas>();
@@ -96,6 +98,10 @@ Outcome<TopicAssignment> grown(const TopicAssignment& existing, const CreatePart
   TopicAssignment after = existing;
   for (std::int32_t i = 0; i < added; ++i)
     after.partitions[before + i] = (*placed)[static_cast<std::size_t>(i)];
+  if (auto fits =
+          check_znode_size(znode::write_topic(after), ErrorCode::invalid_replica_assignment);
+      !fits)
+    return fits.error();
   return after;
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/broker/controller/size_limits.h"
 #include "models/broker/controller/zookeeper_store.h"
 #include "sim/base/format.h"
 
@@ -80,6 +81,8 @@ Outcome<TopicSettings> ZookeeperStore::settings_at(const std::string& entity) {
 
 Outcome<> ZookeeperStore::change_settings(const std::string& entity,
                                           const TopicSettings& settings) {
+  if (auto fits = check_znode_size(znode::write_config(settings), ErrorCode::invalid_config); !fits)
+    return fits;
   if (const auto stored = store_settings(entity, settings); !stored)
     return translated(stored.error());
   return {};

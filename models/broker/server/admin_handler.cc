@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "models/broker/controller/size_limits.h"
 #include "models/broker/server/config_handler.h"
 #include "sim/base/format.h"
 
@@ -40,13 +41,25 @@ std::vector<CreatedTopicConfig> AdminHandler::settings_of(const CreatableTopic& 
 CreateTopicsResponse AdminHandler::handle(const CreateTopicsRequest& request) {
   CreateTopicsResponse response;
   std::map<std::string, int> mentions;
-  for (const auto& topic : request.topics) ++mentions[topic.name];
+  std::int64_t added = 0;
+  for (const auto& topic : request.topics) {
+    ++mentions[topic.name];
+    // A topic that will be refused by itself still costs a lookup.
+    const auto partitions = creation_.partitions_of(topic);
+    const bool is_plausible = partitions > 0 && check_partitions_of_topic(partitions) &&
+                              metadata_.topic(topic.name) == nullptr;
+    added += is_plausible ? partitions : 1;
+  }
+  const auto fits = check_partitions_of_request(added);
   for (const auto& topic : request.topics) {
     CreatableTopicResult result;
     result.name = topic.name;
     result.configs.emplace();
     if (!controller_.is_active()) {
       result.error_code = ErrorCode::not_controller;
+    } else if (!fits) {
+      result.error_code = fits.error().code;
+      result.error_message = fits.error().message;
     } else if (mentions[topic.name] > 1) {
       result.error_code = ErrorCode::invalid_request;
       result.error_message =

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "models/broker/server/broker_testing.h"
+#include "models/protocol/create_partitions.h"
 
 namespace logquake::kafka {
 namespace {
@@ -136,6 +137,44 @@ TEST(BrokerAdmin, DescribesSettingsAndWhereTheyComeFrom) {
     const auto of_all = describe_broker("");
     EXPECT_EQ(of_all.error_code, ErrorCode::none) << "what was set dynamically for all: nothing";
     EXPECT_TRUE(of_all.configs.empty());
+  });
+}
+
+TEST(BrokerAdmin, RefusesMorePartitionsThanTheLimit) {
+  TestCluster cluster({}, 3, {{"num.partitions", "6000"}});
+
+  cluster.run([](RawClient& client) {
+    client.create("t", 1, 3);
+    client.create("u", 1, 3);
+    (void)client.describe("t");
+    const auto create = [&](std::vector<CreatableTopic> topics) {
+      CreateTopicsRequest request;
+      request.topics = std::move(topics);
+      return client.call(client.controller, std::move(request))->topics.front().error_code;
+    };
+    const auto grow = [&](std::vector<CreatePartitionsTopic> topics) {
+      CreatePartitionsRequest request;
+      request.topics = std::move(topics);
+      return client.call(client.controller, std::move(request))->results.front().error_code;
+    };
+    CreatableTopic wide{.name = "a"};
+    wide.assignments.emplace_back();
+    for (int id = 0; id <= 100; ++id) wide.assignments[0].broker_ids.emplace_back(id);
+    MetadataRequest lookup;
+    lookup.topics = {{.name = "a"}, {.name = "b"}, {.name = "t"}, {.name = "t"}};
+    lookup.allow_auto_topic_creation = true;
+
+    EXPECT_EQ(create({{.name = "a", .num_partitions = INT32_MAX}}), ErrorCode::invalid_partitions);
+    EXPECT_EQ(create({{.name = "a"}, {.name = "b"}}), ErrorCode::policy_violation);
+    EXPECT_EQ(create({wide}), ErrorCode::invalid_replica_assignment);
+    EXPECT_EQ(grow({{.name = "t", .count = 10'001}}), ErrorCode::invalid_partitions);
+    EXPECT_EQ(grow({{.name = "t", .count = 6000}, {.name = "u", .count = 6000}}),
+              ErrorCode::policy_violation);
+    const auto found = client.call(BrokerId(1), lookup)->topics;
+    ASSERT_EQ(found.size(), 3U);
+    EXPECT_EQ(found[0].error_code, ErrorCode::policy_violation);
+    EXPECT_EQ(found[2].partitions.size(), 1U);
+    EXPECT_EQ(client.describe("a")->error_code, ErrorCode::unknown_topic_or_partition);
   });
 }
 

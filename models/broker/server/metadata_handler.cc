@@ -1,6 +1,10 @@
 #include "models/broker/server/metadata_handler.h"
 
+#include <set>
+#include <string_view>
 #include <utility>
+
+#include "models/broker/controller/size_limits.h"
 
 namespace logquake::kafka {
 
@@ -44,7 +48,7 @@ MetadataTopic MetadataHandler::missing(const std::string& name, bool may_create)
   answer.is_internal = is_internal(name);
   if (reason_against_topic_name(name)) {
     answer.error_code = ErrorCode::invalid_topic_exception;
-  } else if (!may_create || !config_.auto_create_topics) {
+  } else if (!may_create) {
     answer.error_code = ErrorCode::unknown_topic_or_partition;
   } else {
     const auto created = creation_.create_by_default(name);
@@ -57,11 +61,21 @@ MetadataTopic MetadataHandler::missing(const std::string& name, bool may_create)
 MetadataResponse MetadataHandler::handle(const MetadataRequest& request) {
   MetadataResponse response;
   if (request.topics) {
+    std::set<std::string_view> unanswered;  // Kafka answers a repeated name once
+    std::int64_t added = 0;
+    const bool creates = request.allow_auto_topic_creation && config_.auto_create_topics;
     for (const auto& topic : *request.topics) {
+      if (unanswered.insert(topic.name).second && creates && metadata_.topic(topic.name) == nullptr)
+        added += creation_.partitions_of(creation_.defaults_of(topic.name));
+    }
+    const auto fits = check_partitions_of_request(added);
+    for (const auto& topic : *request.topics) {
+      if (unanswered.erase(topic.name) == 0) continue;
       // Asked anew for each: creating one may have taken a while.
       const auto* found = metadata_.topic(topic.name);
-      auto answer = found != nullptr ? known(topic.name, *found)
-                                     : missing(topic.name, request.allow_auto_topic_creation);
+      auto answer =
+          found != nullptr ? known(topic.name, *found) : missing(topic.name, creates && fits);
+      if (found == nullptr && !fits) answer.error_code = fits.error().code;
       response.topics.push_back(std::move(answer));
     }
   } else {

@@ -7,6 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "models/broker/controller/size_limits.h"
+
 namespace logquake::kafka {
 
 namespace {
@@ -44,12 +46,26 @@ bool PartitionHandler::has_leaders(const std::string& topic, std::int32_t partit
 CreatePartitionsResponse PartitionHandler::handle(const CreatePartitionsRequest& request) {
   CreatePartitionsResponse response;
   std::map<std::string, std::int32_t> grown;
+  std::map<std::string, int> mentions;
+  std::int64_t added = 0;
+  for (const auto& topic : request.topics) {
+    ++mentions[topic.name];
+    // A topic that will be refused by itself still costs a lookup.
+    const auto* known = metadata_.topic(topic.name);
+    const std::int64_t before = known == nullptr ? 0 : std::ssize(known->partitions);
+    added +=
+        topic.count > before && check_partitions_of_topic(topic.count) ? topic.count - before : 1;
+  }
+  const auto fits = check_partitions_of_request(added);
   for (const auto& topic : request.topics) {
     CreatePartitionsTopicResult result;
     result.name = topic.name;
     Outcome<std::int32_t> count = Error{ErrorCode::invalid_request, "Duplicate topic in request."};
-    if (std::ranges::count(request.topics, topic.name, &CreatePartitionsTopic::name) == 1)
+    if (!fits) {
+      count = fits.error();
+    } else if (mentions[topic.name] == 1) {
       count = controller_.grow(topic, request.validate_only);
+    }
     if (count) {
       grown[topic.name] = *count;
     } else {

@@ -4,8 +4,10 @@
 #include <chrono>
 #include <utility>
 
+#include "models/protocol/partition_limit.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
+#include "sim/base/text.h"
 
 namespace logquake::kafka::tools {
 namespace {
@@ -108,6 +110,12 @@ std::vector<ToolRemark> remarks_on(const TypedCommand& command) {
           {arguments.offset_of(option),
            format("there is no file {0}: write it first, with cat > {0} <<EOF", *name), true});
     }
+  }
+  if (const auto count = parse_number<std::int64_t>(arguments.value_or("partitions", ""));
+      count > partition_limit) {
+    remarks.push_back(
+        {arguments.offset_of("partitions"),
+         format("--partitions: expected at most {}, found {}", partition_limit, *count), true});
   }
   if (const auto& error = arguments.error()) {
     const auto meant = error->unknown_option.empty()

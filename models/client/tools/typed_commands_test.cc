@@ -129,6 +129,8 @@ TEST(ToolRemarks, NameTheWordThatIsWrong) {
             "!0: there is no kafka-topic here; did you mean \"kafka-topics\"?\n");
   EXPECT_EQ(remarks("kafka-topics.sh --list --bootstrap-server b:1 --command-config x"),
             "!46: kafka-topics --command-config is not modelled\n");
+  EXPECT_EQ(remarks("kafka-topics.sh --partitions 10001 --create --topic t --bootstrap-server b:1"),
+            "!16: --partitions: expected at most 10000, found 10001\n");
 }
 
 }  // namespace
