@@ -1,9 +1,11 @@
 #include <algorithm>
 #include <deque>
-#include <iterator>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "models/broker/facts.h"
@@ -15,6 +17,69 @@
 namespace logquake::scenario {
 namespace {
 
+/// What a worker has read of one source partition since its stored offset. That can be a whole
+/// snapshot, with one offset for all rows, so the unacknowledged records are indexed.
+class UncommittedReads {
+ public:
+  struct Read {
+    std::string offset;
+    std::string value;
+    bool is_acknowledged = false;
+    sim::EventId fact;
+  };
+
+  UncommittedReads() = default;
+  UncommittedReads(const UncommittedReads&) = delete;  // the indexes point into reads_
+  UncommittedReads& operator=(const UncommittedReads&) = delete;
+
+  void add(Read read) {
+    const std::size_t number = dropped_ + reads_.size();
+    const Read& kept = reads_.emplace_back(std::move(read));
+    if (kept.is_acknowledged) return;
+    by_offset_.emplace(kept.offset, number);
+    by_value_.emplace(kept.offset, kept.value, number);
+  }
+
+  const Read* oldest_unacknowledged(std::string_view offset) const {
+    const auto found = by_offset_.lower_bound({offset, dropped_});
+    return found != by_offset_.end() && found->first == offset ? &reads_[found->second - dropped_]
+                                                               : nullptr;
+  }
+
+  void acknowledge(std::string_view offset, std::string_view value) {
+    for (auto each = by_value_.lower_bound({offset, value, dropped_}); each != by_value_.end();
+         each = by_value_.erase(each)) {
+      const auto& [its_offset, its_value, number] = *each;
+      if (its_offset != offset || its_value != value) return;
+      reads_[number - dropped_].is_acknowledged = true;
+      by_offset_.erase({offset, number});
+    }
+  }
+
+  /// Drops the first read with this offset, if there is one, and all before it. Returns the oldest
+  /// of them that was not acknowledged.
+  std::optional<Read> drop_through(const std::string& offset) {
+    std::optional<Read> open;
+    const auto last = std::ranges::find(reads_, offset, &Read::offset);
+    if (last == reads_.end()) return open;
+    for (auto left = last - reads_.begin(); left >= 0; --left, ++dropped_) {
+      if (const Read& read = reads_.front(); !read.is_acknowledged) {
+        if (!open) open = read;
+        by_offset_.erase({read.offset, dropped_});
+        by_value_.erase({read.offset, read.value, dropped_});
+      }
+      reads_.pop_front();
+    }
+    return open;
+  }
+
+ private:
+  std::deque<Read> reads_;
+  std::size_t dropped_ = 0;  // also the number of the first read
+  std::set<std::pair<std::string_view, std::size_t>> by_offset_;
+  std::set<std::tuple<std::string_view, std::string_view, std::size_t>> by_value_;
+};
+
 class SourceOffsetsAreCovered : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
@@ -25,28 +90,21 @@ class SourceOffsetsAreCovered : public Checker {
     } else if (const auto* read = event.as<connect::RecordRead>()) {
       // Who reads a record again, a cancelled task for one, does not take it out of Kafka.
       const Source source{read->connector, read->source_partition};
-      reads_[event.node][source].push_back(
-          {read->source_offset, read->value,
-           stored_[source].contains({read->source_offset, read->value}), event.id});
+      reads_[event.node][source].add({read->source_offset, read->value,
+                                      stored_[source].contains({read->source_offset, read->value}),
+                                      event.id});
     } else if (const auto* produced = event.as<connect::RecordProduced>()) {
       const Source source{produced->connector, produced->source_partition};
       auto& reads = reads_[event.node][source];
-      const auto record = std::find_if(reads.begin(), reads.end(), [&](const Read& each) {
-        return !each.is_acknowledged && each.offset == produced->source_offset;
-      });
-      if (record == reads.end()) return;
+      const auto* record = reads.oldest_unacknowledged(produced->source_offset);
+      if (record == nullptr) return;
       stored_[source].emplace(record->offset, record->value);
       // Whoever else has read it, a cancelled task for one, finds it in Kafka, too.
-      for (Read& each : reads) {
-        each.is_acknowledged =
-            each.is_acknowledged || (each.offset == record->offset && each.value == record->value);
-      }
+      reads.acknowledge(record->offset, record->value);
     } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>()) {
       // Whether it may is for no-silent-drop to say.
-      for (Read& each : reads_[event.node][{skipped->connector, skipped->source_partition}]) {
-        each.is_acknowledged = each.is_acknowledged || (each.offset == skipped->source_offset &&
-                                                        each.value == skipped->value);
-      }
+      reads_[event.node][{skipped->connector, skipped->source_partition}].acknowledge(
+          skipped->source_offset, skipped->value);
     } else if (const auto* committed = event.as<connect::SourceOffsetsCommitted>()) {
       commit(*committed, event.node, findings);
     }
@@ -58,26 +116,13 @@ class SourceOffsetsAreCovered : public Checker {
 
  private:
   using Source = std::pair<std::string, std::string>;  // connector, partition
-  struct Read {
-    std::string offset;
-    std::string value;
-    bool is_acknowledged = false;
-    sim::EventId fact;
-  };
 
   void commit(const connect::SourceOffsetsCommitted& fact, sim::NodeId worker, Findings& findings) {
     ++commits_;
     auto& reads = reads_[worker][{fact.connector, fact.source_partition}];
     // Of rows with one offset, those of one instant (C-JSO-55) or of a table that is read whole, the
     // first one alone is covered: whoever begins there reads the others again.
-    const auto covered = std::find_if(reads.begin(), reads.end(), [&](const Read& read) {
-      return read.offset == fact.source_offset;
-    });
-    if (covered == reads.end()) return;  // stored again: nothing was read since
-    const auto end = std::next(covered);
-    const auto open =
-        std::find_if(reads.begin(), end, [](const Read& read) { return !read.is_acknowledged; });
-    if (open != end) {
+    if (const auto open = reads.drop_through(fact.source_offset)) {
       findings.violation(
           "C-INV-20",
           format("{}: the stored offset {} of {} covers the record {}, which Kafka has not "
@@ -85,10 +130,9 @@ class SourceOffsetsAreCovered : public Checker {
                  fact.connector, fact.source_offset, fact.source_partition, open->offset),
           {open->fact});
     }
-    reads.erase(reads.begin(), end);
   }
 
-  std::map<sim::NodeId, std::map<Source, std::deque<Read>>> reads_;         // by worker
+  std::map<sim::NodeId, std::map<Source, UncommittedReads>> reads_;         // by worker
   std::map<Source, std::set<std::pair<std::string, std::string>>> stored_;  // offsets and values
   std::int64_t commits_ = 0;
 };
