@@ -31,7 +31,9 @@ add_library(logquake_reports
   text_report.cc
   timeline.cc
   way_story.cc
-  ways.cc)
+  ways.cc
+  secret_scan.cc
+  string_literal.cc)
 logquake_embeds(page_files.cc LOGQUAKE_PAGE_JS page/page.js)
 logquake_embeds(page_files.cc LOGQUAKE_PAGE_CSS page/page.css)
 add_library(logquake::reports ALIAS logquake_reports)

@@ -24,7 +24,8 @@ std::string command_for(const RunReport& report, std::string_view file) {
   return format("logquake run {} --seed {}{}", file, report.seed, strategy);
 }
 
-std::string element_for(const CarriedFile& file, std::string_view about, bool is_open) {
+std::string element_for(const CarriedFile& file, std::string_view about, bool is_open,
+                        const Secrets& secrets) {
   const auto name = html_escaped(file.name);
   auto text =
       format(R"(<details data-file="{}"{}><summary><code>{}</code>{}</summary>
@@ -35,7 +36,7 @@ std::string element_for(const CarriedFile& file, std::string_view about, bool is
   text += file.text.size() > most_carried
               ? "<p class=\"soft\">Too long for a page: it lies beside this file.</p>"
               : format("<pre class=\"drawing\">\n{}</pre>",
-                       xml_escaped(with_hidden_passwords(file.text)));
+                       xml_escaped(secrets.hide_in_file(file.text)));
   return text + "</details>\n";
 }
 
@@ -49,10 +50,13 @@ std::string scenario_section(const RunReport& report, const std::vector<CarriedF
 <code class="again">{}</code>
 )",
                      html_escaped(command_for(report, files.front().name)));
+  std::vector<std::string_view> texts;
+  for (const auto& file : files) texts.push_back(file.text);
+  const Secrets secrets(texts);
   for (const auto& file : files) {
     const bool is_plan = file.name == "plan.toml";
     text += element_for(file, is_plan ? "what the seed drew, and when it struck" : "",
-                        &file == &files.front());
+                        &file == &files.front(), secrets);
   }
   return text + "</div>\n";
 }

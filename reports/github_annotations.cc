@@ -2,6 +2,7 @@
 
 #include <string_view>
 
+#include "reports/plain_text.h"
 #include "sim/base/format.h"
 
 namespace logquake::report {
@@ -18,7 +19,7 @@ std::string escaped(std::string_view text, bool is_property) {
       out += c;
     }
   }
-  return out;
+  return terminal_escaped(out);
 }
 
 }  // namespace

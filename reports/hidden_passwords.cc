@@ -1,88 +1,187 @@
 #include "reports/hidden_passwords.h"
 
 #include <algorithm>
-#include <cctype>
+#include <array>
 #include <cstddef>
-#include <map>
-#include <string_view>
+
+#include "reports/secret_scan.h"
+#include "reports/string_literal.h"
+#include "sim/base/ascii.h"
+#include "sim/base/format.h"
 
 namespace logquake::report {
 namespace {
 
-struct Place {
-  std::size_t begin = 0;
-  std::size_t end = 0;
-};
-
-std::size_t after(std::string_view text, std::string_view signs, std::size_t at) {
-  return std::min(text.find_first_not_of(signs, at), text.size());
+std::string numbered_mask(std::size_t length, std::size_t number) {
+  const auto digits = number == 1 ? std::string() : std::to_string(number);
+  return std::string(std::max(length, digits.size() + 1) - digits.size(), '*') + digits;
 }
 
-/// Where the whole name begins that ends there: "ssl.key.password", "MYSQL_PASSWORD".
-std::size_t begin_of_name(std::string_view text, std::size_t end) {
-  while (end > 0 && (std::isalnum(static_cast<unsigned char>(text[end - 1])) != 0 ||
-                     std::string_view("._-").find(text[end - 1]) != std::string_view::npos))
-    --end;
-  return end;
+bool is_ordinary_word(std::string_view secret) {
+  constexpr std::size_t shortest_distinct = 6;  // chosen: shorter ones occur by chance
+  constexpr std::size_t longest_word = 11;      // "replication"
+  if (secret.size() < shortest_distinct) return true;
+  return secret.size() <= longest_word &&
+         (std::ranges::all_of(secret, is_digit) || std::ranges::all_of(secret, is_upper) ||
+          (is_letter(secret.front()) && std::ranges::all_of(secret.substr(1), is_lower)));
 }
 
-/// Of the value behind a name that ends at `end`: `"x.password": "value"`, `x.password=value`,
-/// `?password=value&`; nothing for what is no setting.
-Place value_behind(std::string_view text, std::size_t end) {
-  const auto sign = after(text, " \"\\", end);
-  if (sign == text.size() || (text[sign] != '=' && text[sign] != ':')) return {};
-  const auto begin = after(text, " ", sign + 1);
-  const auto quote = after(text, "\\", begin);
-  if (quote < text.size() && text[quote] == '"')
-    return {quote + 1, std::min(text.find_first_of("\"\\\n", quote + 1), text.size())};
-  const auto name = begin_of_name(text, end);
-  if (name > 0 && (text[name - 1] == '?' || text[name - 1] == '&'))
-    return {begin, std::min(text.find_first_of("&\"'\\ \n", begin), text.size())};
-  const auto before = text.substr(0, name).find_last_not_of(" \t");
-  const bool begins_line = before == std::string_view::npos || text[before] == '\n';
-  // Statements have columns of that name: "set\n password = concat(...)".
-  const bool is_column =
-      end - name == std::string_view("password").size() && text[sign] == '=' && begin != sign + 1;
-  if (!begins_line || is_column) return {};
-  return {begin, std::min(text.find_first_of("\"\\\n", begin), text.size())};
+std::size_t byte_pair(const char* bytes) {
+  return std::size_t{static_cast<unsigned char>(bytes[0])} << 8U |
+         static_cast<unsigned char>(bytes[1]);
 }
 
-class Stars {
- public:
-  /// Different passwords end in different numbers.
-  std::string of(const std::string& password) {
-    const auto number = std::to_string(known_.emplace(password, known_.size() + 1).first->second);
-    std::string stars(password.size(), '*');
-    if (number != "1" && number.size() <= stars.size())
-      stars.replace(stars.size() - number.size(), number.size(), number);
-    return stars;
-  }
-
- private:
-  std::map<std::string, std::size_t> known_;
-};
+/// As facts show fields of bytes.
+std::string hex_spelling(std::string_view text) {
+  std::string digits;
+  for (const char c : text) digits += format("{:02x}", static_cast<unsigned char>(c));
+  return digits;
+}
 
 }  // namespace
 
-std::string with_hidden_passwords(std::string text) {
-  auto small = text;
-  std::transform(small.begin(), small.end(), small.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  Stars stars;
-  const auto hide = [&](const Place& value) {
-    const auto password = text.substr(value.begin, value.end - value.begin);
-    // "{n}" is a workload's own, and "${NAME}" says only where to look.
-    if (password.find('{') == std::string::npos)
-      text.replace(value.begin, password.size(), stars.of(password));
-  };
-  constexpr std::string_view name = "password";
-  for (auto at = small.find(name); at != std::string::npos; at = small.find(name, at + 1))
-    hide(value_behind(text, at + name.size()));
-  constexpr std::string_view in_sql = "identified by '";
-  for (auto at = small.find(in_sql); at != std::string::npos; at = small.find(in_sql, at + 1)) {
-    const auto begin = at + in_sql.size();
-    hide({begin, std::min(text.find('\'', begin), text.size())});
+Secrets::Secrets(const std::vector<std::string_view>& texts) {
+  for (const auto text : texts) {
+    for (const auto& span : find_secrets(text)) {
+      const auto& secret = span.value;
+      if (is_mask(secret)) continue;
+      const auto& mask =
+          masks_.emplace(secret, numbered_mask(secret.size(), masks_.size() + 1)).first->second;
+      if (is_ordinary_word(secret)) continue;
+      const std::string written(text.substr(span.begin, span.end - span.begin));
+      for (const auto& spelling : {secret, written, json_escaped(secret),
+                                   json_escaped(json_escaped(secret)), hex_spelling(secret)})
+        hide_everywhere(spelling, mask);
+    }
   }
+  for (const auto text : texts) keep_names_visible(text);
+}
+
+void Secrets::hide_everywhere(const std::string& spelling, const std::string& mask) {
+  spellings_.emplace(spelling, mask);
+  lengths_.insert(spelling.size());
+  beginnings_.set(byte_pair(spelling.data()));
+}
+
+const Secrets::Masks::value_type* Secrets::spelling_at(std::string_view text,
+                                                       std::size_t at) const {
+  if (at + 1 >= text.size() || !beginnings_[byte_pair(text.data() + at)]) return nullptr;
+  for (const auto length : lengths_) {
+    if (const auto found = spellings_.find(text.substr(at, length)); found != spellings_.end())
+      return &*found;
+  }
+  return nullptr;
+}
+
+// The password of the user "connect_user" is often "connect_user".
+void Secrets::keep_names_visible(std::string_view text) {
+  constexpr auto naming = std::to_array<std::string_view>(
+      {"user", "username", "name", "database", "host", "hostname", "topic", "topics", "table"});
+  if (spellings_.empty()) return;
+  const auto spans = find_secrets(text);
+  auto span = spans.begin();
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (span != spans.end() && span->begin == at) {
+      at = span++->end - 1;
+    } else if (const auto* found = spelling_at(text, at)) {
+      if (std::ranges::find(naming, word_before(text, at, "=:\"'`\\")) != naming.end())
+        spellings_.erase(spellings_.find(found->first));
+    }
+  }
+}
+
+std::string Secrets::hide(std::string_view text) const { return hide(text, Mode::output); }
+std::string Secrets::hide_known(std::string_view text) const { return hide(text, Mode::known); }
+std::string Secrets::hide_in_file(std::string_view text) const { return hide(text, Mode::file); }
+
+std::string Secrets::hide(std::string_view text, Mode mode) const {
+  auto spans = find_secrets(text);
+  std::erase_if(spans, [&](const SecretSpan& each) {
+    return !masks_.contains(each.value) &&
+           (is_mask(each.value) || !each.is_certain || mode == Mode::known);
+  });
+  if (spans.empty() && spellings_.empty()) return std::string(text);
+  std::string out;
+  std::size_t done = 0;
+  const auto replace = [&](std::size_t begin, std::size_t end, const std::string& mask) {
+    if (end <= done) return;
+    if (begin >= done) out.append(text.substr(done, begin - done)).append(mask);
+    done = end;
+  };
+  std::size_t next = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const auto* spelling = at < done ? nullptr : spelling_at(text, at);
+    const auto* span = next < spans.size() && spans[next].begin == at ? &spans[next++] : nullptr;
+    if (spelling != nullptr && (span == nullptr || at + spelling->first.size() > span->end)) {
+      replace(at, at + spelling->first.size(), spelling->second);
+    } else if (span != nullptr) {
+      const auto known = masks_.find(span->value);
+      const auto mask =
+          known != masks_.end() ? known->second : std::string(span->value.size(), '*');
+      replace(at, span->end,
+              mode == Mode::file && span->is_plain_yaml ? format("'{}'", mask) : mask);
+    }
+  }
+  out.append(text.substr(done));
+  return out;
+}
+
+std::string Secrets::hide_in_json(std::string_view json) const {
+  std::string out;
+  std::size_t done = 0;
+  std::string_view previous;
+  for (auto quote = json.find('"'); quote != std::string_view::npos;) {
+    auto end = quote + 1;
+    while (end < json.size() && json[end] != '"') end += json[end] == '\\' ? 2 : 1;
+    if (end >= json.size()) break;
+    const auto literal = json.substr(quote + 1, end - quote - 1);
+    const bool is_key = json.substr(end + 1).starts_with(':');
+    if (!is_key) {
+      const auto text = literal.find('\\') == std::string_view::npos ? std::string(literal)
+                                                                     : unescape(literal).text;
+      const auto known = masks_.find(text);
+      const auto hidden =
+          known != masks_.end() && is_secret_name(previous) ? known->second : hide(text);
+      if (hidden != text) {
+        out.append(json.substr(done, quote + 1 - done)).append(json_escaped(hidden));
+        done = end;
+      }
+    }
+    previous = literal;
+    quote = json.find('"', end + 1);
+  }
+  out.append(json.substr(done));
+  return out;
+}
+
+std::string Secrets::restore(std::string_view text) const {
+  std::string out(text);
+  const auto spans = find_secrets(text);
+  for (auto span = spans.rbegin(); span != spans.rend(); ++span) {
+    const auto known = std::ranges::find(masks_, span->value, &Masks::value_type::second);
+    if (known == masks_.end()) continue;
+    out.replace(
+        span->begin, span->end - span->begin,
+        text.substr(0, span->begin).ends_with('"') ? json_escaped(known->first) : known->first);
+  }
+  return out;
+}
+
+bool is_mask(std::string_view value) {
+  if (value.starts_with("%2a") || value.starts_with("%22%2a")) return true;  // in a run's name
+  return value.starts_with('*') &&
+         value.find_first_not_of("0123456789", value.find_first_not_of('*')) ==
+             std::string_view::npos;
+}
+
+std::string with_hidden_passwords(std::string text) {
+  return Secrets(std::vector<std::string_view>{text}).hide(text);
+}
+
+std::string without_secrets(std::string text) {
+  const auto spans = find_secrets(text);
+  for (auto span = spans.rbegin(); span != spans.rend(); ++span)
+    text.replace(span->begin, span->end - span->begin, "*");
   return text;
 }
 

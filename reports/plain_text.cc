@@ -70,6 +70,32 @@ std::string readable(std::string_view text) {
   return out;
 }
 
+std::string terminal_escaped(std::string_view text) {
+  std::string out;
+  out.reserve(text.size());
+  bool begins_line = true;  // runners skip leading blanks, Unicode's too
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t size = character_size(text, at);
+    const unsigned char lead = byte_at(text, at);
+    const auto rest = text.substr(at);
+    if (size == 0) {
+      out += replacement;
+    } else if (lead == 0xC2 && byte_at(text, at + 1) < 0xA0) {
+      out += format("\\u{:04x}", byte_at(text, at + 1));
+    } else if ((lead < 0x20 && lead != '\n' && lead != '\t') || lead == 0x7F ||
+               (begins_line && rest.starts_with("::")) ||
+               (lead == '#' && (rest.starts_with("##[") || rest.starts_with("##vso[") ||
+                                rest.starts_with("##teamcity[")))) {
+      if (!rest.starts_with("\r\n")) out += format("\\u{:04x}", lead);
+    } else {
+      out += rest.substr(0, size);
+    }
+    begins_line = lead == '\n' || (begins_line && (lead <= ' ' || lead >= 0x80));
+    at += std::max<std::size_t>(size, 1);
+  }
+  return out;
+}
+
 std::string readable_lines(std::string_view text, std::string_view indent) {
   std::string out;
   while (!text.empty()) {

@@ -15,6 +15,11 @@ namespace logquake::report {
 /// characters and bytes that are no UTF-8 become U+FFFD.
 std::string readable(std::string_view text);
 
+/// For a terminal or a CI log. Keeps line breaks and tabs. Other control characters, and the first
+/// sign of what a CI runner takes for a command (`::` at a line's start, `##name[`), are written as
+/// `\u001b`, so JSON keeps its meaning. Bytes that are no UTF-8 become U+FFFD.
+std::string terminal_escaped(std::string_view text);
+
 /// A drawing: each line readable() by itself, behind `indent`, and with a line break after it.
 /// Blanks at the ends of lines go.
 std::string readable_lines(std::string_view text, std::string_view indent);

@@ -5,6 +5,13 @@
 namespace logquake::report {
 namespace {
 
+TEST(PlainText, CannotSteerATerminalOrACiRunner) {
+  EXPECT_EQ(terminal_escaped("a\033[2J\r\xc2\x9b\tb\r\n"), "a\\u001b[2J\\u000d\\u009b\tb\n");
+  EXPECT_EQ(terminal_escaped("a::b\n  ::error::x ##[error]"),
+            "a::b\n  \\u003a:error::x \\u0023#[error]");
+  EXPECT_EQ(terminal_escaped("## 한글\xff"), "## 한글\xef\xbf\xbd");
+}
+
 TEST(PlainText, ReplacesWhatIsNoUtf8) {
   EXPECT_EQ(readable("a\xFF z"), "a\uFFFD z");
   EXPECT_EQ(readable("\xC0\x80"), "\uFFFD\uFFFD");            // overlong
