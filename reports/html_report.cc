@@ -138,6 +138,7 @@ class Page {
     put(R"(<div class="verdict">{}</div><h1>{}</h1>)", name_of(report_.verdict),
         e(report_.scenario));
     if (has_passed_with_harm(report_)) put("<p><b>{}</b></p>", e(passed_text(outcome_of(report_))));
+    if (report_.changed_from) put(R"(<p id="changed"><b>{}</b></p>)", e(change_text(report_)));
     if (!report_.about.empty()) put("<p>{}</p>", e(report_.about));
     if (report_.verdict != Verdict::passed && !report_.stop.empty())
       put(R"(<p class="soft">Ended: {}</p>)", e(report_.stop));
@@ -146,8 +147,10 @@ class Page {
     figure("simulated time", rounded_text(report_.simulated));
     figure("real time", rounded_text(report_.wall));
     figure("events", grouped(report_.events));
-    figure("machines", format("{}", report_.nodes.size()));
-    figure("faults", format("{}", report_.faults.size()));
+    if (!was_cut_off(report_)) {
+      figure("machines", format("{}", report_.nodes.size()));
+      figure("faults", format("{}", report_.faults.size()));
+    }
     figure("strategy", report_.strategy);
     for (const auto& defect : report_.defects) figure("defect switched on", defect);
     for (const auto& setting : report_.settings) figure("setting drawn", setting);

@@ -133,36 +133,43 @@ Json nodes_of(const RunReport& report) {
 }  // namespace
 
 std::string json_report(const RunReport& report) {
-  const Json out = {{"schema_version", result_schema_version},
-                    {"logquake", report.version},
-                    {"verdict", name_of(report.verdict)},
-                    {"headline", headline_of(report)},
-                    {"harms", harms_of(report)},
-                    {"scenario", report.scenario},
-                    {"about", report.about},
-                    {"seed", report.seed},
-                    {"strategy", report.strategy},
-                    {"defects", report.defects},
-                    {"settings", report.settings},
-                    {"name", report.name},
-                    {"content_hash", report.content_hash},
-                    {"fingerprint", hex(report.fingerprint)},
-                    {"stop", report.stop},
-                    {"doubts", report.doubts},
-                    {"events", report.events},
-                    {"facts", report.facts_stated},
-                    {"simulated_ns", report.simulated.count()},
-                    {"wall_ns", report.wall.count()},
-                    {"counts", Json(report.counts)},
-                    {"flows", flows_of(report)},
-                    {"refusals", report.refusals},
-                    {"nodes", nodes_of(report)},
-                    {"faults", faults_of(report)},
-                    {"promises", promises_of(report)},
-                    {"violations", violations_of(report)},
-                    {"anomalies", anomalies_of(report)},
-                    {"pending", report.pending},
-                    {"reproduce", report.replay_command}};
+  Json out = {{"schema_version", result_schema_version},
+              {"logquake", report.version},
+              {"verdict", name_of(report.verdict)},
+              {"headline", headline_of(report)},
+              {"harms", harms_of(report)},
+              {"scenario", report.scenario},
+              {"about", report.about},
+              {"seed", report.seed},
+              {"strategy", report.strategy},
+              {"defects", report.defects},
+              {"settings", report.settings},
+              {"name", report.name},
+              {"content_hash", report.content_hash},
+              {"fingerprint", hex(report.fingerprint)},
+              {"stop", report.stop},
+              {"doubts", report.doubts},
+              {"events", report.events},
+              {"facts", report.facts_stated},
+              {"simulated_ns", report.simulated.count()},
+              {"wall_ns", report.wall.count()},
+              {"counts", Json(report.counts)},
+              {"flows", flows_of(report)},
+              {"refusals", report.refusals},
+              {"nodes", nodes_of(report)},
+              {"faults", faults_of(report)},
+              {"promises", promises_of(report)},
+              {"violations", violations_of(report)},
+              {"anomalies", anomalies_of(report)},
+              {"pending", report.pending},
+              {"reproduce", report.replay_command}};
+  if (const auto& then = report.changed_from) {
+    auto& change = out["changed_from"];
+    if (then->verdict) change["verdict"] = name_of(*then->verdict);
+    if (then->fingerprint) change["fingerprint"] = hex(*then->fingerprint);
+    change["other_scenario"] = then->has_other_scenario;
+    change["message"] = change_text(report);
+  }
   return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

@@ -38,6 +38,36 @@ std::string_view name_of(StruckFault::Trigger trigger) {
   return "untold";
 }
 
+std::string change_text(const RunReport& report) {
+  if (!report.changed_from) return {};
+  const auto& then = *report.changed_from;
+  std::string text;
+  if (then.verdict && *then.verdict != report.verdict) {
+    text = format("The verdict changed: it was {} when recorded, and is {} now. ",
+                  name_of(*then.verdict), name_of(report.verdict));
+  }
+  if (then.fingerprint && *then.fingerprint != report.fingerprint && !was_cut_off(report)) {
+    text += format("The fingerprint changed from {} to {}, so this is not the recorded run. ",
+                   hex(*then.fingerprint), hex(report.fingerprint));
+  }
+  if (then.has_other_scenario) {
+    text += "The scenario has changed since. ";
+  } else if (then.fingerprint && !was_cut_off(report) &&
+             report.verdict != Verdict::nondeterministic) {
+    text += "The scenario is the same: logquake has changed since. ";
+  }
+  if (report.verdict == Verdict::passed &&
+      then.verdict.value_or(Verdict::passed) != Verdict::passed)
+    text += "That does not show that the failure is fixed: hunt again. ";
+  if (!text.empty()) text.pop_back();
+  return text;
+}
+
+bool was_cut_off(const RunReport& report) {
+  return report.fingerprint == 0 && report.nodes.empty() &&
+         (report.verdict == Verdict::crashed || report.verdict == Verdict::unknown);
+}
+
 std::string hex(std::uint64_t fingerprint) { return format("{:016x}", fingerprint); }
 
 const sim::RecordedFact* find_fact(const RunReport& report, sim::EventId id) {

@@ -90,6 +90,13 @@ struct NodeOfRun {
   std::string group;  // "broker"
 };
 
+/// How a run ended when it was recorded, as far as that is known.
+struct Recording {
+  std::optional<Verdict> verdict{};
+  std::optional<std::uint64_t> fingerprint{};
+  bool has_other_scenario = false;  // than the one that is replayed
+};
+
 /// What is needed to tell one run.
 struct RunReport {
   std::string scenario;
@@ -138,7 +145,16 @@ struct RunReport {
   std::vector<Flow> flows{};  // the ledger
   /// What real clients asked of a served platform and were refused, a line for each kind.
   std::vector<std::string> refusals{};
+  /// Of a replay whose verdict or fingerprint is not the recorded one.
+  std::optional<Recording> changed_from{};
 };
+
+/// "The verdict changed: ..." for such a replay; empty for every other run.
+std::string change_text(const RunReport& report);
+
+/// Whether the process was interrupted or died. It has no fingerprint, and its counts are those of
+/// its trace file.
+bool was_cut_off(const RunReport& report);
 
 /// 16 hex digits.
 std::string hex(std::uint64_t fingerprint);

@@ -53,6 +53,9 @@ constexpr std::string_view result_schema = R"json({
           "why": {"type": "string"}, "facts": {"type": "array", "items": {"type": "integer"}},
           "upstream": {"type": "boolean", "description": "another flow counts the same items"}}}},
         "not_checked": {"type": "string", "description": "why the counts mean nothing; empty where they do"}}}},
+    "changed_from": {"type": "object", "description": "only of a replay that differs: what was recorded",
+      "properties": {"verdict": {"type": "string"}, "fingerprint": {"type": "string"},
+        "other_scenario": {"type": "boolean"}, "message": {"type": "string"}}},
     "refusals": {"type": "array", "items": {"type": "string"}, "description": "what real clients asked for in vain"},
     "nodes": {"type": "array", "items": {
       "type": "object", "required": ["name", "group"],

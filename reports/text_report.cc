@@ -140,6 +140,13 @@ class TextWriter {
     return report_.verdict == Verdict::unknown ? Colour::yellow : Colour::red;
   }
 
+  std::string figures_until_cut() const {
+    if (report_.events == 0) return format("no trace was kept, strategy {}", report_.strategy);
+    return format("its trace has {} simulated, {}, {}, strategy {}",
+                  rounded_text(report_.simulated), counted(report_.events, "event"),
+                  counted(report_.facts_stated, "fact"), report_.strategy);
+  }
+
   void heading() {
     const auto why = reason();
     const auto what = format("  {}  seed {}{}{}", readable(report_.scenario), report_.seed,
@@ -151,14 +158,20 @@ class TextWriter {
     } else {
       line(painted(verdict_colour(), verdict) + beside(what, length_of(verdict), why, "  "));
     }
+    if (report_.changed_from)
+      line(painted(Colour::yellow, wrapped_with("  ", change_text(report_), "  ")));
     if (!report_.about.empty()) paragraph("  ", report_.about);
-    const auto figures = format(
-        "{} simulated{}, {}, {} on {}, {}, strategy {}, fingerprint {}",
-        rounded_text(report_.simulated),
-        report_.wall > Duration::zero() ? " in " + rounded_text(report_.wall) : std::string(),
-        counted(report_.events, "event"), counted(report_.facts_stated, "fact"),
-        counted(std::ssize(report_.nodes), "node"), counted(std::ssize(report_.faults), "fault"),
-        report_.strategy, hex(report_.fingerprint));
+    const auto figures =
+        was_cut_off(report_)
+            ? figures_until_cut()
+            : format("{} simulated{}, {}, {} on {}, {}, strategy {}, fingerprint {}",
+                     rounded_text(report_.simulated),
+                     report_.wall > Duration::zero() ? " in " + rounded_text(report_.wall)
+                                                     : std::string(),
+                     counted(report_.events, "event"), counted(report_.facts_stated, "fact"),
+                     counted(std::ssize(report_.nodes), "node"),
+                     counted(std::ssize(report_.faults), "fault"), report_.strategy,
+                     hex(report_.fingerprint));
     line(painted(Colour::dim, wrapped_with("  ", figures, "  ")));
     if (!report_.settings.empty()) {
       std::string settings;

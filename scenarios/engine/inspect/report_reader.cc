@@ -99,6 +99,13 @@ void read_lists(const Json& json, report::RunReport& report) {
   for (const auto& flow : json.value("flows", Json::array()))
     report.flows.push_back(read_flow(flow));
   report.refusals = json.value("refusals", report.refusals);
+  if (const auto change = json.find("changed_from"); change != json.end()) {
+    report::Recording then{.has_other_scenario = change->value("other_scenario", false)};
+    if (change->contains("verdict")) then.verdict = named(verdicts, change->at("verdict"));
+    if (change->contains("fingerprint"))
+      then.fingerprint = std::stoull(change->at("fingerprint").get<std::string>(), nullptr, 16);
+    report.changed_from = then;
+  }
 }
 
 report::RunReport read_report(const Json& json) {
