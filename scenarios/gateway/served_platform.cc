@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <spawn.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -38,8 +39,12 @@ Result<std::unique_ptr<ServedPlatform>> ServedPlatform::start(const Options& opt
   std::array<int, 2> input{-1, -1};
   std::array<int, 2> output{-1, -1};
   std::unique_ptr<ServedPlatform> platform(new ServedPlatform);
-  int trouble =
-      ::pipe2(input.data(), O_CLOEXEC) != 0 || ::pipe2(output.data(), O_CLOEXEC) != 0 ? errno : 0;
+  // Unlike a pipe, a socket can be shut down while forked children of the test still hold it.
+  platform->owner_ = ::getpid();
+  int trouble = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, input.data()) != 0 ||
+                        ::pipe2(output.data(), O_CLOEXEC) != 0
+                    ? errno
+                    : 0;
   platform->input_ = input[1];
   platform->output_ = ::fdopen(output[0], "r");
   posix_spawn_file_actions_t actions;
@@ -83,7 +88,11 @@ Result<std::string> ServedPlatform::ctl(const std::string& words) const {
 }
 
 const ServedPlatform::Verdict& ServedPlatform::end() {
-  if (input_ >= 0) ::close(std::exchange(input_, -1));
+  if (::getpid() != owner_) return verdict_;
+  if (input_ >= 0) {
+    ::shutdown(input_, SHUT_WR);
+    ::close(std::exchange(input_, -1));
+  }
   if (output_ == nullptr) return verdict_;
   auto report = read_object(output_, EOF);
   std::fclose(std::exchange(output_, nullptr));

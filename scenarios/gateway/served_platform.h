@@ -53,7 +53,8 @@ class ServedPlatform {
   ServedPlatform() = default;
 
   pid_t process_ = 0;
-  int input_ = -1;  // the process ends its session when this is closed
+  pid_t owner_ = 0;  // a forked child leaves the session to its parent
+  int input_ = -1;   // the process ends its session when this is closed
   std::FILE* output_ = nullptr;
   std::map<std::string, std::string> addresses_;
   Verdict verdict_;
