@@ -20,7 +20,7 @@ constexpr auto offered = std::to_array<std::string_view>({
     "known_broker_settings",
     "known_topic_settings",
     "live_rows",
-    "log_to",
+    "log_to_stderr",
     "names_a_run",
     "parameters_taken",
     "seek_to_end",

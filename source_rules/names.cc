@@ -170,4 +170,22 @@ Problems check_names(const Sources& files) {
   return problems;
 }
 
+Problems check_output(const Sources& files) {
+  constexpr auto streams = std::to_array<std::string_view>(
+      {"stdout", "stderr", "cout", "cerr", "clog", "printf", "puts"});
+  Problems problems;
+  for (const auto& file : files) {
+    if (!file.path.starts_with("scenarios/cli/") || file.path.ends_with("_test.cc") ||
+        file.path == "scenarios/cli/output.cc")
+      continue;
+    for (const auto& token : tokens_of(file)) {
+      if (std::ranges::find(streams, token.text) != streams.end())
+        problems.push_back(
+            {file.path, token.line,
+             format("names {}: use print() or print_error(), which escape", token.text)});
+    }
+  }
+  return problems;
+}
+
 }  // namespace logquake::source_rules

@@ -23,6 +23,7 @@ TEST_F(ProjectSources, AreFound) { EXPECT_GT(files.size(), 40U); }
 TEST_F(ProjectSources, KeepTheLayers) { expect_none(check_layers(files)); }
 TEST_F(ProjectSources, KeepTheDoors) { expect_none(check_doors(files)); }
 TEST_F(ProjectSources, NameNothingThatLetsChanceIn) { expect_none(check_names(files)); }
+TEST_F(ProjectSources, PrintInOneWay) { expect_none(check_output(files)); }
 TEST_F(ProjectSources, KeepTheirShape) { expect_none(check_shape(files)); }
 TEST_F(ProjectSources, ListEveryDefectAndProbe) { expect_none(check_catalogues(files)); }
 TEST_F(ProjectSources, DefineEveryTypeOnce) { expect_none(check_definitions(files)); }

@@ -136,13 +136,14 @@ def test_requests_that_never_end_are_bounded_together(watched, tmp_path):
     assert peak_megabytes(platform) < 700
 
 
-def test_ends_before_its_disks_take_all_memory(watched, tmp_path):
-    platform, said = watched(replays=False, arguments=["--memory", "256MiB"])
-    with Terminal(platform.addresses, tmp_path) as terminal:
+def test_ends_before_its_disks_take_all_memory(tmp_path):
+    platform = logquake.start(out=tmp_path / "session", arguments=["--memory", "256MiB"])
+    with platform, Terminal(platform.addresses, tmp_path) as terminal:
         terminal.start("yes $(printf %01000d 0) | kcat -b $KAFKA -P -t flood 2>/dev/null")
         with pytest.raises(logquake.PlatformError):
             platform.ctl("sleep 2m")
-    assert "more than 256 MiB" in said()
+    assert platform.end().name == "unknown"
+    assert "more than 256 MiB" in platform.end().why
 
 
 @pytest.mark.parametrize("session", ["kcat", "mariadb", "zookeeper"])

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "reports/run_report.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/document/whole_json.h"
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/engine/scenario/fact_kinds.h"
@@ -85,6 +86,13 @@ std::string listed(const std::vector<std::string>& words) {
   return text.empty() ? "none" : text;
 }
 
+/// Earlier releases stored passwords. The content hashes tell whether they are the same.
+std::string sets_text(const Campaign& campaign) {
+  std::vector<std::string> sets;
+  for (const auto& assignment : campaign.sets) sets.push_back(report::without_secrets(assignment));
+  return listed(sets);
+}
+
 std::string seeds_text(const Campaign& campaign) {
   return format("{}..{}{}", campaign.first, campaign.last ? format("{}", *campaign.last) : "",
                 campaign.until_fail ? " until one fails" : "");
@@ -125,7 +133,7 @@ std::optional<RunPlace> place_of(const Campaign& campaign, std::uint64_t number)
 
 CampaignScenario campaign_scenario_of(const Scenario& scenario) {
   CampaignScenario known{.name = scenario.name,
-                         .about = scenario.about,
+                         .about = secrets_of(scenario.document).hide(scenario.about),
                          .asked_for = scenario.asked_for,
                          .content_hash = report::hex(scenario.content_hash()),
                          .checkers = {},
@@ -190,7 +198,7 @@ std::string difference_of(const Campaign& left, const Campaign& right) {
   if (found.empty()) found = differ("the binary", left.binary, right.binary);
   if (found.empty()) found = differ("the scenarios", names_of(left), names_of(right));
   if (found.empty()) found = differ("--seeds", seeds_text(left), seeds_text(right));
-  if (found.empty()) found = differ("--set", listed(left.sets), listed(right.sets));
+  if (found.empty()) found = differ("--set", sets_text(left), sets_text(right));
   if (found.empty()) found = differ("--defect", listed(left.defects), listed(right.defects));
   if (found.empty()) {
     found = differ("--strategy", left.strategy.empty() ? "drawn" : left.strategy,
@@ -208,6 +216,7 @@ std::string difference_of(const Campaign& left, const Campaign& right) {
   if (!found.empty()) return found;
   auto same_shard = right;
   same_shard.shard = left.shard;
+  same_shard.sets = left.sets;
   if (left.check_determinism != right.check_determinism) return "--check-determinism";
   return left == same_shard ? "" : "what their models list";
 }
@@ -219,6 +228,7 @@ Campaign as_asked_of_the_program_of(const Campaign& earlier, Campaign campaign) 
     const auto known = earlier.find(scenario.content_hash);
     if (!known) continue;
     const auto& then = earlier.scenarios[*known];
+    scenario.about = then.about;
     scenario.checkers = then.checkers;
     scenario.probes = then.probes;
     scenario.required_probes = then.required_probes;

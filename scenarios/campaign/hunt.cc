@@ -92,6 +92,14 @@ class Hunter {
       }
       if (auto begun = begin_hunt_directory(directory, campaign_, files); !begun) return begun;
     }
+    for (const auto* name : {"hunt.jsonl", "timings.jsonl", "stories"}) {
+      std::error_code ignored;
+      const auto path = format("{}/{}", directory, name);
+      const auto status = std::filesystem::symlink_status(path, ignored);
+      if (std::filesystem::is_symlink(status) || std::filesystem::is_other(status))
+        return Error{ErrorCode::invalid_argument,
+                     format("{}: is a link or a device, which a hunt does not write to", path)};
+    }
     auto opened = HuntLogWriter::open(directory);
     if (!opened) return opened.error();
     writer_.emplace(Writer{std::move(*opened)});

@@ -7,8 +7,6 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <map>
 
 #include "reports/junit_report.h"
@@ -16,6 +14,7 @@
 #include "scenarios/campaign/hunt_text.h"
 #include "scenarios/campaign/stories.h"
 #include "scenarios/engine/inspect/directory_owner.h"
+#include "scenarios/engine/inspect/stored_files.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 
@@ -30,7 +29,8 @@ Error trouble(const std::string& path) {
 }
 
 Status write_and_sync(const std::string& path, std::string_view content) {
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
+  ::unlink(path.c_str());  // it may be a link
+  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
   if (file < 0) return trouble(path);
   while (!content.empty()) {
     const auto put = ::write(file, content.data(), content.size());
@@ -71,10 +71,7 @@ Status begin_hunt_directory(const std::string& directory, const Campaign& campai
 }
 
 Result<std::string> read_hunt_file(const std::string& directory, const std::string& name) {
-  const auto path = format("{}/{}", directory, name);
-  std::ifstream file(path, std::ios::binary);
-  if (!file) return Error{ErrorCode::not_found, format("{}: cannot be read", path)};
-  return std::string{std::istreambuf_iterator<char>(file), {}};
+  return read_stored_file(directory, name);
 }
 
 std::vector<LoggedRun> runs_that_count(const Campaign& campaign, std::vector<LoggedRun> runs) {

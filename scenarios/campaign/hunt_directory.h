@@ -32,7 +32,7 @@ Status begin_hunt_directory(const std::string& directory, const Campaign& campai
 /// The names of the scenarios' files, in their order.
 std::vector<std::string> scenario_file_names(std::size_t scenarios);
 
-/// The whole file. Errors: not_found.
+/// The whole file. Errors: those of stored_path().
 Result<std::string> read_hunt_file(const std::string& directory, const std::string& name);
 
 /// Of an --until-fail campaign only what is not behind the first seed that failed; else everything.

@@ -289,12 +289,12 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
   const auto& campaign = report.campaign;
   const auto milliseconds = std::max<std::int64_t>(1, report.wall / 1ms);
   const auto& counts = report.counts;
-  auto text = format("{}: {} runs, seeds {} to {}{}{}\n", scenario_names(campaign), counts.runs,
-                     campaign.first, report.last, shard_text(campaign),
-                     report.interrupted ? ", interrupted" : "");
+  auto text = format("{}: {} runs, seeds {} to {}{}{}\n",
+                     report::readable(scenario_names(campaign)), counts.runs, campaign.first,
+                     report.last, shard_text(campaign), report.interrupted ? ", interrupted" : "");
   for (std::size_t at = 0; campaign.scenarios.size() > 1 && at < campaign.scenarios.size(); ++at) {
-    text += format("    {}: {} runs, {}\n", campaign.scenarios[at].name, report.scenarios[at].runs,
-                   counts_text(report.scenarios[at]));
+    text += format("    {}: {} runs, {}\n", report::readable(campaign.scenarios[at].name),
+                   report.scenarios[at].runs, counts_text(report.scenarios[at]));
   }
   const auto rate = counts.runs * 10'000 / milliseconds;
   text +=

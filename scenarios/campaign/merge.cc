@@ -9,6 +9,7 @@
 #include "scenarios/campaign/stories.h"
 #include "scenarios/engine/document/document.h"
 #include "scenarios/engine/document/text_files.h"
+#include "scenarios/engine/inspect/stored_files.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -22,6 +23,7 @@ struct ShardResult {
   HuntLog log;
   std::string text;
   Duration wall{};
+  report::Secrets secrets{};
 };
 
 Result<ShardResult> read_shard(const std::string& directory) {
@@ -33,12 +35,15 @@ Result<ShardResult> read_shard(const std::string& directory) {
                "--resume {}`",
                directory, directory));
   }
+  // Earlier releases stored them in the clear.
+  const auto secrets = secrets_of_hunt(directory);
+  *text = secrets.hide_in_json(*text);
   auto log = parse_hunt_log(*text);
   if (!log) return Error{log.error().code, format("{}/{}", directory, log.error().message)};
   if (log->bytes != text->size()) {
     return Error{ErrorCode::corrupt, format("{}/hunt.jsonl: its last line is torn", directory)};
   }
-  ShardResult shard{directory, std::move(*log), std::move(*text)};
+  ShardResult shard{directory, std::move(*log), std::move(*text), {}, secrets};
   const auto report = read_hunt_file(directory, "hunt.json");
   const auto json = nlohmann::json::parse(report ? *report : std::string(), nullptr, false);
   if (json.is_object() && json.contains("seconds") && json.at("seconds").is_number()) {
@@ -123,7 +128,7 @@ void find_stories(HuntReport& report, const std::vector<ShardResult>& shards) {
     for (const auto& shard : shards) {
       if (!shard.log.campaign.shard.owns(failure.cheapest.seed)) continue;
       const auto story = read_hunt_file(shard.directory, story_file(report.campaign, failure));
-      if (story) failure.story = *story;
+      if (story) failure.story = shard.secrets.hide(*story);
     }
   }
 }
@@ -137,6 +142,11 @@ Result<Campaign> campaign_in(const std::string& directory) {
   if (campaign) return campaign;
   return Error{campaign.error().code,
                format("{}/hunt.jsonl:1: {}", directory, campaign.error().message)};
+}
+
+report::Secrets secrets_of_hunt(const std::string& directory) {
+  const auto campaign = campaign_in(directory);
+  return stored_secrets(directory, scenario_file_names(campaign ? campaign->scenarios.size() : 1));
 }
 
 Result<HuntReport> report_in(const std::string& directory) {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/hidden_passwords.h"
 #include "scenarios/campaign/hunt_report.h"
 #include "sim/base/result.h"
 
@@ -28,5 +29,8 @@ Result<HuntReport> report_in(const std::string& directory);
 
 /// The campaign that one of its shards was hunted for. Errors: not_found, corrupt.
 Result<Campaign> campaign_in(const std::string& directory);
+
+/// Those of the scenarios that are stored in a hunt's directory.
+report::Secrets secrets_of_hunt(const std::string& directory);
 
 }  // namespace logquake::scenario

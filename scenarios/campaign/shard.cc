@@ -147,6 +147,7 @@ Result<ChosenShard> choose_shard(const std::string& flag, const Environment& env
   ShardCandidates found;
   add_own(variables, found);
   add_pair(variables, "GTEST_SHARD_INDEX", "GTEST_TOTAL_SHARDS", found);
+  add_pair(variables, "TEST_SHARD_INDEX", "TEST_TOTAL_SHARDS", found);
   add_slurm(variables, found);
   if (!variables.trouble().empty()) return bad(variables.trouble());
   if (found.empty()) return ChosenShard{};

@@ -3,6 +3,7 @@
 #include <map>
 #include <vector>
 
+#include "reports/plain_text.h"
 #include "reports/text_report.h"
 #include "scenarios/engine/inspect/cited_clauses.h"
 #include "scenarios/engine/inspect/run_directory.h"
@@ -50,7 +51,8 @@ void tell_stories(HuntReport& report, std::span<const Scenario> scenarios, int j
         return next < told.size() ? std::optional(next++) : std::nullopt;
       },
       [&](std::uint64_t number, WorkResult result) {
-        told[number]->story = std::move(result.payload);
+        told[number]->story =
+            report::terminal_escaped(result.payload);  // CI jobs print these files
       },
       go_on);
   for (auto& failure : report.failures) {

@@ -24,7 +24,9 @@ add_library(logquake_cli
   settings.cc
   shrink_command.cc
   status_line.cc
-  why_command.cc)
+  why_command.cc
+  destination.cc
+  output.cc)
 add_library(logquake::cli ALIAS logquake_cli)
 set_target_properties(logquake_cli PROPERTIES EXPORT_NAME cli)
 logquake_public_headers(logquake_cli)
@@ -58,6 +60,7 @@ logquake_test(cli
     shrink_command_test.cc
     why_command_test.cc
     ../engine/scenario/trial_kit.cc
+    stored_directory_test.cc
   LIBRARIES logquake::cli logquake::gossip_kit nlohmann_json::nlohmann_json)
 
 logquake_test(exam
@@ -70,6 +73,7 @@ logquake_test(readme
   SOURCES
     outcome_test.cc
     readme_test.cc
+    passwords_test.cc
   LIBRARIES logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
     nlohmann_json::nlohmann_json)
 

@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "reports/hidden_passwords.h"
 #include "scenarios/cli/commands.h"
 #include "scenarios/cli/flags.h"
 #include "scenarios/engine/document/suggestion.h"
@@ -338,17 +339,18 @@ int unknown_word(const CLI::App& app, int argc, char** argv, const CLI::ParseErr
     }
   }
   return bad_input(
-      format("{} (see `logquake{} --help`)", why,
+      format("{} (see `logquake{} --help`)", report::Secrets().hide(why),
              app.get_subcommands().empty() ? "" : " " + app.get_subcommands().front()->get_name()));
 }
 
 /// The exit code, unless what was to be told could not be: nobody may take silence for success.
 int told(int code) {
-  if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0) return code;
+  if (is_output_whole()) return code;
   return harness_trouble(format("cannot write to standard output: {}", std::strerror(errno)));
 }
 
-/// An environment twin holds one value; several are separated by line breaks.
+/// An environment twin holds one value; several are separated by line breaks. In a flag a line
+/// break is part of the value.
 void split_lines(std::vector<std::string>& values) {
   std::vector<std::string> split;
   for (const auto& value : values) {
@@ -398,10 +400,10 @@ int run_command_line(int argc, char** argv, const Catalog& catalog) {
     }
   }
   for (const auto& warning : unknown_variables(environ, variables)) {
-    std::fputs(format("logquake: warning: {}\n", warning).c_str(), stderr);
+    print_error(format("logquake: warning: {}\n", warning));
   }
   if (argc == 1) {
-    std::fputs(app.help().c_str(), stdout);
+    print(app.help());
     return exit_bad_input;
   }
   try {
@@ -410,7 +412,10 @@ int run_command_line(int argc, char** argv, const Catalog& catalog) {
     if (error.get_exit_code() == 0) return app.exit(error);
     return unknown_word(app, argc, argv, error);
   }
-  split_lines(settings.sets);
+  if (const char* twin = std::getenv("LOGQUAKE_SET");
+      twin != nullptr && settings.sets == std::vector<std::string>{twin})
+    split_lines(settings.sets);
+  std::erase(settings.sets, "");
   split_lines(settings.defects);
   for (const auto& name : settings.forbidden)
     settings.sets.push_back(std::string(forbid_assignment) + name);

@@ -387,6 +387,28 @@ TEST_F(CommandLine, RefusesDamagedRunDirectoriesAndLeavesThemAsTheyAre) {
   }
 }
 
+TEST_F(CommandLine, KeepsALineBreakInTheValueOfAFlag) {
+  const auto answer = ask({"run", "gossip", "--set", "about=it's\nlength=x", "--format", "json"});
+
+  ASSERT_EQ(answer.code, 0) << answer.err;
+  const auto result = Json::parse(answer.out);
+  EXPECT_EQ(result.at("about"), "it's\nlength=x");
+  EXPECT_EQ(result.at("reproduce"),
+            R"(logquake run gossip --seed 1 --set $'about=it\'s\nlength=x')");
+}
+
+TEST_F(CommandLine, TellsBazelThatItHuntsAShard) {
+  ::setenv("TEST_SHARD_INDEX", "1", 1);
+  ::setenv("TEST_TOTAL_SHARDS", "2", 1);
+  ::setenv("TEST_SHARD_STATUS_FILE", "status", 1);
+  const auto answer = ask({"hunt", "gossip", "--seeds", "1..2", "--format", "json"});
+  for (const auto* name : {"TEST_SHARD_INDEX", "TEST_TOTAL_SHARDS", "TEST_SHARD_STATUS_FILE"})
+    ::unsetenv(name);
+
+  EXPECT_EQ(Json::parse(answer.out).at("runs"), 1);
+  EXPECT_TRUE(std::filesystem::exists("status"));
+}
+
 TEST_F(CommandLine, ReadsFlagsFromTheEnvironmentToo) {
   ::setenv("LOGQUAKE_SEED", "11", 1);
   ::setenv("LOGQUAKE_SET", "workload.0.count=20\nlength=10s", 1);

@@ -12,11 +12,6 @@
 
 namespace logquake::scenario {
 
-void print(std::string_view text) {
-  std::fwrite(text.data(), 1, text.size(), stdout);
-  std::fflush(stdout);
-}
-
 std::size_t columns_to_print() {
   const std::size_t usual = report::TextOptions().columns;
   constexpr std::size_t least = 40;  // chosen: time, machine and a word or two
@@ -26,18 +21,19 @@ std::size_t columns_to_print() {
 }
 
 int bad_input(std::string_view why) {
-  std::fputs(format("logquake: {}\n", why).c_str(), stderr);
+  print_error(format("logquake: {}\n", why));
   return exit_bad_input;
 }
 
 int harness_trouble(std::string_view why) {
-  std::fputs(format("logquake: {}\n", why).c_str(), stderr);
+  print_error(format("logquake: {}\n", why));
   return exit_harness_trouble;
 }
 
 bool replace_file(const std::string& path, std::string_view content) {
   const auto fresh = format("{}.{}", path, ::getpid());
-  std::FILE* file = std::fopen(fresh.c_str(), "wb");
+  ::unlink(fresh.c_str());  // it may be a link
+  std::FILE* file = std::fopen(fresh.c_str(), "wbx");
   if (file == nullptr) return false;
   const bool written = std::fwrite(content.data(), 1, content.size(), file) == content.size();
   if (std::fclose(file) == 0 && written && std::rename(fresh.c_str(), path.c_str()) == 0)
@@ -59,9 +55,9 @@ std::optional<Scenario> load(const Settings& settings, const Catalog& catalog) {
                                 problems);
   for (auto notice : problems.notices()) {
     notice.message = "notice: " + notice.message;
-    std::fputs((to_string(notice) + "\n").c_str(), stderr);
+    print_error(to_string(notice) + "\n");
   }
-  if (!scenario) std::fputs(problems.to_text().c_str(), stderr);
+  if (!scenario) print_error(problems.to_text());
   return scenario;
 }
 

@@ -6,6 +6,8 @@
 
 #include "reports/html_report.h"
 #include "reports/run_report.h"
+#include "scenarios/cli/named_run.h"
+#include "scenarios/cli/output.h"
 #include "scenarios/cli/settings.h"
 #include "scenarios/engine/scenario/catalog.h"
 
@@ -36,9 +38,10 @@ int schema_command(const Settings& settings, const Catalog& catalog);
 /// printed. Progress goes to standard error. Returns the exit code.
 int shrink_run(const std::string& subject, const std::string& path, const Settings& settings,
                const Catalog& catalog, std::string& told);
+/// The same for a run that has been found, into a directory that has been claimed.
+int shrink_into(const NamedRun& named, const std::string& path, const Settings& settings,
+                const Catalog& catalog, std::string& told);
 
-/// To standard output, at once.
-void print(std::string_view text);
 /// How wide the terminal is behind standard output; of a file or a pipe what reports usually have.
 std::size_t columns_to_print();
 /// Prints "logquake: WHY" to standard error and returns `exit_bad_input`.
@@ -75,6 +78,8 @@ struct KeptRun {
   std::uint64_t seed = 1;
   std::optional<sim::Strategy> strategy;
   std::optional<std::uint64_t> expected_fingerprint;  // of the run that is replayed
+  std::optional<report::Verdict> expected_verdict{};
+  bool has_other_scenario = false;  // than that run had
 };
 int run_and_keep(const Scenario& scenario, const KeptRun& kept, const Settings& settings);
 

@@ -6,6 +6,7 @@
 #include "scenarios/campaign/exam_report.h"
 #include "scenarios/cli/arguments.h"
 #include "scenarios/cli/commands.h"
+#include "scenarios/cli/destination.h"
 #include "scenarios/cli/interruption.h"
 #include "scenarios/engine/document/suggestion.h"
 #include "scenarios/engine/inspect/run_directory.h"
@@ -50,7 +51,7 @@ int exam_command(const Settings& settings, const Catalog& catalog) {
   if (!path) return bad_input(format("exam: no library folder has an {}", exam_file));
   Problems problems(*path);
   const auto told_wrong = [&problems] {
-    std::fputs(problems.to_text().c_str(), stderr);
+    print_error(problems.to_text());
     return exit_bad_input;
   };
   auto paper = read_exam(*path, catalog, problems);
@@ -59,18 +60,15 @@ int exam_command(const Settings& settings, const Catalog& catalog) {
   const auto asked =
       settings.swarms ? for_swarms_alone(*paper, catalog, problems) : std::move(*paper);
   if (!problems.empty()) return told_wrong();
+  Destination destination;
   if (!settings.out.empty()) {
-    if (const auto allowed = try_directory(settings.out); !allowed)
-      return bad_input(format("--out {}", allowed.error().message));
+    if (const int code = destination.claim(settings.out, "exam"); code != 0) return code;
   }
 
   const Interruption interruption;
   const auto report =
       sit_exam(asked, settings.subjects, *request, catalog, problems, [](const std::string& news) {
-        if (!news.empty()) {
-          std::fputs((news + "\n").c_str(), stderr);
-          std::fflush(stderr);
-        }
+        if (!news.empty()) print_error(news + "\n");
         return !Interruption::has_come();
       });
   if (!report) return told_wrong();
@@ -81,7 +79,7 @@ int exam_command(const Settings& settings, const Catalog& catalog) {
         {{"exam.json", to_json(*report)}, {"exam.md", to_markdown(*report, machine_line())}});
     if (!written) return harness_trouble(written.error().message);
   }
-  std::fputs((settings.format == "json" ? to_json(*report) : to_text(*report)).c_str(), stdout);
+  print(settings.format == "json" ? to_json(*report) : to_text(*report));
   return report->exit_code();
 }
 

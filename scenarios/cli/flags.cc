@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <thread>
 
 #include "scenarios/cli/commands.h"
+#include "scenarios/engine/process/usable_processors.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -87,8 +87,8 @@ constexpr auto flag_table = std::to_array<Flag>({
      as_count<&Arguments::most_seeds>},
     {"campaigns", "N", "how often each defect is hunted, from seeds far apart; default: 5",
      &Settings::campaigns, as_count<&Arguments::campaigns>},
-    {"jobs", "J", "worker processes; default: one per processor", &Settings::jobs,
-     as_parsed<&Arguments::jobs, parse_jobs>},
+    {"jobs", "J", "worker processes; default: one per processor that affinity and CPU quota allow",
+     &Settings::jobs, as_parsed<&Arguments::jobs, parse_jobs>},
     {"time", "DURATION", "real time after which no new seed is begun", &Settings::time,
      as_duration<&Arguments::time>},
     {"shrink:time", "DURATION", "real time after which it gives the best so far; default: 10m",
@@ -230,8 +230,8 @@ const Flag& flag_named(std::string_view name) {
 }
 
 int Arguments::jobs_or_all() const {
-  constexpr unsigned most = 256;  // chosen: more processes than that need somebody to say so
-  return jobs.value_or(static_cast<int>(std::clamp(std::thread::hardware_concurrency(), 1U, most)));
+  constexpr int most = 256;  // chosen: more processes than that need somebody to say so
+  return jobs.value_or(std::min(usable_processors(), most));
 }
 
 std::optional<Arguments> read_arguments(const Settings& settings) {

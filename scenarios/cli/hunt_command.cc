@@ -1,19 +1,22 @@
 // hunt: many seeds of one scenario or several, with a line that says how far it is.
 #include <algorithm>
-#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 
 #include "scenarios/campaign/hunt.h"
 #include "scenarios/campaign/hunt_directory.h"
 #include "scenarios/campaign/merge.h"
 #include "scenarios/cli/arguments.h"
 #include "scenarios/cli/commands.h"
+#include "scenarios/cli/destination.h"
 #include "scenarios/cli/hunt_output.h"
 #include "scenarios/cli/hunt_progress.h"
 #include "scenarios/cli/interruption.h"
 #include "scenarios/engine/inspect/run_directory.h"
+#include "scenarios/engine/inspect/stored_files.h"
 #include "scenarios/engine/run/runner.h"
+#include "scenarios/shrink/document_path.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -29,8 +32,16 @@ struct AskedHunt {
   Campaign campaign;
   std::vector<Scenario> scenarios;
   HuntRequest request;
-  bool in_store = false;
 };
+
+/// Bazel fails a sharded test that does not touch this file.
+void acknowledge_sharding() {
+  for (const char* variable : {"TEST_SHARD_STATUS_FILE", "GTEST_SHARD_STATUS_FILE"}) {
+    const char* path = std::getenv(variable);
+    if (path != nullptr && *path != '\0' && !std::ofstream(path, std::ios::app))
+      print_error(format("logquake: warning: {} {}: cannot be written\n", variable, path));
+  }
+}
 
 class HuntArguments {
  public:
@@ -40,7 +51,7 @@ class HuntArguments {
   /// False after telling what is wrong.
   bool read(AskedHunt& asked) {
     return read_directory(asked) && read_request(asked) && read_shard(asked) &&
-           read_scenarios(asked) && read_gate(asked) && choose_directory(asked);
+           read_scenarios(asked) && read_gate(asked);
   }
 
  private:
@@ -104,41 +115,97 @@ class HuntArguments {
         });
     if (!chosen) return fail(chosen.error().message);
     if (chosen->source.empty()) return true;
+    acknowledge_sharding();
     asked.campaign.shard = chosen->shard;
-    std::fputs(format("logquake: shard {} of {} (counted from 0), says {}\n", chosen->shard.index,
-                      chosen->shard.count, chosen->source)
-                   .c_str(),
-               stderr);
+    print_error(format("logquake: shard {} of {} (counted from 0), says {}\n", chosen->shard.index,
+                       chosen->shard.count, chosen->source));
     return true;
   }
 
   bool read_scenarios(AskedHunt& asked) {
     auto& campaign = asked.campaign;
-    Settings one = settings_;
-    auto names = settings_.subjects;
-    if (asked.request.resume) {
-      if (one.sets.empty()) one.sets = campaign.sets;
-      if (one.defects.empty()) one.defects = campaign.defects;
-      for (const auto& scenario : campaign.scenarios) {
-        if (settings_.subjects.empty()) names.push_back(scenario.asked_for);
-      }
-    }
-    if (names.empty()) return fail("SCENARIO is required (see `logquake hunt --help`)");
+    if (!settings_.defects.empty()) campaign.defects = settings_.defects;
+    const bool are_stored = asked.request.resume && settings_.subjects.empty();
+    if (!(are_stored ? read_stored(asked) : read_named(asked))) return false;
     campaign.version = std::string(version());
     campaign.binary = hash_of_this_binary();
-    campaign.sets = one.sets;
-    campaign.defects = one.defects;
+    campaign.sets = asked.scenarios.front().sets;
     campaign.scenarios.clear();
-    for (const auto& name : names) {
-      one.subject = name;
-      auto scenario = load(one, catalog_);
-      if (!scenario) return false;
-      auto known = campaign_scenario_of(*scenario);
+    for (const auto& scenario : asked.scenarios) {
+      auto known = campaign_scenario_of(scenario);
       if (const auto same = campaign.find(known.content_hash)) {
         return fail(format("hunt: {} and {} are the same scenario",
-                           campaign.scenarios[*same].asked_for, name));
+                           campaign.scenarios[*same].asked_for, scenario.asked_for));
       }
       campaign.scenarios.push_back(std::move(known));
+    }
+    return true;
+  }
+
+  bool read_named(AskedHunt& asked) {
+    if (settings_.subjects.empty())
+      return fail("SCENARIO is required (see `logquake hunt --help`)");
+    Settings one = settings_;
+    one.defects = asked.campaign.defects;
+    const bool has_stored_sets = settings_.sets.empty() && !asked.campaign.sets.empty();
+    for (const auto& name : settings_.subjects) {
+      one.subject = name;
+      auto scenario = has_stored_sets ? load_with_stored_sets(name, asked) : load(one, catalog_);
+      if (!scenario) return false;
+      asked.scenarios.push_back(std::move(*scenario));
+    }
+    return true;
+  }
+
+  /// The log has stars for passwords, and must not name files to be read. So the texts that its
+  /// assignments set are taken from the stored scenario.
+  std::optional<Scenario> load_with_stored_sets(const std::string& name,
+                                                const AskedHunt& asked) const {
+    const auto& campaign = asked.campaign;
+    const auto files = scenario_file_names(campaign.scenarios.size());
+    Problems problems("logquake");
+    const auto stored = read_stored_document(
+        asked.request.directory, files[std::min(asked.scenarios.size(), files.size() - 1)],
+        catalog_, problems);
+    auto scenario = load_scenario(name, catalog_, {.is_recorded = true}, problems);
+    if (stored && scenario) {
+      auto sets = campaign.sets;
+      for (auto& assignment : sets) {
+        const auto key = assignment.substr(0, assignment.find('='));
+        if (const auto* value = find_at(*stored, key);
+            value != nullptr && value->is(Value::Kind::text))
+          assignment = format("{}={}", key, canonical_text(*value));
+      }
+      scenario = read_scenario(scenario->document, name, catalog_,
+                               {.sets = sets, .defects = campaign.defects}, problems);
+    }
+    if (scenario && campaign.find(report::hex(scenario->content_hash()))) {
+      scenario->sets = campaign.sets;
+      return scenario;
+    }
+    print_error(problems.to_text());
+    bad_input(
+        format("--resume: {} with the recorded --set is not the hunt's scenario: repeat the --set "
+               "flags, or leave out SCENARIO to go on with the stored copy",
+               name));
+    return std::nullopt;
+  }
+
+  bool read_stored(AskedHunt& asked) const {
+    const auto& campaign = asked.campaign;
+    const auto files = scenario_file_names(campaign.scenarios.size());
+    for (std::size_t at = 0; at < files.size(); ++at) {
+      RunName name;
+      name.scenario = campaign.scenarios[at].asked_for;
+      name.defects = campaign.defects;
+      // Other assignments than the recorded ones make it another campaign, which is refused.
+      const bool are_recorded =
+          settings_.sets.empty() ||
+          std::ranges::equal(settings_.sets, campaign.sets, {}, report::without_secrets,
+                             report::without_secrets);
+      name.sets = are_recorded ? campaign.sets : settings_.sets;
+      auto scenario = stored_scenario(asked.request.directory, files[at], name, catalog_);
+      if (!scenario) return false;
       asked.scenarios.push_back(std::move(*scenario));
     }
     return true;
@@ -153,32 +220,26 @@ class HuntArguments {
     return true;
   }
 
-  bool choose_directory(AskedHunt& asked) const {
-    auto& request = asked.request;
-    if (request.resume) {
-      std::error_code no_link;
-      const auto target = std::filesystem::read_symlink(request.directory, no_link);
-      if (!no_link && target.is_relative()) {
-        request.directory =
-            (std::filesystem::path(request.directory).parent_path() / target).string();
-      }
-      return true;
-    }
-    if (!request.directory.empty()) {
-      const auto allowed = try_directory(request.directory);
-      return allowed || fail(format("--out {}", allowed.error().message));
-    }
-    const auto& shard = asked.campaign.shard;
-    request.directory = fresh_directory(
-        "store", asked.scenarios.front().name + "-hunt" +
-                     (shard.count == 1 ? "" : format("-shard-{}-of-{}", shard.index, shard.count)));
-    asked.in_store = true;
-    return true;
-  }
-
   const Settings& settings_;
   const Catalog& catalog_;
 };
+
+/// Zero, or the exit code.
+int claim_hunt_directory(const AskedHunt& asked, Destination& destination) {
+  const auto& directory = asked.request.directory;
+  if (asked.request.resume) {
+    std::error_code no_link;
+    const auto target = std::filesystem::read_symlink(directory, no_link);
+    return destination.claim_to_resume(
+        no_link || !target.is_relative()
+            ? directory
+            : (std::filesystem::path(directory).parent_path() / target).string());
+  }
+  const auto& shard = asked.campaign.shard;
+  return destination.claim(
+      directory, asked.scenarios.front().name + "-hunt" +
+                     (shard.count == 1 ? "" : format("-shard-{}-of-{}", shard.index, shard.count)));
+}
 
 /// The cheapest run of each kind of failure becomes a story of its own, in a folder of the hunt.
 void shrink_failures(const HuntReport& report, const std::string& directory,
@@ -192,14 +253,22 @@ void shrink_failures(const HuntReport& report, const std::string& directory,
     const auto path = format("{}/shrunk-{}", directory, ++number);
     auto own = settings;
     own.time.clear();  // that was the hunt's
+    std::error_code ignored;
+    if (std::filesystem::is_symlink(path, ignored)) {
+      print_error(format("logquake: {}: is a link, which a hunt does not write to\n", path));
+      continue;
+    }
+    const auto named = run_of_hunt(directory, failure.cheapest.name, catalog);
+    Destination destination;
+    if (!named || destination.claim(path, {}) != 0) continue;
     std::string told;
-    const int code = shrink_run(failure.cheapest.name, path, own, catalog, told);
+    const int code = shrink_into(*named, path, own, catalog, told);
     if (Interruption::has_come()) number = most;
     if (code != 0) continue;
     if (settings.format == "json") {
-      std::fputs(format("logquake: {} shrunk to {}\n", failure.checker, path).c_str(), stderr);
+      print_error(format("logquake: {} shrunk to {}\n", failure.checker, path));
     } else {
-      std::fputs(format("\n{}\nreproduce: logquake replay {}\n", told, path).c_str(), stdout);
+      print(format("\n{}\nreproduce: logquake replay {}\n", told, path));
     }
   }
 }
@@ -209,22 +278,23 @@ void shrink_failures(const HuntReport& report, const std::string& directory,
 int hunt_command(const Settings& settings, const Catalog& catalog) {
   AskedHunt asked;
   if (!HuntArguments(settings, catalog).read(asked)) return exit_bad_input;
+  Destination destination;
+  if (const int code = claim_hunt_directory(asked, destination); code != 0) return code;
+  asked.request.directory = destination.path();
   const Interruption interruption;
   HuntLine line(asked.request.time);
   bool is_begun = false;
   const auto report =
       hunt(asked.campaign, asked.scenarios, asked.request, [&](const HuntProgress& progress) {
         // From now on it can be resumed by its name.
-        if (!is_begun && asked.in_store) {
-          point_latest("store", asked.request.directory);
-        }
+        if (!is_begun) destination.make_latest();
         is_begun = true;
         line.show(progress);
         return !Interruption::has_come();
       });
   line.end();
   if (!report) return hunt_trouble(report.error(), settings.out.empty() ? "" : "--out ");
-  if (asked.in_store) point_latest("store", asked.request.directory);
+  destination.make_latest();
   const int code = tell_hunt(*report, asked.request.directory, settings);
   if (settings.shrink && !report->interrupted)
     shrink_failures(*report, asked.request.directory, settings, catalog);

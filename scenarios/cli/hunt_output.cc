@@ -3,7 +3,6 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "reports/github_annotations.h"
 #include "reports/markdown_summary.h"
 #include "scenarios/campaign/hunt_text.h"
 #include "scenarios/cli/commands.h"
@@ -15,7 +14,7 @@ namespace {
 void annotate_for_github(const HuntReport& report, bool is_json) {
   const auto summary = summary_of(report);
   // The runner reads both streams; a program that reads the JSON reads one.
-  std::fputs(report::github_annotations(summary).c_str(), is_json ? stderr : stdout);
+  print_github_annotations(summary, is_json);
   const char* page = std::getenv("GITHUB_STEP_SUMMARY");
   if (page == nullptr || *page == '\0') return;
   std::FILE* file = std::fopen(page, "ab");
@@ -23,9 +22,7 @@ void annotate_for_github(const HuntReport& report, bool is_json) {
   const bool written =
       file != nullptr && std::fwrite(text.data(), 1, text.size(), file) == text.size();
   if ((file != nullptr && std::fclose(file) != 0) || !written) {
-    std::fputs(
-        format("logquake: warning: GITHUB_STEP_SUMMARY {}: cannot be written\n", page).c_str(),
-        stderr);
+    print_error(format("logquake: warning: GITHUB_STEP_SUMMARY {}: cannot be written\n", page));
   }
 }
 
@@ -33,24 +30,20 @@ void annotate_for_github(const HuntReport& report, bool is_json) {
 
 int tell_hunt(const HuntReport& report, const std::string& directory, const Settings& settings) {
   const bool is_json = settings.format == "json";
-  std::fputs((is_json ? to_json(report)
-                      : format("{}/hunt.json\n", directory) + to_text(report, settings.coverage))
-                 .c_str(),
-             stdout);
+  print(is_json ? to_json(report)
+                : format("{}/hunt.json\n", directory) + to_text(report, settings.coverage));
   if (settings.annotations == "github") annotate_for_github(report, is_json);
   if (report.interrupted) {
-    std::fputs(format("logquake: go on with `logquake hunt --resume {}`\n", directory).c_str(),
-               stderr);
+    print_error(format("logquake: go on with `logquake hunt --resume {}`\n", directory));
   }
   const int code = exit_code_of(report);
   // A hunt keeps no run whole: whoever wants to see what broke has to be told how.
   if (code == 1 && !report.failures.empty() && !settings.shrink && !report.interrupted &&
       !is_json) {
-    std::fputs(format("logquake: `logquake replay {0} --out {0}/first-failure` writes a page of "
-                      "the first failure\n",
-                      directory)
-                   .c_str(),
-               stderr);
+    print_error(
+        format("logquake: `logquake replay {0} --out {0}/first-failure` writes a page of "
+               "the first failure\n",
+               directory));
   }
   return code;
 }

@@ -7,7 +7,8 @@ namespace {
 volatile std::sig_atomic_t interrupted = 0;
 
 void interrupt(int signal) {
-  if (interrupted != 0) {
+  // A closing terminal may send SIGHUP twice.
+  if (interrupted != 0 && signal != SIGHUP) {
     ::signal(signal, SIG_DFL);
     ::raise(signal);
   }
@@ -22,11 +23,15 @@ Interruption::Interruption() {
   action.sa_handler = interrupt;
   ::sigaction(SIGINT, &action, &before_int_);
   ::sigaction(SIGTERM, &action, &before_term_);
+  ::sigaction(SIGHUP, nullptr, &before_hup_);
+  const bool is_under_nohup = before_hup_.sa_handler == SIG_IGN;
+  if (!is_under_nohup) ::sigaction(SIGHUP, &action, nullptr);
 }
 
 Interruption::~Interruption() {
   ::sigaction(SIGINT, &before_int_, nullptr);
   ::sigaction(SIGTERM, &before_term_, nullptr);
+  ::sigaction(SIGHUP, &before_hup_, nullptr);
 }
 
 bool Interruption::has_come() { return interrupted != 0; }

@@ -5,7 +5,7 @@
 
 namespace logquake::scenario {
 
-/// While it lives, the first SIGINT or SIGTERM only sets a mark, so that the command can come to a
+/// While it lives, the first SIGINT, SIGTERM or SIGHUP only sets a mark, so that the command can come to a
 /// tidy end with what it has; the second ends the process at once. A fresh one forgets the mark.
 class Interruption {
  public:
@@ -20,6 +20,7 @@ class Interruption {
  private:
   struct sigaction before_int_ {};
   struct sigaction before_term_ {};
+  struct sigaction before_hup_ {};
 };
 
 }  // namespace logquake::scenario

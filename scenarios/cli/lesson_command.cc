@@ -2,7 +2,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -32,7 +31,7 @@ int not_yet(std::string_view text) {
 }
 
 int bad_file(const Problems& problems) {
-  std::fputs(problems.to_text().c_str(), stderr);
+  print_error(problems.to_text());
   return exit_bad_input;
 }
 
@@ -158,7 +157,7 @@ class Lecture {
   int check(const ShelvedLesson& lesson, const LessonPlaces& places) {
     std::error_code ignored;
     if (!std::filesystem::exists(places.file, ignored)) {
-      std::fputs(told(Phrase::no_file, lesson, language_).c_str(), stderr);
+      print_error(told(Phrase::no_file, lesson, language_));
       return exit_bad_input;
     }
     Problems problems(places.file);
@@ -309,7 +308,7 @@ int lesson_command(const Settings& settings, const Catalog& catalog) {
   if (deed == "new") return begin_lesson(files, settings, catalog);
   Problems problems("lessons");
   const auto shelf = lessons_of(catalog, problems);
-  std::fputs(problems.to_text().c_str(), stderr);
+  print_error(problems.to_text());
   if (deed == "test") {
     const int code = test_lessons(files, settings, shelf, *arguments, catalog);
     return settings.all && !problems.empty() ? std::max(code, 1) : code;

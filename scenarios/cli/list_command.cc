@@ -216,8 +216,7 @@ int list_command(const Settings& settings, const Catalog& catalog) {
   if (is_library) {
     const std::set<std::string> folders(catalog.library_folders().begin(),
                                         catalog.library_folders().end());
-    for (const auto& folder : folders)
-      std::fputs(format("\nThe files: {}\n", folder).c_str(), stdout);
+    for (const auto& folder : folders) print(format("\nThe files: {}\n", folder));
   }
   return 0;
 }
@@ -227,7 +226,7 @@ int schema_command(const Settings& settings, const Catalog&) {
   for (const auto name : report::schema_names()) names.emplace_back(name);
   for (auto& name : run_schema_names()) names.push_back(std::move(name));
   if (settings.subject.empty()) {
-    for (const auto& name : names) std::fputs((name + "\n").c_str(), stdout);
+    for (const auto& name : names) print(name + "\n");
     return 0;
   }
   auto text = settings.subject == "exam" ? exam_schema() : hunt_schema(settings.subject);
@@ -237,7 +236,7 @@ int schema_command(const Settings& settings, const Catalog&) {
     return bad_input(format("schema: nothing is called \"{}\"{}", settings.subject,
                             suggestion(settings.subject, names)));
   }
-  std::fwrite(text.data(), 1, text.size(), stdout);
+  print(text);
   return 0;
 }
 

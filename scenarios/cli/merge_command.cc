@@ -3,8 +3,8 @@
 
 #include "scenarios/campaign/merge.h"
 #include "scenarios/cli/commands.h"
+#include "scenarios/cli/destination.h"
 #include "scenarios/cli/hunt_output.h"
-#include "scenarios/engine/inspect/run_directory.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -25,17 +25,16 @@ int merge_command(const Settings& settings, const Catalog&) {
     request.require_probes = true;
     request.required_probes = *names;
   }
-  const bool in_store = settings.out.empty();
-  if (in_store) {
-    const auto campaign = campaign_in(request.directories.front());
-    if (!campaign) return hunt_trouble(campaign.error(), "");
-    request.out = fresh_directory("store", campaign->scenarios.front().name + "-hunt");
-  } else if (const auto allowed = try_directory(request.out); !allowed) {
-    return bad_input(format("--out {}", allowed.error().message));
-  }
+  const auto first = campaign_in(request.directories.front());
+  if (!first) return hunt_trouble(first.error(), "");
+  Destination destination;
+  if (const int code = destination.claim(settings.out, first->scenarios.front().name + "-hunt");
+      code != 0)
+    return code;
+  request.out = destination.path();
   const auto report = merge_hunts(request);
   if (!report) return hunt_trouble(report.error(), "--out ");
-  if (in_store) point_latest("store", request.out);
+  destination.make_latest();
   return tell_hunt(*report, request.out, settings);
 }
 

@@ -1,6 +1,5 @@
 #include "scenarios/cli/named_run.h"
 
-#include <cstdio>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <sstream>
@@ -9,9 +8,11 @@
 #include "scenarios/campaign/hunt_directory.h"
 #include "scenarios/cli/commands.h"
 #include "scenarios/engine/document/document.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/inspect/report_reader.h"
 #include "scenarios/engine/inspect/run_directory.h"
+#include "scenarios/engine/inspect/stored_files.h"
 #include "scenarios/engine/process/worker_pool.h"
 #include "scenarios/engine/run/replay_command.h"
 #include "scenarios/engine/run/runner.h"
@@ -23,7 +24,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-void warn(std::string_view text) { std::fputs(format("logquake: {}\n", text).c_str(), stderr); }
+void warn(std::string_view text) { print_error(format("logquake: {}\n", text)); }
 
 bool is_directory(const std::string& path) {
   std::error_code ignored;
@@ -41,9 +42,8 @@ Result<std::string> failure_of_hunt(const std::string& folder) {
                folder, folder)};
   }
   const auto path = folder + "/hunt.json";
-  Problems problems(path);
-  const auto text = read_text_file(path, problems);
-  if (!text) return Error{ErrorCode::not_found, problems.to_text()};
+  const auto text = read_hunt_file(folder, "hunt.json");
+  if (!text) return text.error();
   const auto report = Json::parse(*text, nullptr, false);
   if (!report.is_object() || !report.contains("failures"))
     return Error{ErrorCode::corrupt, format("{}: expected a hunt's report", path)};
@@ -62,22 +62,20 @@ Result<std::string> failure_of_hunt(const std::string& folder) {
                       folder)};
 }
 
-std::optional<Scenario> stored_scenario(const std::string& folder, const StoredRun& stored,
-                                        const RunName& name, const Catalog& catalog) {
-  Problems problems(folder + "/scenario.toml");
-  std::optional<Scenario> scenario;
-  if (auto document = parse_document(stored.scenario_toml, problems)) {
-    for (const auto& kit : catalog.kits()) read_text_files(*document, file_keys_of(*kit), problems);
-    scenario = read_scenario(std::move(*document), name.scenario, catalog, {}, problems);
-  }
-  if (!scenario) {
-    std::fputs(problems.to_text().c_str(), stderr);
-    return std::nullopt;
-  }
-  // The stored scenario is the effective one: overrides are in it already.
-  scenario->sets = name.sets;
-  scenario->overridden_defects = name.defects;
-  return scenario;
+report::Recording recording_of(report::Verdict verdict, std::uint64_t fingerprint) {
+  report::Recording recording;
+  // A process that died has no fingerprint, and an interrupted one no verdict either.
+  if (fingerprint != 0) recording.fingerprint = fingerprint;
+  if (fingerprint != 0 || verdict == report::Verdict::crashed) recording.verdict = verdict;
+  return recording;
+}
+
+void note_changed_scenario(NamedRun& named) {
+  const auto hash = named.scenario.content_hash();
+  if (hash == named.name.content_hash) return;
+  named.recording.has_other_scenario = true;
+  warn(format("the scenario has changed since: its content hash is {}, the run's name has {}",
+              report::hex(hash), report::hex(named.name.content_hash)));
 }
 
 /// The folder of a served session, which the text names by itself or by its journal; or empty.
@@ -96,13 +94,12 @@ std::optional<NamedRun> served_run(const std::string& session, const Catalog& ca
   // Its true name: store/latest is about to mean the replay.
   std::error_code ignored;
   const auto folder = std::filesystem::proximate(session, ignored).string();
-  Problems problems("logquake");
-  auto scenario =
-      load_scenario(folder + "/scenario.toml", catalog, {.is_recorded = true}, problems);
-  if (!scenario || !scenario->journal) {
-    std::fputs(scenario ? "logquake: the scenario beside the journal does not name it\n"
-                        : problems.to_text().c_str(),
-               stderr);
+  RunName stored;
+  stored.scenario = folder + "/scenario.toml";
+  auto scenario = stored_scenario(folder, "scenario.toml", stored, catalog);
+  if (!scenario) return std::nullopt;
+  if (!scenario->journal) {
+    warn("the scenario beside the journal does not name it");
     return std::nullopt;
   }
   const auto seed = scenario->journal->seed;
@@ -111,16 +108,19 @@ std::optional<NamedRun> served_run(const std::string& session, const Catalog& ca
   auto name = name_for(*scenario, seed, strategy_for(*scenario, seed));
   NamedRun run{std::move(name), std::move(*scenario), std::nullopt};
   run.served_fingerprint = run.scenario.journal->fingerprint;
+  run.recording.fingerprint = run.served_fingerprint;
+  // A journal that ends early replays less than was judged.
+  if (const auto text = read_stored_file(folder, "verdict.json"); text && run.served_fingerprint) {
+    if (const auto judged = parse_result(*text)) run.recording.verdict = judged->verdict;
+  }
   return run;
 }
 
 }  // namespace
 
 std::optional<std::uint64_t> NamedRun::expected_fingerprint() const {
-  if (!stored) return served_fingerprint;
-  // Its process died: there is none.
-  if (stored->verdict == report::Verdict::crashed && stored->events == 0) return std::nullopt;
-  return stored->fingerprint;
+  if (stored) return recording_of(stored->verdict, stored->fingerprint).fingerprint;
+  return served_fingerprint ? served_fingerprint : recording.fingerprint;
 }
 
 bool names_a_run(const std::string& text) {
@@ -138,9 +138,12 @@ std::optional<NamedRun> find_named_run(std::string_view command, const std::stri
       bad_input(format("{}: {}", command, failure.error().message));
       return std::nullopt;
     }
-    warn(format("{} holds a hunt; this is its first failure, {}", text, *failure));
-    token = *failure;
-  } else if (is_directory(text)) {
+    auto named = run_of_hunt(text, *failure, catalog);
+    if (named)
+      warn(format("{} holds a hunt; this is its first failure, {}", text, to_string(named->name)));
+    return named;
+  }
+  if (is_directory(text)) {
     auto read = read_run_directory(text);
     if (!read) {
       bad_input(format("{}: {}", command, read.error().message));
@@ -161,25 +164,23 @@ std::optional<NamedRun> find_named_run(std::string_view command, const std::stri
 
   std::optional<Scenario> scenario;
   if (stored) {
-    scenario = stored_scenario(text, *stored, *name, catalog);
+    scenario = stored_scenario(text, "scenario.toml", *name, catalog);
     if (scenario && stored->report.version != version())
       warn(format("recorded by version {}, this is {}", stored->report.version, version()));
   } else {
     Problems problems("logquake");
     const Overrides overrides{.sets = name->sets, .defects = name->defects, .is_recorded = true};
     scenario = load_scenario(name->scenario, catalog, overrides, problems);
-    if (!scenario) std::fputs(problems.to_text().c_str(), stderr);
+    if (!scenario) print_error(problems.to_text());
   }
   if (!scenario) return std::nullopt;
-  if (scenario->content_hash() != name->content_hash) {
-    warn(format("the scenario has changed since: its content hash is {}, the run's name has {}",
-                report::hex(scenario->content_hash()), report::hex(name->content_hash)));
-  }
   NamedRun found{*name, std::move(*scenario), std::nullopt};
   if (stored) {
+    found.recording = recording_of(stored->report.verdict, stored->report.fingerprint);
     found.stored = std::move(stored->report);
     found.stored->threads = found.scenario.kit->threads();
   }
+  note_changed_scenario(found);
   return found;
 }
 
@@ -190,7 +191,8 @@ Result<report::RunReport> recorded(const NamedRun& named, Duration patience) {
     request.seed = named.name.seed;
     request.strategy = named.name.strategy;
     request.record = true;
-    const auto report = run(named.scenario, request).report;
+    auto report = run(named.scenario, request).report;
+    note_change(named.recording, report);
     std::string trace;
     for (const auto& fact : report.facts) trace += report::trace_line(fact) + "\n";
     std::string messages;
@@ -217,6 +219,62 @@ Result<report::RunReport> recorded(const NamedRun& named, Duration patience) {
     return read.error();
   report->threads = named.scenario.kit->threads();
   return report;
+}
+
+std::optional<NamedRun> run_of_hunt(const std::string& directory, const std::string& token,
+                                    const Catalog& catalog) {
+  const auto refuse = [](const std::string& why) {
+    bad_input(why);
+    return std::nullopt;
+  };
+  auto name = parse_run_name(token);
+  if (!name) return refuse(name.error().message);
+  const auto text = read_hunt_file(directory, "hunt.jsonl");
+  if (!text) return refuse(text.error().message);
+  const auto hash = report::hex(name->content_hash);
+  report::Recording recording;
+  const auto log = parse_hunt_log(*text, [&](const HuntedRun& logged) {
+    if (logged.seed == name->seed && logged.content_hash == hash)
+      recording = recording_of(logged.verdict, logged.fingerprint);
+  });
+  if (!log) return refuse(format("{}/{}", directory, log.error().message));
+  const auto place = log->campaign.find(hash);
+  if (!place)
+    return refuse(
+        format("{}/hunt.jsonl: has no scenario with the content hash {}", directory, hash));
+  const auto files = scenario_file_names(log->campaign.scenarios.size());
+  auto scenario = stored_scenario(directory, files[*place], *name, catalog);
+  if (!scenario) return std::nullopt;
+  name->sets = scenario->sets;
+  NamedRun named{std::move(*name), std::move(*scenario), std::nullopt, std::nullopt, recording};
+  note_changed_scenario(named);
+  return named;
+}
+
+std::optional<Scenario> stored_scenario(const std::string& directory, const std::string& file,
+                                        const RunName& name, const Catalog& catalog) {
+  Problems problems("logquake");
+  std::optional<Scenario> scenario;
+  if (auto document = read_stored_document(directory, file, catalog, problems))
+    scenario = read_scenario(std::move(*document), name.scenario, catalog, {}, problems);
+  if (!scenario) {
+    print_error(problems.to_text());
+    return std::nullopt;
+  }
+  const auto secrets = secrets_of(scenario->document, name.sets);
+  for (const auto& assignment : name.sets) scenario->sets.push_back(secrets.hide(assignment));
+  scenario->overridden_defects = name.defects;
+  return scenario;
+}
+
+void note_change(const report::Recording& recording, report::RunReport& replayed) {
+  const bool has_other_fingerprint =
+      !report::was_cut_off(replayed) &&
+      recording.fingerprint.value_or(replayed.fingerprint) != replayed.fingerprint;
+  if (!has_other_fingerprint && recording.verdict.value_or(replayed.verdict) == replayed.verdict)
+    return;
+  replayed.changed_from = recording;
+  warn(report::change_text(replayed));
 }
 
 }  // namespace logquake::scenario

@@ -17,6 +17,7 @@ struct NamedRun {
   Scenario scenario;
   std::optional<report::RunReport> stored;  // of a run directory, with the facts that were kept
   std::optional<std::uint64_t> served_fingerprint{};  // of the session whose journal this is
+  report::Recording recording{};                      // of any kind of directory
 
   /// The fingerprint that a replay must have, where one was recorded: the process may have died.
   std::optional<std::uint64_t> expected_fingerprint() const;
@@ -33,5 +34,19 @@ std::optional<NamedRun> find_named_run(std::string_view command, const std::stri
 
 /// The run with its facts: as stored, or run in a child.
 Result<report::RunReport> recorded(const NamedRun& named, Duration patience);
+
+/// The run that `token` names, from the scenario that is stored in the hunt's directory. Nothing
+/// after printing what is wrong.
+std::optional<NamedRun> run_of_hunt(const std::string& directory, const std::string& token,
+                                    const Catalog& catalog);
+
+/// The scenario in `file` of a stored directory; it has the overrides of `name` in it already.
+/// Nothing after printing what is wrong.
+std::optional<Scenario> stored_scenario(const std::string& directory, const std::string& file,
+                                        const RunName& name, const Catalog& catalog);
+
+/// Where a replay's verdict or fingerprint is not the recorded one, keeps that in its report and
+/// warns on standard error.
+void note_change(const report::Recording& recording, report::RunReport& replayed);
 
 }  // namespace logquake::scenario

@@ -1,5 +1,4 @@
 // regressions: runs what once went wrong again.
-#include <cstdio>
 #include <filesystem>
 #include <thread>
 
@@ -40,7 +39,7 @@ std::optional<std::vector<Kept>> load_all(const std::string& folder, const Catal
   Problems problems(folder);
   const auto read = read_regressions(folder, problems);
   if (!read) {
-    std::fputs(problems.to_text().c_str(), stderr);
+    print_error(problems.to_text());
     return std::nullopt;
   }
   std::vector<Kept> all;
@@ -52,10 +51,8 @@ std::optional<std::vector<Kept>> load_all(const std::string& folder, const Catal
     effective.defects = regression.defects;
     auto scenario = load(effective, catalog);
     if (!scenario) {
-      std::fputs(format("logquake: regression \"{}\" of {}/{} cannot be run\n", regression.name,
-                        folder, regressions_file)
-                     .c_str(),
-                 stderr);
+      print_error(format("logquake: regression \"{}\" of {}/{} cannot be run\n", regression.name,
+                         folder, regressions_file));
       good = false;
       continue;
     }

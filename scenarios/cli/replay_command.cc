@@ -1,5 +1,4 @@
 // replay and report: a run that is there already, once more.
-#include <cstdio>
 #include <filesystem>
 
 #include "reports/html_report.h"
@@ -10,10 +9,12 @@
 #include "scenarios/cli/commands.h"
 #include "scenarios/cli/named_run.h"
 #include "scenarios/engine/document/document.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/inspect/cited_clauses.h"
 #include "scenarios/engine/inspect/event_story.h"
 #include "scenarios/engine/inspect/page_views.h"
 #include "scenarios/engine/inspect/run_directory.h"
+#include "scenarios/engine/inspect/stored_files.h"
 #include "scenarios/engine/process/worker_pool.h"
 #include "scenarios/engine/run/break_point.h"
 #include "scenarios/engine/run/failure.h"
@@ -41,7 +42,9 @@ int tell_around(const NamedRun& named, const Arguments& arguments, const Setting
     request.record = true;
     request.keep = sim::Level::trace;
     request.watch = [&witness](sim::Simulation& simulation) { witness.watch(simulation); };
-    const auto story = witness.story(run(named.scenario, request));
+    auto replayed = run(named.scenario, request);
+    note_change(named.recording, replayed.report);
+    const auto story = witness.story(replayed);
     if (!story) return "?" + format("replay --around: {}", story.error().message);
     return "+" + (settings.format == "json" ? to_json(*story) : to_text(*story));
   };
@@ -60,19 +63,19 @@ int tell_around(const NamedRun& named, const Arguments& arguments, const Setting
 /// Runs in this process and stops at one event.
 int break_at(const NamedRun& named, sim::EventId event, const Settings& settings) {
   BreakPoint point(event, [&](const std::string& where) {
-    std::fputs(format("logquake: {}\n", where).c_str(), stderr);
+    print_error(format("logquake: {}\n", secrets_of(named.scenario.document).hide(where)));
     if (is_debugged()) return;
-    std::fputs(format("logquake: no debugger is attached, the run goes on; to stop here:\n"
-                      "  gdb -ex run --args logquake replay '{}' --break-at {}\n"
-                      "(`up` leads to the program's own code; `break logquake_break_at` stops here "
-                      "too)\n",
-                      settings.subject, event)
-                   .c_str(),
-               stderr);
+    print_error(
+        format("logquake: no debugger is attached, the run goes on; to stop here:\n"
+               "  gdb -ex run --args logquake replay '{}' --break-at {}\n"
+               "(`up` leads to the program's own code; `break logquake_break_at` stops here "
+               "too)\n",
+               settings.subject, event));
   });
   auto request = request_for(named);
   request.watch = [&point](sim::Simulation& simulation) { point.watch(simulation); };
-  const auto result = run(named.scenario, request);
+  auto result = run(named.scenario, request);
+  note_change(named.recording, result.report);
   if (!point.was_hit()) {
     return bad_input(
         format("replay --break-at: the run has no event {}: it has {}, numbered from 1", event,
@@ -111,12 +114,13 @@ int replay_command(const Settings& settings, const Catalog& catalog) {
   kept.seed = named->name.seed;
   kept.strategy = named->name.strategy;
   kept.expected_fingerprint = named->expected_fingerprint();
+  kept.expected_verdict = named->recording.verdict;
+  kept.has_other_scenario = named->recording.has_other_scenario;
   return run_and_keep(named->scenario, kept, settings);
 }
 
 int report_command(const Settings& settings, const Catalog& catalog) {
   const auto folder = settings.subject.empty() ? std::string("store/latest") : settings.subject;
-  Problems problems(folder + "/hunt.json");
   std::error_code ignored;
   if (std::filesystem::exists(folder + "/hunt.json", ignored)) {
     if (settings.format != "json") {
@@ -125,9 +129,9 @@ int report_command(const Settings& settings, const Catalog& catalog) {
       print(to_text(*hunt, settings.coverage));
       return 0;
     }
-    const auto text = read_text_file(folder + "/hunt.json", problems);
-    if (!text) return bad_input(problems.to_text());
-    print(*text);
+    const auto text = read_stored_file(folder, "hunt.json");
+    if (!text) return bad_input(format("report: {}", text.error().message));
+    print(secrets_of_hunt(folder).hide_in_json(*text));
     return 0;
   }
   if (std::filesystem::exists(folder + "/verdict.json", ignored)) {
@@ -144,7 +148,7 @@ int report_command(const Settings& settings, const Catalog& catalog) {
   const auto page = report::html_page(stored->report, clauses, views, options);
   const auto path = folder + "/report.html";
   if (!replace_file(path, page)) return harness_trouble(format("{}: cannot be written", path));
-  print(told_run(settings, stored->report, folder, &catalog));
+  print_report(told_run(settings, stored->report, folder, &catalog));
   return 0;
 }
 

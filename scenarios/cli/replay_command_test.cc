@@ -100,7 +100,7 @@ TEST_F(ReplayCommand, KeepsTheFactsOfARunThatIsInterrupted) {
     _exit(call({"run", "./ticks.toml", "--set", "trial.deed=never-yield", "--out", "stopped"}));
   }
   // It writes the first facts and never comes to the last.
-  const auto growing = folder_ / format(".stopped-trace-{}", child);
+  const auto growing = folder_ / "stopped/.logquake-work/trace.jsonl";
   std::error_code none_yet;
   for (int tries = 0; tries < 3000; ++tries) {
     const auto size = std::filesystem::file_size(growing, none_yet);
@@ -115,7 +115,10 @@ TEST_F(ReplayCommand, KeepsTheFactsOfARunThatIsInterrupted) {
   const auto result = Json::parse(content_of("stopped/result.json"));
   EXPECT_EQ(result.at("verdict"), "unknown");
   EXPECT_EQ(result.at("stop"), "interrupted");
-  EXPECT_FALSE(lines_of("stopped/trace.jsonl").empty());
+  const auto lines = lines_of("stopped/trace.jsonl");
+  ASSERT_FALSE(lines.empty());
+  EXPECT_EQ(result.at("facts"), lines.size());
+  EXPECT_EQ(result.at("events"), lines.back().at("id"));
   EXPECT_FALSE(std::filesystem::exists(growing));
 }
 

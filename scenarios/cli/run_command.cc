@@ -1,8 +1,8 @@
 // check and run: one run of one scenario; how a run is performed, kept and told.
 #include <unistd.h>
 
+#include <chrono>
 #include <csignal>
-#include <cstdio>
 #include <filesystem>
 #include <memory>
 
@@ -11,7 +11,9 @@
 #include "reports/text_report.h"
 #include "scenarios/cli/arguments.h"
 #include "scenarios/cli/commands.h"
+#include "scenarios/cli/destination.h"
 #include "scenarios/cli/interruption.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/inspect/cited_clauses.h"
 #include "scenarios/engine/inspect/missing_facts.h"
 #include "scenarios/engine/inspect/page_views.h"
@@ -30,62 +32,30 @@ namespace {
 
 bool wants_json(const Settings& settings) { return settings.format == "json"; }
 
-/// Where facts and messages are written while the run runs, beside its directory; removed if they
-/// have not found their place in it.
+/// Facts and messages are written while the run runs, and join the other files at its end.
 class GrowingFiles {
  public:
-  explicit GrowingFiles(const std::string& directory) {
-    for (const auto* name : {"trace", "messages"}) {
-      auto path = path_beside(directory, name);
-      if (!path) {
-        trouble_ = path.error().message;
-        return;
-      }
-      files_.emplace_back(format("{}.jsonl", name), std::move(*path));
-    }
-  }
-  GrowingFiles(const GrowingFiles&) = delete;
-  GrowingFiles& operator=(const GrowingFiles&) = delete;
-  ~GrowingFiles() {
+  explicit GrowingFiles(const Destination& destination) : destination_(destination) {}
+  std::string trace() const { return destination_.work_path("trace.jsonl"); }
+  std::string messages() const { return destination_.work_path("messages.jsonl"); }
+
+  Status keep_with(const std::vector<NamedFile>& others) const {
+    std::vector<NamedFile> grown{{"trace.jsonl", trace()}};
     std::error_code ignored;
-    for (const auto& [name, path] : files_) std::filesystem::remove(path, ignored);
-  }
-  const std::string& trace() const { return files_.front().second; }
-  const std::string& messages() const { return files_.back().second; }
-  /// Without the messages where there are none.
-  std::vector<NamedFile> written() const {
-    std::error_code ignored;
-    auto files = files_;
-    if (std::filesystem::file_size(messages(), ignored) == 0) files.pop_back();
-    return files;
-  }
-  const std::string& trouble() const { return trouble_; }
-
- private:
-  std::vector<NamedFile> files_;
-  std::string trouble_;
-};
-
-/// Where the run goes: --out, or a new folder of the store.
-struct Destination {
-  std::string path;
-  bool in_store = false;
-
-  Status keep(const std::vector<NamedFile>& files, const GrowingFiles& grown) const {
-    auto written = write_directory(path, files, grown.written());
-    if (written && in_store) point_latest("store", path);
+    if (std::filesystem::file_size(messages(), ignored) != 0)
+      grown.emplace_back("messages.jsonl", messages());
+    auto written = write_directory(destination_.path(), others, grown);
+    if (written) destination_.make_latest();
     return written;
   }
+
+ private:
+  const Destination& destination_;
 };
 
 /// What a child delivers instead of a story.
 std::string trouble_of(const Error& error) {
   return static_cast<char>(exit_harness_trouble) + format("logquake: {}\n", error.message);
-}
-
-Destination destination_of(const Settings& settings, const std::string& name) {
-  if (!settings.out.empty()) return {settings.out, false};
-  return {fresh_directory("store", name), true};
 }
 
 /// Why the run's process died, and for one that had no room left how it gets more.
@@ -104,10 +74,7 @@ void compare(const KeptRun& kept, const Scenario& scenario, const RunRequest& re
       format("the fingerprint is {}, but {} was recorded", report::hex(report.fingerprint),
              report::hex(*kept.expected_fingerprint));
   const auto again = run(scenario, {.seed = request.seed, .strategy = request.strategy});
-  if (again.report.fingerprint == report.fingerprint) {
-    std::fputs(format("logquake: {}: logquake has changed since\n", found).c_str(), stderr);
-    return;
-  }
+  if (again.report.fingerprint == report.fingerprint) return;
   report.verdict = report::Verdict::nondeterministic;
   report.stop = format("{}, and a second run has {} (--check-determinism tells where they part)",
                        found, report::hex(again.report.fingerprint));
@@ -132,16 +99,13 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
   constexpr std::int64_t usual_memory = std::int64_t{8} << 30;  // of which most need a hundredth
   constexpr std::size_t most_kept = 200'000;  // chosen: 400 MB; more would not fit into a page
   const auto patience = arguments->patience.value_or(1h);
-  if (!settings.out.empty()) {
-    if (const auto allowed = try_directory(settings.out); !allowed) {
-      return bad_input(format("--out {}", allowed.error().message));
-    }
-  }
   if (settings.trace && settings.check_determinism)
     return bad_input("--trace writes one run, and --check-determinism runs twice: leave one out");
-  const auto destination = destination_of(settings, scenario.name);
-  const GrowingFiles files(destination.path);
-  if (!files.trouble().empty()) return harness_trouble(files.trouble());
+  Destination destination;
+  if (const int code = destination.claim(settings.out, scenario.name); code != 0) return code;
+  const GrowingFiles files(destination);
+  const report::Recording recording{kept.expected_verdict, kept.expected_fingerprint,
+                                    kept.has_other_scenario};
   const report::PageOptions page{.size = page_size_of(settings)};
   const auto strategy = kept.strategy.value_or(strategy_for(scenario, kept.seed));
   // The first byte of the payload is the exit code.
@@ -157,7 +121,9 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
     const auto messages = TraceFile::create(files.messages());
     if (!messages) return trouble_of(messages.error());
     if (settings.trace) {
-      request.watch = [&trace](sim::Simulation& simulation) { (*trace)->watch(simulation); };
+      request.watch = [&](sim::Simulation& simulation) {
+        (*trace)->watch_hiding(simulation, secrets_of(scenario.document));
+      };
     } else {
       request.on_fact = [&trace](const sim::RecordedFact& fact) { (*trace)->add(fact); };
     }
@@ -165,17 +131,17 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
     auto result =
         settings.check_determinism ? run_twice(scenario, request) : run(scenario, request);
     compare(kept, scenario, request, result.report);
+    note_change(recording, result.report);
     if (const auto closed = (*trace)->close(); !closed) return trouble_of(closed.error());
     if (const auto closed = (*messages)->close(); !closed) return trouble_of(closed.error());
     const auto needed = views_of(*scenario.kit).kinds;
     if (const auto read = read_missing_facts(files.trace(), request.keep, result.report, needed);
         !read)
       return trouble_of(read.error());
-    if (const auto written = destination.keep(files_beside_trace(scenario, result, page), files);
-        !written)
+    if (const auto written = files.keep_with(files_beside_trace(scenario, result, page)); !written)
       return trouble_of(written.error());
     return static_cast<char>(exit_code_of(result.report.verdict)) +
-           told_run(settings, result.report, destination.path, scenario.catalog);
+           told_run(settings, result.report, destination.path(), scenario.catalog);
   };
   std::string payload;
   if (settings.in_process) {
@@ -183,24 +149,28 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
     payload = work();
   } else {
     const Interruption interruption;
+    const auto began = std::chrono::steady_clock::now();
     auto result = run_in_child(work, patience, arguments->memory.value_or(usual_memory),
                                [] { return !Interruption::has_come(); });
     signal = Interruption::signal();
     payload = std::move(result.payload);
     if (result.how != WorkResult::How::delivered) {
-      const auto dead = dead_run(scenario, kept, strategy, result.last_words, signal != 0);
+      auto dead = dead_run(scenario, kept, strategy, result.last_words, signal != 0);
       for (const auto& path : {files.trace(), files.messages()}) end_trace_of_dead_run(path);
-      const auto written = destination.keep(files_beside_trace(scenario, dead, page), files);
+      count_trace_of_dead_run(files.trace(), dead.report);
+      dead.report.wall = std::chrono::steady_clock::now() - began;
+      if (signal == 0) note_change(recording, dead.report);
+      const auto written = files.keep_with(files_beside_trace(scenario, dead, page));
       payload = !written ? trouble_of(written.error())
                          : static_cast<char>(exit_code_of(dead.report.verdict)) +
-                               told_run(settings, dead.report, destination.path);
+                               told_run(settings, dead.report, destination.path());
     }
   }
   const int code = static_cast<unsigned char>(payload.front());
   if (code == exit_harness_trouble) {
-    std::fputs(payload.c_str() + 1, stderr);
+    print_error(std::string_view(payload).substr(1));
   } else {
-    print(std::string_view(payload).substr(1));
+    print_report(std::string_view(payload).substr(1));
   }
   return code;
 }
@@ -216,7 +186,8 @@ std::string told_run(const Settings& settings, const report::RunReport& report,
   options.columns = columns_to_print();
   options.is_full = settings.full;
   // The text's last line stays last: it is the way back.
-  return format("report: {}/report.html\n\n{}", path, report::text_report(report, options));
+  return format("report: {}/report.html\n\n{}", report::readable(path),
+                report::text_report(report, options));
 }
 
 int check_command(const Settings& settings, const Catalog& catalog) {
@@ -228,7 +199,7 @@ int check_command(const Settings& settings, const Catalog& catalog) {
     std::string ignored;
     Problems problems(find_scenario(settings.subject, catalog, ignored).value_or(settings.subject));
     inspect_lesson(*scenario, problems);
-    std::fputs(problems.to_text().c_str(), stderr);
+    print_error(problems.to_text());
     if (!problems.empty()) return exit_bad_input;
   }
   const auto seed = arguments->seed.value_or(1);
@@ -239,7 +210,12 @@ int check_command(const Settings& settings, const Catalog& catalog) {
                  json_quoted(scenario->kit->name()), plan.steps.size()));
     return 0;
   }
-  print(format("{}: {}\n", scenario->name, scenario->about.empty() ? "good" : scenario->about));
+  const auto secrets = secrets_of(scenario->document);
+  const auto shown = [&secrets](const std::string& text) {
+    return report::readable(secrets.hide(text));
+  };
+  print(format("{}: {}\n", shown(scenario->name),
+               scenario->about.empty() ? "good" : shown(scenario->about)));
   print(format("  kit {}, load of {}, then at most {} to converge\n", scenario->kit->name(),
                logquake::to_text(scenario->length), logquake::to_text(scenario->settle)));
   constexpr std::size_t columns = 106;  // chosen: with its indent as wide as reports
@@ -248,13 +224,15 @@ int check_command(const Settings& settings, const Catalog& catalog) {
   print("  " + report::wrapped(promises, columns, "    "));
   const auto settings_drawn = drawn_settings(scenario->swarm, seed);
   if (!settings_drawn.empty()) print(format("\n  settings of seed {}:", seed));
-  for (const auto& setting : settings_drawn) print(format("\n       {}", to_string(setting)));
+  for (const auto& setting : settings_drawn)
+    print(format("\n       {}", shown(to_string(setting))));
   print(format("\n  plan of seed {}:{}\n", seed, plan.steps.empty() ? " no faults" : ""));
   for (std::size_t at = 0; at < plan.steps.size(); ++at) {
     const auto& step = plan.steps[at];
     const bool drawn = at >= scenario->plan.steps.size();
     print(format(
-        "  {:>3}  {}: {}{}{}\n", at, sim::sentence_of(step.when), sim::sentence_of(step.what),
+        "  {:>3}  {}: {}{}{}\n", at, shown(sim::sentence_of(step.when)),
+        shown(sim::sentence_of(step.what)),
         step.probability == Ratio{1, 1} ? "" : format(" (chance {})", to_string(step.probability)),
         drawn ? " (drawn)" : ""));
   }

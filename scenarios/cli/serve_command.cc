@@ -1,17 +1,18 @@
 // serve and ctl: a platform for real clients, and faults on it while they talk to it.
 #include <unistd.h>
 
-#include <cstdio>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
 #include "reports/json_report.h"
+#include "reports/plain_text.h"
 #include "reports/text_report.h"
 #include "scenarios/cli/arguments.h"
 #include "scenarios/cli/commands.h"
+#include "scenarios/cli/destination.h"
 #include "scenarios/engine/document/document.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/inspect/cited_clauses.h"
-#include "scenarios/engine/inspect/run_directory.h"
 #include "scenarios/engine/run/failure.h"
 #include "scenarios/engine/scenario/fault_words.h"
 #include "scenarios/gateway/control_client.h"
@@ -78,9 +79,8 @@ int serve_command(const Settings& settings, const Catalog& catalog) {
   const auto platform = load(named, catalog);
   if (!platform) return exit_bad_input;
 
-  // Test suites start several within one second.
-  const auto name =
-      settings.until_eof ? format("{}-{}", platform->name, ::getpid()) : platform->name;
+  Destination destination;
+  if (const int code = destination.claim(settings.out, platform->name); code != 0) return code;
   const bool wants_json = settings.format == "json";
   std::string control;
   std::vector<std::string> ready_files;
@@ -88,38 +88,43 @@ int serve_command(const Settings& settings, const Catalog& catalog) {
     control = "http://" + addresses.at(addresses.control_port);
     if (const auto& path = settings.ready_file; !path.empty()) {
       if (!replace_file(path, path.ends_with(".env") ? addresses.environment() : addresses.json()))
-        return Error{ErrorCode::io_error, format("--ready-file {}: cannot be written", path)};
+        return Error{ErrorCode::invalid_argument,
+                     format("--ready-file {}: cannot be written", path)};
       ready_files.push_back(path);
     }
     if (settings.out.empty()) {
-      point_latest("store", addresses.session);
+      destination.make_latest();
       if (!settings.until_eof) replace_file(std::string(serving), addresses.json());
     }
-    print(wants_json ? addresses.json()
-                     : format("{} is served:\n\n{}", platform->name,
-                              addresses.welcome(catalog.program())));
+    print(
+        wants_json
+            ? addresses.json()
+            : format(
+                  "{} is served:\n\n{}", report::readable(platform->name),
+                  secrets_of(platform->document).hide_known(addresses.welcome(catalog.program()))));
     return {};
   };
-  const auto report =
-      serve(*platform,
-            {.seed = arguments->seed.value_or(1),
-             .bind = settings.bind,
-             .ports = settings.ports,
-             .speed = *speed,
-             .directory = settings.out.empty() ? fresh_directory("store", name) : settings.out,
-             .ends_with_input = settings.until_eof,
-             .memory = arguments->memory,
-             .on_ready = on_ready,
-             .say =
-                 [](const std::string& line) {
-                   std::fputs(format("logquake: {}\n", line).c_str(), stderr);
-                 },
-             .tell = [&catalog](
-                         const report::RunReport& ended) { return verdict_text(ended, catalog); }});
+  const auto report = serve(
+      *platform,
+      {.seed = arguments->seed.value_or(1),
+       .bind = settings.bind,
+       .ports = settings.ports,
+       .speed = *speed,
+       .directory = destination.path(),
+       .ends_with_input = settings.until_eof,
+       .memory = arguments->memory,
+       .on_ready = on_ready,
+       .say = [](const std::string& line) { print_error(format("logquake: {}\n", line)); },
+       .tell = [&catalog](const report::RunReport& ended) { return verdict_text(ended, catalog); },
+       .ready_files = {settings.ready_file}});
   // Who waits for such a file must not find the last session's.
   if (control_address({}) == control) ready_files.emplace_back(serving);
   for (const auto& path : ready_files) ::unlink(path.c_str());
-  if (!report) return bad_input(report.error().message);
+  if (!report) {
+    const auto& error = report.error();
+    const bool is_of_disk = error.code == ErrorCode::io_error || error.code == ErrorCode::no_space;
+    return is_of_disk ? harness_trouble(error.message) : bad_input(error.message);
+  }
   print(wants_json ? report::json_report(*report) : "\n" + verdict_text(*report, catalog));
   return exit_code_of(report->verdict);
 }

@@ -1,14 +1,15 @@
 // shrink: the smallest scenario that fails as a run did, with a line that says how far it is.
 #include <algorithm>
-#include <cstdio>
 #include <nlohmann/json.hpp>
 
 #include "scenarios/cli/arguments.h"
 #include "scenarios/cli/commands.h"
+#include "scenarios/cli/destination.h"
 #include "scenarios/cli/interruption.h"
 #include "scenarios/cli/named_run.h"
 #include "scenarios/cli/status_line.h"
 #include "scenarios/engine/document/document.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/inspect/run_directory.h"
 #include "scenarios/engine/process/worker_pool.h"
 #include "scenarios/shrink/shrink.h"
@@ -104,60 +105,61 @@ Status keep(const Shrunk& shrunk, const Catalog& catalog, const std::string& pat
 
 int shrink_run(const std::string& subject, const std::string& path, const Settings& settings,
                const Catalog& catalog, std::string& told) {
+  const auto named = find_named_run("shrink", subject, catalog);
+  if (!named) return exit_bad_input;
+  Destination destination;
+  if (const int code = destination.claim(path, named->scenario.name + "-shrunk"); code != 0)
+    return code;
+  const int code = shrink_into(*named, destination.path(), settings, catalog, told);
+  if (code == 0) destination.make_latest();
+  return code;
+}
+
+int shrink_into(const NamedRun& named, const std::string& path, const Settings& settings,
+                const Catalog& catalog, std::string& told) {
   const auto arguments = read_arguments(settings);
   if (!arguments) return exit_bad_input;
   auto request = request_for(*arguments);
-  const auto named = find_named_run("shrink", subject, catalog);
-  if (!named) return exit_bad_input;
+  const auto secrets = secrets_of(named.scenario.document);
   request.asked_for = path + "/scenario.toml";
 
   Status kept;
   const Interruption interruption;
   StatusLine line;
-  const auto shrunk =
-      shrink(named->scenario, catalog, named->name.seed, named->name.strategy, request,
-             {.progress =
-                  [&](const ShrinkProgress& progress) {
-                    if (!progress.news.empty())
-                      line.say(format("{}: {}", to_text(progress.best), progress.news));
-                    line.show(progress.elapsed, [&] { return progress_text(progress, request); });
-                    return !Interruption::has_come();
-                  },
-              .better =
-                  [&](const Scenario& scenario, const report::RunReport& report) {
-                    kept = write_directory(path, files_so_far(scenario, report));
-                  }});
+  auto shrunk = shrink(
+      named.scenario, catalog, named.name.seed, named.name.strategy, request,
+      {.progress =
+           [&](const ShrinkProgress& progress) {
+             if (!progress.news.empty())
+               line.say(format("{}: {}", to_text(progress.best), secrets.hide(progress.news)));
+             line.show(progress.elapsed, [&] { return progress_text(progress, request); });
+             return !Interruption::has_come();
+           },
+       .better =
+           [&](const Scenario& scenario, const report::RunReport& report) {
+             kept = write_directory(path, files_so_far(scenario, report));
+           }});
   line.end();
   if (!shrunk) {
     if (shrunk.error().code != ErrorCode::not_found) return bad_input(shrunk.error().message);
-    std::fputs(format("logquake: shrink: {}\n", shrunk.error().message).c_str(), stderr);
+    print_error(format("logquake: shrink: {}\n", shrunk.error().message));
     return exit_did_not_fail;
   }
+  for (auto& change : shrunk->taken) change = secrets.hide(change);
   std::string story;
   kept = keep(*shrunk, catalog, path, page_size_of(settings), story);
   if (!kept) return harness_trouble(kept.error().message);
   told = settings.format == "json"
              ? to_json(*shrunk, path)
-             : format("{}/scenario.toml\n{}/report.html\n\n{}", path, path, story);
+             : format("{}/scenario.toml\n{}/report.html\n\n{}", path, path, plain_story(story));
   return 0;
 }
 
 int shrink_command(const Settings& settings, const Catalog& catalog) {
-  const auto& subject = settings.subject;
-  if (!settings.out.empty()) {
-    if (const auto allowed = try_directory(settings.out); !allowed)
-      return bad_input(format("--out {}", allowed.error().message));
-  }
-  auto path = settings.out;
-  if (path.empty()) {
-    const auto named = find_named_run("shrink", subject, catalog);
-    if (!named) return exit_bad_input;
-    path = fresh_directory("store", named->scenario.name + "-shrunk");
-  }
+  if (!read_arguments(settings)) return exit_bad_input;
   std::string told;
-  const int code = shrink_run(subject, path, settings, catalog, told);
-  if (code == 0 && settings.out.empty()) point_latest("store", path);
-  std::fputs(told.c_str(), stdout);
+  const int code = shrink_run(settings.subject, settings.out, settings, catalog, told);
+  print(told);
   return code;
 }
 

@@ -2,37 +2,28 @@
 
 #include <unistd.h>
 
-#include <cstdio>
-
+#include "scenarios/cli/output.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
-namespace {
-
-constexpr std::string_view clear = "\r\033[K";
-
-void put(const std::string& text) {
-  std::fputs(text.c_str(), stderr);
-  std::fflush(stderr);
-}
-
-}  // namespace
 
 StatusLine::StatusLine() : is_terminal_(::isatty(STDERR_FILENO) == 1) {}
 
 void StatusLine::say(const std::string& news) const {
-  put(format("{}{}\n", is_terminal_ ? clear : "", news));
+  end();
+  print_error(news + "\n");
 }
 
 void StatusLine::show(Duration elapsed, const std::function<std::string()>& text) {
   const Duration pause = is_terminal_ ? Duration(200ms) : Duration(10s);
   if (elapsed - shown_ < pause) return;
   shown_ = elapsed;
-  put(is_terminal_ ? format("{}{}", clear, text()) : text() + "\n");
+  end();
+  print_error(is_terminal_ ? text() : text() + "\n");
 }
 
 void StatusLine::end() const {
-  if (is_terminal_) put(std::string(clear));
+  if (is_terminal_) erase_status_line();
 }
 
 std::string clock_text(Duration duration) {

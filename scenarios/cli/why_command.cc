@@ -118,8 +118,8 @@ int why_command(const Settings& settings, const Catalog& catalog) {
     return bad_input(format("why: {} things are called so, which one? {}",
                             report::grouped(std::ssize(ways)), names_of(ways)));
   }
-  auto text =
-      format("{}, seed {}: {}\n", report->scenario, report->seed, report::name_of(report->verdict));
+  auto text = format("{}, seed {}: {}\n", report::readable(report->scenario), report->seed,
+                     report::name_of(report->verdict));
   for (const auto* way : ways)
     text += told_way(teller, *way, settings) + findings_on(*report, *way);
   print(text);

@@ -65,7 +65,12 @@ add_library(logquake_engine
   scenario/scenario.cc
   scenario/scenario_reader.cc
   scenario/swarm.cc
-  scenario/thread_reader.cc)
+  scenario/thread_reader.cc
+  document/document_secrets.cc
+  inspect/directory_claim.cc
+  inspect/stored_files.cc
+  process/usable_processors.cc
+  run/report_secrets.cc)
 add_library(logquake::engine ALIAS logquake_engine)
 set_target_properties(logquake_engine PROPERTIES EXPORT_NAME engine)
 logquake_public_headers(logquake_engine)
@@ -106,6 +111,7 @@ logquake_test(engine
     scenario/swarm_test.cc
     scenario/thread_reader_test.cc
     scenario/trial_kit.cc
+    process/usable_processors_test.cc
   LIBRARIES logquake::engine)
 # So that a watchdog can name the functions that never end.
 if(TARGET engine_test)

@@ -12,7 +12,8 @@ add_library(logquake_gateway
   live_page.cc
   pace.cc
   port_wishes.cc
-  served_platform.cc)
+  served_platform.cc
+  stop_signals.cc)
 logquake_embeds(live_page.cc LOGQUAKE_LIVE_PAGE live_page.html)
 add_library(logquake::gateway ALIAS logquake_gateway)
 set_target_properties(logquake_gateway PROPERTIES EXPORT_NAME gateway)
@@ -27,4 +28,5 @@ logquake_test(gateway
     condition_test.cc
     pace_test.cc
     port_wishes_test.cc
+    stop_signals_test.cc
   LIBRARIES logquake::gateway)

@@ -4,6 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "reports/plain_text.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/outside/facts.h"
 #include "scenarios/engine/scenario/fault_words.h"
 #include "sim/base/ascii.h"
@@ -62,14 +64,17 @@ std::string table_text(const SightTable& table) {
 }  // namespace
 
 Control::Control(Entrance& entrance, std::map<std::string, std::string> addresses, Say say)
-    : entrance_(entrance), addresses_(std::move(addresses)) {
+    : entrance_(entrance),
+      addresses_(std::move(addresses)),
+      secrets_(secrets_of(entrance.stage().scenario().document)) {
   constexpr std::size_t most_told = 60;  // chosen: two screens
   entrance.stage().simulation().trace().subscribe(
-      [alive = std::weak_ptr(story_), say = std::move(say)](const sim::TraceEvent& event) {
+      [alive = std::weak_ptr(story_), say = std::move(say),
+       secrets = secrets_](const sim::TraceEvent& event) {
         const auto story = event.type->level >= sim::Level::info ? alive.lock() : nullptr;
         if (!story) return;
         const bool is_fault = event.kind().starts_with("fault.");
-        auto sentence = event.sentence();
+        auto sentence = secrets.hide(event.sentence());
         if (is_fault || event.as<VisitorTurnedAway>() != nullptr) say(sentence);
         if (sentence.find("__consumer_offsets-") != std::string::npos ||
             sentence.find("connect-offsets-") != std::string::npos ||
@@ -115,7 +120,8 @@ ControlReply Control::strike(const std::string& line) {
       faults_in_words(line, *scenario.setup, *scenario.kit, {"status", "wait", "sleep", "end"});
   if (!faults) return {bad_words, faults.error().message};
   const auto struck = entrance_.enter({.kind = JournalEntry::Kind::fault, .text = line});
-  return struck ? ControlReply{0, *struck} : ControlReply{did_not_come, struck.error().message};
+  return struck ? ControlReply{0, secrets_.hide(*struck)}
+                : ControlReply{did_not_come, struck.error().message};
 }
 
 void Control::attend() {
@@ -158,6 +164,12 @@ Sight Control::sight() const {
           {{name, state, address == addresses_.end() ? "" : address->second}, state != "up"});
   }
   auto tables = entrance_.stage().world().sight();
+  // Cells quote real clients: group ids, the errors of their connectors.
+  for (auto& table : tables) {
+    for (auto& row : table.rows) {
+      for (auto& cell : row.cells) cell = report::readable(secrets_.hide(cell));
+    }
+  }
   tables.insert(tables.begin(), std::move(machines));
   return tables;
 }

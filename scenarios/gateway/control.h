@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "reports/hidden_passwords.h"
 #include "scenarios/gateway/condition.h"
 #include "scenarios/gateway/control_reply.h"
 #include "scenarios/gateway/entrance.h"
@@ -49,6 +50,7 @@ class Control {
 
   Entrance& entrance_;
   std::map<std::string, std::string> addresses_;
+  report::Secrets secrets_;
   std::list<Waiter> waiters_;
   Duration last_look_{};
   /// The trace outlives this, and listens only as long as the story lives.

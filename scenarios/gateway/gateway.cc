@@ -4,14 +4,13 @@
 #include <unistd.h>
 
 #include <boost/asio/posix/stream_descriptor.hpp>
-#include <boost/asio/signal_set.hpp>
-#include <csignal>
 #include <fstream>
 #include <list>
 #include <optional>
 #include <utility>
 
 #include "reports/json_report.h"
+#include "reports/plain_text.h"
 #include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/inspect/run_directory.h"
 #include "scenarios/engine/run/failure.h"
@@ -21,6 +20,7 @@
 #include "scenarios/gateway/control.h"
 #include "scenarios/gateway/control_server.h"
 #include "scenarios/gateway/port_wishes.h"
+#include "scenarios/gateway/stop_signals.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -65,13 +65,23 @@ Say tamed(const Say& say) {
     RealClock::time_point end;
     int lines = 0;
   };
-  return [say, second = std::make_shared<Second>()](std::string line) {
+  return [say, second = std::make_shared<Second>()](const std::string& line) {
     if (const auto now = RealClock::now(); now > second->end) *second = {now + 1s, 0};
-    std::replace_if(
-        line.begin(), line.end(), [](unsigned char c) { return c < ' '; }, ' ');
-    if (++second->lines <= most_a_second) say(line);
+    if (++second->lines <= most_a_second) say(report::readable(line));
     if (second->lines == most_a_second + 1) say("more of this second is left out");
   };
+}
+
+StopSignals::Farewell farewell_of(const Scenario& session, const ServeRequest& request,
+                                  const std::string& replay_command) {
+  auto report = report_of_dead_run(
+      session, request.seed, strategy_for(session, request.seed),
+      format("interrupted: the platform was still busy {} s after the signal, and was not judged",
+             StopSignals::grace_seconds));
+  report.verdict = report::Verdict::unknown;
+  report.replay_command = replay_command;
+  return {format("logquake: {}\n", report.stop), request.directory + "/verdict.json",
+          report::json_report(report), exit_code_of(report.verdict), request.ready_files};
 }
 
 void allow_many_sockets() {
@@ -128,12 +138,11 @@ class Gateway {
                             Bytes bytes) { sockets_->queue(connection, std::move(bytes)); },
          .on_end = [this](auto connection) { sockets_->note_end(connection); },
          .port_of = [this](const Door& door) { return ports_.at(door.inside.host).port(); }});
-    asio::signal_set signals(io_, SIGINT, SIGTERM);
-    signals.async_wait([this](error_code cancelled, int) { is_over_ = is_over_ || !cancelled; });
+
     if (request_.ends_with_input) watch_input();
     auto ready = request_.on_ready(addresses_);
-    while (ready && !is_over_ && stage.goes_on()) turn(entrance);
-    (void)entrance.enter({.kind = JournalEntry::Kind::ends});
+    while (!StopSignals::take() && ready && !is_over_ && stage.goes_on()) turn(entrance);
+    (void)entrance.enter({.kind = JournalEntry::Kind::ends, .text = cut_short_});
     control_->give_up();
     stage.visitors().listen({});
     control_.reset();
@@ -196,7 +205,9 @@ class Gateway {
       server_.tell_pages();
       bound_memory();
     }
-    if (const auto due = entrance.next_due(); due > now) {
+    // No later than the next picture, so that a signal is noticed at any speed.
+    if (const auto due = std::min<RealClock::time_point>(entrance.next_due(), next_picture_);
+        due > now) {
       // One that is set for earlier only costs a turn.
       if (!is_alarm_set_ || due < alarm_.expiry()) set_alarm(due);
       io_.run_one();
@@ -211,10 +222,10 @@ class Gateway {
     std::int64_t pages = 0;
     std::ifstream("/proc/self/statm") >> pages >> pages;  // the second: those that are resident
     if (most == 0 || pages * ::sysconf(_SC_PAGESIZE) <= most) return;
-    request_.say(
-        format("the session ends: it takes more than {} MiB, for simulated disks are memory; "
-               "--memory allows more",
-               most >> 20));
+    cut_short_ =
+        format("it takes more than {} MiB, for simulated disks are memory; --memory allows more",
+               most >> 20);
+    request_.say("the session ends: " + cut_short_);
     is_over_ = true;
   }
 
@@ -238,6 +249,7 @@ class Gateway {
   std::optional<Control> control_;
   std::vector<Control::Respond> enders_;
   RealClock::time_point next_picture_;
+  std::string cut_short_;  // why, where it was
   bool is_alarm_set_ = false;
   bool is_over_ = false;
 };
@@ -269,6 +281,9 @@ Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& re
     return written.error();
 
   JournalFile journal(format("{}/{}", request.directory, journal_file), request.say);
+  const auto replay_command = format("{} replay {}", shell_quoted(platform.catalog->program()),
+                                     shell_quoted(request.directory));
+  const StopSignals signals(farewell_of(*session, request, replay_command));
   Status hosted;
   auto report =
       run(*session, {.seed = request.seed,
@@ -276,8 +291,7 @@ Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& re
           .report;
   if (!hosted) return hosted.error();
   journal.end_with(report.fingerprint);
-  report.replay_command = format("{} replay {}", shell_quoted(platform.catalog->program()),
-                                 shell_quoted(request.directory));
+  report.replay_command = replay_command;
   std::ofstream(request.directory + "/verdict.json") << report::json_report(report);
   gateway.tell_verdict(report);
   return report;

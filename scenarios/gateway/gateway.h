@@ -29,11 +29,13 @@ struct ServeRequest {
   std::function<void(const std::string& line)> say{};
   /// The verdict in words, for who has said `end`.
   std::function<std::string(const report::RunReport&)> tell{};
+  /// Removed where a signal has to end the process.
+  std::vector<std::string> ready_files{};
 };
 
-/// Serves until SIGINT, SIGTERM, `end` or a broken promise; then heals and judges as every run does.
+/// Serves until SIGINT, SIGTERM, SIGHUP, `end` or a broken promise; then heals and judges as every run does.
 /// The directory then has scenario.toml, journal.txt and verdict.json. Errors: invalid_argument,
-/// already_exists, io_error.
+/// already_exists, io_error. A session too busy to notice the signal ends the process: see StopSignals.
 Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& request);
 
 }  // namespace logquake::scenario

@@ -24,8 +24,8 @@ Status ListeningPort::open(const asio::ip::address& address, std::uint16_t wish)
     trouble = add(address);
   }
   if (trouble) {
-    return Error{ErrorCode::io_error, format("cannot listen at {}, port {}: {}",
-                                             address.to_string(), wish, trouble.message())};
+    return Error{ErrorCode::invalid_argument, format("cannot listen at {}, port {}: {}",
+                                                     address.to_string(), wish, trouble.message())};
   }
   port_ = ears_.front().acceptor.local_endpoint().port();
   if (address == asio::ip::address_v4::loopback()) add(asio::ip::address_v6::loopback());

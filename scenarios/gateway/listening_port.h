@@ -19,7 +19,7 @@ class ListeningPort {
       : io_(io), take_(std::move(take)) {}
 
   /// At `wish`, or at any port where that is taken or zero. For 127.0.0.1 also at ::1, which
-  /// "localhost" means first. Errors: io_error.
+  /// "localhost" means first. Errors: invalid_argument.
   Status open(const boost::asio::ip::address& address, std::uint16_t wish);
   std::uint16_t port() const { return port_; }
   /// While it does not answer, who connects is refused; the port stays ours.

@@ -55,8 +55,11 @@ class Solutions {
     if (!name->defects.empty()) return "it has defects switched on";
     Problems problems(lesson->name);
     const auto start = scenario_of(*lesson, {}, catalog_, problems);
-    auto mended = scenario_of(*lesson, name->sets, catalog_, problems);
-    if (!start || !mended) return problems.sorted().front().message;
+    if (!start) return problems.sorted().front().message;
+    // Not from the file: a student's assignments must not name files of the teacher's.
+    auto mended =
+        read_scenario(start->document, lesson->name, catalog_, {.sets = name->sets}, problems);
+    if (!mended) return problems.sorted().front().message;
     const auto repair = repair_of(start->document, mended->document, lesson->lesson.may_change);
     if (!repair.foreign.empty()) return format("it changes {}", repair.foreign.front().what);
     scenarios_.push_back(std::move(*mended));

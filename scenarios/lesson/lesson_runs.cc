@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "reports/json_report.h"
+#include "scenarios/engine/inspect/directory_claim.h"
 #include "scenarios/engine/inspect/report_reader.h"
 #include "scenarios/engine/inspect/run_comparison.h"
 #include "scenarios/engine/inspect/run_directory.h"
@@ -106,6 +107,8 @@ constexpr std::string_view trouble_sign = "trouble: ";
 std::string perform(const LessonRun& run, const std::string& directory, const LessonPage& page) {
   const auto done = watch(run, !directory.empty());
   if (!directory.empty()) {
+    const auto claim = DirectoryClaim::take(directory);
+    if (!claim) return std::string(trouble_sign) + claim.error().message;
     const auto kept = write_directory(directory, files_of(run, done, page));
     if (!kept) return std::string(trouble_sign) + kept.error().message;
   }

@@ -4,7 +4,11 @@
 #include <utility>
 
 #include "reports/json_report.h"
+#include "reports/markdown_summary.h"
+#include "reports/plain_text.h"
+#include "reports/secret_scan.h"
 #include "reports/story.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/inspect/cited_clauses.h"
 #include "scenarios/engine/inspect/page_views.h"
@@ -21,10 +25,24 @@ std::string commented(std::string_view text) {
   std::string lines;
   for (std::size_t start = 0; start < text.size();) {
     const auto end = std::min(text.find('\n', start), text.size());
-    lines += format("# {}\n", text.substr(start, end - start));
+    lines += format("# {}\n", report::readable(text.substr(start, end - start)));
     start = end + 1;
   }
   return lines;
+}
+
+/// Makes users' text fit for story.md. Secrets go first: escaped, they would not be found.
+struct StoryText {
+  report::Secrets secrets;
+  std::string operator()(std::string_view text) const {
+    return report::markdown_escaped(secrets.hide(text));
+  }
+};
+
+std::string code_block(std::string_view text) {
+  std::string fence = "```";
+  while (text.find(fence) != std::string_view::npos) fence += fence;
+  return format("{0}\n{1}{0}\n", fence, report::readable_lines(text, ""));
 }
 
 std::string sentence_of_step(const sim::FaultStep& step) {
@@ -46,7 +64,8 @@ std::string sentence_of_workload(const Value& workload) {
     if (entry.key == "type") {
       type = said;
     } else {
-      rest += format("{}{} {}", rest.empty() ? "" : ", ", entry.key, said);
+      rest += format("{}{} {}", rest.empty() ? "" : ", ", entry.key,
+                     report::is_secret_name(entry.key) ? "***" : said);
     }
   }
   return rest.empty() ? type : format("{}: {}", type, rest);
@@ -81,17 +100,17 @@ std::vector<Reduction> neighbours_of(const Scenario& scenario) {
   return neighbours;
 }
 
-std::string left_section(const Shrunk& shrunk) {
+std::string left_section(const Shrunk& shrunk, const StoryText& safe) {
   const auto& scenario = shrunk.scenario;
   auto text = format("## What is left\n\nOf {} there {} {}.\n\n", to_text(shrunk.before),
                      shrunk.after.steps == 1 ? "is" : "are", to_text(shrunk.after));
   const auto numbers = sim::numbers_of(scenario.plan);
   for (std::size_t at = 0; at < numbers.size(); ++at)
-    text += format("- step {}, {}\n", numbers[at], sentence_of_step(scenario.plan.steps[at]));
+    text += format("- step {}, {}\n", numbers[at], safe(sentence_of_step(scenario.plan.steps[at])));
   if (numbers.empty()) text += "- no fault\n";
   if (const auto* workloads = scenario.document.find("workload")) {
     for (const auto& workload : workloads->elements())
-      text += format("- load, {}\n", sentence_of_workload(workload));
+      text += format("- load, {}\n", safe(sentence_of_workload(workload)));
   }
   for (const auto& defect : scenario.defects) text += format("- the defect {} is on\n", defect);
   if (scenario.strategy)
@@ -105,16 +124,17 @@ Failure failure_in(const report::RunReport& failing, const Shrunk& shrunk) {
   return failure_alike(failing, shrunk.failure).value_or(shrunk.failure);
 }
 
-std::string break_section(const Shrunk& shrunk, const report::RunReport& failing) {
+std::string break_section(const Shrunk& shrunk, const report::RunReport& failing,
+                          const StoryText& safe) {
   const auto failure = failure_in(failing, shrunk);
-  auto text = format("\n## What breaks\n\n**{}**: ", name_of(failure));
+  auto text = format("\n## What breaks\n\n**{}**: ", safe(name_of(failure)));
   const auto broken = std::find_if(
       failing.violations.begin(), failing.violations.end(), [&failure](const auto& violation) {
         return violation.checker == failure.checker && violation.clause == failure.clause &&
                violation.message == failure.message;
       });
-  if (broken == failing.violations.end()) return text + failing.stop + "\n";
-  text += broken->message + "\n";
+  if (broken == failing.violations.end()) return text + safe(failing.stop) + "\n";
+  text += safe(broken->message) + "\n";
   const auto clauses = cited_clauses(failing, shrunk.scenario.catalog);
   if (const auto* clause = report::find_clause(clauses, failure.clause))
     text += format("\n{}: {} (`{}`)\n", clause->name, clause->sentence, clause->command);
@@ -122,14 +142,14 @@ std::string break_section(const Shrunk& shrunk, const report::RunReport& failing
   if (moments.empty()) return text;
   text += "\nHow it came to that (in bold what proves it):\n\n";
   for (const auto& moment : moments) {
-    const auto line = line_of(moment);
+    const auto line = safe(line_of(moment));
     const bool is_proof = moment.role == report::Moment::Role::proof;
     text += is_proof ? format("- **{}**\n", line) : format("- {}\n", line);
   }
   return text;
 }
 
-std::string taken_section(const Shrunk& shrunk) {
+std::string taken_section(const Shrunk& shrunk, const StoryText& safe) {
   constexpr std::size_t most = 30;  // chosen: a screen
   auto text =
       format("\n## What was taken out\n\n{} runs of candidates in {}{}.\n\n", shrunk.runs,
@@ -137,7 +157,7 @@ std::string taken_section(const Shrunk& shrunk) {
              shrunk.end == ShrinkEnd::minimal ? "; nothing more can go alone" : "");
   const auto left_out = shrunk.taken.size() > most ? shrunk.taken.size() - most : 0;
   for (std::size_t at = 0; at < shrunk.taken.size() - left_out; ++at)
-    text += format("- {}\n", shrunk.taken[at]);
+    text += format("- {}\n", safe(shrunk.taken[at]));
   if (left_out > 0) text += format("- and {} smaller changes\n", left_out);
   return text;
 }
@@ -183,30 +203,45 @@ std::optional<PassingRun> nearest_passing_run(const Shrunk& shrunk, const Catalo
     if (++tries > most_tries) break;
     auto result = run(*scenario, {.seed = shrunk.seed, .record = true});
     if (result.report.verdict == report::Verdict::passed)
-      return PassingRun{neighbour.sentence, std::move(result.report)};
+      return PassingRun{secrets_of(shrunk.scenario.document).hide(neighbour.sentence),
+                        std::move(result.report)};
   }
   return std::nullopt;
 }
 
 std::string story_of(const Shrunk& shrunk, const report::RunReport& failing,
                      const std::optional<PassingRun>& passing) {
-  auto text = format("# {} breaks {}\n\n", shrunk.scenario.name, name_of(shrunk.failure));
+  const StoryText safe{secrets_of(shrunk.scenario.document)};
+  auto text =
+      format("# {} breaks {}\n\n", safe(shrunk.scenario.name), safe(name_of(shrunk.failure)));
   if (shrunk.end != ShrinkEnd::minimal) text += unfinished_text(shrunk) + "\n\n";
-  if (!shrunk.scenario.about.empty()) text += shrunk.scenario.about + "\n\n";
+  if (!shrunk.scenario.about.empty()) text += safe(shrunk.scenario.about) + "\n\n";
   text += format("    logquake replay {}\n\n", failing.name);
-  text += left_section(shrunk);
-  text += break_section(shrunk, failing);
+  text += left_section(shrunk, safe);
+  text += break_section(shrunk, failing, safe);
   text += "\nThe run in short:\n\n";
-  for (const auto& moment : report::tell(failing, 20)) text += format("- {}\n", line_of(moment));
+  for (const auto& moment : report::tell(failing, 20))
+    text += format("- {}\n", safe(line_of(moment)));
   text += "\n## The nearest run that passes\n\n";
   if (passing) {
-    text += format(
-        "It is {}.\n\n```\n{}```\n", passing->difference,
-        to_text(difference_of(failing, passing->report), "the failing run", "the passing run"));
+    text += format("It is {}.\n\n{}", safe(passing->difference),
+                   code_block(to_text(difference_of(failing, passing->report), "the failing run",
+                                      "the passing run")));
   } else {
     text += "None of the nearest ones passes.\n";
   }
-  return text + taken_section(shrunk);
+  return text + taken_section(shrunk, safe);
+}
+
+std::string plain_story(std::string_view markdown) {
+  std::string plain;
+  bool is_code = false;
+  for (std::size_t at = 0; at < markdown.size(); ++at) {
+    if (markdown.substr(at).starts_with("\n```")) is_code = !is_code;
+    if (!is_code && markdown[at] == '\\' && at + 1 < markdown.size()) ++at;
+    plain += markdown[at];
+  }
+  return plain;
 }
 
 std::vector<NamedFile> files_of_shrunk(const Shrunk& shrunk, const Catalog& catalog,

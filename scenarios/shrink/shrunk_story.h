@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "reports/html_report.h"
@@ -43,5 +44,8 @@ std::vector<NamedFile> files_of_shrunk(const Shrunk& shrunk, const Catalog& cata
 /// What is kept while the search goes on: scenario.toml, what it names, and result.json, enough for
 /// `replay`.
 std::vector<NamedFile> files_so_far(const Scenario& scenario, const report::RunReport& report);
+
+/// The story for a terminal: without the backslashes that Markdown needs.
+std::string plain_story(std::string_view markdown);
 
 }  // namespace logquake::scenario

@@ -85,6 +85,11 @@ void Problems::take(const Problems& others, bool they_fail) {
   for (const auto& notice : others.notices_) notice_in(notice.file, notice.place, notice.message);
 }
 
+void Problems::reword(const std::function<std::string(const std::string&)>& change) {
+  for (auto& problem : problems_) problem.message = change(problem.message);
+  for (auto& notice : notices_) notice.message = change(notice.message);
+}
+
 std::vector<Problem> Problems::sorted() const { return by_place(problems_, file_); }
 
 std::string Problems::to_text() const {

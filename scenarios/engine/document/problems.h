@@ -2,6 +2,7 @@
 #pragma once
 
 #include <compare>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -42,6 +43,8 @@ class Problems {
   std::vector<Problem> notices() const;
   /// Adds what `others` has; its problems are notices here unless `they_fail`.
   void take(const Problems& others, bool they_fail);
+  /// Replaces the message of each problem and notice by what `change` makes of it.
+  void reword(const std::function<std::string(const std::string&)>& change);
   bool empty() const { return problems_.empty(); }
   std::size_t size() const { return problems_.size() + left_out_; }
   const std::string& file() const { return file_; }

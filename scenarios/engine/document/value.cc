@@ -350,6 +350,8 @@ std::string assign_property(Value& table, std::string_view key, std::string_view
                   kind_phrase(at->kind()));
   }
   const auto value = value_of(text);
+  if (value.text().find('\n') != std::string::npos)
+    return format("{}/{}: expected a value of one line, found several", key, name);
   const auto place = at->place;
   *at =
       Value::of_text(with_property(is_new ? std::string_view() : std::string_view(at->text()), name,

@@ -9,6 +9,7 @@
 #include "scenarios/engine/document/document.h"
 #include "scenarios/engine/document/problems.h"
 #include "scenarios/engine/document/text_files.h"
+#include "scenarios/engine/inspect/directory_claim.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -16,7 +17,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
+bool is_plain_file(const fs::path& file) {
+  std::error_code ignored;
+  return fs::is_regular_file(fs::symlink_status(file, ignored));
+}
+
 std::string first_line_in(const fs::path& file) {
+  if (!is_plain_file(file)) return {};
   std::string line;
   std::ifstream stream(file);
   std::getline(stream, line);
@@ -24,8 +31,7 @@ std::string first_line_in(const fs::path& file) {
 }
 
 nlohmann::json json_in(const fs::path& file) {
-  std::error_code ignored;
-  if (!fs::is_regular_file(file, ignored)) return {};
+  if (!is_plain_file(file)) return {};
   return nlohmann::json::parse(std::ifstream(file), nullptr, false);
 }
 
@@ -36,6 +42,7 @@ bool is_stamped(const nlohmann::json& json) {
 /// Adds the scenario's file and the texts that were stored beside it. False where it is missing.
 bool add_scenario_files(const fs::path& directory, const std::string& name,
                         std::set<std::string>& names) {
+  if (!is_plain_file(directory / name)) return false;
   Problems ignored(name);
   const auto text = read_text_file((directory / name).string(), ignored);
   if (!text) return false;
@@ -96,7 +103,9 @@ std::optional<std::string> foreign_entry_in(const fs::path& directory) {
     auto name = path.filename().string();
     const auto status = fs::symlink_status(path, trouble);
     if (fs::is_regular_file(status) && own.contains(name)) continue;
+    if (name == work_folder && fs::is_directory(status)) continue;
     if (own.empty() || !fs::is_directory(status) || fs::is_empty(path, trouble)) return name;
+    if (is_claimed(path.string())) return name + " (another logquake process is writing there)";
     // A hunt keeps its stories and its shrunk runs in folders.
     const auto within = name == "stories" ? foreign_story_in(path) : foreign_entry_in(path);
     if (within) return format("{}/{}", name, *within);

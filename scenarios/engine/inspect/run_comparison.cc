@@ -6,8 +6,11 @@
 #include <string_view>
 #include <utility>
 
+#include "scenarios/engine/document/document_secrets.h"
+#include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/inspect/page_views.h"
 #include "scenarios/engine/run/runner.h"
+#include "sim/base/describe.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -74,10 +77,25 @@ std::string only_in(const std::string& one, const std::string& other) {
 }  // namespace
 
 RunComparison comparison_of(const RunOfScenario& first, const RunOfScenario& second) {
-  return {differences_of(document_of(first), document_of(second)),
-          differences_of(plan_for(first.scenario, first.report.seed),
-                         plan_for(second.scenario, second.report.seed)),
-          facts_that_differ(first.report, second.report)};
+  const auto both = Value::of_list({document_of(first), document_of(second)});
+  RunComparison comparison{differences_of(both.elements().front(), both.elements().back()),
+                           differences_of(plan_for(first.scenario, first.report.seed),
+                                          plan_for(second.scenario, second.report.seed)),
+                           facts_that_differ(first.report, second.report)};
+  const auto secrets = secrets_of(both);
+  for (auto& setting : comparison.settings) {
+    const auto key = json_quoted(setting.what) + ":";
+    for (auto* value : {&setting.first, &setting.second}) {
+      // A journal has all that real clients sent.
+      *value = setting.what == journal_key && !value->empty()
+                   ? format("{} bytes", value->size())
+                   : secrets.hide_in_json(key + *value).substr(key.size());
+    }
+  }
+  for (auto& step : comparison.plan) {
+    for (auto* sentence : {&step.first, &step.second}) *sentence = secrets.hide(*sentence);
+  }
+  return comparison;
 }
 
 report::ComparedRun beside(const RunOfScenario& own, const RunOfScenario& other,

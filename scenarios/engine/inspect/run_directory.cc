@@ -1,6 +1,7 @@
 #include "scenarios/engine/inspect/run_directory.h"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -9,17 +10,22 @@
 #include <cstring>
 #include <ctime>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
+#include <set>
 #include <sstream>
 
 #include "reports/json_report.h"
+#include "reports/plain_text.h"
 #include "scenarios/engine/document/document.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/inspect/cited_clauses.h"
+#include "scenarios/engine/inspect/directory_claim.h"
 #include "scenarios/engine/inspect/directory_owner.h"
 #include "scenarios/engine/inspect/page_views.h"
 #include "scenarios/engine/inspect/report_reader.h"
+#include "scenarios/engine/inspect/stored_files.h"
+#include "scenarios/engine/run/report_secrets.h"
 #include "scenarios/engine/scenario/fault_reader.h"
 #include "sim/base/format.h"
 
@@ -53,7 +59,7 @@ Error error_of(const std::error_code& trouble, const fs::path& path) {
   return {ErrorCode::io_error, format("{}: {}", path.string(), trouble.message())};
 }
 
-/// Removes the temporary folder unless it has become the real one.
+/// Removes a folder within the work folder, and that too where no claim keeps it.
 class Temporary {
  public:
   explicit Temporary(fs::path path) : path_(std::move(path)) {}
@@ -62,6 +68,7 @@ class Temporary {
   ~Temporary() {
     std::error_code ignored;
     fs::remove_all(path_, ignored);
+    ::rmdir(path_.parent_path().c_str());
   }
   const fs::path& path() const { return path_; }
 
@@ -72,7 +79,8 @@ class Temporary {
 /// The armed plan as [[fault]] steps, each under a comment that tells whether and how it struck.
 std::string plan_of(const RunResult& result) {
   std::string text;
-  for (const auto& setting : result.report.settings) text += format("# setting {}\n", setting);
+  for (const auto& setting : result.report.settings)
+    text += format("# setting {}\n", report::readable(setting));
   if (!text.empty()) text += "\n";
   const bool has_faults = !result.plan.steps.empty();
   const auto numbers = sim::numbers_of(result.plan);
@@ -84,22 +92,15 @@ std::string plan_of(const RunResult& result) {
     }
     sim::FaultPlan step;
     step.steps.push_back(result.plan.steps[at]);
-    text += format("{}# step {} {}\n{}", at == 0 ? "" : "\n", numbers[at], comment,
-                   to_toml(to_value(step)));
+    text += format("{}# step {} {}\n{}", at == 0 ? "" : "\n", numbers[at],
+                   report::readable(comment), to_toml(to_value(step)));
   }
   for (const auto& struck : result.struck) {
     if (struck.step >= 0) continue;
-    text += format("\n# for good, at {}: {}\n", logquake::to_text(struck.at), struck.sentence);
+    text += format("\n# for good, at {}: {}\n", logquake::to_text(struck.at),
+                   report::readable(struck.sentence));
   }
   return has_faults ? text : text + "# no faults\n";
-}
-
-Result<std::string> read_all(const fs::path& path) {
-  std::ifstream file(path, std::ios::binary);
-  std::ostringstream text;
-  text << file.rdbuf();
-  if (!file) return Error{ErrorCode::not_found, format("{}: cannot be read", path.string())};
-  return std::move(text).str();
 }
 
 fs::path target_of(const std::string& path) {
@@ -117,19 +118,37 @@ Status make_parents(const fs::path& target) {
   return {};
 }
 
-Status move_entries(const fs::path& from, const fs::path& to) {
+/// A file replaces its predecessor in one step, and the one with the verdict comes last: whoever
+/// finds it finds the others.
+Status replace_entries(const fs::path& from, const fs::path& to) {
   std::error_code trouble;
-  fs::create_directory(to, trouble);
-  for (const auto& path : std::vector<fs::path>(fs::directory_iterator(from, trouble), {})) {
-    fs::rename(path, to / path.filename(), trouble);
-    if (trouble) break;
-  }
+  std::vector<fs::path> fresh(fs::directory_iterator(from, trouble), {});
   if (trouble) return error_of(trouble, from);
+  std::stable_partition(fresh.begin(), fresh.end(), [](const fs::path& path) {
+    return path.filename() != "result.json" && path.filename() != "hunt.json";
+  });
+  for (const auto& old : std::vector<fs::path>(fs::directory_iterator(to, trouble), {})) {
+    if (old.filename() == work_folder || fs::is_regular_file(from / old.filename(), trouble))
+      continue;
+    fs::remove_all(old, trouble);
+    if (trouble) return error_of(trouble, old);
+  }
+  for (const auto& path : fresh) {
+    fs::rename(path, to / path.filename(), trouble);
+    if (trouble) return error_of(trouble, to / path.filename());
+  }
   return {};
 }
 
-fs::path beside(const fs::path& target, std::string_view what) {
-  return target.parent_path() / format(".{}-{}-{}", target.filename().string(), what, ::getpid());
+/// A run may lack such a file, but one that it has must be readable.
+Status read_lines_into(report::RunReport& report, const std::string& directory,
+                       const std::string& name,
+                       Status (*parse)(std::string_view, report::RunReport&)) {
+  const auto lines = read_stored_file(directory, name);
+  if (!lines) return lines.error().code == ErrorCode::not_found ? Status() : Status(lines.error());
+  const auto parsed = parse(*lines, report);
+  if (parsed) return {};
+  return Error{parsed.error().code, format("{}/{}", directory, parsed.error().message)};
 }
 
 }  // namespace
@@ -170,7 +189,7 @@ std::vector<NamedFile> files_of_run(const Scenario& scenario, const RunResult& r
 std::vector<NamedFile> files_beside_trace(const Scenario& scenario, const RunResult& result,
                                           const report::PageOptions& page) {
   auto files = files_of_scenario(scenario);
-  files.emplace_back("plan.toml", plan_of(result));
+  files.emplace_back("plan.toml", secrets_of(scenario.document).hide(plan_of(result)));
   auto own = page;
   own.scenario = carried(files);
   files.emplace_back("result.json", report::json_report(result.report));
@@ -201,21 +220,15 @@ Status may_write_directory(const std::string& path) {
 
 Status try_directory(const std::string& path) {
   if (auto allowed = may_write_directory(path); !allowed) return allowed;
-  const auto target = target_of(path);
-  const auto refused = [&path](const std::string& why) {
-    return Error{ErrorCode::io_error, format("{}: cannot be created: {}", path, why)};
-  };
-  if (const auto made = make_parents(target); !made) return refused(made.error().message);
-  const Temporary fresh(beside(target, "new"));
-  std::error_code trouble;
-  if (!fs::create_directory(fresh.path(), trouble)) return refused(trouble.message());
+  if (const auto claim = DirectoryClaim::take(path); !claim) return claim.error();
   return {};
 }
 
 Result<std::string> path_beside(const std::string& path, std::string_view what) {
   const auto target = target_of(path);
   if (const auto made = make_parents(target); !made) return made.error();
-  return beside(target, what).string();
+  return (target.parent_path() / format(".{}-{}-{}", target.filename().string(), what, ::getpid()))
+      .string();
 }
 
 Status write_directory(const std::string& path, const std::vector<NamedFile>& files) {
@@ -227,11 +240,9 @@ Status write_directory(const std::string& path, const std::vector<NamedFile>& fi
   if (auto allowed = may_write_directory(path); !allowed) return allowed;
   const auto target = target_of(path);
   std::error_code trouble;
-  if (auto made = make_parents(target); !made) return made;
-  const Temporary fresh(beside(target, "new"));
-  const Temporary old(beside(target, "old"));
+  const Temporary fresh(target / work_folder / format("new-{}", ::getpid()));
   fs::remove_all(fresh.path(), trouble);
-  if (!fs::create_directory(fresh.path(), trouble)) return error_of(trouble, fresh.path());
+  if (!fs::create_directories(fresh.path(), trouble)) return error_of(trouble, target);
   for (const auto& [name, content] : files) {
     fs::create_directories((fresh.path() / name).parent_path(), trouble);
     if (auto put = write_file(fresh.path() / name, content); !put) return put;
@@ -240,18 +251,7 @@ Status write_directory(const std::string& path, const std::vector<NamedFile>& fi
     fs::rename(from, fresh.path() / name, trouble);
     if (trouble) return error_of(trouble, from);
   }
-  // To rename the working directory would leave the user's shell in a deleted one.
-  if (fs::equivalent(target, ".", trouble)) {
-    if (auto moved = move_entries(target, old.path()); !moved) return moved;
-    return move_entries(fresh.path(), target);
-  }
-  if (fs::exists(target)) {
-    fs::rename(target, old.path(), trouble);
-    if (trouble) return error_of(trouble, target);
-  }
-  fs::rename(fresh.path(), target, trouble);
-  if (trouble) return error_of(trouble, target);
-  return {};
+  return replace_entries(fresh.path(), target);
 }
 
 std::string safe_file_name(std::string_view name) {
@@ -273,7 +273,10 @@ std::string fresh_directory(const std::string& store, const std::string& name) {
   const auto base =
       format("{}/{}-{}", store, safe_file_name(name), std::string_view(stamp.data(), length));
   std::string candidate = base;
-  for (int number = 2; fs::exists(candidate); ++number) candidate = format("{}-{}", base, number);
+  std::error_code ignored;  // whoever writes there reports it
+  fs::create_directories(store, ignored);
+  for (int number = 2; ::mkdir(candidate.c_str(), 0777) != 0 && errno == EEXIST; ++number)
+    candidate = format("{}-{}", base, number);
   return candidate;
 }
 
@@ -289,30 +292,33 @@ void point_latest(const std::string& store, const std::string& directory) {
 }
 
 Result<StoredRun> read_run_directory(const std::string& path) {
-  const fs::path folder(path);
-  const auto result = read_all(folder / "result.json");
+  const auto result = read_stored_file(path, "result.json");
   if (!result) return result.error();
   auto report = parse_result(*result);
   if (!report) return Error{report.error().code, format("{}/{}", path, report.error().message)};
-  const auto scenario = read_all(folder / "scenario.toml");
+  const auto scenario = read_stored_file(path, "scenario.toml");
   if (!scenario) return scenario.error();
-  if (const auto trace = read_all(folder / "trace.jsonl")) {
-    if (const auto parsed = parse_trace(*trace, *report); !parsed) {
-      return Error{parsed.error().code, format("{}/{}", path, parsed.error().message)};
-    }
-  }
-  if (const auto messages = read_all(folder / "messages.jsonl")) {
-    if (const auto parsed = parse_messages(*messages, *report); !parsed) {
-      return Error{parsed.error().code, format("{}/{}", path, parsed.error().message)};
-    }
-  }
+  if (const auto read = read_lines_into(*report, path, "trace.jsonl", parse_trace); !read)
+    return read.error();
+  if (const auto read = read_lines_into(*report, path, "messages.jsonl", parse_messages); !read)
+    return read.error();
+  // Earlier releases stored them in the clear.
+  hide_secrets(*report, stored_secrets(path, {"scenario.toml"}));
   StoredRun run{std::move(*report), *scenario, {{"scenario.toml", *scenario}}};
   Problems ignored("scenario.toml");
   const auto document = parse_document(*scenario, ignored);
   auto names = document ? files_named_in(*document) : std::vector<std::string>();
   names.emplace_back("plan.toml");
+  std::set<std::string> seen;
   for (const auto& name : names) {
-    if (auto text = read_all(folder / name)) run.files.emplace_back(name, std::move(*text));
+    const auto file = stored_path(path, name);
+    if (!file && file.error().code != ErrorCode::not_found) return file.error();
+    if (!file || !seen.insert(fs::path(name).lexically_normal().string()).second) continue;
+    Problems problems(*file);
+    auto text = read_text_file(*file, problems,
+                               name.ends_with(journal_file) ? most_journal_bytes : most_text_bytes);
+    if (!text) return Error{ErrorCode::corrupt, to_string(problems.sorted().front())};
+    run.files.emplace_back(name, std::move(*text));
   }
   return run;
 }

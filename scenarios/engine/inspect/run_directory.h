@@ -1,4 +1,4 @@
-// Where runs are kept: a folder that appears whole or not at all.
+// Where runs are kept: a folder whose files appear when all are complete.
 #pragma once
 
 #include <optional>
@@ -33,13 +33,13 @@ std::vector<NamedFile> files_of_run(const Scenario& scenario, const RunResult& r
 std::vector<NamedFile> files_beside_trace(const Scenario& scenario, const RunResult& result,
                                           const report::PageOptions& page = {});
 
-/// Writes the files (a name may begin with "folder/") into a folder next to `path` and renames it
-/// when it is complete. A folder that is there already is replaced if logquake wrote all of it. Errors:
+/// Writes the files (a name may begin with "folder/") into the work folder of `path` and moves them
+/// up when all are complete. A folder that is there already is replaced if logquake wrote all of it. Errors:
 /// already_exists (somebody else's), io_error, no_space.
 Status write_directory(const std::string& path, const std::vector<NamedFile>& files);
 
 /// The same, and moves files that are written already (name, path) into the folder; they must lie
-/// on the same file system: see path_beside().
+/// on the same file system: see DirectoryClaim::work_path().
 Status write_directory(const std::string& path, const std::vector<NamedFile>& files,
                        const std::vector<NamedFile>& written);
 /// A hidden path next to `path` for what grows while the run runs; makes the folders around it.
@@ -54,13 +54,13 @@ Status try_directory(const std::string& path);
 /// The name with everything that is not plain as "-": fit for a file's name, never empty.
 std::string safe_file_name(std::string_view name);
 
-/// `store`/NAME-STAMP, free at this moment; STAMP is the real time, NAME the scenario's.
+/// Creates `store`/NAME-STAMP, which no other caller gets; STAMP is the real time, NAME the scenario's.
 std::string fresh_directory(const std::string& store, const std::string& name);
 /// Points `store`/latest to a directory in it.
 void point_latest(const std::string& store, const std::string& directory);
 
 /// What a run directory holds: the report with its facts, and the scenario's text. Errors:
-/// not_found, corrupt.
+/// not_found, corrupt, invalid_argument (see stored_path()).
 struct StoredRun {
   report::RunReport report;
   std::string scenario_toml;

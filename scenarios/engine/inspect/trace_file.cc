@@ -4,11 +4,13 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "reports/json_report.h"
 #include "reports/plain_text.h"
 #include "scenarios/engine/inspect/lines_from_the_end.h"
+#include "scenarios/engine/run/report_secrets.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
 
@@ -53,11 +55,16 @@ TraceFile::~TraceFile() {
   if (file_ != nullptr) std::fclose(file_);
 }
 
-void TraceFile::watch(sim::Simulation& simulation) {
+void TraceFile::watch(sim::Simulation& simulation) { watch_hiding(simulation, {}); }
+
+void TraceFile::watch_hiding(sim::Simulation& simulation, const report::Secrets& secrets) {
   events_.listener = [this](const sim::EventLog::Entry& event) { write(json_of(event, events_)); };
   simulation.trace().keep_events(events_);
-  simulation.trace().subscribe(
-      [this](const sim::TraceEvent& event) { add(sim::record_of(event)); });
+  simulation.trace().subscribe([this, secrets](const sim::TraceEvent& event) {
+    auto fact = sim::record_of(event);
+    hide_secrets(fact, secrets);
+    add(fact);
+  });
 }
 
 void TraceFile::add(const sim::RecordedFact& fact) { write(report::trace_line(fact)); }
@@ -82,6 +89,18 @@ void end_trace_of_dead_run(const std::string& path) {
   std::error_code trouble;
   const auto size = std::filesystem::file_size(path, trouble);
   if (!trouble && unfinished > 0) std::filesystem::resize_file(path, size - unfinished, trouble);
+}
+
+void count_trace_of_dead_run(const std::string& path, report::RunReport& report) {
+  LinesFromTheEnd lines(path);
+  auto line = lines.next();
+  const auto last = nlohmann::json::parse(line.value_or(""), nullptr, false);
+  if (!last.is_object()) return;
+  report.events = last.value("id", std::int64_t{0});
+  report.simulated = Duration(last.value("at_ns", std::int64_t{0}));
+  for (; line; line = lines.next()) {
+    if (line->find(R"(,"cause":)") != std::string_view::npos) ++report.facts_stated;
+  }
 }
 
 }  // namespace logquake::scenario

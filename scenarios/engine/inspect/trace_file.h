@@ -6,6 +6,8 @@
 #include <memory>
 #include <string>
 
+#include "reports/hidden_passwords.h"
+#include "reports/run_report.h"
 #include "sim/base/result.h"
 #include "sim/network/message_recorder.h"
 #include "sim/simulation.h"
@@ -25,6 +27,8 @@ class TraceFile {
   /// Writes every fact and every event of the kernel from now on. The simulation must not outlive
   /// this.
   void watch(sim::Simulation& simulation);
+  /// The same with the secrets hidden.
+  void watch_hiding(sim::Simulation& simulation, const report::Secrets& secrets);
   /// Writes one fact; into a file of its own, one message.
   void add(const sim::RecordedFact& fact);
   void add(const sim::RecordedMessage& message);
@@ -45,5 +49,8 @@ class TraceFile {
 /// Cuts off the line that a process was writing when it died; one that died before it wrote any
 /// leaves an empty file.
 void end_trace_of_dead_run(const std::string& path);
+
+/// Sets the events, facts and simulated time of such a run to what its trace has.
+void count_trace_of_dead_run(const std::string& path, report::RunReport& report);
 
 }  // namespace logquake::scenario

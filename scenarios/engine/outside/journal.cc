@@ -97,8 +97,7 @@ Result<JournalEntry> entry_in(std::string_view line) {
     if (!read_number(number, entry.connection)) return unexpected("a connection's number", number);
   }
   if (entry.kind == Kind::opens) entry.door = take_word(line);
-  const bool has_text =
-      entry.kind == Kind::opens || entry.kind == Kind::sends || entry.kind == Kind::fault;
+  const bool has_text = entry.kind != Kind::reads && entry.kind != Kind::closes;
   if (!has_text && !line.empty()) return unexpected("the end of the line", line);
   auto text = unescaped(line);
   if (!text) return unexpected("two hexadecimal digits behind each %", line);

@@ -21,7 +21,7 @@ struct JournalEntry {
     reads,   // a window's worth of answers: see Visitors
     closes,  // it sends no more
     fault,   // `text` is its words
-    ends,    // the session
+    ends,    // the session; `text` says why where it was cut short
   };
   Duration at{};  // since the platform was ready
   Kind kind{};

@@ -111,6 +111,7 @@ void WorkerPool::start(Worker& worker) {
     // The parent ends a hunt, and its children with it.
     ::signal(SIGINT, SIG_IGN);
     ::signal(SIGTERM, SIG_IGN);
+    ::signal(SIGHUP, SIG_IGN);
     ::signal(SIGPIPE, SIG_IGN);
     for (auto& other : workers_) {
       close_file(other->to);

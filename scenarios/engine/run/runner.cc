@@ -2,15 +2,19 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdio>
 #include <memory>
 #include <vector>
 
+#include "reports/plain_text.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/process/watched_simulation.h"
 #include "scenarios/engine/run/fact_counter.h"
 #include "scenarios/engine/run/failure.h"
 #include "scenarios/engine/run/flow_verdict.h"
 #include "scenarios/engine/run/missed_steps.h"
 #include "scenarios/engine/run/patience.h"
+#include "scenarios/engine/run/report_secrets.h"
 #include "scenarios/engine/run/stage.h"
 #include "scenarios/engine/scenario/grants.h"
 #include "scenarios/engine/scenario/healing.h"
@@ -83,23 +87,13 @@ class OneRun {
   OneRun(const Scenario& scenario, const RunRequest& request, const sim::Strategy& strategy)
       : scenario_(scenario),
         host_(request.host),
+        secrets_(secrets_of(scenario.document)),
         plan_(plan_for(scenario, request.seed)),
         simulation_(options_for(scenario, request, strategy)) {
     if (request.events != nullptr) simulation_.trace().keep_events(*request.events);
     if (request.watch) request.watch(simulation_);
-    if (request.log) sim::log_to_stderr(simulation_.trace(), *request.log);
-    if (request.record) {
-      recorder_.emplace(simulation_.trace(), sim::Recorder::Options{.least = request.keep,
-                                                                    .most_facts = request.most_kept,
-                                                                    .tell = request.on_fact});
-      messages_.emplace(simulation_, sim::MessageRecorder::Options{
-                                         .name =
-                                             [&kit = *scenario.kit](const sim::Payload& message) {
-                                               return kit.title_of(message);
-                                             },
-                                         .most_messages = request.most_kept,
-                                         .tell = request.on_message});
-    }
+    if (request.log) log_from(*request.log);
+    if (request.record) record(request);
     if (request.count_facts) {
       simulation_.trace().subscribe(
           [this](const sim::TraceEvent& event) { fact_counter_.add(*event.type); });
@@ -123,10 +117,12 @@ class OneRun {
     }
     settle_verdict(report);
     fill(report);
+    hide_secrets(report, secrets_);
     result.plan = plan_;
     result.load_began = load_began_;
     result.healing_began = healing_began_;
     result.struck = simulation_.injector().struck();
+    for (auto& struck : result.struck) struck.sentence = secrets_.hide(struck.sentence);
     result.healings = std::move(healings_);
     for (const auto& probe : scenario_.kit->probes()) result.probes[std::string(probe.name)] = {};
     for (const auto& [probe, tally] : simulation_.probes()) result.probes[probe] = tally;
@@ -139,6 +135,31 @@ class OneRun {
     std::unique_ptr<Checker> checker;
     Findings findings;
   };
+
+  void log_from(sim::Level least) {
+    sim::log_to(simulation_.trace(), least, [this](std::string_view line) {
+      std::fputs(report::terminal_escaped(secrets_.hide(line)).c_str(), stderr);
+    });
+  }
+
+  void record(const RunRequest& request) {
+    sim::Recorder::Options facts{.least = request.keep, .most_facts = request.most_kept};
+    if (request.on_fact) {
+      facts.tell = [this, tell = request.on_fact](sim::RecordedFact fact) {
+        hide_secrets(fact, secrets_);
+        tell(fact);
+      };
+    }
+    recorder_.emplace(simulation_.trace(), std::move(facts));
+    const auto title_of = [this](const sim::Payload& message) {
+      auto title = scenario_.kit->title_of(message);
+      title.text = secrets_.hide(title.text);
+      return title;
+    };
+    messages_.emplace(simulation_, sim::MessageRecorder::Options{.name = title_of,
+                                                                 .most_messages = request.most_kept,
+                                                                 .tell = request.on_message});
+  }
 
   Findings findings_of(std::string checker) const {
     Findings findings(std::move(checker));
@@ -231,6 +252,8 @@ class OneRun {
       stage.play(*scenario_.journal);
     }
     was_visited_ = stage.was_visited();
+    if (!stage.cut_short().empty())
+      doubts_.push_back("the session was cut short: " + stage.cut_short());
     refusals_ = stage.visitors().refusals();
     return stage.goes_on();
   }
@@ -337,7 +360,8 @@ class OneRun {
     const auto& struck = simulation_.injector().struck();
     is_idle_ = std::any_of(struck.begin(), struck.end(),
                            [first_drawn](const auto& fault) { return fault.step >= first_drawn; });
-    doubts_ = world_->idle();
+    is_idle_ = is_idle_ && doubts_.empty();
+    for (auto& why : world_->idle()) doubts_.push_back(std::move(why));
     if (!world_->has_load() && !was_visited_ && struck.empty()) {
       doubts_.push_back(format("nothing was asked of it: {}, and no fault struck",
                                scenario_.journal ? "no client came" : "there is no [[workload]]"));
@@ -471,6 +495,7 @@ class OneRun {
 
   const Scenario& scenario_;
   const std::function<void(Stage&)>& host_;
+  report::Secrets secrets_;
   sim::FaultPlan plan_;
   std::vector<Watcher> watchers_;
   std::vector<Findings> own_findings_;  // of liveness and of probes
@@ -541,6 +566,7 @@ report::RunReport report_of_dead_run(const Scenario& scenario, std::uint64_t see
   auto report = head_of(scenario, seed, strategy);
   report.verdict = report::Verdict::crashed;
   report.stop = std::move(why);
+  hide_secrets(report, secrets_of(scenario.document));
   return report;
 }
 

@@ -39,6 +39,7 @@ bool Stage::run_to(Duration instant) {
 
 Result<std::string> Stage::enter(const JournalEntry& entry) {
   Result<std::string> outcome = std::string();
+  if (entry.kind == JournalEntry::Kind::ends) cut_short_ = entry.text;
   if (!goes_on_ || entry.kind == JournalEntry::Kind::ends) return outcome;
   if (entry.kind == JournalEntry::Kind::fault) {
     outcome = strike(entry.text);

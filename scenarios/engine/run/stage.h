@@ -35,6 +35,8 @@ class Stage {
 
   bool goes_on() const { return goes_on_; }
   bool was_visited() const { return visitors_->were_heard(); }
+  /// Why the session ended before its clients were done; empty where it did not.
+  const std::string& cut_short() const { return cut_short_; }
   const Scenario& scenario() const { return scenario_; }
   sim::Simulation& simulation() const { return simulation_; }
   const World& world() const { return world_; }
@@ -52,6 +54,7 @@ class Stage {
   std::shared_ptr<Visitors> visitors_;
   std::shared_ptr<std::string> last_miss_ = std::make_shared<std::string>();
   bool goes_on_ = true;
+  std::string cut_short_;
 };
 
 }  // namespace logquake::scenario

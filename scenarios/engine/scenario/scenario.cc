@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "reports/secret_scan.h"
 #include "scenarios/engine/document/document.h"
+#include "scenarios/engine/document/document_secrets.h"
 #include "scenarios/engine/document/suggestion.h"
 #include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/scenario/scenario_reader.h"
@@ -48,6 +50,25 @@ void apply(const Overrides& overrides, Value& document, Problems& problems) {
   document.set("defects", Value::of_list(std::move(names)));
 }
 
+/// The run's name and its `reproduce:` line have stars for the passwords in `--set`, and must still
+/// bring the run back. Stars for a password that the file has too become that password again;
+/// others serve as a password of the same length.
+Overrides with_secrets_restored(Overrides overrides, Scenario& scenario, Problems& problems) {
+  if (overrides.sets.empty()) return overrides;
+  const auto secrets = secrets_of(scenario.document, overrides.sets);
+  for (auto& assignment : overrides.sets) {
+    scenario.sets.push_back(secrets.hide(assignment));
+    assignment = secrets.restore(assignment);
+    if (std::ranges::any_of(report::find_secrets(assignment), report::is_mask,
+                            &report::SecretSpan::value)) {
+      problems.notice({},
+                      "--set has stars for a password: the run uses the stars, so its fingerprint "
+                      "may differ from the original's");
+    }
+  }
+  return overrides;
+}
+
 /// Whether the document comes from a file that somebody writes, or from a run.
 enum class Origin : std::uint8_t { file, recorded_file, memory };
 
@@ -56,7 +77,6 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
   Scenario scenario;
   scenario.catalog = &catalog;
   scenario.asked_for = asked_for;
-  scenario.sets = overrides.sets;
   scenario.overridden_defects = overrides.defects;
   scenario.document = std::move(document);
   const auto read_files = [&] {
@@ -69,7 +89,7 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
     for (const auto& kit : catalog.kits()) kit->import_configuration(scenario.document, problems);
   };
   read_files();
-  apply(overrides, scenario.document, problems);
+  apply(with_secrets_restored(overrides, scenario, problems), scenario.document, problems);
   if (!overrides.sets.empty()) read_files();
   // Texts for learners: a run stays the same whatever they say.
   if (const auto* lesson = scenario.document.find("lesson")) {
@@ -81,6 +101,8 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
                                                 : Rehearsal::told;
   if (problems.empty() || overrides.sets.empty())
     read_sections(scenario, catalog, rehearsal, problems);
+  if (!problems.empty() || !problems.notices().empty())
+    hide_secrets(problems, secrets_of(scenario.document, overrides.sets));
   if (!problems.empty()) return std::nullopt;
   scenario.notices = problems.notices();
   return scenario;
@@ -186,7 +208,9 @@ std::optional<Scenario> load_scenario(const std::string& name, const Catalog& ca
   problems.rename(*path);
   auto text = read_text_file(*path, problems);
   if (!text) return std::nullopt;
-  auto document = parse_cured(std::move(*text), problems);
+  auto document = parse_cured(*text, problems);
+  if (!problems.empty())
+    hide_secrets(problems, report::Secrets(std::vector<std::string_view>{*text}));
   if (!document) {
     if (is_of_a_platform(name)) {
       problems.add({},

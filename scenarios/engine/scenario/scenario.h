@@ -50,7 +50,7 @@ struct Scenario {
   std::unique_ptr<Setup> setup;
   Value document;                 // effective: as read, after overrides; what the hash is taken of
   std::optional<Value> lesson;    // what [lesson] says, which is no part of the document
-  std::vector<std::string> sets;  // the overrides, as given, for the run's name
+  std::vector<std::string> sets;  // the overrides, with passwords hidden, for the run's name
   std::vector<std::string> overridden_defects;  // those that --defect added, likewise
   std::vector<Problem> notices;  // what a person should know of the file, though it is good
   /// What came from outside while the platform was served; the load lasts as long as this does.
