@@ -41,12 +41,15 @@ std::string hex_spelling(std::string_view text) {
 }  // namespace
 
 Secrets::Secrets(const std::vector<std::string_view>& texts) {
+  // Masks take a number too, so that a run with stars numbers the other secrets as before.
+  std::set<std::string> seen;
   for (const auto text : texts) {
     for (const auto& span : find_secrets(text)) {
       const auto& secret = span.value;
+      seen.insert(secret);
       if (is_mask(secret)) continue;
       const auto& mask =
-          masks_.emplace(secret, numbered_mask(secret.size(), masks_.size() + 1)).first->second;
+          masks_.emplace(secret, numbered_mask(secret.size(), seen.size())).first->second;
       if (is_ordinary_word(secret)) continue;
       const std::string written(text.substr(span.begin, span.end - span.begin));
       for (const auto& spelling : {secret, written, json_escaped(secret),
