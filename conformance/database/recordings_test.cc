@@ -21,6 +21,8 @@ TEST(DrawnScripts, SessionsWaitForEachOtherAsInTheRealServer) {  // C-DB-30 to 3
   expect_alike("locks", 19'500);
 }
 
+TEST(DrawnScripts, PollersSkipLockedRowsAsInTheRealServer) { expect_alike("pollers", 350); }
+
 TEST(DrawnScripts, FinePointsAreThoseOfTheRealServer) {  // C-DB-31, 33
   expect_alike("fine-points", 200);
 }

@@ -109,7 +109,15 @@ add_library(logquake_database
   wire/message_title.cc
   server/option_lines.cc
   server/option_names.cc
-  server/unmodelled_options.cc)
+  server/unmodelled_options.cc
+  sql/token_list.cc
+  values/casts.cc
+  sql/statement_budget.cc
+  rows/named_locks.cc
+  sql/sequence_parser.cc
+  execution/returning.cc
+  execution/session_functions.cc
+  sql/unmodelled_syntax.cc)
 add_library(logquake::database ALIAS logquake_database)
 set_target_properties(logquake_database PROPERTIES EXPORT_NAME database)
 logquake_public_headers(logquake_database)
@@ -138,4 +146,6 @@ logquake_test(database
     server/replication_test.cc
     server/server_test.cc
     server/stories_test.cc
+    execution/statement_limits_test.cc
+    server/blocking_functions_test.cc
   LIBRARIES logquake::database logquake::sim_testing rapidcheck rapidcheck_gtest)

@@ -4,6 +4,7 @@
 #include <array>
 #include <bit>
 
+#include "models/database/values/character_sets.h"
 #include "models/database/values/member_list.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -239,9 +240,7 @@ ColumnFormat format_of(const Column& column, std::string_view character_set) {
   const auto listed = [&as](FieldType which, std::int64_t size) {
     return as(FieldType::string, static_cast<std::int64_t>(which) | size << 8);
   };
-  const std::int64_t letter = !is_text(type.kind) || character_set == "latin1" ? 1
-                              : character_set == "utf8mb3"                     ? 3
-                                                                               : 4;
+  const std::int64_t letter = is_text(type.kind) ? bytes_per_character(character_set) : 1;
   const std::int64_t most = type.length * letter;
   const std::int64_t members = std::ssize(type.members);
   using enum TypeKind;

@@ -142,6 +142,9 @@ SqlResult<std::int64_t> apply(StatementContext& session, const DropTable& drop) 
     names.emplace_back(*database, name.table);
     Table* table = engine.find(*database, name.table);
     if (table == nullptr) continue;
+    if (drop.only_sequences && !table->schema().is_sequence)
+      return SqlError::of(SqlErrorCode::cannot_drop_as_sequence,
+                          format("'{}' is not a SEQUENCE", table->schema().full_name()));
     if (const auto claimed = session.claim_table(*table); !claimed) return claimed.error();
   }
   if (auto status = check_children(session, names); !status.ok()) return status.error();
@@ -214,6 +217,13 @@ constexpr bool defines = requires(StatementContext& session, const T& statement)
   apply(session, statement);
 };
 
+/// ALTER TABLE IF EXISTS of a missing table succeeds, and is not logged.
+bool tolerates_missing_table(const Statement& statement) {
+  const auto* alter = std::get_if<AlterTable>(&statement);
+  const auto* rename = std::get_if<RenameTables>(&statement);
+  return (alter != nullptr && alter->if_exists) || (rename != nullptr && rename->if_exists);
+}
+
 /// Whether a definition that failed has changed something all the same.
 bool is_partly_done(const Statement& statement, const SqlError& error) {
   return error.code == SqlErrorCode::unknown_table || error.code == SqlErrorCode::unknown_view ||
@@ -260,6 +270,10 @@ SqlResult<ResultSet> define(StatementContext& session, const Statement& statemen
   if (!rows && rows.error().code == SqlErrorCode::deadlock)
     session.transaction.rollback("deadlock");
   session.transaction.commit();
+  if (rows.is(SqlErrorCode::table_missing) && tolerates_missing_table(statement)) {
+    session.warn("Error", rows.error().code, rows.error().message);
+    return ResultSet{};
+  }
   if (!rows) return rows.error();
   return ResultSet{.affected_rows = *rows};
 }

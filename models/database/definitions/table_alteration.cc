@@ -23,6 +23,11 @@ bool is_about_existence(SqlErrorCode code) {
          code == SqlErrorCode::unknown_column;
 }
 
+const std::string& collation_in(const TableSchema& schema, std::size_t column) {
+  const std::string& own = schema.columns[column].collation;
+  return own.empty() ? schema.collation : own;
+}
+
 /// Whether the real server copies the rows, and counts them, instead of changing the table where it
 /// is.
 bool is_copied(const TableSchema& before, const TableSchema& after, const Sources& sources) {
@@ -73,6 +78,13 @@ void add_columns(StatementContext& session, Table& table, const TableSchema& sch
   if (!added.empty()) session.engine.add_columns(table, std::move(added));
 }
 
+void use_table_collation(CreateTable& table) {
+  for (ColumnDefinition& definition : table.columns) {
+    definition.column.collation.clear();
+    definition.column.type.is_case_sensitive = false;
+  }
+}
+
 /// Makes rows of one schema of those of another.
 class TableRebuild {
  public:
@@ -111,7 +123,8 @@ class TableRebuild {
         continue;
       }
       const std::size_t source = *sources_[i];
-      if (table_.schema().columns[source].type == column.type && !old[source].is_null()) {
+      if (table_.schema().columns[source].type == column.type && !old[source].is_null() &&
+          collation_in(table_.schema(), source) == collation_in(schema_, i)) {
         row.push_back(old[source]);
         continue;
       }
@@ -121,7 +134,9 @@ class TableRebuild {
     }
     for (std::size_t i = 0; i < schema_.columns.size(); ++i) {
       const Column& column = schema_.columns[i];
-      if (sources_[i] || column.default_value.kind != ColumnDefault::Kind::expression) continue;
+      if ((sources_[i] && !column.is_generated()) ||
+          column.default_value.kind != ColumnDefault::Kind::expression)
+        continue;
       auto value = computed_default(session_, column, schema_, row, where);
       if (!value) return value.error();
       row[i] = std::move(*value);
@@ -211,7 +226,9 @@ SqlResult<std::int64_t> alter_table(StatementContext& session, const AlterTable&
   }
   draft.apply(alter.options);
   std::vector<SqlError> notes;
-  auto schema = schema_of(draft.definition(), table.schema().database, notes);
+  CreateTable definition = draft.definition();
+  if (alter.converts_columns) use_table_collation(definition);
+  auto schema = schema_of(definition, table.schema().database, notes);
   if (!schema) return schema.error();
   for (const SqlError& each : notes) session.note(each);
   if (auto status = check_conditions(session, *schema); !status.ok()) return status.error();

@@ -78,6 +78,15 @@ SqlStatus TableDraft::apply(const TableChange& change) {
       return {};
     case Change::drop_key:
       return drop_key(change.name);
+    case Change::rename_key:
+      for (Constraint& constraint : create_.constraints) {
+        auto* key = std::get_if<KeyDefinition>(&constraint);
+        if (key == nullptr || key->is_primary || !same_name(key->name, change.name)) continue;
+        key->name = std::get<KeyDefinition>(change.constraint).name;
+        return {};
+      }
+      return SqlError::of(SqlErrorCode::unknown_key,
+                          format("Key '{}' doesn't exist in table '{}'", change.name, table_));
     case Change::drop_foreign_key:
       if (drop_named<ForeignKey>(change.name)) return {};
       return cannot_drop("FOREIGN KEY", change.name);

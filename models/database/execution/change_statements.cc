@@ -1,5 +1,6 @@
 #include "models/database/execution/change_statements.h"
 
+#include "models/database/execution/returning.h"
 #include "models/database/rows/assignments.h"
 #include "models/database/rows/row_reader.h"
 #include "models/database/rows/row_writer.h"
@@ -68,11 +69,16 @@ SqlResult<ResultSet> delete_rows(StatementContext& session, Delete remove) {
       return status.error();
     RowWriter writer(session);
     ResultSet result;
+    if (auto status = bind_returning(session, table, remove.returning, result); !status.ok())
+      return status.error();
     const auto change = [&](const FoundRow& row) -> SqlStatus {
       const Record* record = table.find(row.key);
       const std::shared_ptr<const Row> stored = record == nullptr ? nullptr : record->newest();
       if (stored == nullptr) return {};  // went with its parent
       ++result.affected_rows;
+      if (auto status = add_returned(session, table, remove.returning, *stored, result);
+          !status.ok())
+        return status;
       return writer.remove(table, row.key, stored);
     };
     if (auto status = change_each(session, table, remove.filter, false, false, change);

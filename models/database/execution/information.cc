@@ -32,6 +32,7 @@ bool is_wanted(const Show& show, std::string_view name) {
 }
 
 Value shown_default(const Column& column) {
+  if (column.is_generated()) return {};
   const ColumnDefault& value = column.default_value;
   const bool is_text_kept = is_large(column.type.kind) && !value.value.is_null();
   if (value.kind == ColumnDefault::Kind::current_timestamp ||
@@ -57,9 +58,12 @@ SqlResult<ResultSet> show_tables(const StatementContext& session, const Show& sh
   std::ranges::sort(*names);
   for (std::string& name : *names) {
     if (!is_wanted(show, name)) continue;
-    const bool is_view = session.engine.find_view(database, name) != nullptr;
+    const Table* table = session.engine.find(database, name);
     Row row{Value(std::move(name))};
-    if (full) row.push_back(Value::text(is_view ? "VIEW" : "BASE TABLE"));
+    if (full)
+      row.push_back(Value::text(table == nullptr              ? "VIEW"
+                                : table->schema().is_sequence ? "SEQUENCE"
+                                                              : "BASE TABLE"));
     result.rows.push_back(std::move(row));
   }
   return result;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/database/execution/returning.h"
 #include "models/database/queries/query.h"
 #include "models/database/rows/assignments.h"
 #include "models/database/rows/column_values.h"
@@ -48,6 +49,8 @@ SqlResult<ResultSet> InsertStatement::run(Table& table) {
   if (auto status = session_.intend(table, LockMode::exclusive); !status.ok())
     return status.error();
   ResultSet result;
+  if (auto status = bind_returning(session_, table, insert_.returning, result); !status.ok())
+    return status.error();
   const auto id_column = table.schema().auto_increment_column();
   for (std::size_t i = 0; i < insert_.rows.size(); ++i) {
     auto row = row_of(table, i);
@@ -67,6 +70,10 @@ SqlResult<ResultSet> InsertStatement::run(Table& table) {
     if (!stored.ok()) {
       if (!insert_.ignore || !is_forgivable(stored.error().code)) return stored.error();
       session_.warn("Warning", stored.error().code, stored.error().message);
+    } else if (auto status = add_returned(session_, table, insert_.returning,
+                                          is_new ? *row : updated_, result);
+               !status.ok()) {
+      return status.error();
     }
     if (is_new && generates && result.last_insert_id == 0)
       result.last_insert_id = positive_id((*row)[*id_column]).value_or(0);
@@ -104,6 +111,8 @@ SqlStatus InsertStatement::take_selected() {
   if (found->columns.size() != columns_.size())
     return SqlError::of(SqlErrorCode::column_count_mismatch,
                         "Column count doesn't match value count at row 1");
+
+  if (auto status = check_copy_size(session_, found->rows.size()); !status.ok()) return status;
   for (Row& row : found->rows) {
     InsertRow& values = insert_.rows.emplace_back();
     for (Value& value : row) values.push_back(Expression::of(std::move(value)));
@@ -145,6 +154,11 @@ SqlResult<Row> InsertStatement::row_of(const Table& table, std::size_t number) {
     // Columns to the left may be used.
     auto stored = evaluated(session_, values[i], session_.evaluation(&row), column, where);
     if (!stored) return stored.error();
+    if (column.is_generated()) {
+      if (auto status = ignore_generated(session_, *stored, column, where); !status.ok())
+        return status.error();
+      continue;
+    }
     if (stored->is_null() && !column.is_nullable && !column.is_auto_increment) {
       const SqlError error = SqlError::of(SqlErrorCode::cannot_be_null,
                                           format("Column '{}' cannot be null", column.name));
@@ -158,6 +172,7 @@ SqlResult<Row> InsertStatement::row_of(const Table& table, std::size_t number) {
     is_given[columns_[i]] = true;
   }
   if (auto status = fill_up(schema, where, is_given, row); !status.ok()) return status.error();
+  if (auto status = regenerate(session_, table, where, row); !status.ok()) return status.error();
   return row;
 }
 
@@ -165,7 +180,8 @@ SqlStatus InsertStatement::fill_up(const TableSchema& schema, const StorePlace& 
                                    const std::vector<bool>& is_given, Row& row) {
   for (std::size_t i = 0; i < schema.columns.size(); ++i) {
     const Column& column = schema.columns[i];
-    if (is_given[i]) continue;
+    if (is_given[i] || column.is_generated()) continue;
+    if (auto status = session_.budget.store(row[i]); !status.ok()) return status;
     if (column.default_value.kind == ColumnDefault::Kind::expression) {
       auto value = computed_default(session_, column, schema, row, where);
       if (!value) return value.error();
@@ -285,10 +301,18 @@ SqlResult<std::int64_t> InsertStatement::update_duplicate(Table& table, const Ro
   const Row inserted = shown(session_, table, row);
   auto after = assigned(session_, table, insert_.on_duplicate, before, &inserted, number + 1);
   if (!after) return after.error();
+  if (!insert_.returning.empty()) updated_ = *after;
   if (*after == before) return std::int64_t{0};
   if (auto status = writer_.change(table, key, before, std::move(*after)); !status.ok())
     return status.error();
   return std::int64_t{2};
+}
+
+SqlStatus check_copy_size(const StatementContext& session, std::size_t rows) {
+  constexpr std::size_t most_rows = 131'072;  // chosen: each takes kilobytes in logs and trace
+  const bool is_initial_script = session.view.connection_id == 0;
+  if (rows <= most_rows || is_initial_script) return {};
+  return not_modelled(format("statements that copy more than {} rows", most_rows));
 }
 
 }  // namespace logquake::database

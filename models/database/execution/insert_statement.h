@@ -48,6 +48,10 @@ class InsertStatement {
   std::uint64_t next_id_ = 0;  // of those taken for this statement
   std::uint64_t ids_left_ = 0;
   std::uint64_t next_block_ = 1;  // how many INSERT … SELECT takes when it has none left
+  Row updated_{};                 // by the last ON DUPLICATE KEY UPDATE, for RETURNING
 };
+
+/// Errors: 1235 where a client copies too many rows from a query into a table at once.
+SqlStatus check_copy_size(const StatementContext& session, std::size_t rows);
 
 }  // namespace logquake::database

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "models/database/execution/execution_testing.h"
+#include "models/database/execution/script.h"
 
 namespace logquake::database {
 namespace {

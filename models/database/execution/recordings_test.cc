@@ -100,6 +100,24 @@ TEST(Recordings, RarerFunctionsYieldWhatTheRealServerYields) {
   compare_with_recording("more_functions");
 }
 
+TEST(Recordings, FrameworkStatementsMatchTheRealServer) { compare_with_recording("frameworks"); }
+TEST(Recordings, CastsMatchTheRealServer) { compare_with_recording("casts"); }
+TEST(Recordings, BinaryCollationsMatchTheRealServer) { compare_with_recording("collations"); }
+TEST(Recordings, GeneratedValuesMatchTheRealServer) { compare_with_recording("generated"); }
+
+TEST(Recordings, OnlyWhatTheRealServerCannotParseIsASyntaxError) {
+  const auto recorded = blocks_of(content_of(std::filesystem::path(LOGQUAKE_SOURCE_DIR) /
+                                             "models/database/testdata/unmodelled.answers"));
+  const auto answered = blocks_of(answers_to("unmodelled"));
+
+  ASSERT_EQ(answered.size(), recorded.size());
+  for (std::size_t i = 0; i < recorded.size(); ++i) {
+    const bool is_valid = recorded[i].find("\nERROR 1064") == std::string::npos;
+    EXPECT_NE(answered[i].find(is_valid ? "\nERROR 1235" : "\nERROR 1064"), std::string::npos)
+        << answered[i];
+  }
+}
+
 /// Without what only the client's table makes of a text, and without the spelling of conditions,
 /// which the real server normalises.
 std::string in_essence(const std::string& text) {

@@ -10,10 +10,12 @@
 #include "models/database/execution/insert_statement.h"
 #include "models/database/execution/joined_changes.h"
 #include "models/database/execution/replica_commands.h"
+#include "models/database/execution/session_functions.h"
 #include "models/database/execution/table_from_query.h"
 #include "models/database/execution/view_changes.h"
 #include "models/database/queries/query.h"
 #include "models/database/sql/parser.h"
+#include "models/database/values/character_sets.h"
 #include "models/database/values/conversion.h"
 #include "models/database/values/time_zone.h"
 #include "sim/base/format.h"
@@ -46,7 +48,12 @@ SqlResult<ResultSet> answer(const SqlStatus& status) {
 }  // namespace
 
 Session::Session(Engine& engine, SessionSettings settings)
-    : context_(engine, std::move(settings)), variables_(context_) {
+    : context_(engine, settings), variables_(context_) {
+  if (!settings.collation.empty())
+    variables_.set_names({std::string(character_set_of(settings.collation)), settings.collation});
+  context_.view.call = [this](std::string_view name, std::span<const Value> arguments) {
+    return call_session_function(context_, name, arguments);
+  };
   context_.view.prepare = [this](const Select& select, const BindScope& outer) {
     return prepare_subquery(context_, select, outer);
   };
@@ -107,6 +114,7 @@ SqlResult<ResultSet> Session::describe(std::string_view sql) {
 SqlResult<ResultSet> Session::run(Statement& statement) {
   using Answer = SqlResult<ResultSet>;
   SessionTransaction& transaction = context_.transaction;
+  context_.budget = {};
   context_.is_changing =
       std::holds_alternative<Insert>(statement) || std::holds_alternative<Update>(statement) ||
       std::holds_alternative<Delete>(statement) || std::holds_alternative<CreateTable>(statement);
@@ -121,19 +129,26 @@ SqlResult<ResultSet> Session::run(Statement& statement) {
   };
   return std::visit(
       ForEachKind{
-          [&](Select& select) { return as_sent(select_rows(context_, std::move(select))); },
+          [&](Select& select) {
+            const bool discards = select.discards_rows;
+            auto result = as_sent(select_rows(context_, std::move(select)));
+            if (result && discards) *result = {};
+            return result;
+          },
           [&](const CreateTable& create) {
             return create.select ? create_table_from_query(context_, create)
                                  : define(context_, statement);
           },
-          [&](Insert& insert) { return InsertStatement(context_, std::move(insert)).execute(); },
+          [&](Insert& insert) {
+            return as_sent(InsertStatement(context_, std::move(insert)).execute());
+          },
           [&](Update& update) {
             return (update.from.empty() ? update_rows : update_joined_rows)(context_,
                                                                             std::move(update));
           },
           [&](Delete& remove) {
-            return (remove.from.empty() ? delete_rows : delete_joined_rows)(context_,
-                                                                            std::move(remove));
+            return as_sent((remove.from.empty() ? delete_rows : delete_joined_rows)(
+                context_, std::move(remove)));
           },
           [&](const Show& asked) { return show(context_, asked); },
           [&](const Use& use) { return answer(this->use(use)); },
@@ -256,6 +271,7 @@ SqlStatus Session::execute_as(std::string_view sql, const Origin& origin, bool e
 SqlStatus Session::change(const TableName& name,
                           const std::function<SqlStatus(StatementContext&, Table&)>& work) {
   context_.is_changing = true;
+  context_.budget = {};
   const auto result = context_.run_on(name, [&](Table& table) {
     const auto status = context_.intend(table, LockMode::exclusive);
     return answer(status.ok() ? work(context_, table) : status);

@@ -61,6 +61,8 @@ class Session {
   bool in_transaction() const { return context_.transaction.is_open(); }
   bool autocommits() const { return context_.transaction.autocommits(); }
   bool has_changes() const { return context_.transaction.has_changes(); }
+  /// After how long a silence the server hangs up, if the session has set wait_timeout.
+  std::optional<Duration> idle_timeout() const { return variables_.idle_timeout(); }
   /// Rolls an open transaction back (the connection is gone: C-DB-37).
   void close(std::string_view why) { context_.transaction.rollback(why); }
 

@@ -40,6 +40,12 @@ std::optional<bool> switch_of(const Value& value) {
   return std::nullopt;
 }
 
+bool is_default_of(const SystemVariable& variable, const Value& value) {
+  if (variable.kind == SystemVariable::Kind::on_or_off)
+    return switch_of(value) == (variable.text == "ON");
+  return same_name(to_string(value), variable.text);
+}
+
 /// A bare word is taken as its own text: SET tx_isolation = READ-COMMITTED is not, but SET
 /// autocommit = off is.
 Expression without_bare_word(const Expression& value) {
@@ -88,13 +94,16 @@ SqlResult<Value> SessionVariables::value_for(const SetVariable& variable) {
   Expression expression = is_own ? variable.value : without_bare_word(variable.value);
   if (auto bound = bind(expression, session_.scope(nullptr), "SET"); !bound.ok())
     return bound.error();
-  return evaluate(expression, session_.evaluation());
+  session_.may_block = true;
+  auto value = evaluate(expression, session_.evaluation());
+  session_.may_block = false;
+  return value;
 }
 
 SqlStatus SessionVariables::set_one(const SetVariable& variable, Value value) {
   const std::string name = in_small_letters(variable.name);
   if (name.starts_with('@')) {
-    own_[name] = std::move(value);
+    session_.user_variables[name] = std::move(value);
     return {};
   }
   if (variable.global) return set_replication_variable(session_.engine, name, value);
@@ -110,6 +119,8 @@ SqlStatus SessionVariables::set_one(const SetVariable& variable, Value value) {
   if (!status.ok() || obeyed(name)) return status;
   if (known.name.empty() || known.scope != Scope::harmless) {
     const bool is_read_only = known.scope == Scope::read_only && !known.name.empty();
+    // Tools set variables to the values that they have anyway.
+    if (known.scope == Scope::session && (to_default || is_default_of(known, value))) return {};
     if (!is_read_only) return not_modelled("SET " + name);
     return SqlError::of(SqlErrorCode::read_only_variable,
                         format("Variable '{}' is a read only variable", name));
@@ -122,6 +133,7 @@ SqlStatus SessionVariables::set_harmless(const SystemVariable& variable, const V
   const std::string name(variable.name);
   if (to_default) {
     changed_.erase(name);
+    if (name == "wait_timeout") idle_timeout_.reset();
     return {};
   }
   std::string text = to_string(value);
@@ -129,6 +141,11 @@ SqlStatus SessionVariables::set_harmless(const SystemVariable& variable, const V
     const auto on = switch_of(value);
     if (!on) return wrong_value(name, value);
     text = *on ? "ON" : "OFF";
+  } else if (name == "wait_timeout") {
+    const auto* seconds = value.as<std::int64_t>();
+    if (seconds == nullptr) return wrong_value(name, value);
+    idle_timeout_ = std::chrono::seconds(std::clamp<std::int64_t>(*seconds, 1, 31'536'000));
+    text = std::to_string(*idle_timeout_ / 1s);
   } else if (name.starts_with("character_set_")) {
     auto character_set = character_set_named(text);
     if (!character_set) return character_set.error();
@@ -258,8 +275,8 @@ std::optional<Value> SessionVariables::obeyed(std::string_view name) const {
 
 std::optional<Value> SessionVariables::value_of(std::string_view name) const {
   if (name.starts_with('@')) {
-    const auto own = own_.find(in_small_letters(std::string(name)));
-    return own == own_.end() ? Value::null() : own->second;
+    const auto own = session_.user_variables.find(in_small_letters(std::string(name)));
+    return own == session_.user_variables.end() ? Value::null() : own->second;
   }
   if (const auto point = name.find('.'); point != std::string_view::npos)
     name = name.substr(point + 1);
@@ -269,6 +286,9 @@ std::optional<Value> SessionVariables::value_of(std::string_view name) const {
   const EngineSettings& settings = session_.engine.settings();
   if (auto value = replication_variable(session_.engine, name)) return value;
   if (auto value = binlog_variable(session_.engine, name)) return value;
+  if (same_name(name, "in_transaction"))
+    return Value::boolean(session_.transaction.was_begun() ||
+                          (session_.transaction.is_open() && !session_.transaction.autocommits()));
   if (same_name(name, "warning_count"))
     return Value::integer(static_cast<std::int64_t>(session_.warnings.size()));
   if (same_name(name, "innodb_flush_log_at_trx_commit"))

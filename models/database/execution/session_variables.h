@@ -29,6 +29,8 @@ class SessionVariables {
   std::optional<Value> value_of(std::string_view name) const;
   /// What the variable `timestamp` puts in the clock's place (C-DB-56).
   std::optional<WallTime> fixed_time() const { return fixed_time_; }
+  /// wait_timeout, if the session has set it.
+  std::optional<Duration> idle_timeout() const { return idle_timeout_; }
 
  private:
   SqlResult<Value> value_for(const SetVariable& variable);
@@ -41,7 +43,7 @@ class SessionVariables {
 
   StatementContext& session_;
   std::optional<WallTime> fixed_time_;
-  std::map<std::string, Value> own_;            // "@name", in small letters
+  std::optional<Duration> idle_timeout_;
   std::map<std::string, std::string> changed_;  // of the system's, without effect here
 };
 

@@ -26,6 +26,7 @@ ColumnDefinition definition_for(Engine& engine, const ResultColumn& selected) {
                                : stored.default_value;
     column.on_update_current_timestamp = stored.on_update_current_timestamp;
     column.comment = stored.comment;
+    if (stored.is_generated()) column.default_value = {};
   }
   const bool has_default = column.default_value.kind != ColumnDefault::Kind::none;
   return {.column = std::move(column), .has_default = has_default};
@@ -57,6 +58,8 @@ SqlResult<ResultSet> create_table_from_query(StatementContext& session, const Cr
   auto found = select_rows(session, *create.select);
   session.transaction.commit();
   if (!found) return found;
+  if (auto status = check_copy_size(session, found->rows.size()); !status.ok())
+    return status.error();
   CreateTable plain = with_columns(engine, create, found->columns);
   if (plain.options.collation.empty()) plain.options.collation = engine.collation_of(*database);
   std::vector<SqlError> notes;
@@ -78,7 +81,7 @@ SqlResult<ResultSet> create_table_from_query(StatementContext& session, const Cr
   }
   auto inserted = InsertStatement(session, std::move(insert)).execute();
   session.transaction.commit();
-  if (inserted) return inserted;
+  if (inserted) return create.options.is_sequence ? ResultSet{} : *inserted;
   session.sql = "DROP TABLE IF EXISTS " + name;
   if (auto dropped = define(session, DropTable{{create.table}, true}); !dropped) return dropped;
   return inserted;

@@ -158,6 +158,9 @@ SqlResult<std::optional<std::string>> aim_through_views(const StatementContext& 
     const View* view =
         session.engine.find_view(database.empty() ? session.view.database : database, name);
     if (view == nullptr) break;
+    if constexpr (requires { change.returning; }) {
+      if (!change.returning.empty()) return not_modelled("RETURNING in a change through a view");
+    }
     if (!outermost) outermost = view->schema.full_name();
     if (auto passed = ViewPassage(session, *view).pass(change); !passed) return passed.error();
   }

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "models/database/rows/row_order.h"
-#include "sim/base/text.h"
+#include "models/database/values/casts.h"
 
 namespace logquake::database {
 namespace {
@@ -20,7 +20,9 @@ SqlResult<Row> values_of(const StatementContext& session, const Aggregate& aggre
   for (const Row& row : rows) {
     auto value = evaluate(aggregate.argument, session.evaluation(&row));
     if (!value) return value.error();
-    if (value->is_null() || (aggregate.is_distinct && !seen.insert({*value}).second)) continue;
+    if (value->is_null() ||
+        (aggregate.is_distinct && !seen.insert({sort_key(*value, aggregate.type)}).second))
+      continue;
     auto keys = sort_keys(order, session.evaluation(&row));
     if (!keys) return keys.error();
     found.emplace_back(std::move(*keys), std::move(*value));
@@ -66,9 +68,18 @@ SqlResult<Value> aggregated(const StatementContext& session, const Aggregate& ag
   if (aggregate.kind == Kind::max) return *std::ranges::max_element(*values, is_less);
   if (aggregate.kind != Kind::group_concat)
     return sum_of(session, std::move(*values), aggregate.kind == Kind::avg);
-  std::vector<std::string> texts;
-  for (const Value& value : *values) texts.push_back(to_string(value));
-  return Value(joined(texts, aggregate.separator));
+  const auto setting =
+      session.view.variable ? session.view.variable("group_concat_max_len") : std::nullopt;
+  const auto most = static_cast<std::size_t>(
+      std::clamp(setting ? number_of(*setting) : 1 << 20, 4.0, static_cast<double>(longest_value)));
+  std::string text = to_string(values->front());
+  for (std::size_t at = 1; at < values->size() && text.size() <= most; ++at)
+    text += aggregate.separator + to_string((*values)[at]);
+  if (text.size() > most) {
+    text.resize(character_position(text, character_count(text.substr(0, most + 1)) - 1));
+    session.view.warn({"Warning", SqlErrorCode{1260}, "A row was cut by GROUP_CONCAT()"});
+  }
+  return Value(std::move(text));
 }
 
 }  // namespace logquake::database

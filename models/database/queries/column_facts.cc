@@ -20,6 +20,9 @@ std::string_view key_mark(const TableSchema& schema, std::size_t column) {
 }
 
 std::string extra_text(const Column& column) {
+  if (column.is_generated())
+    return column.generation == Column::Generation::stored ? "STORED GENERATED"
+                                                           : "VIRTUAL GENERATED";
   if (column.on_update_current_timestamp) {
     return format("on update current_timestamp({})",
                   column.type.scale > 0 ? std::to_string(column.type.scale) : "");

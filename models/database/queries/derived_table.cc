@@ -14,17 +14,17 @@
 namespace logquake::database {
 namespace {
 
-void combine(std::vector<Row>& rows, std::vector<Row> more, SetPart::Kind kind,
-             bool keeps_repeats) {
+void combine(std::vector<Row>& rows, std::vector<Row> more, SetPart::Kind kind, bool keeps_repeats,
+             RowOrder order) {
   if (kind == SetPart::Kind::unite)
     rows.insert(rows.end(), std::make_move_iterator(more.begin()),
                 std::make_move_iterator(more.end()));
   if (!keeps_repeats) {
-    std::set<Row, RowOrder> seen;
+    std::set<Row, RowOrder> seen(order);
     std::erase_if(rows, [&seen](const Row& row) { return !seen.insert(row).second; });
   }
   if (kind == SetPart::Kind::unite) return;
-  std::map<Row, std::int64_t, RowOrder> partners;  // each serves one row
+  std::map<Row, std::int64_t, RowOrder> partners(order);  // each serves one row
   for (const Row& row : more) ++partners[row];
   std::erase_if(rows, [&](const Row& row) {
     return (partners[row]-- > 0) == (kind == SetPart::Kind::except);
@@ -98,6 +98,7 @@ SqlStatus DerivedTable::load() {
 
 SqlResult<std::vector<Row>> DerivedTable::rows(const Row* outer) {
   std::vector<Row> all;
+  const auto order = order_by_all(columns_);
   for (const Part& part : parts_) {
     auto rows = part.query->rows(outer);
     if (!rows) return rows;
@@ -107,7 +108,8 @@ SqlResult<std::vector<Row>> DerivedTable::rows(const Row* outer) {
         own.push_back(as_type(std::move(row[places_[at]]), columns_[at].type));
       row = std::move(own);
     }
-    combine(all, std::move(*rows), part.kind, part.keeps_repeats || &part == &parts_.front());
+    combine(all, std::move(*rows), part.kind, part.keeps_repeats || &part == &parts_.front(),
+            RowOrder{&order});
   }
   return all;
 }

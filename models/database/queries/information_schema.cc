@@ -32,12 +32,19 @@ Value only_if(bool is_there, Value value) { return is_there ? std::move(value) :
 void add_table(Engine& engine, const TableSchema& schema, std::vector<Row>& rows) {
   const Table* table = engine.find(schema.database, schema.name);
   const bool is_stored = table != nullptr;
-  rows.push_back({text("def"), text(schema.database), text(schema.name),
-                  text(is_stored ? "BASE TABLE" : "VIEW"), only_if(is_stored, text("InnoDB")),
-                  is_stored ? number(table->live_rows()) : Value(),
-                  is_stored && schema.auto_increment_column() ? number(table->next_id()) : Value(),
-                  only_if(is_stored, text(schema.collation)),
-                  text(is_stored ? schema.comment : "VIEW")});
+  Row& row = rows.emplace_back(
+      Row{text("def"), text(schema.database), text(schema.name),
+          text(schema.is_sequence ? "SEQUENCE"
+               : is_stored        ? "BASE TABLE"
+                                  : "VIEW"),
+          only_if(is_stored, text("InnoDB")), only_if(is_stored, number(10)),
+          only_if(is_stored, text("Dynamic")), is_stored ? number(table->live_rows()) : Value()});
+  row.insert(row.end(), 5, Value());  // sizes
+  row.push_back(is_stored && schema.auto_increment_column() ? number(table->next_id()) : Value());
+  row.insert(row.end(), 3, Value());  // times
+  row.insert(row.end(),
+             {only_if(is_stored, text(schema.collation)), Value(), only_if(is_stored, text("")),
+              text(is_stored ? schema.comment : "VIEW"), Value(), only_if(is_stored, text("N"))});
 }
 
 Value precision_of(const ColumnType& type) {
@@ -55,10 +62,10 @@ void add_columns(Engine& engine, const TableSchema& schema, std::vector<Row>& ro
     const ColumnType& type = column.type;
     std::string collation = column.collation.empty() ? schema.collation : column.collation;
     if (collation.empty()) collation = engine.collation_of(schema.database);
-    const int widest_letter = collation.starts_with("latin1")    ? 1
-                              : collation.starts_with("utf8mb4") ? 4
-                                                                 : 3;
-    const bool has_default = column.default_value.kind != ColumnDefault::Kind::none;
+    const int widest_letter = bytes_per_character(character_set_of(collation));
+    const bool has_text = is_text(type.kind) && !type.is_uuid;
+    const bool has_default =
+        column.default_value.kind != ColumnDefault::Kind::none && !column.is_generated();
     rows.push_back(
         {text("def"),
          text(schema.database),
@@ -67,22 +74,23 @@ void add_columns(Engine& engine, const TableSchema& schema, std::vector<Row>& ro
          number(at + 1),
          has_default ? text(default_text(column)) : only_if(column.is_nullable, text("NULL")),
          text(column.is_nullable ? "YES" : "NO"),
-         text(name_of(type.kind)),
-         only_if(is_text(type.kind) || is_binary(type.kind), number(type.length)),
-         only_if(is_text(type.kind) || is_binary(type.kind),
+         text(type.is_uuid ? "uuid" : name_of(type.kind)),
+         only_if(has_text || is_binary(type.kind), number(type.length)),
+         only_if(has_text || is_binary(type.kind),
                  number(type.length *
                         (is_text(type.kind) && !is_large(type.kind) ? widest_letter : 1))),
          precision_of(type),
          only_if(type.kind <= TypeKind::decimal, number(type.scale)),
          only_if(is_temporal(type.kind) && type.kind != TypeKind::date, number(type.scale)),
-         only_if(is_text(type.kind), text(character_set_of(collation))),
-         only_if(is_text(type.kind), text(collation)),
+         only_if(has_text, text(character_set_of(collation))),
+         only_if(has_text, text(collation)),
          text(to_string(type)),
          text(key_mark(schema, at)),
          text(extra_text(column)),
+         text("select,insert,update,references"),
          text(column.comment),
-         text("NEVER"),
-         Value()});
+         text(column.is_generated() ? "ALWAYS" : "NEVER"),
+         only_if(column.is_generated(), text(column.default_value.text))});
   }
 }
 
@@ -148,6 +156,52 @@ void add_key_columns(Engine& /*engine*/, const TableSchema& schema, std::vector<
   }
 }
 
+/// The first index of the parent that begins with the referenced columns.
+Value referenced_key(Engine& engine, const ForeignKey& key) {
+  const Table* parent = engine.find(key.parent_database, key.parent);
+  if (parent == nullptr) return {};
+  const auto is_column = [parent](const std::string& name, std::size_t at) {
+    return parent->schema().find_column(name) == at;
+  };
+  for (const Index& index : parent->schema().indexes) {
+    if (std::ranges::mismatch(key.parent_columns, index.columns, is_column).in1 ==
+        key.parent_columns.end())
+      return text(index.name);
+  }
+  return {};
+}
+
+void add_references(Engine& engine, const TableSchema& schema, std::vector<Row>& rows) {
+  constexpr std::array rules{"RESTRICT", "NO ACTION", "CASCADE", "SET NULL"};  // by Action
+  for (const ForeignKey& key : schema.foreign_keys) {
+    rows.push_back({text("def"), text(schema.database), text(key.name), text("def"),
+                    text(key.parent_database), referenced_key(engine, key), text("NONE"),
+                    text(rules.at(static_cast<std::size_t>(key.on_update))),
+                    text(rules.at(static_cast<std::size_t>(key.on_delete))), text(schema.name),
+                    text(key.parent)});
+  }
+}
+
+void add_checks(Engine& /*engine*/, const TableSchema& schema, std::vector<Row>& rows) {
+  const auto add = [&](const std::string& name, std::string_view level, const std::string& clause) {
+    rows.push_back({text("def"), text(schema.database), text(schema.name), text(name), text(level),
+                    text(clause)});
+  };
+  for (const Column& column : schema.columns) {
+    if (!column.check.empty()) add(column.name, "Column", column.check);
+  }
+  for (const Check& check : schema.checks) add(check.name, "Table", check.condition);
+}
+
+void add_view(Engine& engine, const TableSchema& schema, std::vector<Row>& rows) {
+  if (const View* view = engine.find_view(schema.database, schema.name))
+    rows.push_back(
+        {text("def"), text(schema.database), text(schema.name), text(view->query), text("NONE")});
+}
+
+/// For objects that cannot be created.
+void add_no_rows(Engine& /*engine*/, const TableSchema& /*schema*/, std::vector<Row>& /*rows*/) {}
+
 /// One that has rows for each table.
 struct InformationTable {
   std::string_view name;
@@ -156,8 +210,10 @@ struct InformationTable {
 };
 constexpr auto information_tables = std::to_array<InformationTable>(
     {{"TABLES",
-      "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE, ENGINE?, TABLE_ROWS#?, "
-      "AUTO_INCREMENT#?, TABLE_COLLATION?, TABLE_COMMENT",
+      "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE, ENGINE?, VERSION#?, ROW_FORMAT?, "
+      "TABLE_ROWS#?, AVG_ROW_LENGTH#?, DATA_LENGTH#?, MAX_DATA_LENGTH#?, INDEX_LENGTH#?, "
+      "DATA_FREE#?, AUTO_INCREMENT#?, CREATE_TIME?, UPDATE_TIME?, CHECK_TIME?, TABLE_COLLATION?, "
+      "CHECKSUM#?, CREATE_OPTIONS?, TABLE_COMMENT, MAX_INDEX_LENGTH#?, TEMPORARY?",
       add_table},
      {"COLUMNS",
       "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, ORDINAL_POSITION#, COLUMN_DEFAULT?, "
@@ -165,7 +221,7 @@ constexpr auto information_tables = std::to_array<InformationTable>(
       "CHARACTER_MAXIMUM_LENGTH#?, CHARACTER_OCTET_LENGTH#?, NUMERIC_PRECISION#?, NUMERIC_SCALE#?, "
       "DATETIME_PRECISION#?, "
       "CHARACTER_SET_NAME?, "
-      "COLLATION_NAME?, COLUMN_TYPE, COLUMN_KEY, EXTRA, COLUMN_COMMENT, IS_GENERATED, "
+      "COLLATION_NAME?, COLUMN_TYPE, COLUMN_KEY, EXTRA, PRIVILEGES, COLUMN_COMMENT, IS_GENERATED, "
       "GENERATION_EXPRESSION?",
       add_columns},
      {"STATISTICS",
@@ -182,7 +238,50 @@ constexpr auto information_tables = std::to_array<InformationTable>(
       "TABLE_NAME, COLUMN_NAME, "
       "ORDINAL_POSITION#, POSITION_IN_UNIQUE_CONSTRAINT#?, REFERENCED_TABLE_SCHEMA?, "
       "REFERENCED_TABLE_NAME?, REFERENCED_COLUMN_NAME?",
-      add_key_columns}});
+      add_key_columns},
+     {"REFERENTIAL_CONSTRAINTS",
+      "CONSTRAINT_CATALOG, CONSTRAINT_SCHEMA, CONSTRAINT_NAME, UNIQUE_CONSTRAINT_CATALOG, "
+      "UNIQUE_CONSTRAINT_SCHEMA, UNIQUE_CONSTRAINT_NAME?, MATCH_OPTION, UPDATE_RULE, DELETE_RULE, "
+      "TABLE_NAME, REFERENCED_TABLE_NAME?",
+      add_references},
+     {"CHECK_CONSTRAINTS",
+      "CONSTRAINT_CATALOG, CONSTRAINT_SCHEMA, TABLE_NAME, CONSTRAINT_NAME, LEVEL, CHECK_CLAUSE",
+      add_checks},
+     {"TRIGGERS",
+      "TRIGGER_CATALOG, TRIGGER_SCHEMA, TRIGGER_NAME, EVENT_MANIPULATION, EVENT_OBJECT_CATALOG, "
+      "EVENT_OBJECT_SCHEMA, EVENT_OBJECT_TABLE, ACTION_ORDER#, ACTION_CONDITION?, "
+      "ACTION_STATEMENT?, ACTION_ORIENTATION, ACTION_TIMING, ACTION_REFERENCE_OLD_TABLE?, "
+      "ACTION_REFERENCE_NEW_TABLE?, ACTION_REFERENCE_OLD_ROW, ACTION_REFERENCE_NEW_ROW, CREATED?, "
+      "SQL_MODE, DEFINER?, CHARACTER_SET_CLIENT, COLLATION_CONNECTION, DATABASE_COLLATION",
+      add_no_rows},
+     {"EVENTS",
+      "EVENT_CATALOG, EVENT_SCHEMA, EVENT_NAME, DEFINER, TIME_ZONE, EVENT_BODY, EVENT_DEFINITION, "
+      "EVENT_TYPE, EXECUTE_AT?, INTERVAL_VALUE?, INTERVAL_FIELD?, SQL_MODE, STARTS?, ENDS?, "
+      "STATUS, ON_COMPLETION, CREATED, LAST_ALTERED, LAST_EXECUTED?, EVENT_COMMENT, ORIGINATOR#, "
+      "CHARACTER_SET_CLIENT, COLLATION_CONNECTION, DATABASE_COLLATION",
+      add_no_rows},
+     {"ROUTINES",
+      "SPECIFIC_NAME, ROUTINE_CATALOG, ROUTINE_SCHEMA, ROUTINE_NAME, ROUTINE_TYPE, DATA_TYPE, "
+      "CHARACTER_MAXIMUM_LENGTH#?, CHARACTER_OCTET_LENGTH#?, NUMERIC_PRECISION#?, NUMERIC_SCALE#?, "
+      "DATETIME_PRECISION#?, CHARACTER_SET_NAME?, COLLATION_NAME?, DTD_IDENTIFIER?, ROUTINE_BODY, "
+      "ROUTINE_DEFINITION?, EXTERNAL_NAME?, EXTERNAL_LANGUAGE?, PARAMETER_STYLE, IS_DETERMINISTIC, "
+      "SQL_DATA_ACCESS, SQL_PATH?, SECURITY_TYPE, CREATED, LAST_ALTERED, SQL_MODE, "
+      "ROUTINE_COMMENT, DEFINER, CHARACTER_SET_CLIENT, COLLATION_CONNECTION, DATABASE_COLLATION",
+      add_no_rows},
+     {"VIEWS", "TABLE_CATALOG, TABLE_SCHEMA, TABLE_NAME, VIEW_DEFINITION, CHECK_OPTION",
+      add_view}});
+
+ResultSet collations_table() {
+  ResultSet table =
+      table_with("COLLATION_NAME, CHARACTER_SET_NAME?, ID#?, IS_DEFAULT?, IS_COMPILED, SORTLEN#");
+  for (const auto& [name, id, sort_length] : common_collations()) {
+    const std::string_view set = character_set_of(name);
+    table.rows.push_back({text(name), text(set), number(id),
+                          text(name == default_collation(set) ? "Yes" : ""), text("Yes"),
+                          number(sort_length)});
+  }
+  return table;
+}
 
 ResultSet schemata(const Engine& engine) {
   ResultSet table = table_with(
@@ -201,8 +300,7 @@ ResultSet schemata(const Engine& engine) {
 
 SqlResult<ResultSet> information_table(Engine& engine, const std::string& name) {
   if (same_name(name, "SCHEMATA")) return schemata(engine);
-  if (same_name(name, "TRIGGERS"))  // there are none
-    return table_with("TRIGGER_SCHEMA, TRIGGER_NAME, EVENT_OBJECT_SCHEMA, EVENT_OBJECT_TABLE");
+  if (same_name(name, "COLLATIONS")) return collations_table();
   for (const InformationTable& known : information_tables) {
     if (!same_name(name, known.name)) continue;
     ResultSet table = table_with(known.labels);
@@ -215,6 +313,14 @@ SqlResult<ResultSet> information_table(Engine& engine, const std::string& name) 
   return not_modelled("information_schema." + name);
 }
 
+ResultSet user_variables_table(const std::map<std::string, Value>& variables) {
+  ResultSet result = table_with("VARIABLE_NAME, VARIABLE_VALUE?");
+  for (const auto& [name, value] : variables)
+    result.rows.push_back(
+        {text(name.substr(1)), only_if(!value.is_null(), text(to_string(value)))});
+  return result;
+}
+
 ResultSet table_status(Engine& engine, const std::string& database) {
   ResultSet result = table_with(
       "Name, Engine?, Version#?, Row_format?, Rows#?, Avg_row_length#?, Data_length#?, "
@@ -222,31 +328,11 @@ ResultSet table_status(Engine& engine, const std::string& database) {
       "Index_length#?, Data_free#?, Auto_increment#?, Create_time?, Update_time?, Check_time?, "
       "Collation?, "
       "Checksum#?, Create_options?, Comment, Max_index_length#?, Temporary?");
-  std::vector<Row> tables;
-  for (const TableSchema* schema : schemas_of(engine, database)) add_table(engine, *schema, tables);
-  for (const Row& table : tables) {
-    const bool is_stored = !table[4].is_null();
-    const Value unknown;  // sizes and times
-    result.rows.push_back({table[2],
-                           table[4],
-                           only_if(is_stored, number(10)),
-                           only_if(is_stored, text("Dynamic")),
-                           table[5],
-                           unknown,
-                           unknown,
-                           unknown,
-                           unknown,
-                           unknown,
-                           table[6],
-                           unknown,
-                           unknown,
-                           unknown,
-                           table[7],
-                           unknown,
-                           only_if(is_stored, text("")),
-                           table[8],
-                           unknown,
-                           only_if(is_stored, text("N"))});
+  for (const TableSchema* schema : schemas_of(engine, database))
+    add_table(engine, *schema, result.rows);
+  for (Row& row : result.rows) {  // those of TABLES without catalog, schema and type
+    row[3] = row[2];
+    row.erase(row.begin(), row.begin() + 3);
   }
   return result;
 }

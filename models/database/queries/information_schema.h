@@ -2,6 +2,7 @@
 // depend on how InnoDB stores it. Source: C-DB-84.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -10,9 +11,10 @@
 
 namespace logquake::database {
 
-/// SCHEMATA, TABLES, COLUMNS, STATISTICS, TRIGGERS, TABLE_CONSTRAINTS or KEY_COLUMN_USAGE, in any case.
-/// Errors: 1235 for all others.
+/// The table of that name, in any case. Errors: 1235 for those that are not modelled.
 SqlResult<ResultSet> information_table(Engine& engine, const std::string& name);
+/// USER_VARIABLES, from the values by "@name".
+ResultSet user_variables_table(const std::map<std::string, Value>& variables);
 /// SHOW INDEX.
 ResultSet show_indexes(const Table& table);
 /// Of a database's tables and views, by their names; valid until the next definition.

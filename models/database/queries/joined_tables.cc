@@ -79,7 +79,8 @@ SqlResult<std::vector<ResultColumn>> JoinedTables::open(FromItem& item, Source& 
     return source.derived->columns();
   }
   if (same_name(database, "information_schema")) {
-    auto table = information_table(session_.engine, name);
+    auto table = same_name(name, "USER_VARIABLES") ? user_variables_table(session_.user_variables)
+                                                   : information_table(session_.engine, name);
     if (!table) return table.error();
     source.rows = std::move(table->rows);
     return std::move(table->columns);
@@ -116,6 +117,7 @@ SqlStatus JoinedTables::join(FromItem item) {
                     is_namesake))
       return SqlError::of(SqlErrorCode::duplicate_column_name,
                           format("Duplicate column name '{}'", column.label));
+    column.table_alias = source.owner.table;
     column.is_nullable = column.is_nullable || item.join == Join::left;
     Column& named =
         schema_.columns.emplace_back(Column{column.label, column.type, column.is_nullable});
@@ -162,9 +164,13 @@ SqlStatus JoinedTables::merge_common(const FromItem& item, Source& source) {
     const auto is_it = [&name](const std::string& each) { return same_name(each, name); };
     if (twin == following.end() || (!item.is_natural && std::ranges::none_of(item.common, is_it)))
       return false;
-    add_conjunct(source.on, {.nodes = {{.op = Op::column, .index = place},
-                                       {.op = Op::column, .index = *twin},
-                                       {.op = Op::equal, .arity = 2}}});
+    add_conjunct(source.on,
+                 {.nodes = {{.op = Op::column, .index = place},
+                            {.op = Op::column, .index = *twin},
+                            {.op = Op::equal,
+                             .arity = 2,
+                             .is_case_sensitive = columns_[place].type.is_case_sensitive ||
+                                                  columns_[*twin].type.is_case_sensitive}}});
     owners_[*twin].needs_qualifier = true;
     following.erase(twin);
     starred_.push_back(place);
@@ -253,7 +259,13 @@ SqlStatus JoinedTables::read(Source& source, SelectLock lock, std::optional<std:
       isolation == Isolation::serializable && !session_.transaction.ends_with_statement();
   const bool feeds_a_change = session_.is_changing && isolation >= Isolation::repeatable_read;
   if (lock == SelectLock::none && (is_serializable || feeds_a_change)) lock = SelectLock::share;
-  const RowFilter filter{.where = std::move(source.own), .limit = wanted};
+  RowFilter filter{
+      .where = std::move(source.own), .limit = wanted, .skips_locked = polling_.skips_locked};
+  if (wanted && source.first == 0) {
+    filter.order_by = polling_.order_by;
+  } else if (!polling_.order_by.empty()) {
+    filter.limit.reset();
+  }
   RowReader reader(session_, *source.table, filter);
   auto rows =
       lock == SelectLock::none
@@ -262,6 +274,7 @@ SqlStatus JoinedTables::read(Source& source, SelectLock lock, std::optional<std:
   if (!rows) return rows.error();
   source.rows.reserve(rows->size());
   for (FoundRow& row : *rows) {
+    if (auto status = session_.budget.hold(row.shown); !status.ok()) return status;
     if (tells_keys_) row.shown.emplace_back(Binary{std::move(row.key)});
     source.rows.push_back(std::move(row.shown));
   }
@@ -320,9 +333,13 @@ SqlResult<std::vector<Row>> JoinedTables::joined(const std::vector<Row>& before,
     const Row alone = row;
     for (const std::size_t at : candidates) {
       std::ranges::copy(source.rows[at], row.begin() + static_cast<std::ptrdiff_t>(source.first));
+      std::uint64_t copied = 0;
+      for (const Value& value : source.rows[at]) copied += 16 + text_size(value);
+      if (auto status = session_.budget.spend(copied / 64); !status.ok()) return status.error();
       const auto belongs = holds(source.on, row);
       if (!belongs) return belongs.error();
       if (!*belongs) continue;
+      if (auto status = session_.budget.hold(row); !status.ok()) return status.error();
       is_taken[at] = true;
       rows.push_back(row);
     }

@@ -31,6 +31,8 @@ class JoinedTables {
   /// Errors: 1054, 1060, 1066, 1146.
   SqlStatus join(FromItem item);
   SqlStatus keep_where(Expression where);
+  /// SKIP LOCKED and NOWAIT: load() follows the bound filter's order, to lock only what it returns.
+  void poll(const RowFilter& filter) { polling_ = filter; }
   /// `wanted` rows are enough, if that is known.
   SqlStatus load(SelectLock lock, std::optional<std::uint64_t> wanted);
   /// Does not block. Unless something names a column of the outer row they can be asked for once only.
@@ -91,6 +93,7 @@ class JoinedTables {
   std::vector<std::size_t> starred_;  // what `*` means
   std::vector<Source> sources_;
   Expression last_;  // of WHERE: what is asked of whole rows
+  RowFilter polling_;
 };
 
 }  // namespace logquake::database

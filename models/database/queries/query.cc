@@ -86,7 +86,9 @@ SqlResult<ResultSet> rows_of_query(StatementContext& session, Select select) {
   const auto query = BoundQuery::bind(session, std::move(select), session.scope(nullptr));
   if (!query) return query.error();
   if (auto status = (*query)->load(); !status.ok()) return status.error();
+  session.may_block = !session.is_changing;
   auto rows = (*query)->rows(nullptr);
+  session.may_block = false;
   if (!rows) return rows.error();
   ResultSet result{.columns = (*query)->columns(), .rows = std::move(*rows)};
   result.affected_rows = std::ssize(result.rows);
@@ -104,9 +106,14 @@ SqlResult<std::shared_ptr<const Subquery>> prepare_subquery(StatementContext& se
   for (const ResultColumn& column : query->columns())
     made->columns.push_back({column.type, column.is_nullable});
   made->is_correlated = query->is_correlated();
-  made->rows = [query, last = std::optional<SqlResult<std::vector<Row>>>()](
+  made->rows = [&session, query, last = std::optional<SqlResult<std::vector<Row>>>()](
                    const Row* row) mutable -> SqlResult<const std::vector<Row>*> {
-    if (!last || query->is_correlated()) last = query->rows(row);
+    if (!last || query->is_correlated()) {
+      const std::uint64_t held = session.budget.held_bytes;
+      const bool replaces_rows = last.has_value();
+      last = query->rows(row);
+      if (replaces_rows) session.budget.held_bytes = held;
+    }
     if (!*last) return last->error();
     return &last->value();
   };
@@ -119,6 +126,8 @@ SqlResult<std::unique_ptr<BoundQuery>> BoundQuery::bind(StatementContext& sessio
                                                         const BindScope& outer) {
   if (session.open_queries >= deepest_query)
     return not_modelled(format("queries more than {} deep in each other", deepest_query));
+  constexpr std::uint64_t steps_of_binding = 5'000;  // views of views multiply
+  if (auto status = session.budget.spend(steps_of_binding); !status.ok()) return status.error();
   auto query = std::make_unique<BoundQuery>(session, std::move(select), outer);
   ++session.open_queries;
   const SqlStatus status = query->bind_all();
@@ -173,6 +182,8 @@ SqlStatus BoundQuery::bind_aggregates() {
       return status;
     if (aggregate.argument.is_column())
       aggregate.type = names.schema->columns[aggregate.argument.nodes[0].index].type;
+    if (!aggregate.argument.empty())
+      aggregate.type.is_case_sensitive = aggregate.argument.nodes.back().is_case_sensitive;
     for (auto& [key, is_descending] : aggregate.order) {
       if (auto status = database::bind(key, names, "ORDER BY"); !status.ok()) return status;
     }
@@ -251,15 +262,22 @@ ResultColumn BoundQuery::column_of(const SelectItem& item) const {
 
 SqlStatus BoundQuery::load() {
   const RowFilter& filter = select_.filter;
-  const bool takes_first = filter.limit && filter.order_by.empty() && !select_.distinct &&
-                           !is_grouped() && select_.having.empty();
-  return tables_.load(select_.lock,
-                      takes_first
-                          ? std::optional(*filter.limit + std::min(filter.offset, ~*filter.limit))
-                          : std::nullopt);
+  const bool is_polling = filter.skips_locked || select_.lock_timeout;
+  const bool takes_first = filter.limit && (filter.order_by.empty() || is_polling) &&
+                           !select_.distinct && !is_grouped() && select_.having.empty();
+  if (is_polling) tables_.poll(filter);
+  Duration& timeout = session_.transaction.row_lock_timeout;
+  const Duration usual = std::exchange(timeout, select_.lock_timeout.value_or(timeout));
+  auto status = tables_.load(
+      select_.lock, takes_first
+                        ? std::optional(*filter.limit + std::min(filter.offset, ~*filter.limit))
+                        : std::nullopt);
+  timeout = usual;
+  return status;
 }
 
 SqlResult<std::vector<Row>> BoundQuery::rows(const Row* outer) {
+  if (select_.filter.limit == 0U) return std::vector<Row>();
   auto found = tables_.rows(outer);
   if (!found) return found;
   std::vector<Candidate> answer;
@@ -269,11 +287,17 @@ SqlResult<std::vector<Row>> BoundQuery::rows(const Row* outer) {
   } else {
     answer.reserve(found->size());
     for (const Row& row : *found) {
+      // Rows beyond the limit must not sleep or take locks.
+      if (!select_.distinct && select_.filter.order_by.empty() &&
+          answer.size() >= select_.filter.offset &&
+          answer.size() - select_.filter.offset == select_.filter.limit)
+        break;
       if (auto status = add(row, {}, answer); !status.ok()) return status.error();
     }
   }
   if (select_.distinct) {
-    std::set<Row, RowOrder> seen;
+    const auto order = order_by_all(columns_);
+    std::set<Row, RowOrder> seen(RowOrder{&order});
     std::erase_if(answer,
                   [&seen](const Candidate& each) { return !seen.insert(each.values).second; });
   }
@@ -325,6 +349,7 @@ SqlStatus BoundQuery::add(const Row& row, const Row& aggregates,
     const Expression& expression = select_.items[at].expression;
     if (expression.is_column()) {
       values.push_back(row[expression.nodes[0].index]);
+      if (auto status = session_.budget.spend(values.back()); !status.ok()) return status;
       continue;
     }
     auto value = evaluate(expression, names);
@@ -334,7 +359,7 @@ SqlStatus BoundQuery::add(const Row& row, const Row& aggregates,
   auto keys = sort_keys(select_.filter.order_by, names);
   if (!keys) return keys.error();
   answer.push_back({std::move(values), std::move(*keys)});
-  return {};
+  return session_.budget.hold(answer.back().values);
 }
 
 }  // namespace logquake::database

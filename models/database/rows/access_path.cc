@@ -16,6 +16,7 @@ struct Bounds {
   std::optional<Value> high;
   bool low_excluded = false;
   bool high_excluded = false;
+  std::vector<Value> listed;  // IN
 };
 
 /// Takes the top ANDs of a postfix expression apart and gathers what they say about columns.
@@ -62,6 +63,7 @@ class Conditions {
       note(nodes_[column].index, Op::less_equal, high);
       return;
     }
+    if (node.op == Op::in) return gather_list(root);
     if (!comparison) return;
     const std::size_t right = root - 1;
     const std::size_t left = begins_[right] - 1;
@@ -70,6 +72,20 @@ class Conditions {
     } else if (nodes_[right].op == Op::column) {
       note(nodes_[right].index, mirrored(node.op), left);
     }
+  }
+
+  void gather_list(std::size_t root) {
+    const ExpressionNode& column = nodes_[begins_[root]];
+    if (column.op != Op::column) return;
+    std::vector<Value> keys;
+    for (std::size_t at = begins_[root] + 1; at < root; ++at) {
+      auto key = nodes_[at].op == Op::literal
+                     ? as_key(nodes_[at].literal, schema_.columns[column.index])
+                     : std::nullopt;
+      if (!key) return;
+      keys.push_back(std::move(*key));
+    }
+    bounds_[column.index].listed = std::move(keys);
   }
 
   Op mirrored(Op op) const {
@@ -96,7 +112,11 @@ class Conditions {
         return;
       constant.nodes.push_back(nodes_[i]);
     }
-    const auto value = evaluate(constant, context_);
+    // The rows' own evaluation gives the warnings.
+    bool divided_by_zero = false;
+    EvaluationContext quiet = context_;
+    quiet.divided_by_zero = &divided_by_zero;
+    const auto value = evaluate(constant, quiet);
     if (!value) return;
     auto key = as_key(*value, schema_.columns[column]);
     if (!key) return;
@@ -121,6 +141,7 @@ class Conditions {
     const bool fits =
         (is_integer(column.type.kind) && whole) || (is_text(column.type.kind) && text) ||
         (column.type.kind == TypeKind::datetime && (text || kind == Value::Kind::date_time));
+    if (is_binary(column.type.kind) && kind == Value::Kind::binary) return value;
     if (!fits) return std::nullopt;
     Column wide = column;
     if (is_text(column.type.kind)) wide.type = {.kind = TypeKind::longtext, .length = INT32_MAX};
@@ -178,6 +199,11 @@ AccessPath choose_path(const Expression& where, const TableSchema& schema,
   if (const Index* primary = schema.primary_key()) {
     path.range = range_over(*primary, schema, conditions);
     if (path.range.is_point) return path;
+    const Bounds* first = conditions.of(primary->columns.front());
+    if (first != nullptr && primary->columns.size() == 1 && primary->lengths.empty()) {
+      for (const Value& value : first->listed)
+        path.points.insert(extended({}, value, schema.columns[primary->columns.front()].type));
+    }
   }
   for (std::size_t i = 0; i < schema.indexes.size(); ++i) {
     const Index& index = schema.indexes[i];

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "models/database/sql/expression.h"
@@ -27,6 +28,8 @@ struct AccessPath {
     std::string key;
   };
   std::optional<UniqueKey> unique;  // one value of a unique key instead of the range
+  /// Of `id IN (...)` on a primary key of one column: the keys in order, instead of the range.
+  std::set<std::string> points{};
 };
 
 /// The narrowest path through the primary key, or else a unique one, that the comparisons with

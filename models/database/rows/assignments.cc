@@ -53,6 +53,11 @@ SqlResult<Row> assigned(StatementContext& session, const Table& table,
                      ? assigned_default(session, column, schema, visible, where)
                      : evaluated(session, assignment.value, names, column, where);
     if (!value) return value.error();
+    if (column.is_generated() && !assignment.value.empty()) {
+      if (auto status = ignore_generated(session, *value, column, where); !status.ok())
+        return status.error();
+      continue;
+    }
     if (value->is_null() && !column.is_nullable) {
       const SqlError error = SqlError::of(SqlErrorCode::cannot_be_null,
                                           format("Column '{}' cannot be null", column.name));
@@ -71,6 +76,7 @@ SqlResult<Row> assigned(StatementContext& session, const Table& table,
     stamp.default_value.kind = ColumnDefault::Kind::current_timestamp;
     stored[i] = default_of(session, stamp);
   }
+  if (auto status = regenerate(session, table, where, stored); !status.ok()) return status.error();
   if (auto status = check_row(session, schema, stored); !status.ok()) return status.error();
   return stored;
 }

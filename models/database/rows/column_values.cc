@@ -43,6 +43,7 @@ StorePlace store_place(const StatementContext& session, const Table& table,
 
 SqlResult<Value> fitted(StatementContext& session, const Value& value, const Column& column,
                         const StorePlace& where) {
+  if (auto status = session.budget.store(value); !status.ok()) return status.error();
   if (!where.forgives) return stored_value(value, column, where);
   NearestValue nearest = nearest_value(value, column, where);
   if (nearest.warning)
@@ -55,8 +56,14 @@ SqlResult<Value> evaluated(StatementContext& session, const Expression& expressi
                            EvaluationContext names, const Column& column, const StorePlace& where) {
   bool divided_by_zero = false;
   names.divided_by_zero = &divided_by_zero;
+  const std::size_t earlier = session.warnings.size();
   const auto value = evaluate(expression, names);
   if (!value) return value.error();
+  if (!where.forgives && session.warnings.size() > earlier) {  // strict mode makes an error of it
+    const SqlWarning warning = session.warnings[earlier];
+    session.warnings.resize(earlier);
+    return SqlError::of(warning.code, warning.message);
+  }
   if (divided_by_zero && session.mode.reports_division_by_zero()) {
     const SqlError error = SqlError::of(SqlErrorCode::division_by_zero, "Division by 0");
     if (!where.forgives) return error;
@@ -128,6 +135,34 @@ SqlStatus check_row(const StatementContext& session, const TableSchema& schema, 
   }
   for (const Check& check : schema.checks) {
     if (auto status = holds(check.name, check.condition); !status.ok()) return status;
+  }
+  return {};
+}
+
+SqlStatus ignore_generated(StatementContext& session, const Value& value, const Column& column,
+                           const StorePlace& where) {
+  if (value.is_null()) return {};
+  const SqlError error = SqlError::of(
+      SqlErrorCode::generated_value_given,
+      format("The value specified for generated column '{}' in table '{}' has been ignored",
+             column.name, where.table));
+  if (!where.forgives) return error;
+  session.warn("Warning", error.code, error.message);
+  return {};
+}
+
+SqlStatus regenerate(StatementContext& session, const Table& table, const StorePlace& where,
+                     Row& row) {
+  const TableSchema& schema = table.schema();
+  for (std::size_t at = 0; at < row.size(); ++at) {
+    const Column& column = schema.columns[at];
+    if (!column.is_generated()) continue;
+    auto value = computed_default(session, column, schema, shown(session, table, row), where);
+    if (!value) return value.error();
+    if (value->is_null() && !column.is_nullable)
+      return SqlError::of(SqlErrorCode::cannot_be_null,
+                          format("Column '{}' cannot be null", column.name));
+    row[at] = std::move(*value);
   }
   return {};
 }

@@ -35,4 +35,12 @@ SqlStatus check_conditions(const StatementContext& session, const TableSchema& s
 /// Errors: 4025 for a CHECK that is false.
 SqlStatus check_row(const StatementContext& session, const TableSchema& schema, const Row& row);
 
+/// For a value that a statement gives to a generated column. Errors: 1906 in strict mode.
+SqlStatus ignore_generated(StatementContext& session, const Value& value, const Column& column,
+                           const StorePlace& where);
+
+/// Computes the generated columns of a stored row from its other values.
+SqlStatus regenerate(StatementContext& session, const Table& table, const StorePlace& where,
+                     Row& row);
+
 }  // namespace logquake::database

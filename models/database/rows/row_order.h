@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "models/database/sql/query.h"
+#include "models/database/wire/result_set.h"
 
 namespace logquake::database {
 
@@ -17,5 +18,8 @@ struct RowOrder {
 Value sort_key(Value value, const ColumnType& type);
 /// That of each bound item.
 SqlResult<Row> sort_keys(const std::vector<OrderItem>& items, const EvaluationContext& names);
+
+/// Items for a RowOrder of whole rows that respects the collations of the columns.
+std::vector<OrderItem> order_by_all(const std::vector<ResultColumn>& columns);
 
 }  // namespace logquake::database

@@ -5,9 +5,21 @@
 
 #include "models/database/rows/column_values.h"
 #include "models/database/rows/row_order.h"
+#include "sim/base/contains.h"
 
 namespace logquake::database {
 namespace {
+
+/// Whether the real server can read the rows in this order without sorting them all.
+bool is_ordered_by_index(const RowFilter& filter, const TableSchema& schema) {
+  return !filter.order_by.empty() &&
+         std::ranges::all_of(filter.order_by, [&schema](const OrderItem& item) {
+           return item.key.is_column() &&
+                  std::ranges::any_of(schema.indexes, [&item](const Index& index) {
+                    return contains(index.columns, item.key.nodes.front().index);
+                  });
+         });
+}
 
 bool locks_gaps(const Transaction& transaction) {
   return transaction.isolation >= Isolation::repeatable_read;
@@ -86,10 +98,14 @@ SqlResult<FoundRows> RowReader::read() {
 
 SqlResult<FoundRows> RowReader::read_locked(LockMode mode) {
   FoundRows rows;
-  const auto status = visit_locked(mode, false, [&rows](FoundRow row) {
+  const std::function<SqlStatus(FoundRow)> keep = [&rows](FoundRow row) {
     rows.push_back(std::move(row));
     return SqlStatus();
-  });
+  };
+  Search search{.mode = mode, .visit = keep};
+  const auto status = filter_.limit && is_ordered_by_index(filter_, table_.schema())
+                          ? lock_in_order(search)
+                          : visit_locked(mode, false, keep);
   if (!status.ok()) return status.error();
   return rows;
 }
@@ -104,7 +120,38 @@ SqlStatus RowReader::visit_locked(LockMode mode, bool peeks,
                 .peeks = peeks && !is_one && !locks_gaps(session_.transaction.current()),
                 .visit = visit};
   if (path.unique) return lock_unique(*path.unique, search);
-  return is_one ? lock_point(path.range.low, search) : lock_range(path.range, search);
+  if (path.points.empty())
+    return is_one ? lock_point(path.range.low, search) : lock_range(path.range, search);
+  search.peeks = false;
+  for (const std::string& key : path.points) {
+    if (!path.range.contains(key) || are_enough(search.found)) continue;
+    if (auto status = lock_point(key, search); !status.ok()) return status;
+  }
+  return {};
+}
+
+SqlStatus RowReader::lock_in_order(Search& search) {
+  if (auto status = session_.intend(table_, search.mode); !status.ok()) return status;
+  FoundRows candidates;
+  for (const auto& [key, record] : table_.records()) {
+    // An uncommitted change may yet be rolled back.
+    for (const auto& version : {record.newest(), record.newest_committed()}) {
+      auto row = version ? matching(*version) : std::optional<Row>();
+      if (!row) return row.error();
+      if (!*row) continue;
+      candidates.push_back({key, version, std::move(**row)});
+      break;
+    }
+  }
+  if (auto status = sort_and_limit(session_, candidates, {.order_by = filter_.order_by});
+      !status.ok())
+    return status;
+  for (const FoundRow& candidate : candidates) {
+    if (search.found >= *filter_.limit + filter_.offset) break;
+    if (auto row = lock_row(candidate.key, LockKind::record, true, search); !row)
+      return row.error();
+  }
+  return {};
 }
 
 SqlStatus RowReader::lock_point(const std::string& key, Search& search) {
@@ -143,6 +190,9 @@ SqlStatus RowReader::lock_unique(const AccessPath::UniqueKey& unique, Search& se
   bool waited = false;
   const LockName name{
       .table = table_.id(), .index = static_cast<std::int32_t>(unique.index), .key = unique.key};
+  if (filter_.skips_locked &&
+      session_.engine.would_wait(session_.transaction.current(), name, search.mode))
+    return {};
   if (auto status = session_.engine.lock(session_.transaction.current(), name, search.mode, waited);
       !status.ok())
     return status;
@@ -161,6 +211,7 @@ SqlResult<bool> RowReader::lock_row(const std::string& key, LockKind kind, bool 
   const Record* record = table_.find(key);
   if (record == nullptr || (!keeps_all && !record->has_uncommitted() && !record->newest()))
     return false;
+  if (filter_.skips_locked && engine.would_wait(transaction, name, search.mode)) return true;
   if (search.peeks && engine.would_wait(transaction, name, search.mode)) {
     const auto committed = record->newest_committed();
     if (!committed || !is_in_range) return committed != nullptr;

@@ -54,6 +54,8 @@ class RowReader {
     std::uint64_t found = 0;
   };
 
+  /// As through a secondary index: locks matching rows in the filter's order, up to its limit.
+  SqlStatus lock_in_order(Search& search);
   SqlStatus lock_point(const std::string& key, Search& search);
   SqlStatus lock_range(const KeyRange& range, Search& search);
   SqlStatus lock_unique(const AccessPath::UniqueKey& unique, Search& search);

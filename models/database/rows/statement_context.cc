@@ -17,13 +17,21 @@ SqlError no_table(const Engine& engine, const std::string& database, const std::
 StatementContext::StatementContext(Engine& where, SessionSettings settings)
     : engine(where),
       locked_tables(where, settings.connection),
-      transaction(where, settings.connection) {
+      transaction(where, settings.connection),
+      named_locks(where, settings.connection) {
   time_zone = where.settings().time_zone;
   view.zone_offset_seconds = where.settings().zone_offset_seconds;
   if (const auto& text = where.settings().sql_mode) mode = SqlMode::parse(*text).value();
   view.database = std::move(settings.database);
   view.user = std::move(settings.user);
   view.connection_id = settings.connection;
+  view.budget = &budget;
+  view.warn = [this](const SqlWarning& warning) {
+    constexpr std::size_t most_counted = 65'535;  // by the client protocol
+    if (warnings.size() < most_counted &&
+        (warning.code != SqlErrorCode::division_by_zero || mode.reports_division_by_zero()))
+      warnings.push_back(warning);
+  };
   view.random = [this] { return mix64(random += 0x9e3779b97f4a7c15ULL); };
 }
 

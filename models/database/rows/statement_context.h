@@ -3,16 +3,19 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "models/database/rows/locked_tables.h"
+#include "models/database/rows/named_locks.h"
 #include "models/database/rows/session_transaction.h"
 #include "models/database/rows/sql_mode.h"
 #include "models/database/sql/expression.h"
 #include "models/database/sql/statement.h"
+#include "models/database/sql/statement_budget.h"
 #include "models/database/storage/engine.h"
 #include "models/database/wire/result_set.h"
 
@@ -22,6 +25,7 @@ struct SessionSettings {
   std::uint32_t connection = 1;
   std::string user = "root@localhost";
   std::string database;
+  std::string collation{};  // of the connection; empty: the default
 };
 
 /// The engine, the transaction, and what the session is set to. Every statement works through it.
@@ -50,6 +54,11 @@ struct StatementContext {
   bool checks_constraints = true;   // check_constraint_checks
   /// Of the last statement other than SHOW WARNINGS.
   std::vector<SqlWarning> warnings{};
+  NamedLocks named_locks;
+  StatementBudget budget{};
+  /// Whether an expression may block now: nothing is iterating over a table.
+  bool may_block = false;
+  std::map<std::string, Value> user_variables{};  // by "@name", in lower case
 
   void warn(std::string_view level, SqlErrorCode code, std::string message);
   /// Tells of an error that changed nothing because the statement said IF [NOT] EXISTS.

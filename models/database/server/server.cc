@@ -11,6 +11,7 @@
 #include "models/database/replication/semi_sync.h"
 #include "models/database/replication_facts.h"
 #include "models/database/server/binlog_sender.h"
+#include "models/database/values/character_sets.h"
 #include "models/database/wire/messages.h"
 #include "models/database/wire/native_password.h"
 #include "sim/base/format.h"
@@ -238,6 +239,7 @@ class Server {
     std::string database;
     bool has_password = false;
     std::function<bool(const std::string&)> knows;  // this password
+    int collation = 0;
   };
 
   Result<LogIn> greet(sim::Connection& connection, std::uint32_t id) {
@@ -260,7 +262,8 @@ class Server {
     return LogIn{hello->user, hello->database, !hello->proof.empty(),
                  [salt, proof = hello->proof](const std::string& password) {
                    return proof == native_proof(password, salt);
-                 }};
+                 },
+                 hello->collation};
   }
 
   std::string talk(sim::Connection& connection, std::uint32_t id) {
@@ -283,10 +286,13 @@ class Server {
     SessionSettings settings{.connection = id,
                              .user = format("{}@{}", hello->user, connection.peer().host),
                              .database = hello->database};
+    for (const NumberedCollation& known : common_collations()) {
+      if (known.id == hello->collation) settings.collation = known.name;
+    }
     std::optional<Session> session(std::in_place, engine_, settings);
     while (true) {
       client.is_idle = true;
-      const auto request = connection.receive(sim::forever);
+      const auto request = connection.receive(session->idle_timeout().value_or(sim::forever));
       client.is_idle = false;
       if (request && request->as<ResetSession>() != nullptr) {
         settings.database = session->database();

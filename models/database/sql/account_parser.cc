@@ -18,11 +18,12 @@ constexpr std::array<std::string_view, 27> privileges{
 bool is_privilege(const Token& token) {
   return std::any_of(privileges.begin(), privileges.end(),
                      [&token](std::string_view word) { return token.is_word(word); }) ||
-         token.is_word("TRIGGER") || token.is_word("USAGE") || token.is_word("SLAVE");
+         token.is_word("TRIGGER") || token.is_word("USAGE") || token.is_word("SLAVE") ||
+         token.is_word("REPLICA");
 }
 
 bool parse_account(TokenStream& in, Account& account) {
-  if (in.peek_word("CURRENT_USER")) return in.refuse_next();
+  if (in.peek_word("CURRENT_USER")) return in.refuse("CURRENT_USER as an account");
   if (in.peek().kind == Token::Kind::text) {
     account.name = in.take().text;
   } else if (!in.expect_name(account.name)) {
@@ -48,7 +49,11 @@ bool parse_password(TokenStream& in, Account& account) {
   }
   if (!in.take_word("VIA") && !in.expect_word("WITH")) return false;
   std::string plugin;
-  if (!in.expect_name(plugin)) return false;
+  if (in.peek().kind == Token::Kind::text) {
+    plugin = in.take().text;
+  } else if (!in.expect_name(plugin)) {
+    return false;
+  }
   if (!same_name(plugin, "mysql_native_password")) return in.refuse("authentication by " + plugin);
   if (in.at_end()) {
     account.password.emplace();
@@ -83,7 +88,8 @@ bool parse_account_options(TokenStream& in) {
       }
     } while (!in.at_end());
   }
-  if (in.peek_word("PASSWORD") || in.peek_word("ACCOUNT")) return in.refuse_next();
+  if (in.peek_word("PASSWORD") || in.peek_word("ACCOUNT"))
+    return in.refuse("PASSWORD EXPIRE and ACCOUNT LOCK");
   return true;
 }
 
@@ -122,8 +128,9 @@ bool parse_grant(TokenStream& in, Statement& statement) {
   // Which privileges is read and forgotten: everybody who may log in has them all.
   do {
     if (!is_privilege(in.peek())) {
-      if (in.peek_word("PROXY")) return in.refuse_next();
+      if (in.peek_word("PROXY")) return in.refuse("GRANT PROXY");
       std::string role;
+      if (in.peek().kind == Token::Kind::text) return in.refuse("roles");
       if (!in.expect_name(role)) return false;
       return in.peek_word("TO") ? in.refuse("roles") : in.fail();
     }
@@ -131,7 +138,8 @@ bool parse_grant(TokenStream& in, Statement& statement) {
     if (in.peek().is_symbol("(")) return in.refuse("privileges for single columns");
   } while (in.take_symbol(","));
   if (!in.expect_word("ON")) return false;
-  if (in.peek_word("PROCEDURE") || in.peek_word("FUNCTION")) return in.refuse_next();
+  if (in.peek_word("PROCEDURE") || in.peek_word("FUNCTION"))
+    return in.refuse("privileges on routines");
   in.take_word("TABLE");
   if (!in.take_symbol("*")) {
     std::string name;

@@ -96,8 +96,13 @@ bool parse_change(TokenStream& in, AlterTable& alter) {
     return parse_column_default(in, change.column) && keep(alter, std::move(change));
   }
   if (in.take_word("RENAME")) {
-    if (!in.take_word("COLUMN"))
-      return in.refuse("RENAME INDEX, and RENAME TO beside other changes");
+    if (in.take_word("INDEX") || in.take_word("KEY")) {
+      change.kind = Change::rename_key;
+      return in.expect_name(change.name) && in.expect_word("TO") &&
+             in.expect_name(std::get<KeyDefinition>(change.constraint).name) &&
+             keep(alter, std::move(change));
+    }
+    if (!in.take_word("COLUMN")) return in.refuse("RENAME TO beside other changes");
     change.kind = Change::rename_column;
     return in.expect_name(change.name) && in.expect_word("TO") &&
            in.expect_name(change.column.column.name) && keep(alter, std::move(change));
@@ -110,10 +115,16 @@ bool parse_change(TokenStream& in, AlterTable& alter) {
     in.take_symbol("=");
     return in.take_word("DEFAULT") || in.expect_name(way);
   }
+  if (in.second().is_word("TO") && in.take_word("CONVERT"))
+    alter.converts_columns = in.take_word("TO");
   if (in.peek_word("CONVERT") || in.peek_word("ORDER") || in.peek_word("PARTITION"))
     return in.refuse(format("ALTER TABLE ... {}", in.peek().text));
   bool found = false;
-  return parse_table_option(in, alter.options, alter.text, found) && (found || in.fail());
+  do {
+    if (in.peek_word("SEQUENCE")) return in.refuse("ALTER TABLE ... SEQUENCE");
+    if (!parse_table_option(in, alter.options, alter.text, found) || !found) return in.fail();
+  } while (!in.at_end() && !in.peek().is_symbol(","));
+  return true;
 }
 
 bool parse_alter_database(TokenStream& in, Statement& statement) {
@@ -141,7 +152,8 @@ bool parse_alter(TokenStream& in, Statement& statement) {
     return in.fail();
   }
   AlterTable alter;
-  if (!parse_table_name(in, alter.table)) return false;
+  if (!parse_if_exists(in, alter.if_exists, false) || !parse_table_name(in, alter.table))
+    return false;
   if (in.at_end()) return give(statement, std::move(alter));
   const Token what = in.second();
   if (!what.is_word("COLUMN") && !what.is_word("INDEX") && !what.is_word("KEY") &&
@@ -150,7 +162,7 @@ bool parse_alter(TokenStream& in, Statement& statement) {
     TableName to;
     if (!parse_table_name(in, to)) return false;
     if (!in.at_end()) return in.refuse("RENAME TO beside other changes");
-    return give(statement, RenameTables{{{alter.table, to}}});
+    return give(statement, RenameTables{{{alter.table, to}}, alter.if_exists});
   }
   do {
     if (!parse_change(in, alter)) return false;

@@ -19,16 +19,13 @@ bool is_now(const Expression& value) {
           same_name(call.name, "LOCALTIME") || same_name(call.name, "LOCALTIMESTAMP"));
 }
 
-/// COLLATE utf8mb4_bin, if it is next.
-bool take_binary_collation(TokenStream& in) {
-  const std::string_view rest = in.lexer().sql().substr(in.peek().finish);
-  const auto begin = rest.find_first_not_of(" \t\r\n=");
-  if (begin == std::string_view::npos ||
-      !same_name(rest.substr(begin, binary_collation.size()), binary_collation))
-    return false;
-  in.take();
-  in.take_symbol("=");
-  in.take();
+/// After AS.
+bool parse_generation(TokenStream& in, Column& column) {
+  column.default_value = {.kind = ColumnDefault::Kind::expression};
+  if (!parse_condition(in, column.default_value.text)) return false;
+  const bool is_stored = in.take_word("STORED") || in.take_word("PERSISTENT");
+  if (!is_stored) in.take_word("VIRTUAL");
+  column.generation = is_stored ? Column::Generation::stored : Column::Generation::on_read;
   return true;
 }
 
@@ -76,10 +73,9 @@ bool parse_column_attribute(TokenStream& in, ColumnDefinition& definition, bool&
     definition.references.emplace().columns = {column.name};
     return parse_references(in, *definition.references);
   }
-  if (in.peek_word("GENERATED") || in.peek_word("AS") || in.peek_word("INVISIBLE") ||
-      in.peek_word("COMPRESSED")) {
-    return in.refuse_next();
-  }
+  if (in.take_word("GENERATED"))
+    return in.expect_word("ALWAYS") && in.expect_word("AS") && parse_generation(in, column);
+  if (in.take_word("AS")) return parse_generation(in, column);
   known = false;
   return true;
 }
@@ -103,7 +99,7 @@ bool parse_column_default(TokenStream& in, ColumnDefinition& definition) {
       value.nodes.size() == 2 && last.op == Op::negate && value.nodes[0].op == Op::literal;
   if (!value.is_literal() && !is_negative) {
     const bool is_call = last.op == Op::function;
-    if (!is_call && !in_brackets) return in.fail();
+    if (!is_call && !in_brackets) return in.refuse("a DEFAULT expression without brackets");
     // The server has one spelling for names that mean the same.
     const std::string& name = last.name;
     const bool is_plain = is_call && last.arity == 0;
@@ -127,6 +123,9 @@ bool parse_column_default(TokenStream& in, ColumnDefinition& definition) {
 bool parse_column(TokenStream& in, ColumnDefinition& definition) {
   Column& column = definition.column;
   if (!in.expect_name(column.name)) return false;
+  TextOptions text;
+  if (in.take_word("NATIONAL") || in.peek_word("NVARCHAR") || in.peek_word("NCHAR"))
+    text.character_set = "utf8mb3";
   if (in.take_word("SERIAL")) {  // BIGINT UNSIGNED NOT NULL AUTO_INCREMENT UNIQUE
     column.type = {.kind = TypeKind::bigint, .is_unsigned = true, .length = 20};
     column.is_nullable = false;
@@ -139,17 +138,15 @@ bool parse_column(TokenStream& in, ColumnDefinition& definition) {
       column.check = format("json_valid({})", quoted_name(column.name));
     }
   }
-  TextOptions text;
   for (bool found = true; found && is_text(column.type.kind) && !in.peek_word("DEFAULT");) {
-    // As SHOW CREATE TABLE prints a JSON column.
-    if (column.type.kind == TypeKind::longtext && in.peek_word("COLLATE") &&
-        take_binary_collation(in)) {
-      column.collation = binary_collation;
-      text = {};
-      break;
+    if (in.take_word("BINARY")) {
+      column.type.is_case_sensitive = true;
+    } else if (!parse_text_option(in, text, found)) {
+      return false;
     }
-    if (!parse_text_option(in, text, found)) return false;
   }
+  if (column.type.is_case_sensitive && text.collation.empty() && !text.character_set.empty())
+    text.collation = text.character_set + "_bin";
   if (column.collation.empty() && !parse_collation(in, text, column.collation)) return false;
   bool known = true;
   while (known) {

@@ -51,15 +51,24 @@ constexpr std::array type_names{
     TypeName{"ENUM", TypeKind::enumeration, 0},
     TypeName{"SET", TypeKind::set, 0},
     TypeName{"BIT", TypeKind::bit, 1},
+    TypeName{"UUID", TypeKind::character, 36},
+    TypeName{"NCHAR", TypeKind::character, 1},
+    TypeName{"NVARCHAR", TypeKind::varchar, 0},
     TypeName{"YEAR", TypeKind::year, 4},
     TypeName{"JSON", TypeKind::longtext, 4'294'967'295},
 };
-constexpr std::array<std::string_view, 13> types_left_out{
-    "UUID",    "INET6",      "INET4",
-    "POINT",   "GEOMETRY",   "LINESTRING",
-    "POLYGON", "MULTIPOINT", "GEOMETRYCOLLECTION",
-    "VECTOR",  "LONG",       "NATIONAL",
-    "NVARCHAR"};
+constexpr auto types_left_out =
+    std::to_array<std::string_view>({"INET6",        "INET4",
+                                     "POINT",        "GEOMETRY",
+                                     "LINESTRING",   "POLYGON",
+                                     "MULTIPOINT",   "MULTILINESTRING",
+                                     "MULTIPOLYGON", "GEOMETRYCOLLECTION",
+                                     "VECTOR",       "LONG",
+                                     "INT1",         "INT2",
+                                     "INT3",         "INT4",
+                                     "INT8",         "MIDDLEINT",
+                                     "FLOAT4",       "FLOAT8",
+                                     "VARCHARACTER"});
 
 bool failed_with(TokenStream& in, SqlErrorCode code, std::string message) {
   return in.fail(SqlError::of(code, std::move(message)));
@@ -71,6 +80,19 @@ bool parse_sizes(TokenStream& in, std::uint64_t& length, std::uint64_t& scale, b
   if (!in.expect_unsigned(length)) return false;
   if (two && in.take_symbol(",") && !in.expect_unsigned(scale)) return false;
   return in.expect_symbol(")");
+}
+
+/// TEXT(n) and BLOB(n) are the smallest type of their family that holds n characters of utf8mb4.
+bool parse_large_size(TokenStream& in, ColumnType& type) {
+  std::uint64_t length = 0;
+  if (!parse_sizes(in, length, length, false)) return false;
+  const bool holds_text = is_text(type.kind);
+  for (const TypeName& known : type_names) {
+    if (length == 0 || !is_large(known.kind) || is_text(known.kind) != holds_text) continue;
+    type = {.kind = known.kind, .length = known.length};
+    if (length <= static_cast<std::uint64_t>(known.length / (holds_text ? 4 : 1))) break;
+  }
+  return true;
 }
 
 bool apply_decimal_sizes(TokenStream& in, std::string_view column, ColumnType& type) {
@@ -139,6 +161,7 @@ bool parse_members(TokenStream& in, std::string_view column, ColumnType& type) {
   constexpr std::size_t most_in_set = 64;
   if (!in.expect_symbol("(")) return false;
   do {
+    if (in.peek().kind == Token::Kind::hex) return in.refuse("hexadecimal members of ENUM and SET");
     if (in.peek().kind != Token::Kind::text) return in.fail();
     std::string member = in.take().text;
     member.resize(member.find_last_not_of(' ') + 1);
@@ -174,6 +197,9 @@ bool parse_column_type(TokenStream& in, std::string_view column, ColumnType& typ
   }
   in.take();
   type = {.kind = found->kind, .length = found->length};
+  if (found->name == "UUID") return type.is_uuid = true;
+  if (in.peek().is_symbol("(") && (type.kind == TypeKind::text || type.kind == TypeKind::blob))
+    return parse_large_size(in, type);
   if (is_listed(type.kind)) return parse_members(in, column, type);
   if (type.kind == TypeKind::real_double) in.take_word("PRECISION");
   if (type.kind == TypeKind::character && in.take_word("VARYING"))
@@ -185,7 +211,13 @@ bool parse_column_type(TokenStream& in, std::string_view column, ColumnType& typ
   const bool takes_size = found->name != "BOOL" && found->name != "BOOLEAN" &&
                           type.kind != TypeKind::date && !is_large(type.kind);
   const bool is_real = type.kind == TypeKind::real_float || type.kind == TypeKind::real_double;
-  if (is_real && in.peek().is_symbol("(")) return in.refuse("float(M,D)");
+  if (is_real && in.take_symbol("(")) {
+    constexpr std::uint64_t bits_of_float = 24;
+    std::uint64_t bits = 0;
+    if (!in.expect_unsigned(bits)) return false;
+    if (!in.take_symbol(")")) return in.refuse("FLOAT(M,D) and DOUBLE(M,D)");
+    if (bits > bits_of_float) type.kind = TypeKind::real_double;
+  }
   if (takes_size && !parse_sizes(in, length, scale, type.kind == TypeKind::decimal)) return false;
   if (length != not_given) {
     if (is_temporal(type.kind)) {

@@ -8,9 +8,11 @@
 #include "models/database/sql/column_parser.h"
 #include "models/database/sql/key_parser.h"
 #include "models/database/sql/select_parser.h"
+#include "models/database/sql/sequence_parser.h"
 #include "models/database/sql/statement_parts.h"
 #include "models/database/sql/table_options.h"
 #include "models/database/sql/text_options.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -100,6 +102,7 @@ bool parse_create(TokenStream& in, Statement& statement) {
     return parse_collation(in, options, create.collation) && give(statement, std::move(create));
   }
   if (in.take_word("USER")) return parse_create_user(in, statement, false);
+  if (in.take_word("SEQUENCE")) return parse_create_sequence(in, statement);
   if (in.take_word("TABLE")) {
     bool if_not_exists = false;
     return parse_if_exists(in, if_not_exists, true) &&
@@ -116,9 +119,10 @@ bool parse_create(TokenStream& in, Statement& statement) {
     return in.refuse(format("CREATE OR REPLACE {}", in.peek().text));
   }
   if (in.peek_word("TEMPORARY") || in.peek_word("TRIGGER") || in.peek_word("PROCEDURE") ||
-      in.peek_word("FUNCTION") || in.peek_word("EVENT") || in.peek_word("SEQUENCE") ||
-      in.peek_word("ROLE") || in.peek_word("SPATIAL")) {
-    return in.refuse(format("CREATE {}", in.peek().text));
+      in.peek_word("FUNCTION") || in.peek_word("EVENT") || in.peek_word("ROLE") ||
+      in.peek_word("SPATIAL")) {
+    return in.refuse(format("CREATE {}{}", upper_case(in.peek().text),
+                            in.peek_word("TEMPORARY") ? " TABLE" : ""));
   }
   return in.fail();
 }
@@ -136,13 +140,13 @@ bool parse_drop(TokenStream& in, Statement& statement) {
            give(statement, std::move(drop));
   }
   if (in.peek_word("TEMPORARY") || in.peek_word("TRIGGER") || in.peek_word("PROCEDURE") ||
-      in.peek_word("ROLE") || in.peek_word("FUNCTION") || in.peek_word("EVENT") ||
-      in.peek_word("SEQUENCE")) {
-    return in.refuse(format("DROP {}", in.peek().text));
+      in.peek_word("ROLE") || in.peek_word("FUNCTION") || in.peek_word("EVENT")) {
+    return in.refuse(
+        format("DROP {}{}", upper_case(in.peek().text), in.peek_word("TEMPORARY") ? " TABLE" : ""));
   }
   if (in.take_word("USER")) return parse_drop_user(in, statement);
-  if (!in.take_word("TABLES") && !in.expect_word("TABLE")) return false;
-  DropTable drop;
+  DropTable drop{.only_sequences = in.take_word("SEQUENCE")};
+  if (!drop.only_sequences && !in.take_word("TABLES") && !in.expect_word("TABLE")) return false;
   return parse_if_exists(in, drop.if_exists, false) && parse_table_names(in, drop.tables) &&
          give(statement, std::move(drop));
 }

@@ -5,8 +5,10 @@
 #include "models/database/sql/functions.h"
 #include "models/database/sql/plain_functions.h"
 #include "models/database/sql/query.h"
+#include "models/database/sql/statement_budget.h"
 #include "models/database/sql/system_variables.h"
 #include "models/database/values/character_sets.h"
+#include "models/database/values/conversion.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -110,6 +112,55 @@ bool has_letters_of_one_byte(const ExpressionNode& node, const BindScope& scope)
   return of_server && to_string(*of_server) == "latin1";
 }
 
+/// `id = '...'` and `id IN ('...')` find a UUID with or without its dashes.
+void normalise_uuids(Expression& expression, const BindScope& scope) {
+  auto& nodes = expression.nodes;
+  for (auto column = nodes.begin(); column != nodes.end(); ++column) {
+    if (column->op != Op::column || !scope.schema->columns[column->index].type.is_uuid) continue;
+    const auto user = std::find_if(
+        column + 1, nodes.end(), [](const ExpressionNode& node) { return node.op != Op::literal; });
+    if (user == nodes.end() || user->arity != user - column ||
+        (user->op != Op::equal && user->op != Op::not_equal && user->op != Op::in))
+      continue;
+    for (auto literal = column + 1; literal != user; ++literal)
+      literal->literal = *cast(literal->literal, scope.schema->columns[column->index].type);
+  }
+}
+
+/// Works out which nodes have a binary collation. Operands are evaluated eagerly, so it refuses a
+/// call with side effects in a branch that the real server might not take.
+SqlStatus analyse_operands(Expression& expression, const BindScope& scope) {
+  struct Operand {
+    bool is_case_sensitive = false;
+    bool has_effect = false;
+  };
+  std::vector<Operand> stack;
+  for (ExpressionNode& node : expression.nodes) {
+    const bool is_call = node.op == Op::function;
+    const bool is_case = node.op == Op::case_when || node.op == Op::case_value;
+    const bool branches =
+        is_case || node.op == Op::logical_and || node.op == Op::logical_or ||
+        (is_call && (same_name(node.name, "IF") || same_name(node.name, "IFNULL") ||
+                     same_name(node.name, "COALESCE")));
+    Operand result{.has_effect = is_call && is_session_function(node.name)};
+    for (std::uint32_t left = node.arity; left > 0 && !stack.empty(); --left, stack.pop_back()) {
+      if (branches && left > 1 && stack.back().has_effect)
+        return not_modelled("SLEEP, NEXTVAL or a lock function in a conditional branch");
+      result.is_case_sensitive = result.is_case_sensitive || stack.back().is_case_sensitive;
+      result.has_effect = result.has_effect || stack.back().has_effect;
+    }
+    const bool is_column = node.op == Op::column || node.op == Op::inserted;
+    node.is_case_sensitive =
+        result.is_case_sensitive ||
+        (is_column && scope.schema->columns[node.index].type.is_case_sensitive) ||
+        (node.subquery && node.subquery->columns.front().type.is_case_sensitive);
+    result.is_case_sensitive =
+        node.is_case_sensitive && (is_column || is_call || is_case || node.op == Op::subquery);
+    stack.push_back(result);
+  }
+  return {};
+}
+
 }  // namespace
 
 bool has_subquery(const Expression& expression) {
@@ -168,11 +219,17 @@ SqlStatus bind(Expression& expression, const BindScope& scope, std::string_view 
         return SqlError::of(SqlErrorCode::unknown_system_variable,
                             format("Unknown system variable '{}'", node.name));
       }
+      if (scope.session->budget != nullptr) {
+        if (auto status = scope.session->budget->spend(*value); !status.ok()) return status;
+      }
       // It keeps its name, by which its type is told from a plain literal's.
       node = {.op = Op::literal, .literal = std::move(*value), .name = node.name};
     } else if (node.op == Op::function) {
       const FunctionCheck check = check_function(node.name, node.arity);
-      if (check.is_left_out) return not_modelled("function " + node.name);
+      if (check.is_left_out)
+        return not_modelled(check.exists ? format("function {} with {} argument{}", node.name,
+                                                  node.arity, node.arity == 1 ? "" : "s")
+                                         : "function " + node.name);
       if (!check.exists) {
         if (scope.session->database.empty())
           return SqlError::of(SqlErrorCode::no_database_selected, "No database selected");
@@ -192,7 +249,8 @@ SqlStatus bind(Expression& expression, const BindScope& scope, std::string_view 
     }
     before = &node;
   }
-  return {};
+  normalise_uuids(expression, scope);
+  return expression.is_literal() ? SqlStatus() : analyse_operands(expression, scope);
 }
 
 std::string printed(const Expression& expression, const TableSchema* schema) {

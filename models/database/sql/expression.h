@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -77,6 +78,8 @@ struct ExpressionNode {
   Op comparison = Op::equal;
   std::shared_ptr<const Select> query{};
   std::shared_ptr<const Subquery> subquery{};  // the same when it is bound
+  /// Set by bind(): it yields, or compares, text of a `_bin` collation.
+  bool is_case_sensitive = false;
 };
 
 /// An expression in postfix order: operands, then their operator. Nothing about it is recursive, so
@@ -119,6 +122,7 @@ struct Aggregate {
 };
 
 struct BindScope;
+class StatementBudget;
 
 /// What an expression may ask its session.
 struct SessionView {
@@ -136,6 +140,10 @@ struct SessionView {
   /// Makes a query ready that stands where `outer` are the names. Blocks for locks.
   std::function<SqlResult<std::shared_ptr<const Subquery>>(const Select&, const BindScope& outer)>
       prepare{};
+  /// Calls SLEEP or a function of named locks; may block.
+  std::function<SqlResult<Value>(std::string_view name, std::span<const Value>)> call{};
+  std::function<void(const SqlWarning&)> warn{};
+  StatementBudget* budget = nullptr;  // of the running statement; null: no limits
 };
 
 /// What an expression is evaluated over. Pointers may be null where the statement has no such

@@ -6,6 +6,7 @@
 
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/select_parser.h"
+#include "models/database/sql/statement_parts.h"
 #include "models/database/values/character_sets.h"
 
 namespace logquake::database {
@@ -54,6 +55,7 @@ bool ExpressionParser::open_call(std::string name) {
   }
   if (same_name(call.name, "GROUP_CONCAT")) return group_concat();
   if (same_name(call.name, "EXTRACT")) return extract();
+  if (same_name(call.name, "NEXTVAL")) return next_value() && in_.expect_symbol(")");
   if (same_name(call.name, "TIMESTAMPADD") || same_name(call.name, "TIMESTAMPDIFF")) {
     if (!is_unit(in_.peek().text)) return in_.fail();
     call.unit = in_.take().text;
@@ -114,6 +116,15 @@ bool ExpressionParser::extract() {
   return in_.expect_word("FROM") && push(std::move(call));
 }
 
+bool ExpressionParser::next_value() {
+  TableName sequence;
+  if (!parse_table_name(in_, sequence)) return false;
+  literal(Value(std::move(sequence.database)));
+  literal(Value(std::move(sequence.table)));
+  emit({.op = Op::function, .arity = 2, .name = "NEXTVAL"});
+  return true;
+}
+
 bool ExpressionParser::end_of_interval() {
   if (!is_unit(in_.peek().text)) return in_.fail();
   emit({.op = Op::interval, .arity = 1, .name = in_.take().text});
@@ -168,14 +179,15 @@ bool ExpressionParser::close_cast() {
     if (!character_set) return in_.fail(character_set.error());
     if (!character_set->starts_with("utf8")) return in_.refuse("CONVERT to " + *character_set);
     node.type = {.kind = TypeKind::varchar, .length = -1};
-  } else if (in_.take_word("SIGNED")) {
-    in_.take_word("INTEGER");
+  } else if (in_.take_word("SIGNED") || in_.peek_word("INTEGER") || in_.peek_word("INT")) {
+    if (!in_.take_word("INT")) in_.take_word("INTEGER");
     node.type = {.kind = TypeKind::bigint, .length = 20};
   } else if (in_.take_word("UNSIGNED")) {
-    in_.take_word("INTEGER");
+    if (!in_.take_word("INT")) in_.take_word("INTEGER");
     node.type = {.kind = TypeKind::bigint, .is_unsigned = true, .length = 20};
-  } else if (in_.take_word("CHAR")) {
-    node.type = {.kind = TypeKind::varchar, .length = -1};
+  } else if (in_.peek_word("CHAR") || in_.peek_word("BINARY")) {
+    node.type = {.kind = in_.take().is_word("CHAR") ? TypeKind::varchar : TypeKind::varbinary,
+                 .length = -1};
     if (in_.take_symbol("(")) {
       std::uint64_t length = 0;
       if (!in_.expect_unsigned(length) || !in_.expect_symbol(")")) return false;

@@ -6,8 +6,11 @@
 #include "models/database/sql/calendar_functions.h"
 #include "models/database/sql/expression.h"
 #include "models/database/sql/functions.h"
+#include "models/database/sql/statement_budget.h"
 #include "models/database/sql/text_functions.h"
+#include "models/database/values/casts.h"
 #include "models/database/values/conversion.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/regex.h"
 
@@ -16,6 +19,8 @@ namespace {
 
 __extension__ using Wide = __int128;
 using Kind = Value::Kind;
+
+constexpr std::uint64_t steps_of_a_call = 10;  // chosen: against one for an operator
 
 Value from_truth(std::optional<bool> truth) {
   return truth ? Value::boolean(*truth) : Value::null();
@@ -57,7 +62,10 @@ class Evaluation {
 
   SqlResult<Value> run() {
     for (const ExpressionNode& node : expression_.nodes) {
+      is_case_sensitive_ = node.is_case_sensitive;
       if (auto status = step(node); !status.ok()) return status.error();
+      if (auto status = spend(1 + text_size(stack_.back()) / 4); !status.ok())
+        return status.error();
     }
     LOGQUAKE_CHECK(stack_.size() == 1, "an expression leaves exactly one value");
     return std::move(stack_.back());
@@ -69,6 +77,20 @@ class Evaluation {
     stack_.resize(stack_.size() - arity);
     stack_.push_back(std::move(value));
     return {};
+  }
+
+  SqlStatus spend(std::uint64_t steps) const {
+    const bool is_limited = context_.session != nullptr && context_.session->budget != nullptr;
+    return is_limited ? context_.session->budget->spend(steps) : SqlStatus();
+  }
+  void warn(const SqlWarning& warning) const {
+    if (context_.session != nullptr && context_.session->warn) context_.session->warn(warning);
+  }
+  /// By the collation of the present node.
+  std::optional<int> compare(const Value& a, const Value& b) const {
+    if (!is_case_sensitive_ || a.kind() != Kind::text || b.kind() != Kind::text)
+      return database::compare(a, b);
+    return database::compare(with_binary_collation(a), with_binary_collation(b));
   }
 
   SqlStatus step(const ExpressionNode& node) {
@@ -109,7 +131,7 @@ class Evaluation {
       case Op::between:
         return between();
       case Op::like:
-        return like();
+        return like(node.arity);
       case Op::regexp:
         return regexp();
       case Op::subquery:
@@ -128,9 +150,9 @@ class Evaluation {
       case Op::case_value:
         return choose(node);
       case Op::cast: {
-        auto value = cast(from_top(0), node.type);
-        if (!value) return value.error();
-        return replace(1, std::move(*value));
+        auto [value, warning] = cast_with_warning(from_top(0), node.type);
+        if (warning) warn(*warning);
+        return replace(1, std::move(value));
       }
       case Op::interval:
         return {};  // the amount stays; the operator that follows knows the unit
@@ -144,16 +166,28 @@ class Evaluation {
         Value span = difference_in(from_top(1), from_top(0), node.qualifier);
         return replace(2, std::move(span));
       }
-      case Op::function: {
-        const std::span<const Value> arguments(stack_.data() + stack_.size() - node.arity,
-                                               node.arity);
-        auto value = call_function(node, arguments, context_);
-        if (!value) return value.error();
-        return replace(node.arity, std::move(*value));
-      }
+      case Op::function:
+        return call(node);
       default:
         return comparison(node.op);
     }
+  }
+
+  SqlStatus call(const ExpressionNode& node) {
+    const std::span<const Value> arguments(stack_.data() + stack_.size() - node.arity, node.arity);
+    // Many functions search one of their first two arguments for the other.
+    const bool may_search = node.arity >= 2 && !same_name(node.name, "CONCAT");
+    const std::uint64_t search =
+        may_search ? text_size(arguments[0]) * text_size(arguments[1]) / 256 : 0;
+    if (auto status = spend(steps_of_a_call + search); !status.ok()) return status;
+    auto value = call_function(node, arguments, context_);
+    if (!value) return value.error();
+    if (text_size(*value) <= longest_value) return replace(node.arity, std::move(*value));
+    warn({"Warning", SqlErrorCode::result_too_large,
+          format("Result of {}() was larger than max_allowed_packet ({}) - truncated",
+                 lower_case(node.name), longest_value)});
+    if (auto status = spend(text_size(*value) / 4); !status.ok()) return status;
+    return replace(node.arity, Value::null());
   }
 
   SqlStatus logical(Op op) {
@@ -197,6 +231,8 @@ class Evaluation {
         return SqlError::of(SqlErrorCode::subquery_rows, "Subquery returns more than 1 row");
       return replace(0, rows.empty() ? Value::null() : rows.front().front());
     }
+    if (auto status = spend(rows.size() * (1 + text_size(from_top(0)) / 16) / 4); !status.ok())
+      return status;
     // One row decides: for ANY one that holds, for ALL one that does not.
     const bool decisive = node.op == Op::any;
     std::optional<bool> truth = !decisive;
@@ -210,7 +246,12 @@ class Evaluation {
 
   SqlStatus regexp() {
     if (from_top(0).is_null() || from_top(1).is_null()) return replace(2, Value::null());
-    const auto pattern = Regex::parse(to_string(from_top(0)), Regex::Case::ignored);
+    const std::uint64_t size = text_size(from_top(1));
+    if (auto status = spend(10 * steps_of_a_call + size * size / 256); !status.ok()) return status;
+    const std::string source = to_string(from_top(0));
+    const auto pattern = minds_case(from_top(1), from_top(0))
+                             ? Regex::parse(source)
+                             : Regex::parse(source, Regex::Case::ignored);
     if (!pattern)
       return SqlError::of(SqlErrorCode::regexp_error,
                           format("Regex error '{}'", pattern.error().message));
@@ -238,11 +279,22 @@ class Evaluation {
     return replace(3, low && high ? Value::boolean(true) : Value::null());
   }
 
-  SqlStatus like() {
-    if (from_top(0).is_null() || from_top(1).is_null()) return replace(2, Value::null());
-    const std::string text = to_string(from_top(1));
-    const std::string pattern = to_string(from_top(0));
-    return replace(2, Value::boolean(matches_like(text, pattern)));
+  bool minds_case(const Value& text, const Value& pattern) const {
+    return is_case_sensitive_ || text.kind() == Kind::binary || pattern.kind() == Kind::binary;
+  }
+
+  SqlStatus like(std::uint32_t arity) {
+    const std::string escape = arity == 3 && !from_top(0).is_null() ? to_string(from_top(0)) : "";
+    if (character_count(escape) > 1)
+      return SqlError::of(SqlErrorCode::wrong_arguments, "Incorrect arguments to ESCAPE");
+    if (escape.size() > 1) return not_modelled("LIKE ... ESCAPE with a character outside ASCII");
+    const Value& text = from_top(arity - 1);
+    const Value& pattern = from_top(arity - 2);
+    if (text.is_null() || pattern.is_null()) return replace(arity, Value::null());
+    if (auto status = spend(text_size(text) * text_size(pattern) / 16); !status.ok()) return status;
+    return replace(arity, Value::boolean(matches_pattern(to_string(text), to_string(pattern),
+                                                         escape.empty() ? '\\' : escape.front(),
+                                                         minds_case(text, pattern))));
   }
 
   SqlStatus negate() {
@@ -294,11 +346,21 @@ class Evaluation {
   }
 
   SqlStatus divided_by_zero() {
-    if (context_.divided_by_zero != nullptr) *context_.divided_by_zero = true;
+    if (context_.divided_by_zero != nullptr) {
+      *context_.divided_by_zero = true;
+    } else {
+      warn({"Warning", SqlErrorCode::division_by_zero, "Division by 0"});
+    }
     return replace(2, Value::null());
   }
 
   SqlStatus exact_arithmetic(Op op, const Decimal& a, const Decimal& b) {
+    constexpr int most_digits = 81;  // of the real server's intermediate results
+    if (std::max(a.integer_digits(), b.integer_digits()) > most_digits)
+      return SqlError::of(
+          SqlErrorCode::bigint_out_of_range,
+          format("DECIMAL value is out of range in '{}'", printed(expression_, nullptr)));
+    if (auto status = spend(a.digits().size() * b.digits().size() / 8); !status.ok()) return status;
     switch (op) {
       case Op::add:
         return replace(2, Value(a + b));
@@ -367,12 +429,14 @@ class Evaluation {
   const Expression& expression_;
   const EvaluationContext& context_;
   std::vector<Value> stack_;
+  bool is_case_sensitive_ = false;
 };
 
 }  // namespace
 
 SqlResult<Value> evaluate(const Expression& expression, const EvaluationContext& context) {
-  if (expression.nodes.size() == 1 && expression.nodes.front().op == Op::literal) {
+  constexpr std::size_t free_of_charge = 64;  // bytes
+  if (expression.is_literal() && text_size(expression.nodes.front().literal) <= free_of_charge) {
     return expression.nodes.front().literal;
   }
   return Evaluation(expression, context).run();

@@ -130,9 +130,13 @@ void ExpressionParser::reduce(int precedence) {
     const bool right_is_interval = !out_->nodes.empty() && out_->nodes.back().op == Op::interval;
     if (right_is_interval && op == Op::add) op = Op::add_interval;
     if (right_is_interval && op == Op::subtract) op = Op::subtract_interval;
-    const std::uint32_t arity = op == Op::between ? 3 : top.kind == Opened::prefix ? 1 : 2;
+    const std::uint32_t arity = op == Op::between || top.arity == 3 ? 3
+                                : top.kind == Opened::prefix        ? 1
+                                                                    : 2;
     const bool negated = top.negated;
     emit(op, arity);
+    if (op == Op::cast)
+      out_->nodes.back().type = {.kind = TypeKind::varbinary, .length = -1};  // BINARY x
     if (negated) emit(Op::logical_not, 1);
     stack_.pop_back();
   }
@@ -209,12 +213,25 @@ bool ExpressionParser::word_operand() {
   }
   if (in_.take_word("INTERVAL")) return push({.kind = Opened::interval});
   if (in_.take_word("EXISTS")) return in_.expect_symbol("(") && subquery({.op = Op::exists});
-  if (in_.peek_word("BINARY") || in_.peek_word("MATCH")) return in_.refuse(in_.peek().text);
+  if (in_.take_word("BINARY"))
+    return push({.kind = Opened::prefix, .op = Op::cast, .precedence = precedence::bang});
+  if (in_.peek_word("MATCH")) return in_.refuse("MATCH ... AGAINST");
+  if (in_.peek_word("NEXT") && in_.second().is_word("VALUE")) {
+    in_.take();
+    in_.take();
+    return in_.expect_word("FOR") && next_value();
+  }
+  if (in_.peek_word("N") && in_.lexer().sql().substr(in_.peek().finish).starts_with('\''))
+    return in_.take_word("N");  // N'text'
+
   // _binary 'a', _utf8mb4 'a': drivers write their values so.
   if (in_.peek().text.starts_with('_') &&
       (in_.second().kind == Token::Kind::text || in_.second().kind == Token::Kind::hex)) {
     const bool is_binary = in_.peek_word("_BINARY");
-    if (is_binary || character_set_named(in_.peek().text.substr(1))) {
+    const auto character_set = character_set_named(in_.peek().text.substr(1));
+    if (!is_binary && character_set.is(SqlErrorCode::not_supported_yet))
+      return in_.fail_here(character_set.error());
+    if (is_binary || character_set) {
       in_.take();
       literal(is_binary ? Value(Binary{in_.take().text}) : Value(in_.take().text));
       return true;
@@ -227,7 +244,11 @@ bool ExpressionParser::word_operand() {
   if (in_.peek().kind == Token::Kind::text &&
       (same_name(word, "DATE") || same_name(word, "TIMESTAMP"))) {
     const auto stamp = parse_date_time(in_.peek().text);
-    if (!stamp) return in_.fail();
+    if (!stamp)
+      return in_.fail_here(
+          SqlError::of(SqlErrorCode{1525},
+                       format("Incorrect {} value: '{}'",
+                              same_name(word, "DATE") ? "DATE" : "DATETIME", in_.peek().text)));
     in_.take();
     literal(same_name(word, "DATE") ? Value(stamp->date()) : Value(*stamp));
     return true;
@@ -288,8 +309,8 @@ bool ExpressionParser::after_operand() {
         in_.peek_word("END")) {
       return case_word();
     }
-    if (in_.peek_word("COLLATE") || in_.peek_word("OVER") || in_.peek_word("ESCAPE"))
-      return in_.refuse_next();
+    if (in_.peek_word("ESCAPE")) return like_escape();
+    if (in_.peek_word("OVER")) return in_.refuse("window functions (OVER)");
     reduce(0);
     if (top_is(Opened::interval)) return end_of_interval();
     if (top_is(Opened::call) && same_name(stack_.back().name, "CAST") && in_.peek_word("AS"))
@@ -316,7 +337,8 @@ bool ExpressionParser::after_operand() {
       wants_operand_ = true;
       return true;
     }
-    if (token.is_symbol(",") && top_is(Opened::paren)) return in_.refuse("row values");
+    if (token.is_symbol(",") && top_is(Opened::paren))
+      return in_.refuse("row constructors, such as (a, b)");
     if (token.is_symbol(")") && in_brackets) {
       if (top_is(Opened::call)) return close_call();
       in_.take();
@@ -396,6 +418,16 @@ bool ExpressionParser::comparison_words() {
                .op = is_like ? Op::like : Op::regexp,
                .precedence = precedence::predicate,
                .negated = negated});
+}
+
+bool ExpressionParser::like_escape() {
+  reduce(precedence::sum);
+  if (!top_is(Opened::binary) || stack_.back().op != Op::like || stack_.back().arity != 0)
+    return in_.fail();
+  in_.take();
+  stack_.back().arity = 3;
+  wants_operand_ = true;
+  return true;
 }
 
 bool ExpressionParser::case_word() {

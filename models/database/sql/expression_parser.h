@@ -51,6 +51,7 @@ class ExpressionParser {
   bool comparison_words();  // IS, IN, BETWEEN, LIKE with or without NOT
   bool column_path(std::string first);
   bool case_word();
+  bool like_escape();
   bool binary(Op op, int precedence);
   /// From the query within the brackets on.
   bool subquery(ExpressionNode node);
@@ -59,6 +60,8 @@ class ExpressionParser {
   bool open_call(std::string name);
   bool group_concat();
   bool extract();
+  /// At the name of the sequence.
+  bool next_value();
   bool close_call();
   bool close_aggregate(const Pending& call);
   bool close_cast();

@@ -180,6 +180,8 @@ ExpressionType type_of(const Expression& expression, const TableSchema* schema,
         for (const auto& operand : operands)
           type.is_nullable = type.is_nullable || operand.is_nullable;
     }
+    if (node.op == Op::function)
+      type.type.is_case_sensitive = node.is_case_sensitive && is_text(type.type.kind);
     stack.resize(stack.size() - node.arity);
     stack.push_back(type);
   }

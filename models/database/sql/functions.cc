@@ -60,6 +60,7 @@ enum class Function : std::uint8_t {
   right,
   round,
   uuid,
+  of_session,
 };
 struct FunctionName {
   std::string_view name;
@@ -130,6 +131,13 @@ constexpr std::array function_names{
     FunctionName{"SECOND", Function::date_part, 1, 1},
     FunctionName{"UUID", Function::uuid, 0, 0},
     FunctionName{"YEAR", Function::date_part, 1, 1},
+    FunctionName{"GET_LOCK", Function::of_session, 2, 2},
+    FunctionName{"IS_FREE_LOCK", Function::of_session, 1, 1},
+    FunctionName{"IS_USED_LOCK", Function::of_session, 1, 1},
+    FunctionName{"NEXTVAL", Function::of_session, 2, 2},
+    FunctionName{"RELEASE_ALL_LOCKS", Function::of_session, 0, 0},
+    FunctionName{"RELEASE_LOCK", Function::of_session, 1, 1},
+    FunctionName{"SLEEP", Function::of_session, 1, 1},
 };
 
 // What the real server has beside these. Source: information_schema.sql_functions of 10.11.
@@ -139,21 +147,22 @@ constexpr std::string_view functions_left_out =
     "COLUMN_ADD COLUMN_CHECK COLUMN_CREATE COLUMN_DELETE COLUMN_EXISTS COLUMN_GET COLUMN_JSON "
     "COLUMN_LIST COMPRESS CONV COS COT CRC32 CRC32C CUME_DIST DECODE DECODE_HISTOGRAM DEFAULT "
     "DEGREES DENSE_RANK DES_DECRYPT DES_ENCRYPT ENCODE ENCRYPT EXP EXPORT_SET EXTRACTVALUE "
-    "FIRST_VALUE FOUND_ROWS FROM_BASE64 FROM_DAYS GET_FORMAT GET_LOCK INET6_ATON INET6_NTOA "
-    "INET_ATON INET_NTOA INSERT IS_FREE_LOCK IS_IPV4 IS_IPV4_COMPAT IS_IPV4_MAPPED IS_IPV6 "
-    "IS_USED_LOCK JSON_ARRAYAGG JSON_ARRAY_APPEND JSON_ARRAY_INSERT JSON_COMPACT JSON_CONTAINS "
+    "FIRST_VALUE FOUND_ROWS FROM_BASE64 FROM_DAYS GET_FORMAT INET6_ATON INET6_NTOA "
+    "INET_ATON INET_NTOA INSERT IS_IPV4 IS_IPV4_COMPAT IS_IPV4_MAPPED IS_IPV6 "
+    "JSON_ARRAYAGG JSON_ARRAY_APPEND JSON_ARRAY_INSERT JSON_COMPACT JSON_CONTAINS "
     "JSON_CONTAINS_PATH JSON_DEPTH JSON_DETAILED JSON_EQUALS JSON_EXISTS JSON_INSERT JSON_KEYS "
     "JSON_LOOSE JSON_MERGE JSON_MERGE_PATCH JSON_MERGE_PRESERVE JSON_NORMALIZE JSON_OBJECTAGG "
     "JSON_OVERLAPS JSON_PRETTY JSON_QUERY JSON_QUOTE JSON_REMOVE JSON_REPLACE JSON_SEARCH "
     "JSON_SET JSON_TYPE LAG LASTVAL LEAD LENGTHB LN LOAD_FILE LOG LOG10 LOG2 MAKEDATE MAKETIME "
-    "MAKE_SET MASTER_GTID_WAIT MASTER_POS_WAIT MD5 MEDIAN NAME_CONST NATURAL_SORT_KEY NEXTVAL "
+    "MAKE_SET MASTER_GTID_WAIT MASTER_POS_WAIT MD5 MEDIAN NAME_CONST NATURAL_SORT_KEY "
     "NTH_VALUE NTILE NVL2 OCT OCTET_LENGTH OLD_PASSWORD ORD PASSWORD PERCENTILE_CONT "
     "PERCENTILE_DISC PERCENT_RANK PERIOD_ADD PERIOD_DIFF PI POSITION QUOTE RADIANS RANDOM_BYTES "
-    "RANK REGEXP_INSTR REGEXP_REPLACE REGEXP_SUBSTR RELEASE_ALL_LOCKS RELEASE_LOCK ROW_COUNT "
-    "ROW_NUMBER SCHEMAS SEC_TO_TIME SESSION_USER SETVAL SFORMAT SHA SHA2 SIN SLEEP SOUNDEX STD "
+    "RANK REGEXP_INSTR REGEXP_REPLACE REGEXP_SUBSTR ROW_COUNT "
+    "ROW_NUMBER SCHEMAS SEC_TO_TIME SESSION_USER SETVAL SFORMAT SHA SHA2 SIN SOUNDEX STD "
     "STDDEV STDDEV_POP STDDEV_SAMP SUBTIME SYSTEM_USER SYS_GUID TAN TIMESTAMP TIME_FORMAT "
-    "TO_BASE64 TO_CHAR TO_DAYS TO_SECONDS UNCOMPRESS UNCOMPRESSED_LENGTH UNHEX UPDATEXML "
-    "UTC_TIME UUID_SHORT VARIANCE VAR_POP VAR_SAMP WEEK WEEKOFYEAR WEIGHT_STRING YEARWEEK ";
+    "TO_BASE64 TO_CHAR TO_DAYS TO_SECONDS UNCOMPRESS UNCOMPRESSED_LENGTH UPDATEXML "
+    "UTC_TIME UUID_SHORT VARIANCE VAR_POP VAR_SAMP WEEK WEEKOFYEAR WEIGHT_STRING YEARWEEK "
+    "CHARSET CURRENT_ROLE GEOMFROMTEXT LAST_VALUE LINESTRING POINT POLYGON ROW ROWNUM VALUE ";
 
 const FunctionName* find_function(std::string_view name) {
   for (const auto& known : function_names) {
@@ -259,9 +268,17 @@ FunctionCheck check_function(std::string_view name, std::uint32_t arguments) {
   if (found == nullptr) {
     const bool known = functions_left_out.find(" " + with_case(std::string(name), true) + " ") !=
                        std::string_view::npos;
-    return {.is_left_out = known};
+    return {.is_left_out = known || same_name(name.substr(0, 3), "ST_")};
   }
+  if (arguments == 1 &&
+      (found->function == Function::rand || found->function == Function::last_insert_id))
+    return {.exists = true, .is_left_out = true};
   return {.exists = true, .takes_so_many = arguments >= found->least && arguments <= found->most};
+}
+
+bool is_session_function(std::string_view name) {
+  const FunctionName* found = find_function(name);
+  return found != nullptr && found->function == Function::of_session;
 }
 
 SqlResult<Value> call_function(const ExpressionNode& call, Arguments arguments,
@@ -285,6 +302,9 @@ SqlResult<Value> call_function(const ExpressionNode& call, Arguments arguments,
     case Function::if_then:
       return truth_of(arguments[0]).value_or(false) ? arguments[1] : arguments[2];
     case Function::nullif:
+      if (call.is_case_sensitive &&
+          compare(with_binary_collation(arguments[0]), with_binary_collation(arguments[1])) != 0)
+        return arguments[0];
       return compare(arguments[0], arguments[1]) == 0 ? Value::null() : arguments[0];
     case Function::connection_id:
       return Value::integer(session.connection_id);
@@ -319,6 +339,9 @@ SqlResult<Value> call_function(const ExpressionNode& call, Arguments arguments,
     case Function::rand:
       // 53 bits, as many as a floating number holds.
       return Value(std::ldexp(static_cast<double>(session.random() >> 11), -53));
+    case Function::of_session:
+      if (!session.call) return not_modelled(format("{} outside a session", found->name));
+      return session.call(found->name, arguments);
     case Function::uuid:
       return unique_text(session);
     default:
@@ -342,6 +365,8 @@ SqlResult<Value> call_function(const ExpressionNode& call, Arguments arguments,
     case Function::concat: {
       std::string text;
       for (const Value& value : arguments) text += to_string(value);
+      if (std::ranges::count(arguments, Kind::binary, &Value::kind) > 0)
+        return Value(Binary{std::move(text)});
       return Value(std::move(text));
     }
     case Function::length:
@@ -423,6 +448,10 @@ ExpressionType function_type(const ExpressionNode& call,
     case Function::char_length:
     case Function::field:
       return {{.kind = TypeKind::bigint, .length = 20}, nullable};
+    case Function::of_session:
+      return {{.kind = same_name(call.name, "NEXTVAL") ? TypeKind::bigint : TypeKind::integer,
+               .length = 20},
+              !same_name(call.name, "SLEEP")};
     case Function::datediff:
       return {{.kind = TypeKind::bigint, .length = 7}, true};
     case Function::json_valid:

@@ -19,6 +19,9 @@ struct FunctionCheck {
 };
 FunctionCheck check_function(std::string_view name, std::uint32_t arguments);
 
+/// Whether the function uses the server's state or may block: see SessionView::call.
+bool is_session_function(std::string_view name);
+
 /// The function's value. `call` is a node of kind function that passed check_function().
 SqlResult<Value> call_function(const ExpressionNode& call, std::span<const Value> arguments,
                                const EvaluationContext& context);

@@ -24,7 +24,7 @@ bool parse_key(TokenStream& in, KeyDefinition& key) {
     if (!in.peek().is_symbol("(") && !in.peek_word("USING")) in.take_name(ignored);
     key.name = "PRIMARY";
   } else {
-    if (in.peek_word("SPATIAL")) return in.refuse_next();
+    if (in.peek_word("SPATIAL")) return in.refuse("SPATIAL keys");
     key.is_fulltext = in.take_word("FULLTEXT");
     key.is_unique = !key.is_fulltext && in.take_word("UNIQUE");
     const bool said = in.take_word("KEY") || in.take_word("INDEX");
@@ -82,7 +82,7 @@ bool parse_key_options(TokenStream& in, KeyDefinition& key) {
       std::uint64_t size = 0;
       in.take_symbol("=");
       if (!in.expect_unsigned(size)) return false;
-    } else {
+    } else if (!in.take_word("VISIBLE")) {
       return true;
     }
   }

@@ -1,7 +1,6 @@
 #include "models/database/sql/parser.h"
 
 #include <algorithm>
-#include <array>
 
 #include "models/database/sql/account_parser.h"
 #include "models/database/sql/alter_parser.h"
@@ -14,17 +13,16 @@
 #include "models/database/sql/session_parser.h"
 #include "models/database/sql/statement_parser.h"
 #include "models/database/sql/statement_parts.h"
+#include "models/database/sql/unmodelled_syntax.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
 namespace {
 
-// What the real server would execute and this model does not.
-constexpr std::array<std::string_view, 26> left_out{
-    "ANALYZE",  "BACKUP",  "BINLOG", "CACHE",     "CALL",      "CHECK",    "CHECKSUM",
-    "DO",       "EXECUTE", "GET",    "HANDLER",   "HELP",      "INSTALL",  "LOAD",
-    "OPTIMIZE", "PREPARE", "REPAIR", "RESIGNAL",  "REVOKE",    "SHUTDOWN", "SIGNAL",
-    "VALUES",   "WITH",    "XA",     "UNINSTALL", "DEALLOCATE"};
+bool parse_do(TokenStream& in, Statement& statement) {
+  Select select{.discards_rows = true};
+  return parse_select_items(in, select) && give(statement, std::move(select));
+}
 
 }  // namespace
 
@@ -50,7 +48,7 @@ SqlResult<Statement> StatementParser::parse() {
     in_.take_symbol(";");
     if (in_.peek().kind != Token::Kind::end) understood = in_.fail();
   }
-  if (!understood || in_.failed()) return in_.error();
+  if (!understood || in_.failed()) return with_construct_named(in_.error(), in_.lexer().sql());
   return std::move(result_);
 }
 
@@ -60,7 +58,8 @@ bool StatementParser::limited_statement() {
   constexpr std::uint64_t out_of_reach = 600;
   std::uint64_t seconds = 0;
   if (!in_.take_word("max_statement_time") || !in_.take_symbol("=") ||
-      !in_.expect_unsigned(seconds) || seconds < out_of_reach || !in_.take_word("FOR") ||
+      in_.peek().kind != Token::Kind::integer || !in_.expect_unsigned(seconds) ||
+      seconds < out_of_reach || !in_.take_word("FOR") ||
       (in_.peek_word("SET") && in_.second().is_word("STATEMENT")))
     return in_.refuse("SET STATEMENT");
   return statement();
@@ -123,9 +122,7 @@ bool StatementParser::statement() {
         "DELIMITER is a command of the command-line client: in a script, on a line of its own, "
         "followed by a character or text"));
   }
-  for (const auto word : left_out) {
-    if (in_.peek_word(word)) return in_.refuse_next();
-  }
+  if (in_.take_word("DO")) return parse_do(in_, result_);
   return in_.fail();
 }
 

@@ -60,8 +60,8 @@ TEST(Parser, EvaluatesDeepButBearableNesting) {
 TEST(Parser, RefusesWhatItLeavesOut) {
   for (const std::string_view sql :
        {"select 1 union select 2 intersect select 3", "alter table t order by c",
-        "create table t(v int as (1))", "lock tables t as u write", "flush hosts",
-        "create table t(y year(2))", "create table t(u uuid)",
+        "create table t(v int invisible)", "lock tables t as u write", "flush hosts",
+        "create table t(y year(2))", "create table t(u inet6)",
         "create trigger t before insert on t for each row set @a = 1", "select 1 & 2",
         "create table t(id int) engine=MyISAM", "with x as (select 1) select 1", "kill user root",
         "kill query id 5", "show processlist"}) {
@@ -69,6 +69,27 @@ TEST(Parser, RefusesWhatItLeavesOut) {
     ASSERT_FALSE(statement) << sql;
     EXPECT_EQ(statement.error().number(), 1235) << sql;
   }
+}
+
+TEST(Parser, NamesTheConstructThatItLeavesOut) {
+  for (const auto& [sql, name] :
+       {std::pair{"commit and chain", "COMMIT AND CHAIN"},
+        {"select rank() over () from t", "window functions (OVER)"},
+        {"create table t (a int invisible)", "CREATE TABLE ... INVISIBLE"},
+        {"load data infile 'f' into table t", "the statement LOAD DATA"}})
+    EXPECT_EQ(parse_statement(sql).error().message, not_modelled(name).message);
+}
+
+TEST(Parser, TakesALimitOfAnyParameterType) {
+  for (const Value& five :
+       {Value::integer(5), Value(std::uint64_t{5}), Value(5.0), Value::text("5")}) {
+    const auto statement = parse_statement("select 1 limit ? offset ?", std::vector{five, five});
+    ASSERT_TRUE(statement);
+    EXPECT_EQ(std::get<Select>(*statement).filter.limit, 5U);
+    EXPECT_EQ(std::get<Select>(*statement).filter.offset, 5U);
+  }
+  EXPECT_EQ(parse_statement("select 1 limit ?", std::vector{Value::integer(-1)}).error().number(),
+            1210);
 }
 
 TEST(Parser, TakesParametersInTheirOrder) {

@@ -1,6 +1,7 @@
 // Functions that look for texts, cut them and spell them otherwise.
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 #include "models/database/sql/plain_functions.h"
 #include "models/database/values/conversion.h"
@@ -79,6 +80,18 @@ Value in_hex(Arguments given, const SessionView& /*session*/) {
                                   whole != nullptr ? *whole : exact->to_integer().value_or(-1))));
 }
 
+Value from_hex_digits(Arguments given, const SessionView& /*session*/) {
+  std::string digits = to_string(given[0]);
+  if (digits.size() % 2 == 1) digits.insert(0, 1, '0');
+  Binary result;
+  for (const char* at = digits.data(); at != digits.data() + digits.size(); at += 2) {
+    unsigned byte = 0;
+    if (std::from_chars(at, at + 2, byte, 16).ptr != at + 2) return {};
+    result.bytes.push_back(static_cast<char>(byte));
+  }
+  return Value(std::move(result));
+}
+
 constexpr auto text_table = std::to_array<PlainFunction>({
     {"ASCII", 1, 1, of_count,
      [](Arguments given, const SessionView&) {
@@ -125,6 +138,7 @@ constexpr auto text_table = std::to_array<PlainFunction>({
        return Value::integer(order_of(Value(to_string(given[0])), Value(to_string(given[1]))));
      }},
     {"SUBSTRING_INDEX", 3, 3, of_text, substring_index},
+    {"UNHEX", 1, 1, always<TypeKind::varbinary, 255>, from_hex_digits},
 });
 
 }  // namespace

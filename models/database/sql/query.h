@@ -31,6 +31,7 @@ struct RowFilter {
   std::vector<OrderItem> order_by{};
   std::optional<std::uint64_t> limit{};
   std::uint64_t offset = 0;
+  bool skips_locked = false;  // SKIP LOCKED
 };
 
 struct SelectItem {
@@ -73,6 +74,8 @@ struct Select {
   std::vector<FromItem> from{};  // where it has more, or a query
   std::vector<OrderItem> group_by{};
   Expression having{};
+  std::optional<Duration> lock_timeout{};  // NOWAIT, WAIT n
+  bool discards_rows = false;              // DO
 };
 
 }  // namespace logquake::database

@@ -3,6 +3,7 @@
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/select_parser.h"
 #include "models/database/sql/statement_parts.h"
+#include "sim/base/ascii.h"
 
 namespace logquake::database {
 namespace {
@@ -15,7 +16,7 @@ bool parse_assignments(TokenStream& in, std::vector<Assignment>& list) {
       assignment.qualifier += (assignment.qualifier.empty() ? "" : ".") + assignment.column;
       if (!in.expect_name(assignment.column)) return false;
     }
-    if (!in.expect_symbol("=")) return false;
+    if (!in.take_symbol(":=") && !in.expect_symbol("=")) return false;
     if (!in.take_word("DEFAULT") && !parse_expression(in, assignment.value)) return false;
     list.push_back(std::move(assignment));
   } while (in.take_symbol(","));
@@ -56,6 +57,16 @@ bool parse_column_list(TokenStream& in, Insert& insert) {
   return in.expect_symbol(")");
 }
 
+bool parse_returning(TokenStream& in, std::vector<SelectItem>& items) {
+  if (!in.take_word("RETURNING")) return true;
+  Select select;
+  if (!parse_select_items(in, select)) return false;
+  items = std::move(select.items);
+  return select.aggregates.empty() ||
+         in.fail(SqlError::of(SqlErrorCode::invalid_use_of_group_function,
+                              "Invalid use of group function"));
+}
+
 /// "a, b.*" of a DELETE.
 bool parse_targets(TokenStream& in, std::vector<TableName>& targets) {
   do {
@@ -79,7 +90,7 @@ bool parse_select(TokenStream& in, Statement& statement) {
 bool parse_insert(TokenStream& in, Statement& statement, bool replace) {
   Insert insert{.replace = replace};
   if (in.peek_word("LOW_PRIORITY") || in.peek_word("DELAYED") || in.peek_word("HIGH_PRIORITY"))
-    return in.refuse_next();
+    return in.refuse("INSERT " + upper_case(in.peek().text));
   if (!replace) insert.ignore = in.take_word("IGNORE");
   in.take_word("INTO");
   if (!parse_table_name(in, insert.table)) return false;
@@ -105,13 +116,14 @@ bool parse_insert(TokenStream& in, Statement& statement, bool replace) {
       return false;
     if (!parse_assignments(in, insert.on_duplicate)) return false;
   }
-  if (in.peek_word("RETURNING")) return in.refuse_next();
+  if (!parse_returning(in, insert.returning)) return false;
   return give(statement, std::move(insert));
 }
 
 bool parse_update(TokenStream& in, Statement& statement) {
   Update update;
-  if (in.peek_word("IGNORE") || in.peek_word("LOW_PRIORITY")) return in.refuse_next();
+  if (in.peek_word("IGNORE") || in.peek_word("LOW_PRIORITY"))
+    return in.refuse("UPDATE " + upper_case(in.peek().text));
   if (!parse_tables(in, update.from)) return false;
   if (update.from.size() == 1 && update.from.front().parts.empty()) {
     update.table = std::move(update.from.front().table);
@@ -126,7 +138,8 @@ bool parse_update(TokenStream& in, Statement& statement) {
 bool parse_delete(TokenStream& in, Statement& statement) {
   Delete remove;
   if (in.peek_word("IGNORE") || in.peek_word("QUICK") || in.peek_word("LOW_PRIORITY"))
-    return in.refuse_next();
+    return in.refuse("DELETE " + upper_case(in.peek().text));
+  if (in.peek_word("HISTORY") && in.second().is_word("FROM")) return in.refuse("DELETE HISTORY");
   const bool begins_with_from = in.take_word("FROM");
   if (!parse_targets(in, remove.targets)) return false;
   if (begins_with_from && remove.targets.size() == 1 && !in.peek_word("USING")) {
@@ -137,7 +150,7 @@ bool parse_delete(TokenStream& in, Statement& statement) {
     return false;
   }
   if (!parse_filter(in, remove.filter, !remove.from.empty())) return false;
-  if (in.peek_word("RETURNING")) return in.refuse_next();
+  if (remove.from.empty() && !parse_returning(in, remove.returning)) return false;
   return give(statement, std::move(remove));
 }
 

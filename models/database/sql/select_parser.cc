@@ -5,6 +5,7 @@
 
 #include "models/database/sql/expression_parser.h"
 #include "models/database/sql/statement_parts.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::database {
@@ -26,6 +27,18 @@ bool parse_limit(TokenStream& in, RowFilter& filter, bool with_offset) {
     return in.expect_unsigned(filter.offset);
   }
   return true;
+}
+
+/// [OFFSET n ROWS] [FETCH FIRST [n] ROWS ONLY]
+bool parse_offset_and_fetch(TokenStream& in, RowFilter& filter) {
+  const auto expect_rows = [&in] { return in.take_word("ROW") || in.expect_word("ROWS"); };
+  if (in.take_word("OFFSET") && (!in.expect_unsigned(filter.offset) || !expect_rows()))
+    return false;
+  if (!in.take_word("FETCH")) return true;
+  if (!in.take_word("NEXT") && !in.expect_word("FIRST")) return false;
+  filter.limit = 1;
+  if (in.peek().kind != Token::Kind::word && !in.expect_unsigned(*filter.limit)) return false;
+  return expect_rows() && in.expect_word("ONLY");
 }
 
 bool parse_item(TokenStream& in, Select& select) {
@@ -71,7 +84,7 @@ bool parse_item(TokenStream& in, Select& select) {
 
 bool parse_tail(TokenStream& in, Select& select) {
   if (in.peek_word("INTO") || in.peek_word("PROCEDURE") || in.peek_word("WINDOW")) {
-    return in.refuse_next();
+    return in.refuse("SELECT ... " + upper_case(in.peek().text));
   }
   if (in.take_word("FOR")) {
     select.lock = SelectLock::update;
@@ -79,9 +92,15 @@ bool parse_tail(TokenStream& in, Select& select) {
   } else if (in.take_word("LOCK")) {
     select.lock = SelectLock::share;
     if (!in.expect_word("IN") || !in.expect_word("SHARE") || !in.expect_word("MODE")) return false;
+  } else {
+    return true;
   }
-  if (in.peek_word("NOWAIT") || in.peek_word("WAIT") || in.peek_word("SKIP"))
-    return in.refuse_next();
+  if (in.take_word("SKIP")) return select.filter.skips_locked = in.expect_word("LOCKED");
+  if (!in.peek_word("NOWAIT") && !in.peek_word("WAIT")) return true;
+  constexpr std::uint64_t a_year = 31'536'000;
+  std::uint64_t seconds = 0;
+  if (in.take().is_word("WAIT") && !in.expect_unsigned(seconds)) return false;
+  select.lock_timeout = std::chrono::seconds(static_cast<std::int64_t>(std::min(seconds, a_year)));
   return true;
 }
 
@@ -110,7 +129,7 @@ bool skip_index_hints(TokenStream& in) {
     for (std::string name; in.take_word("PRIMARY") || in.take_name(name);) in.take_symbol(",");
     if (!in.expect_symbol(")")) return false;
   }
-  return !in.peek_word("PARTITION") || in.refuse_next();
+  return !in.peek_word("PARTITION") || in.refuse("partitions");
 }
 
 bool parse_table(TokenStream& in, FromItem& item) {
@@ -145,6 +164,7 @@ bool parse_join(TokenStream& in, FromItem& item) {
   if (item.is_natural) return true;
   // INSERT … SELECT may go on with ON DUPLICATE KEY.
   if (!in.second().is_word("DUPLICATE") && in.take_word("ON")) return parse_expression(in, item.on);
+  if (item.join != Join::inner && is_at_join(in)) return in.refuse("nested joins");
   if (!in.take_word("USING")) return item.join == Join::inner || in.fail();
   if (!in.expect_symbol("(")) return false;
   do {
@@ -168,20 +188,24 @@ bool parse_from(TokenStream& in, Select& select) {
 /// Up to where ORDER BY would be.
 bool parse_core(TokenStream& in, Select& select) {
   if (!in.expect_word("SELECT")) return false;
-  select.distinct = in.take_word("DISTINCT");
-  while (in.take_word("ALL") || in.take_word("STRAIGHT_JOIN") || in.take_word("SQL_NO_CACHE")) {
-  }
+  const auto is_at_option = [&in] {
+    return std::ranges::any_of(
+        std::array{"DISTINCT", "DISTINCTROW", "ALL", "STRAIGHT_JOIN", "HIGH_PRIORITY",
+                   "SQL_NO_CACHE", "SQL_CACHE", "SQL_SMALL_RESULT", "SQL_BIG_RESULT",
+                   "SQL_BUFFER_RESULT"},
+        [&in](const char* word) { return in.peek_word(word); });
+  };
+  for (; is_at_option(); in.take())
+    select.distinct = select.distinct || in.peek_word("DISTINCT") || in.peek_word("DISTINCTROW");
   if (in.peek_word("SQL_CALC_FOUND_ROWS")) return in.refuse_next();
-  do {
-    if (!parse_item(in, select)) return false;
-  } while (in.take_symbol(","));
-  if (in.peek_word("INTO")) return in.refuse_next();
+  if (!parse_select_items(in, select)) return false;
+  if (in.peek_word("INTO")) return in.refuse("SELECT ... INTO");
   if (!parse_from(in, select)) return false;
   if (in.take_word("WHERE") && !parse_expression(in, select.filter.where)) return false;
   if (in.take_word("GROUP") &&
       (!in.expect_word("BY") || !parse_order(in, select.group_by, nullptr)))
     return false;
-  if (in.peek_word("WITH")) return in.refuse("WITH " + in.second().text);
+
   return !in.take_word("HAVING") || parse_expression(in, select.having, &select.aggregates);
 }
 
@@ -200,6 +224,13 @@ bool take_set_operator(TokenStream& in, SetPart& part) {
 
 }  // namespace
 
+bool parse_select_items(TokenStream& in, Select& select) {
+  do {
+    if (!parse_item(in, select)) return false;
+  } while (in.take_symbol(","));
+  return true;
+}
+
 bool is_at_query(const TokenStream& in) {
   Lexer ahead = in.lexer();
   Token token = in.peek();
@@ -210,7 +241,7 @@ bool is_at_query(const TokenStream& in) {
 bool parse_query(TokenStream& in, std::shared_ptr<const Select>& query) {
   const Nesting nesting(in);
   if (!nesting.is_allowed()) return false;
-  if (in.peek_word("WITH")) return in.refuse_next();
+  if (in.peek_word("WITH")) return in.refuse("common table expressions (WITH)");
   std::vector<SetPart> parts;
   std::shared_ptr<Select> select;  // the last one, unless it stood in brackets
   SetPart part;
@@ -223,7 +254,8 @@ bool parse_query(TokenStream& in, std::shared_ptr<const Select>& query) {
       return false;
     parts.push_back(std::exchange(part, {}));
   } while (take_set_operator(in, part));
-  if (parts.size() == 1 && !select && !in.peek_word("ORDER") && !in.peek_word("LIMIT")) {
+  if (parts.size() == 1 && !select && !in.peek_word("ORDER") && !in.peek_word("LIMIT") &&
+      !in.peek_word("OFFSET") && !in.peek_word("FETCH")) {
     query = parts.front().select;
     return true;
   }
@@ -255,6 +287,9 @@ bool parse_tables(TokenStream& in, std::vector<FromItem>& from) {
       const FromItem& item = from.back();
       if (is_behind_comma && (item.join == Join::right || item.is_natural || !item.common.empty()))
         return in.refuse("RIGHT JOIN, NATURAL JOIN and USING behind a comma");
+    } else if (from.size() > 2 && (in.peek_word("ON") || in.peek_word("USING")) &&
+               !in.second().is_word("DUPLICATE")) {
+      return in.refuse("nested joins");
     } else if (open == 0) {
       return true;
     } else if (--open; !in.expect_symbol(")")) {
@@ -278,7 +313,8 @@ bool parse_order_and_limit(TokenStream& in, RowFilter& filter, std::vector<Aggre
   if (in.take_word("ORDER") &&
       (!in.expect_word("BY") || !parse_order(in, filter.order_by, aggregates)))
     return false;
-  return !in.take_word("LIMIT") || parse_limit(in, filter, with_offset);
+  if (in.take_word("LIMIT")) return parse_limit(in, filter, with_offset);
+  return !with_offset || parse_offset_and_fetch(in, filter);
 }
 
 }  // namespace logquake::database

@@ -14,6 +14,8 @@ namespace logquake::database {
 bool is_at_query(const TokenStream& in);
 /// A whole query, from its SELECT or its bracket on.
 bool parse_query(TokenStream& in, std::shared_ptr<const Select>& query);
+/// The list behind SELECT, DO or RETURNING.
+bool parse_select_items(TokenStream& in, Select& select);
 /// What follows FROM or UPDATE: tables and their joins.
 bool parse_tables(TokenStream& in, std::vector<FromItem>& from);
 /// What follows ORDER BY or GROUP BY.

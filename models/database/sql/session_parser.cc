@@ -96,17 +96,18 @@ bool parse_rollback(TokenStream& in, Statement& statement) {
 
 bool parse_set(TokenStream& in, Statement& statement) {
   using Scope = SetTransaction::Scope;
-  if (in.take_word("NAMES")) return parse_set_names(in, statement, false);
+
   if (in.take_word("CHARSET")) return parse_set_names(in, statement, true);
   if (in.take_word("CHARACTER"))
     return in.expect_word("SET") && parse_set_names(in, statement, true);
   if (in.peek_word("TRANSACTION")) return parse_set_transaction(in, statement, Scope::next);
   if (in.take_word("PASSWORD")) return parse_set_password(in, statement);
-  if (in.peek_word("ROLE") || in.peek_word("DEFAULT")) return in.refuse_next();
+  if (in.peek_word("ROLE") || in.peek_word("DEFAULT")) return in.refuse("roles");
   SetVariables set;
   do {
     if (in.take_word("NAMES")) {
       if (!parse_set_names(in, statement, false)) return false;
+      if (set.variables.empty() && in.at_end()) return true;
       set.names = std::get<SetNames>(statement);
       continue;
     }
@@ -139,7 +140,7 @@ bool parse_set(TokenStream& in, Statement& statement) {
     if (!in.take_symbol("=") && !in.expect_symbol(":=")) return false;
     if (in.take_word("DEFAULT")) {
       // stays empty
-    } else if (in.peek_word("ON") || in.peek_word("BINARY")) {
+    } else if (in.peek_word("ON") || in.peek_word("ALL") || in.peek_word("BINARY")) {
       variable.value = Expression::of(Value(in.take().text));  // reserved words that are values
     } else if (!parse_expression(in, variable.value)) {
       return false;
@@ -197,7 +198,7 @@ bool parse_lock_tables(TokenStream& in, Statement& statement) {
       continue;
     }
     in.take_word("LOW_PRIORITY");
-    if (in.peek_word("CONCURRENT")) return in.refuse_next();
+    if (in.peek_word("CONCURRENT")) return in.refuse("WRITE CONCURRENT");
     if (!in.expect_word("WRITE")) return false;
     lock.tables.push_back(std::move(table));
   } while (in.take_symbol(","));
@@ -208,7 +209,8 @@ bool parse_kill(TokenStream& in, Statement& statement) {
   Kill kill;
   if (!in.take_word("HARD")) in.take_word("SOFT");
   if (!in.take_word("CONNECTION")) kill.only_query = in.take_word("QUERY");
-  if (in.peek_word("USER") || (kill.only_query && in.peek_word("ID"))) return in.refuse_next();
+  if (in.peek_word("USER") || (kill.only_query && in.peek_word("ID")))
+    return in.refuse("KILL USER and KILL QUERY ID");
   std::uint64_t connection = 0;
   if (!in.expect_unsigned(connection)) return false;
   kill.connection = static_cast<std::uint32_t>(
@@ -237,7 +239,7 @@ bool parse_show(TokenStream& in, Statement& statement) {
     show.what = What::indexes;
     if (!parse_shown_table(in, show.table)) return false;
   } else if (full) {
-    return in.refuse("SHOW FULL");
+    return in.refuse("SHOW FULL " + in.peek().text);
   } else if (in.take_word("DATABASES") || in.take_word("SCHEMAS")) {
     show.what = What::databases;
   } else if (in.take_word("CREATE")) {

@@ -64,6 +64,7 @@ struct TableOptions {
   std::string collation{};  // empty: the database's
   std::optional<std::string> comment{};
   std::string row_format{};
+  bool is_sequence = false;
 };
 struct CreateTable {
   TableName table{};
@@ -87,6 +88,7 @@ struct DropView {
 /// RENAME TABLE and ALTER TABLE … RENAME TO.
 struct RenameTables {
   std::vector<std::pair<TableName, TableName>> renames{};  // one after the other
+  bool if_exists = false;                                  // ALTER TABLE IF EXISTS
 };
 struct CreateTableLike {
   TableName table{};
@@ -96,6 +98,7 @@ struct CreateTableLike {
 struct DropTable {
   std::vector<TableName> tables{};
   bool if_exists = false;
+  bool only_sequences = false;  // DROP SEQUENCE
 };
 struct TruncateTable {
   TableName table{};
@@ -112,6 +115,7 @@ struct TableChange {
     drop_key,
     drop_foreign_key,
     drop_constraint,
+    rename_key,  // to the name of `constraint`
   };
   Kind kind{};
   std::string name{};  // of what is changed or dropped
@@ -127,6 +131,8 @@ struct AlterTable {
   std::vector<TableChange> changes{};
   TableOptions options{};
   TextOptions text{};
+  bool if_exists = false;
+  bool converts_columns = false;  // CONVERT TO CHARACTER SET
 };
 
 struct Assignment {
@@ -147,6 +153,7 @@ struct Insert {
   std::vector<InsertRow> rows{};
   std::vector<Assignment> on_duplicate{};
   std::shared_ptr<const Select> select{};  // in the place of rows
+  std::vector<SelectItem> returning{};
 };
 
 struct Update {
@@ -161,6 +168,7 @@ struct Delete {
   RowFilter filter{};
   std::vector<FromItem> from{};  // of a join; then `targets` say from which rows go
   std::vector<TableName> targets{};
+  std::vector<SelectItem> returning{};
 };
 
 struct Show {

@@ -7,7 +7,9 @@ bool parse_table_name(TokenStream& in, TableName& name) {
   if (!in.take_symbol(".")) return true;
   name.database = std::move(name.table);
   name.table.clear();
-  return in.expect_name(name.table);
+  if (in.peek().kind != Token::Kind::word) return in.expect_name(name.table);
+  name.table = in.take().text;  // after a dot even a reserved word is a name
+  return true;
 }
 
 bool parse_if_exists(TokenStream& in, bool& found, bool negated) {

@@ -213,7 +213,7 @@ slave_parallel_threads:gn0 slave_parallel_workers:gn0 slave_run_triggers_for_rbr
 slave_skip_errors:rtOFF slave_sql_verify_checksum:gbON slave_transaction_retries:gn10
 slave_transaction_retry_errors:rt1158,1159,1160,1161,1205,1213,1020,1429,2013,12701
 slave_transaction_retry_interval:gn0 slave_type_conversions:gt slow_launch_time:gn2
-slow_query_log:hbOFF socket:rt/run/mysqld/mysqld.sock sort_buffer_size:hn2097152
+slow_query_log:hbOFF socket:rt sort_buffer_size:hn2097152
 sql_auto_is_null:sbOFF sql_big_selects:hbON sql_buffer_result:hbOFF sql_if_exists:sbOFF
 sql_log_bin:hbON sql_log_off:hbOFF sql_notes:hbON sql_quote_show_create:hbON
 sql_safe_updates:sbOFF sql_select_limit:sn18446744073709551615 sql_slave_skip_counter:sn0

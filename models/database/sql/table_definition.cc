@@ -60,7 +60,7 @@ std::string free_name(const std::vector<Index>& indexes, const std::string& colu
 std::int64_t bytes_of_letter(const Column& column, const TableSchema& schema) {
   const std::string_view character_set =
       character_set_of(column.collation.empty() ? schema.collation : column.collation);
-  return character_set == "latin1" ? 1 : character_set == "utf8mb3" ? 3 : 4;
+  return bytes_per_character(character_set);
 }
 
 /// How much of a column the key takes. `length` is 0 for all of it.
@@ -223,6 +223,16 @@ SqlStatus add_constraint(TableSchema& schema, const Constraint& constraint,
   return {};
 }
 
+void settle_collation(Column& column, const TableSchema& schema) {
+  // The attribute BINARY means the binary collation of the table's character set.
+  if (column.type.is_case_sensitive && column.collation.empty())
+    column.collation = format("{}_bin", character_set_of(schema.collation));
+  if (column.collation == schema.collation || column.type.is_uuid) column.collation.clear();
+  column.type.is_case_sensitive =
+      is_text(column.type.kind) && !column.type.is_uuid &&
+      (column.collation.empty() ? schema.collation : column.collation).ends_with("_bin");
+}
+
 SqlStatus check_auto_increment(const TableSchema& schema) {
   std::int64_t auto_columns = 0;
   for (std::size_t i = 0; i < schema.columns.size(); ++i) {
@@ -250,7 +260,8 @@ SqlResult<TableSchema> schema_of(const CreateTable& create, const std::string& d
                      .name = create.table.table,
                      .collation = create.options.collation,
                      .comment = create.options.comment.value_or(""),
-                     .row_format = create.options.row_format};
+                     .row_format = create.options.row_format,
+                     .is_sequence = create.options.is_sequence};
   if (create.columns.empty())
     return SqlError::of(SqlErrorCode::no_columns, "A table must have at least 1 column");
   for (const ColumnDefinition& definition : create.columns) {
@@ -258,7 +269,7 @@ SqlResult<TableSchema> schema_of(const CreateTable& create, const std::string& d
     if (auto status = check_column(definition); !status.ok()) return status.error();
     Column& column = schema.columns.emplace_back(definition.column);
     if (column.is_auto_increment) column.is_nullable = false;
-    if (column.collation == schema.collation) column.collation.clear();
+    settle_collation(column, schema);
   }
   // Each with its place in the statement.
   std::vector<std::pair<std::size_t, Constraint>> constraints;
@@ -304,8 +315,10 @@ SqlResult<TableSchema> schema_of(const CreateTable& create, const std::string& d
 
 CreateTable definition_of(const TableSchema& schema) {
   CreateTable create{.table = {.database = schema.database, .table = schema.name}};
-  create.options = {
-      .collation = schema.collation, .comment = schema.comment, .row_format = schema.row_format};
+  create.options = {.collation = schema.collation,
+                    .comment = schema.comment,
+                    .row_format = schema.row_format,
+                    .is_sequence = schema.is_sequence};
   for (const Column& column : schema.columns) {
     create.columns.push_back(
         {.column = column, .has_default = column.default_value.kind != ColumnDefault::Kind::none});

@@ -32,6 +32,13 @@ bool parse_table_option(TokenStream& in, TableOptions& options, TextOptions& tex
     in.take_symbol("=");
     return in.expect_unsigned(options.auto_increment);
   }
+  if (in.take_word("SEQUENCE")) {
+    std::uint64_t is_on = 0;
+    in.take_symbol("=");
+    if (!in.expect_unsigned(is_on)) return false;
+    options.is_sequence = is_on != 0;
+    return true;
+  }
   if (in.take_word("ENGINE")) {
     in.take_symbol("=");
     const std::string& name = in.peek().text;
@@ -64,7 +71,7 @@ bool parse_table_option(TokenStream& in, TableOptions& options, TextOptions& tex
   if (in.peek_word("PARTITION") || in.peek_word("WITH") || in.peek_word("DATA") ||
       in.peek_word("INDEX") || in.peek_word("TABLESPACE") || in.peek_word("PAGE_COMPRESSED") ||
       in.peek_word("ENCRYPTED")) {
-    return in.refuse_next();
+    return in.refuse(format("the table option {}", upper_case(in.peek().text)));
   }
   return parse_text_option(in, text, found);
 }

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "models/database/values/casts.h"
 #include "models/database/values/comparison.h"
 #include "models/database/values/conversion.h"
+#include "sim/base/ascii.h"
 
 namespace logquake::database {
 
@@ -34,7 +36,7 @@ Value joined_with(Arguments arguments) {
   std::string text;
   bool is_first = true;
   for (const Value& value : arguments.subspan(1)) {
-    if (value.is_null()) continue;
+    if (value.is_null() || text.size() > longest_value) continue;
     text += (is_first ? "" : separator) + to_string(value);
     is_first = false;
   }
@@ -50,37 +52,51 @@ Value end_of(Arguments arguments, bool is_right) {
 }
 
 std::string replaced(std::string text, const std::string& from, const std::string& to) {
-  for (std::size_t at = 0; !from.empty() && (at = text.find(from, at)) != std::string::npos;
-       at += to.size()) {
-    text.replace(at, from.size(), to);
+  if (from.empty()) return text;
+  std::string result;
+  std::size_t copied = 0;
+  for (auto at = text.find(from); at != std::string::npos && result.size() <= longest_value;
+       at = text.find(from, copied)) {
+    result.append(text, copied, at - copied).append(to);
+    copied = at + from.size();
   }
-  return text;
+  return result.append(text, copied);
 }
 
 Value filled(Arguments arguments, bool pads) {
-  constexpr double most = 16'777'216;
+  constexpr auto most = static_cast<double>(longest_value);
   const std::string text = to_string(arguments[0]);
   const double count = std::max(number_of(arguments[1]), 0.0);
-  if (count * static_cast<double>(std::max<std::size_t>(text.size(), 1)) > most)
+  if (count * static_cast<double>(pads ? 1 : std::max<std::size_t>(text.size(), 1)) > most)
     return Value::null();
   const auto wanted = static_cast<std::size_t>(count);
   std::string result;
   if (!pads) {
-    for (std::size_t i = 0; i < wanted; ++i) result += text;
+    for (std::size_t i = 0; i < wanted && !text.empty(); ++i) result += text;
     return Value(std::move(result));
   }
   const std::string filling = arguments.size() == 3 ? to_string(arguments[2]) : " ";
   const std::size_t present = character_count(text);
   if (present >= wanted) return Value(text.substr(0, character_position(text, wanted)));
   if (filling.empty()) return Value(std::string());
-  while (character_count(result) < wanted - present) result += filling;
+  const std::size_t each = std::max<std::size_t>(character_count(filling), 1);
+  for (std::size_t length = present; length < wanted && result.size() <= longest_value;
+       length += each)
+    result += filling;
   return Value(result.substr(0, character_position(result, wanted - present)) + text);
 }
 
 bool matches_like(std::string_view text, std::string_view pattern) {
+  return matches_pattern(text, pattern, '\\', false);
+}
+
+bool matches_pattern(std::string_view text, std::string_view pattern, char escape,
+                     bool is_case_sensitive) {
   // Greedy with one point to come back to, so that no pattern takes more than |text| * |pattern|
   // steps.
-  const auto same = [](char a, char b) { return same_name({&a, 1}, {&b, 1}); };
+  const auto same = [is_case_sensitive](char a, char b) {
+    return is_case_sensitive ? a == b : to_lower(a) == to_lower(b);
+  };
   std::size_t t = 0;
   std::size_t p = 0;
   std::size_t star = std::string_view::npos;
@@ -96,7 +112,7 @@ bool matches_like(std::string_view text, std::string_view pattern) {
       t = t + character_position(text.substr(t), 1);
       continue;
     }
-    const std::size_t letter = p + 1 < pattern.size() && pattern[p] == '\\' ? p + 1 : p;
+    const std::size_t letter = p + 1 < pattern.size() && pattern[p] == escape ? p + 1 : p;
     if (letter < pattern.size() && same(pattern[letter], text[t])) {
       p = letter + 1;
       ++t;

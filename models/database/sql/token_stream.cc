@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "models/database/values/comparison.h"
+#include "models/database/values/conversion.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -28,7 +30,8 @@ constexpr auto reserved = std::to_array<std::string_view>({
     "NOT", "NULL", "NUMERIC", "OFFSET", "ON", "OPTIMIZE", "OPTION", "OR", "ORDER", "OUTER",
     "PARTITION", "PRIMARY", "PROCEDURE", "PURGE", "RANGE", "READ", "REAL", "REFERENCES",
     "REGEXP", "RELEASE", "RENAME", "REPEAT", "REPLACE", "REQUIRE", "RESTRICT", "RETURN",
-    "REVOKE", "RIGHT", "RLIKE", "SCHEMA", "SCHEMAS", "SELECT", "SET", "SHOW", "SMALLINT", "SQL",
+    "RETURNING", "REVOKE", "RIGHT", "RLIKE", "SCHEMA",
+    "SCHEMAS", "SELECT", "SET", "SHOW", "SMALLINT", "SQL",
     "STARTING", "TABLE", "TERMINATED", "THEN", "TINYBLOB", "TINYINT", "TINYTEXT", "TO",
     "TRAILING", "TRIGGER", "TRUE", "UNION", "UNIQUE", "UNLOCK", "UNSIGNED", "UPDATE", "USE",
     "USING", "UTC_DATE", "UTC_TIME", "UTC_TIMESTAMP", "VALUES", "VARBINARY", "VARCHAR", "WHEN",
@@ -99,9 +102,11 @@ bool TokenStream::expect_unsigned(std::uint64_t& value) {
   if (current_.kind == Token::Kind::parameter) {
     const Value* parameter = take_parameter();
     if (parameter == nullptr) return false;
-    const auto* number = parameter->as<std::int64_t>();
-    if (number == nullptr || *number < 0) return fail();
-    value = static_cast<std::uint64_t>(*number);
+    // Drivers bind it as any type: mysql2 as a DOUBLE, PDO as text.
+    const auto whole = cast(*parameter, {.kind = TypeKind::bigint, .is_unsigned = true});
+    if (number_of(*parameter) < 0)
+      return fail(SqlError::of(SqlErrorCode::wrong_arguments, "Incorrect arguments to EXECUTE"));
+    value = whole->is_null() ? 0 : *whole->as<std::uint64_t>();
     return true;
   }
   if (current_.kind != Token::Kind::integer) return fail();

@@ -47,9 +47,8 @@ SqlStatus Engine::kill(std::uint32_t connection, bool only_query) {
                         format("Unknown thread id: {}", connection));
   }
   for (const auto& [id, transaction] : transactions_) {
-    if (transaction->connection != connection || locks_.state_of(id) != LockTable::State::waiting) {
-      continue;
-    }
+    const bool waits = transaction->is_sleeping || locks_.state_of(id) == LockTable::State::waiting;
+    if (transaction->connection != connection || !waits) continue;
     transaction->is_interrupted = true;
     if (carrier_.wake) carrier_.wake(id);
   }

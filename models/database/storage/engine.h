@@ -124,6 +124,7 @@ struct Transaction {
   Relay relay;
   std::optional<Duration> row_lock_timeout;  // in the place of the server's
   std::optional<Duration> definition_lock_timeout;
+  bool is_sleeping = false;
 
   Mark mark(std::string name = {}) const {
     return {std::move(name), undo.size(), changes.size(), false, events.size()};
@@ -236,6 +237,12 @@ class Engine {
   }
   void unlock(Transaction& transaction, const LockName& name, std::optional<LockMode> mode = {});
   const LockTable& locks() const { return locks_; }
+  /// The connection that holds an exclusive lock on the name.
+  std::optional<std::uint32_t> owner_of(const LockName& name) const;
+  /// Lets the victim of a deadlock go on with the locks that it has.
+  void cancel_wait(const Transaction& transaction);
+  /// Blocks for that long. Errors: 1317 after a KILL.
+  SqlStatus sleep(std::uint32_t connection, Duration length);
 
   /// Puts a new version under the key; the caller holds its lock, or intended the insert.
   void write(Transaction& transaction, Table& table, const std::string& key,

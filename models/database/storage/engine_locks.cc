@@ -81,7 +81,8 @@ SqlStatus Engine::wait(Transaction& transaction, const LockName& name, bool is_i
   const Duration timeout =
       is_definition ? transaction.definition_lock_timeout.value_or(settings_.lock_wait_timeout)
                     : transaction.row_lock_timeout.value_or(settings_.innodb_lock_wait_timeout);
-  const bool woken = carrier_.wait && carrier_.wait(transaction.id, timeout);
+  const bool woken =
+      timeout > Duration::zero() && carrier_.wait && carrier_.wait(transaction.id, timeout);
   const LockTable::State now = locks_.state_of(transaction.id);
   if (now == LockTable::State::victim) return deadlock;
   if (now == LockTable::State::running) return {};
@@ -104,6 +105,29 @@ void Engine::wake_all() {
   for (const TransactionId woken : locks_.take_woken()) {
     if (carrier_.wake) carrier_.wake(woken);
   }
+}
+
+std::optional<std::uint32_t> Engine::owner_of(const LockName& name) const {
+  for (const auto& [id, transaction] : transactions_) {
+    if (locks_.holds(id, name, LockMode::exclusive)) return transaction->connection;
+  }
+  return std::nullopt;
+}
+
+void Engine::cancel_wait(const Transaction& transaction) {
+  locks_.cancel(transaction.id);
+  wake_all();
+}
+
+SqlStatus Engine::sleep(std::uint32_t connection, Duration length) {
+  // The carrier knows those who wait by their transactions.
+  Transaction& sleeper = begin(connection, settings_.isolation, true);
+  sleeper.is_sleeping = true;
+  const bool is_killed = carrier_.wait && carrier_.wait(sleeper.id, length);
+  finish(sleeper);
+  if (is_killed)
+    return SqlError::of(SqlErrorCode::query_interrupted, "Query execution was interrupted");
+  return {};
 }
 
 }  // namespace logquake::database

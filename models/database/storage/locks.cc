@@ -195,6 +195,8 @@ void LockTable::stop_waiting(TransactionId who) {
 
 void LockTable::cancel(TransactionId who) {
   stop_waiting(who);
+  if (const auto holder = holders_.find(who); holder != holders_.end())
+    holder->second.is_victim = false;
   break_cycles();
 }
 

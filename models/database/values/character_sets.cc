@@ -10,13 +10,12 @@ namespace logquake::database {
 namespace {
 
 // Texts are Unicode throughout: these are the sets whose limits the model keeps.
-constexpr std::array<std::string_view, 3> modelled{"utf8mb4", "utf8mb3", "latin1"};
-constexpr std::array<std::string_view, 37> sets_left_out{
-    "armscii8", "ascii",   "big5",   "binary",  "cp1250",   "cp1251",  "cp1256", "cp1257",
-    "cp850",    "cp852",   "cp866",  "cp932",   "dec8",     "eucjpms", "euckr",  "gb2312",
-    "gbk",      "geostd8", "greek",  "hebrew",  "hp8",      "keybcs2", "koi8r",  "koi8u",
-    "latin2",   "latin5",  "latin7", "macce",   "macroman", "sjis",    "swe7",   "tis620",
-    "ucs2",     "ujis",    "utf16",  "utf16le", "utf32"};
+constexpr std::array<std::string_view, 4> modelled{"utf8mb4", "utf8mb3", "latin1", "ascii"};
+constexpr std::array<std::string_view, 36> sets_left_out{
+    "armscii8", "big5",  "binary",  "cp1250",  "cp1251", "cp1256", "cp1257", "cp850",   "cp852",
+    "cp866",    "cp932", "dec8",    "eucjpms", "euckr",  "gb2312", "gbk",    "geostd8", "greek",
+    "hebrew",   "hp8",   "keybcs2", "koi8r",   "koi8u",  "latin2", "latin5", "latin7",  "macce",
+    "macroman", "sjis",  "swe7",    "tis620",  "ucs2",   "ujis",   "utf16",  "utf16le", "utf32"};
 // What stands behind the character set's name; uca1400_... is apart.
 constexpr std::array<std::string_view, 52> endings{"bin",
                                                    "nopad_bin",
@@ -93,6 +92,7 @@ SqlResult<std::string> collation_named(std::string_view name) {
   const SqlError unknown =
       SqlError::of(SqlErrorCode::unknown_collation, format("Unknown collation: '{}'", name));
   const auto line = name.find('_');
+  if (same_name(name, "binary")) return not_modelled("collation binary");
   if (line == std::string_view::npos) return unknown;
   const auto character_set = character_set_named(name.substr(0, line));
   if (!character_set && character_set.error().code == SqlErrorCode::unknown_character_set)
@@ -102,7 +102,8 @@ SqlResult<std::string> collation_named(std::string_view name) {
   const bool is_versioned = same_name(ending.substr(0, 8), "uca1400_");
   if (known.empty() && !is_versioned) return unknown;
   const bool ignores_case = known.ends_with("_ci") && known.find("nopad") == std::string_view::npos;
-  if (!character_set || !ignores_case) return not_modelled(format("collation {}", name));
+  if (!character_set || (!ignores_case && known != "bin"))
+    return not_modelled(format("collation {}", name));
   return format("{}_{}", *character_set, known);
 }
 
@@ -112,6 +113,30 @@ std::string default_collation(std::string_view character_set) {
 
 std::string_view character_set_of(std::string_view collation) {
   return collation.substr(0, collation.find('_'));
+}
+
+int bytes_per_character(std::string_view character_set) {
+  return character_set == "latin1" || character_set == "ascii" ? 1
+         : character_set == "utf8mb3"                          ? 3
+                                                               : 4;
+}
+
+std::span<const NumberedCollation> common_collations() {
+  static constexpr auto all =
+      std::to_array<NumberedCollation>({{"latin1_swedish_ci", 8},
+                                        {"latin1_bin", 47},
+                                        {"latin1_general_ci", 48},
+                                        {"ascii_general_ci", 11},
+                                        {"ascii_bin", 65},
+                                        {"utf8mb3_general_ci", 33},
+                                        {"utf8mb3_bin", 83},
+                                        {"utf8mb3_unicode_ci", 192, 8},
+                                        {"utf8mb3_unicode_520_ci", 214, 8},
+                                        {"utf8mb4_general_ci", 45},
+                                        {"utf8mb4_bin", 46},
+                                        {"utf8mb4_unicode_ci", 224, 8},
+                                        {"utf8mb4_unicode_520_ci", 246, 8}});
+  return all;
 }
 
 }  // namespace logquake::database

@@ -1,6 +1,7 @@
 // Names of character sets and collations, and which of them this model has.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -21,5 +22,16 @@ SqlResult<std::string> collation_named(std::string_view name);
 std::string default_collation(std::string_view character_set);
 /// "utf8mb4" for "utf8mb4_general_ci".
 std::string_view character_set_of(std::string_view collation);
+
+/// The most bytes that a character takes.
+int bytes_per_character(std::string_view character_set);
+
+struct NumberedCollation {
+  std::string_view name;
+  int id = 0;  // in the client protocol and in information_schema.COLLATIONS
+  int sort_length = 1;
+};
+/// The default, binary and Unicode collations of the modelled character sets.
+std::span<const NumberedCollation> common_collations();
 
 }  // namespace logquake::database

@@ -82,6 +82,7 @@ bool is_large(TypeKind kind) {
 bool is_temporal(TypeKind kind) { return kind >= TypeKind::date && kind <= TypeKind::timestamp; }
 
 std::string to_string(const ColumnType& type) {
+  if (type.is_uuid) return "uuid";
   std::string text(name_of(type.kind));
   if (is_listed(type.kind)) {
     std::string members;

@@ -68,6 +68,10 @@ struct ColumnType {
   int scale = 0;
   /// What an ENUM or a SET may hold. Drivers are not told.
   std::vector<std::string> members{};
+  /// Text of a `_bin` collation.
+  bool is_case_sensitive = false;
+  /// The type UUID, which is stored as a CHAR(36) in canonical form.
+  bool is_uuid = false;
 
   bool operator==(const ColumnType&) const = default;
 

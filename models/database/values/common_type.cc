@@ -52,7 +52,9 @@ ColumnType common_type(const ColumnType& one, const ColumnType& other) {
   const bool is_long = is_large(one.kind) || is_large(other.kind);
   if (is_binary(one.kind) || is_binary(other.kind))
     return {.kind = is_long ? TypeKind::longblob : TypeKind::varbinary, .length = length};
-  return {.kind = is_long ? TypeKind::longtext : TypeKind::varchar, .length = length};
+  return {.kind = is_long ? TypeKind::longtext : TypeKind::varchar,
+          .length = length,
+          .is_case_sensitive = one.is_case_sensitive || other.is_case_sensitive};
 }
 
 Value as_type(Value value, const ColumnType& type) {

@@ -150,4 +150,10 @@ int order_of(const Value& a, const Value& b) {
   return *compare(a, b);
 }
 
+Value with_binary_collation(Value value) {
+  const auto* text = value.as<std::string>();
+  if (text == nullptr) return value;
+  return Value(Binary{text->substr(0, text->find_last_not_of(' ') + 1)});
+}
+
 }  // namespace logquake::database

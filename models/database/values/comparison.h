@@ -19,4 +19,7 @@ double number_of(const Value& value);
 /// The reading that a calendar value is, or a text that spells one.
 std::optional<DateTime> reading_of(const Value& value);
 
+/// Text as bytes that compare as a `_bin` collation does; other values unchanged.
+Value with_binary_collation(Value value);
+
 }  // namespace logquake::database

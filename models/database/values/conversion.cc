@@ -5,11 +5,14 @@
 #include <cmath>
 #include <limits>
 
+#include "models/database/values/casts.h"
 #include "models/database/values/character_sets.h"
 #include "models/database/values/comparison.h"
 #include "models/database/values/member_list.h"
+#include "sim/base/ascii.h"
 #include "sim/base/bytes.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::database {
 namespace {
@@ -28,6 +31,7 @@ class Store {
     if (kind == TypeKind::decimal) return decimal(value);
     if (kind == TypeKind::real_float || kind == TypeKind::real_double) return real(value);
     if (is_listed(kind)) return listed(value);
+    if (column_.type.is_uuid) return uuid(value);
     if (is_text(kind) || is_binary(kind)) return text(value);
     return calendar(value);
   }
@@ -41,6 +45,8 @@ class Store {
     };
     if (kind == TypeKind::bit) return with(limit(false), out_of_range());
     if (kind == TypeKind::year) return with(implicit_default(column_.type), error);
+    if (column_.type.is_uuid)
+      return with(column_.is_nullable ? Value() : implicit_default(column_.type), error);
     if (is_listed(kind)) return with(Value(members_in(to_string(value), column_.type).text), error);
     if (is_text(kind) || is_binary(kind)) return with(cut(value, error), cut_short(error));
     if (is_temporal(kind)) {
@@ -104,6 +110,17 @@ class Store {
   }
   SqlError cut_short(const SqlError& error) const {
     return error.code == SqlErrorCode::data_too_long ? truncated() : error;
+  }
+
+  /// 32 hexadecimal digits with any dashes between them, or 16 bytes.
+  SqlResult<Value> uuid(const Value& value) const {
+    const std::string given = to_string(value);
+    std::string digits = value.kind() == Kind::binary ? to_hex(view_of(given)) : lower_case(given);
+    std::erase(digits, '-');
+    if (digits.size() != 32 || digits.find_first_not_of("0123456789abcdef") != std::string::npos)
+      return incorrect(SqlErrorCode::incorrect_value, "uuid", given);
+    for (const std::size_t at : {20U, 16U, 12U, 8U}) digits.insert(at, 1, '-');
+    return Value(std::move(digits));
   }
 
   /// ENUM and SET: by name, or by number.
@@ -289,7 +306,10 @@ class Store {
   SqlStatus fits_character_set(const std::string& text) const {
     // The first byte of the first letter that the set lacks.
     const std::string_view set = character_set();
-    const int first_outside = set == "latin1" ? 0xc4 : set == "utf8mb3" ? 0xf0 : 0x100;
+    const int first_outside = set == "ascii"     ? 0x80
+                              : set == "latin1"  ? 0xc4
+                              : set == "utf8mb3" ? 0xf0
+                                                 : 0x100;
     for (std::size_t i = 0; i < text.size();) {
       const auto lead = static_cast<unsigned char>(text[i]);
       const std::size_t length = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
@@ -341,11 +361,18 @@ class Store {
   SqlResult<Value> time(const Value& value) const {
     if (const auto* span = value.as<Time>()) return Value(span->cut_to(column_.type.scale));
     if (const auto* stamp = value.as<DateTime>()) {
-      const std::int64_t in_day = stamp->microseconds - stamp->date().days * one_day;
+      const std::int64_t in_day =
+          stamp->is_zero() ? 0 : stamp->microseconds - stamp->date().days * one_day;
       return Value(Time{in_day, 6}.cut_to(column_.type.scale));
     }
     const std::string text = to_string(value);
     if (const auto span = parse_time(text)) return Value(span->cut_to(column_.type.scale));
+    // A number counts as HHMMSS.
+    if (const auto number = parse_number<std::uint32_t>(text); number && text.size() <= 7) {
+      const auto span = parse_time(
+          format("{}:{:02}:{:02}", *number / 10'000, *number / 100 % 100, *number % 100));
+      if (span) return Value(span->cut_to(column_.type.scale));
+    }
     if (const auto stamp = parse_date_time(text)) return time(Value(*stamp));
     return incorrect(SqlErrorCode::incorrect_value, "time", text);
   }
@@ -382,6 +409,7 @@ Value implicit_default(const ColumnType& type) {
   if (type.kind == TypeKind::binary)
     return Value(Binary{std::string(static_cast<std::size_t>(type.length), '\0')});
   if (is_binary(type.kind)) return Value(Binary{});
+  if (type.is_uuid) return Value::text("00000000-0000-0000-0000-000000000000");
   // The first of an ENUM's list is what a NOT NULL column begins with.
   if (type.kind == TypeKind::enumeration) return Value(type.members.front());
   return Value(std::string());
@@ -414,37 +442,7 @@ Value shown_value(const Value& stored, const ColumnType& type, std::int64_t zone
 }
 
 SqlResult<Value> cast(const Value& value, const ColumnType& type) {
-  if (value.is_null()) return value;
-  if (type.kind == TypeKind::varchar || type.kind == TypeKind::character) {
-    std::string text = to_string(value);
-    const auto length = type.length < 0 ? text.size() : static_cast<std::size_t>(type.length);
-    text.resize(character_position(text, length));
-    return Value(std::move(text));
-  }
-  if (type.kind == TypeKind::bigint) {
-    const double number = number_of(value);
-    if (const auto* whole = value.as<std::int64_t>()) {
-      return type.is_unsigned ? Value(static_cast<std::uint64_t>(*whole)) : value;
-    }
-    if (const auto* whole = value.as<std::uint64_t>()) {
-      return type.is_unsigned ? value : Value(static_cast<std::int64_t>(*whole));
-    }
-    if (const auto* decimal = value.as<Decimal>()) {
-      if (!type.is_unsigned)
-        return Value(
-            decimal->to_integer().value_or(decimal->is_negative() ? INT64_MIN : INT64_MAX));
-      return Value(decimal->to_unsigned().value_or(decimal->is_negative() ? 0 : UINT64_MAX));
-    }
-    const double whole = value.kind() == Kind::text ? std::trunc(number) : std::round(number);
-    constexpr double limit = 9.2e18;
-    const double bounded = whole > limit ? limit : whole < -limit ? -limit : whole;
-    const auto integer = static_cast<std::int64_t>(bounded);
-    return type.is_unsigned ? Value(static_cast<std::uint64_t>(integer)) : Value(integer);
-  }
-  Column column{.name = "cast", .type = type};
-  auto converted = stored_value(value, column, {});
-  if (!converted) return Value::null();
-  return converted;
+  return cast_with_warning(value, type).value;
 }
 
 std::size_t character_count(std::string_view text) {

@@ -82,6 +82,7 @@ void append_key(std::string& key, const Value& value, const ColumnType& type) {
   if (const auto* decimal = value.as<Decimal>()) return append_decimal(key, *decimal, type);
   if (const auto* text = value.as<std::string>()) {
     if (is_listed(type.kind)) return append_big_endian(key, number_of_members(*text, type));
+    if (type.is_case_sensitive) return append_bytes(key, to_string(with_binary_collation(value)));
     return append_text(key, *text);
   }
   if (const auto* binary = value.as<Binary>()) return append_bytes(key, binary->bytes);

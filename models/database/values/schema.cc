@@ -22,6 +22,9 @@ std::string column_text(const Column& column) {
   }
   if (column.is_auto_increment) {
     text += " AUTO_INCREMENT";
+  } else if (column.is_generated()) {
+    text += format(" GENERATED ALWAYS AS ({}) {}", column.default_value.text,
+                   column.generation == Column::Generation::stored ? "STORED" : "VIRTUAL");
   } else if (column.default_value.kind != ColumnDefault::Kind::none) {
     text += " DEFAULT " + default_text(column);
   } else if (column.is_nullable) {
@@ -172,6 +175,7 @@ std::string create_text(const TableSchema& schema, std::uint64_t next_id,
   const std::string collation =
       schema.collation.empty() ? default_collation(character_set) : schema.collation;
   text += format(" DEFAULT CHARSET={} COLLATE={}", character_set_of(collation), collation);
+  if (schema.is_sequence) text += " SEQUENCE=1";
   if (!schema.row_format.empty()) text += " ROW_FORMAT=" + schema.row_format;
   if (!schema.comment.empty()) text += " COMMENT=" + quoted_text(schema.comment);
   return text;

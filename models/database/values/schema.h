@@ -39,6 +39,11 @@ struct Column {
   std::string check{};  // the condition of CHECK; empty: none
   /// What rows show that were stored before an instant ADD COLUMN. Source: C-DB-25, 87.
   Value value_before_added{};
+  /// GENERATED ALWAYS AS (`default_value.text`). The model stores both kinds.
+  enum class Generation : std::uint8_t { none, on_read, stored };
+  Generation generation = Generation::none;
+
+  bool is_generated() const { return generation != Generation::none; }
 };
 
 /// A primary, unique or plain key.
@@ -82,6 +87,7 @@ struct TableSchema {
   std::string collation{};  // empty: the default of the server's character set
   std::string comment{};
   std::string row_format{};
+  bool is_sequence = false;  // its one row is the state of the sequence
 
   /// "mydb.users", as facts and checkers name it.
   std::string full_name() const { return database + "." + name; }

@@ -57,6 +57,9 @@ std::string_view sqlstate_of(SqlErrorCode code) {
     case table_missing:
     case unknown_table_in:
     case is_a_view:
+    case not_a_sequence:
+    case cannot_drop_as_sequence:
+    case unknown_sequence:
     case unknown_view:
       return "42S02";
     case duplicate_column_name:
@@ -72,6 +75,8 @@ std::string_view sqlstate_of(SqlErrorCode code) {
     case wrong_column_specifier:
     case syntax_error:
     case group_field:
+    case name_too_long:
+    case unknown_key:
     case table_not_unique:
     case regexp_error:
     case empty_query:

@@ -129,6 +129,14 @@ enum class SqlErrorCode : std::uint16_t {
   column_types_differ = 1677,
   log_switch_in_transaction = 1694,
   same_server_id = 4052,
+  name_too_long = 1059,
+  unknown_key = 1176,
+  result_too_large = 1301,
+  generated_value_given = 1906,
+  sequence_exhausted = 4084,
+  not_a_sequence = 4089,
+  cannot_drop_as_sequence = 4090,
+  unknown_sequence = 4091,
 };
 
 /// "42S02" for 1146, "HY000" where the server has nothing better.
@@ -159,6 +167,7 @@ struct SqlError {
 SqlError not_modelled(std::string_view what);
 /// Error 1049.
 SqlError unknown_database(std::string_view name);
+
 /// What a statement did all the same, as SHOW WARNINGS tells it.
 struct SqlWarning {
   std::string_view level;  // "Warning", "Note", "Error"

@@ -34,6 +34,7 @@ struct ProvedHello {
   std::string user{};
   Bytes proof{};  // as mysql_native_password makes it of password and salt
   std::string database{};
+  int collation = 0;  // the number in the handshake
   LOGQUAKE_FIELDS(user, database);
 };
 struct Welcome {

@@ -22,6 +22,7 @@ struct ResultColumn {
   bool is_nullable = true;
   bool is_auto_increment = false;
   bool is_primary_key = false;
+  std::string table_alias{};  // as the query calls the table; only real drivers are told
 
   template <class Io>
   void io(Io& io) {

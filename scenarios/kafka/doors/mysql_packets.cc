@@ -111,7 +111,9 @@ std::string take_text(ByteReader& in) {
 std::optional<LogIn> read_log_in(ByteView packet) {
   ByteReader in(packet);
   LogIn log_in{.capabilities = in.number(4)};
-  in.raw(4 + 1 + 23);  // the longest packet, a collation, and room for more capabilities
+  in.raw(4);  // the longest packet
+  log_in.hello.collation = static_cast<int>(in.number(1));
+  in.raw(23);  // room for more capabilities
   if (!in.ok() || (log_in.capabilities & capability::protocol_41) == 0) return std::nullopt;
   log_in.hello.user = take_terminated(in);
   if (!in.at_end()) {
@@ -191,7 +193,8 @@ Bytes column_packet(const ResultColumn& column) {
   ByteWriter out;
   put_text(out, "def");
   for (const auto* text :
-       {&column.database, &column.table, &column.table, &column.label, &column.name})
+       {&column.database, column.table_alias.empty() ? &column.table : &column.table_alias,
+        &column.table, &column.label, &column.name})
     put_text(out, *text);
   out.number(12, 1);  // so many bytes follow
   out.number(is_text(type.kind) ? utf8mb4_general_ci : binary_collation, 2);
