@@ -111,6 +111,9 @@ add_library(logquake_database
   server/option_names.cc
   server/unmodelled_options.cc
   sql/token_list.cc
+  sql/foreign_dialect.cc
+  sql/mysql_translation.cc
+  execution/initial_statement.cc
   values/casts.cc
   sql/statement_budget.cc
   rows/named_locks.cc
@@ -146,6 +149,7 @@ logquake_test(database
     server/replication_test.cc
     server/server_test.cc
     server/stories_test.cc
+    execution/initial_statement_test.cc
     execution/statement_limits_test.cc
     server/blocking_functions_test.cc
   LIBRARIES logquake::database logquake::sim_testing rapidcheck rapidcheck_gtest)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/database/execution/initial_statement.h"
 #include "models/database/execution/session.h"
 #include "models/database/sql/parser.h"
 #include "models/database/storage/engine.h"
@@ -98,6 +99,7 @@ std::vector<RefusedStatement> DatabaseTrial::create(const std::string& node,
   const auto& engine = engines_[node];
   nodes_[database] = node;
   made_.clear();
+  notice_.reset();
   std::vector<RefusedStatement> refused;
   database::Session session(*engine, {.connection = 0, .database = {}});
   for (const auto* deed : {"CREATE DATABASE ", "USE "}) {
@@ -109,10 +111,22 @@ std::vector<RefusedStatement> DatabaseTrial::create(const std::string& node,
     return refused;
   }
   std::vector<std::string_view> failed;  // statements that would have made a table
+  std::set<std::string> noted;
   for (const auto& part : database::split_script(sql)) {
-    const auto answer = session.execute(part.sql);
-    if (answer) continue;
-    const auto& error = answer.error();
+    const auto outcome = database::execute_initial(session, part.sql);
+    for (const auto& difference : outcome.differences) {
+      if (!noted.insert(difference).second) continue;
+      if (!notice_)
+        notice_ = {part.offset, "loaded into a model of MariaDB 10.11, with these differences: "};
+      notice_->message += (noted.size() == 1 ? "" : "; ") + difference;
+    }
+    if (outcome.status.ok()) continue;
+    const auto& error = outcome.status.error();
+    if (outcome.is_foreign) {  // it explains all other errors
+      refused = {{part.offset, error}};
+      notice_.reset();
+      break;
+    }
     const bool is_consequence =
         error.code == SqlErrorCode::table_missing &&
         std::any_of(failed.begin(), failed.end(), [&error](std::string_view statement) {

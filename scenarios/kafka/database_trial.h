@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -25,6 +26,12 @@ struct RefusedStatement {
   database::SqlError error;
 };
 
+/// All that was loaded differently from how a script says it.
+struct ScriptNotice {
+  std::size_t offset = 0;  // of the first statement concerned
+  std::string message;
+};
+
 class DatabaseTrial {
  public:
   DatabaseTrial();
@@ -38,6 +45,8 @@ class DatabaseTrial {
   /// fails only because an earlier statement did is left out.
   std::vector<RefusedStatement> create(const std::string& node, const std::string& database,
                                        std::string_view sql);
+  /// Of the script of the last create(); nothing where it was loaded as it is.
+  const std::optional<ScriptNotice>& notice() const { return notice_; }
 
   /// A load's statements as its rounds execute them, in one session; "{n}" is the round's number.
   struct Load {
@@ -95,6 +104,7 @@ class DatabaseTrial {
   std::set<std::string> broken_;
   std::set<std::string> scripted_;  // databases that scripts have made
   std::vector<std::string> made_;
+  std::optional<ScriptNotice> notice_;
 };
 
 /// Whether the statement can never work on these tables, whatever the rows: an unknown table or

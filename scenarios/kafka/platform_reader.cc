@@ -191,6 +191,9 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
         sql.add_problem(table.problems(), refused.offset,
                         format("{}.sql: {}", table.path(), to_string(refused.error)));
       }
+      if (const auto& notice = trial.notice())
+        sql.add_notice(table.problems(), notice->offset,
+                       format("{}.sql: {}", table.path(), notice->message));
       // Empty and first, so that the script finds them as it expects.
       for (const auto& other : trial.made_by_the_last_script())
         server->databases.push_back({other, {}});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/database/execution/initial_statement.h"
 #include "models/database/execution/session.h"
 #include "models/database/sql/parser.h"
 #include "models/database/values/conversion.h"
@@ -76,8 +77,8 @@ SqlStatus apply_initial(Engine& engine, const std::vector<InitialDatabase>& data
     const auto used = session.execute("USE " + quoted_name(database.name));
     if (!used) return placed(used.error(), database, {});
     for (const ScriptPart& part : split_script(database.sql)) {
-      const auto answer = session.execute(part.sql);
-      if (!answer) return placed(answer.error(), database, part);
+      const SqlStatus status = execute_initial(session, part.sql).status;
+      if (!status.ok()) return placed(status.error(), database, part);
     }
     const auto committed = session.execute("COMMIT");
     if (!committed) return placed(committed.error(), database, {});

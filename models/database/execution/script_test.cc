@@ -30,8 +30,8 @@ TEST(InitialSql, IsCheckedWithoutASimulation) {
 }
 
 TEST(InitialSql, IsNotToldThatWhatEveryServerHasDoesNotExist) {
-  for (const auto* sql : {"select * from information_schema.engines", "use mysql",
-                          "show tables from performance_schema"}) {
+  for (const auto* sql : {"create table t select * from information_schema.engines",
+                          "delete from mysql.user", "use performance_schema"}) {
     const SqlStatus checked = check_initial({{.name = "mydb", .sql = sql}});
     ASSERT_FALSE(checked.ok());
     EXPECT_EQ(checked.error().number(), 1235) << sql;
