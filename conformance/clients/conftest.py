@@ -16,12 +16,17 @@ from terminal import FETCHED  # noqa: E402
 
 
 def pytest_addoption(parser):
-    parser.addoption("--all", action="store_true", help="also the clients that Maven and npm fetch")
+    parser.addoption("--all", action="store_true", help="also the clients that Maven, npm and pip fetch")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "fetched: runs only with --all")
 
 
 def pytest_collection_modifyitems(config, items):
     if not config.getoption("--all"):
-        items[:] = [item for item in items if not any(f"[{name}]" in item.name for name in FETCHED)]
+        items[:] = [item for item in items
+                    if not item.get_closest_marker("fetched") and not any(f"[{name}]" in item.name for name in FETCHED)]
 
 
 def run_logquake(*words, **options):
