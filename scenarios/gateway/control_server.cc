@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "scenarios/engine/outside/site_check.h"
 #include "scenarios/gateway/live_page.h"
 #include "sim/base/format.h"
 
@@ -64,14 +65,8 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
 
   /// A page of another site can make a browser ask here, under its own name too.
   bool is_from_a_stranger() const {
-    const auto host = header(http::field::host);
-    const auto origin = header(http::field::origin);
-    if (!origin.empty() && origin != "http://" + host) return true;
-    auto name = host.substr(0, host.ends_with(']') ? host.size() : host.rfind(':'));
-    std::erase_if(name, [](char c) { return c == '[' || c == ']'; });
-    boost::system::error_code no_address;
-    boost::asio::ip::make_address(name, no_address);
-    return !server_.open_to_all_ && no_address && name != "localhost" && !name.empty();
+    return is_cross_site(header(http::field::host), header(http::field::origin),
+                         server_.open_to_all_ ? SitePolicy::same_origin : SitePolicy::local);
   }
 
   void route() {

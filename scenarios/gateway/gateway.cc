@@ -13,6 +13,7 @@
 #include "reports/plain_text.h"
 #include "scenarios/engine/document/text_files.h"
 #include "scenarios/engine/inspect/run_directory.h"
+#include "scenarios/engine/outside/site_check.h"
 #include "scenarios/engine/run/failure.h"
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/engine/scenario/fault_words.h"
@@ -110,11 +111,17 @@ class Gateway {
                   .session = request_.directory};
     for (const auto& door : doors) {
       const auto& name = door.inside.host;
-      const auto port = open(name, wishes->at(name), [this, name](ListeningPort::Socket socket) {
-        error_code gone;
-        const auto dialled = bind_.is_unspecified() ? socket.local_endpoint(gone).address() : bind_;
-        if (sockets_ && !gone) sockets_->admit(name, dialled.to_string(), std::move(socket));
-      });
+      const auto port =
+          open(name, wishes->at(name),
+               [this, name, protocol = door.protocol](ListeningPort::Socket socket) {
+                 error_code gone;
+                 const auto dialled =
+                     bind_.is_unspecified() ? socket.local_endpoint(gone).address() : bind_;
+                 if (sockets_ && !gone)
+                   sockets_->admit(
+                       name, with_site_policy(dialled.to_string(), protocol, bind_.is_loopback()),
+                       std::move(socket));
+               });
       if (!port) return port.error();
       addresses_.doors.push_back({door, *port});
     }

@@ -16,6 +16,7 @@ target_link_libraries(logquake_interpreters PUBLIC logquake::sim PRIVATE logquak
 
 logquake_test(doors
   SOURCES
+    http_door_test.cc
     kafka_door_test.cc
     mysql_door_test.cc
   LIBRARIES logquake::interpreters logquake::database logquake::protocol)

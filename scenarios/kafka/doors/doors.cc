@@ -7,6 +7,17 @@
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
+namespace {
+
+auto http_door_of(const std::string& node, bool takes_any_type) {
+  return [node, takes_any_type](const Advertise& advertise) {
+    // The advertised host is the text of the connection's `opens` entry.
+    const auto policy = advertise ? site_policy_in(advertise({node, 0}).host) : SitePolicy::local;
+    return guarded_http_interpreter(takes_any_type, policy);
+  };
+}
+
+}  // namespace
 
 std::vector<Door> doors_of(const Cluster& cluster) {
   std::vector<Door> doors;
@@ -30,14 +41,14 @@ std::vector<Door> doors_of(const Cluster& cluster) {
     doors.push_back({{node, cluster.connect_address().port},
                      "connect",
                      8083,
-                     [](const Advertise&) { return http_interpreter(false); },
+                     http_door_of(node, false),
                      "curl http://{host}:{port}/connectors"});
   }
   if (cluster.settings().has_schema_registry) {
     doors.push_back({{std::string(connect::registry_node), connect::registry_port},
                      "registry",
                      connect::registry_port,
-                     [](const Advertise&) { return http_interpreter(true); },
+                     http_door_of(std::string(connect::registry_node), true),
                      "curl http://{host}:{port}/subjects"});
   }
   return doors;

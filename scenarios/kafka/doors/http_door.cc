@@ -19,7 +19,8 @@ std::string own(boost::beast::string_view text) { return {text.data(), text.size
 
 class HttpInterpreter : public Interpreter {
  public:
-  explicit HttpInterpreter(bool takes_any_type) : takes_any_type_(takes_any_type) {}
+  HttpInterpreter(bool takes_any_type, SitePolicy policy)
+      : takes_any_type_(takes_any_type), policy_(policy) {}
 
   std::size_t on_bytes(ByteView bytes, Passage& passage) override {
     constexpr std::uint64_t longest_body = 4 << 20;  // chosen: four times what fits into a record
@@ -61,6 +62,8 @@ class HttpInterpreter : public Interpreter {
     keeps_alive_ = request.keep_alive();
     host_ = own(request[http::field::host]);
     is_head_ = request.method() == http::verb::head;
+    if (is_cross_site(host_, own(request[http::field::origin]), policy_))
+      return refuse(403, passage);
     const auto type = lower_case(own(request[http::field::content_type]));
     if (!takes_any_type_ && !request.body().empty() && !type.empty() &&
         !type.starts_with("application/json"))
@@ -109,6 +112,7 @@ class HttpInterpreter : public Interpreter {
   }
 
   const bool takes_any_type_;
+  const SitePolicy policy_;
   std::optional<http::request_parser<http::string_body>> parser_;
   // Of the request that is being answered.
   std::string host_;
@@ -120,7 +124,11 @@ class HttpInterpreter : public Interpreter {
 }  // namespace
 
 std::unique_ptr<Interpreter> http_interpreter(bool takes_any_type) {
-  return std::make_unique<HttpInterpreter>(takes_any_type);
+  return guarded_http_interpreter(takes_any_type, SitePolicy::unchecked);
+}
+
+std::unique_ptr<Interpreter> guarded_http_interpreter(bool takes_any_type, SitePolicy policy) {
+  return std::make_unique<HttpInterpreter>(takes_any_type, policy);
 }
 
 }  // namespace logquake::scenario

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "scenarios/engine/outside/door.h"
+#include "scenarios/engine/outside/site_check.h"
 
 namespace logquake::scenario {
 
@@ -12,5 +13,7 @@ std::unique_ptr<Interpreter> kafka_interpreter(Advertise advertise);
 std::unique_ptr<Interpreter> mysql_interpreter(std::string server);
 /// Unless it `takes_any_type`, a body must be said to be JSON.
 std::unique_ptr<Interpreter> http_interpreter(bool takes_any_type);
+/// The same, which answers 403 to requests from other sites.
+std::unique_ptr<Interpreter> guarded_http_interpreter(bool takes_any_type, SitePolicy policy);
 
 }  // namespace logquake::scenario
