@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The published jars of Kafka Connect that `record` asks. -->
+<!-- The published jars of Kafka Connect and Avro that `record` asks. -->
 <project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>logquake</groupId>
@@ -11,6 +11,11 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
       <version>3.7.0</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro</artifactId>
+      <version>1.11.3</version>
     </dependency>
   </dependencies>
 </project>

@@ -111,7 +111,15 @@ add_library(logquake_connect
   worker/worker_config_table.cc
   worker/worker_group.cc
   worker/worker_sink_task.cc
-  worker/worker_source_task.cc)
+  worker/worker_source_task.cc
+  cdc/cdc_definition.cc
+  cdc/column_rules.cc
+  data/avro_compatibility.cc
+  data/avro_reader.cc
+  data/avro_types.cc
+  plugins/unmodelled.cc
+  transforms/adjusted_names.cc
+  transforms/logical_table_router.cc)
 logquake_apart(worker/worker_config_table.cc)
 add_library(logquake::connect ALIAS logquake_connect)
 set_target_properties(logquake_connect PROPERTIES EXPORT_NAME connect)
@@ -155,4 +163,7 @@ logquake_test(connect
     worker/restart_plan_test.cc
     worker/task_clients_test.cc
     worker/worker_config_test.cc
+    cdc/cdc_definition_test.cc
+    data/avro_types_test.cc
+    plugins/unmodelled_test.cc
   LIBRARIES logquake::connect logquake::sim_testing)

@@ -207,9 +207,10 @@ class DeadEnds : PlatformAtEnd {
   void of_captures(const std::string& topic, const Reason& reason) {
     for (const auto& changes : captures) {
       const auto& settings = changes->capture().settings;
-      const bool is_own = (topic + ".").starts_with(settings.prefix + ".") ||
-                          topic == settings.heartbeat_topic ||
-                          topic == connect::setting_in(settings.history, "kafka.topic");
+      const bool is_own =
+          (topic + settings.delimiter).starts_with(settings.prefix + settings.delimiter) ||
+          topic == settings.heartbeat_topic ||
+          topic == connect::setting_in(settings.history, "kafka.topic");
       if (is_own) explain(pending_capture, changes->capture().connector, reason, changes->scopes());
     }
   }

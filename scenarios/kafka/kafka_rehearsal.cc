@@ -9,18 +9,24 @@
 #include "models/connect/jdbc/jdbc_login.h"
 #include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/plugins/connector_request.h"
+#include "models/connect/plugins/connector_validation.h"
+#include "models/connect/plugins/plugin_registry.h"
+#include "models/connect/plugins/unmodelled.h"
 #include "scenarios/engine/document/suggestion.h"
 #include "scenarios/engine/document/table_reader.h"
 #include "scenarios/kafka/admin_deeds.h"
 #include "scenarios/kafka/cluster_rehearsal.h"
+#include "scenarios/kafka/command_reader.h"
 #include "scenarios/kafka/database_trial.h"
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/load_rehearsal.h"
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/planned_sinks.h"
 #include "scenarios/kafka/topic_forecast.h"
+#include "scenarios/kafka/workloads/curl.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -71,6 +77,7 @@ class Rehearsal {
       const auto path = format("connector.{}.json", at++);
       if (json == nullptr || !json->is(Value::Kind::text)) continue;
       auto connector = read_connector(placed(*json), text_of(table, "name"), path);
+      connector.config = connect::config_as_read(connector.config);
       if (connector.config.contains("connector.class")) connectors_.push_back(std::move(connector));
     }
     match_topics(connectors_, topics_beside_sources(plan), databases);
@@ -86,6 +93,12 @@ class Rehearsal {
       });
     };
     rehearse_loads(plan_, document_, databases_, is_made_by_a_sink, problems_);
+    try_commands();
+    // Its refusal is reported; the topics and tables that it would bring would only add errors.
+    if (std::ranges::any_of(connectors_, [](const auto& each) {
+          return connect::unmodelled_system(each.config).has_value();
+        }))
+      return;
     try_connector_names();
     for (const auto& connector : connectors_) try_connector(connector);
     try_clients();
@@ -114,6 +127,7 @@ class Rehearsal {
 
   void try_connector(const PlacedConnector& connector) {
     try_login(connector);
+    try_worker_headers(connector);
     const auto database = connector.database();
     // A log-based connector's lists are patterns, and may mean what is made later.
     if (database.empty() || databases_.is_broken(database) || connector.is_log_based()) return;
@@ -125,6 +139,52 @@ class Rehearsal {
       try_source(connector, database);
     } else {
       try_sink(connector);
+    }
+  }
+
+  void try_worker_headers(const PlacedConnector& connector) {
+    if (!connector.is_source() || connector.config.contains("header.converter")) return;
+    auto config = connector.config;
+    config["header.converter"] =
+        read_properties(plan_.cluster.connect_properties).values()["header.converter"];
+    if (const auto problem = connect::unmodelled_headers(config))
+      connector.fail(problems_, "transforms", problem->message + ", the worker's header.converter");
+  }
+
+  void try_commands() {
+    std::size_t at = 0;
+    for (const auto& table : tables_of(document_, "workload")) {
+      const auto path = format("workload.{}.run", at++);
+      if (!text_of(table, "run").empty()) try_posts(placed(*table.find("run")), path);
+    }
+    for (const auto& step : tables_of(document_, "fault")) {
+      const auto* invoke = step.find("invoke");
+      if (invoke != nullptr && text_of(*invoke, "action") == run_command_action &&
+          !text_of(*invoke, "argument").empty())
+        try_posts(placed(*invoke->find("argument")), "fault.invoke.argument");
+    }
+  }
+
+  // A command may post an invalid connector on purpose. But a valid one that is not modelled would
+  // be refused only here, and the run would pass without it.
+  void try_posts(const PlacedText& text, const std::string& path) {
+    for (const auto& command : kafka::tools::read_commands(text.text).commands) {
+      if (command.tool != "curl") continue;
+      const auto call = read_curl(command);
+      if (call.problem || !call.request.path.starts_with("/connectors")) continue;
+      const auto config =
+          read_connector({.text = call.request.body, .place = {}}, "posted", {}).config;
+      std::vector<connect::ConfigProblem> found;
+      if (const auto other = connect::unmodelled_system(config)) {
+        found.push_back(*other);
+      } else if (const auto plugin = connect::plugin_of(config)) {
+        found = connect::validate_connector(*plugin, config, {});
+      }
+      for (const auto& problem : found) {
+        if (problem.is_limit)
+          text.add_problem(problems_, command.offset,
+                           format("{}: {}: {}", path, problem.key, problem.message));
+      }
     }
   }
 

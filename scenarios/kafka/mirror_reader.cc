@@ -54,6 +54,8 @@ struct Unwrapping {
       const auto prefix = format("transforms.{}.", alias);
       const auto type = connector.value(prefix + "type");
       if (type.ends_with("RegexRouter") ||
+          (type.ends_with("ByLogicalTableRouter") &&
+           boolean_value(connector.value(prefix + "key.enforce.uniqueness")) == false) ||
           (deletes && is_followed(type) && connector.value(prefix + "predicate").empty()))
         continue;
       if (!type.ends_with("ExtractNewRecordState") ||
@@ -95,6 +97,8 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
       list_value(sink.value(sink.is_cdc_sink() ? "primary.key.fields" : "pk.fields"));
   const bool upserts = mirror.only_updates || has("insert.mode", "upsert");
   mirror.is_by_key = upserts && has(key_mode, "record_key");
+  if (mirror.is_by_key && !settings.key_columns.empty())
+    return format("{} has message.key.columns", source.name);
   mirror.upserted_fields =
       upserts && has(key_mode, "record_value") ? fields : std::vector<std::string>();
   mirror.columns = {.from = mirror.from, .to = mirror.to, .key = "(known from the log)"};

@@ -154,7 +154,8 @@ class Operator {
     connect::Json config = *connect::parse_json(json).value().find("config");
     config.set("snapshot.mode", "recovery");
     for (const char* place :
-         {"schema.history.internal.kafka.topic", "schema.history.internal.file.filename"}) {
+         {"schema.history.internal.kafka.topic", "schema.history.internal.file.filename",
+          "database.history.kafka.topic", "database.history.file.filename"}) {
       const auto* old = config.find(place);
       if (is_wrong && old != nullptr && old->text() != nullptr)
         config.set(place, *old->text() + ".recovered");

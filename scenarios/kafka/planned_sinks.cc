@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "models/connect/plugins/connector_validation.h"
 #include "scenarios/kafka/command_reader.h"
 #include "scenarios/kafka/mirror_reader.h"
 #include "sim/base/properties_text.h"
@@ -41,6 +42,7 @@ std::vector<PlacedConnector> posted_connectors(const KafkaPlan& plan,
                                                const DatabaseTrial& databases) {
   std::vector<PlacedConnector> connectors;
   for (const auto& body : plan.operations.connectors) connectors.push_back(posted_connector(body));
+  for (auto& connector : connectors) connector.config = connect::config_as_read(connector.config);
   match_topics(connectors, topics_beside_sources(plan), databases);
   return connectors;
 }
@@ -56,8 +58,9 @@ void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases) {
       plan.topic_discovery = std::max(plan.topic_discovery, metadata_age(connector, plan));
   }
   for (const auto& capture : captures_of(plan)) {
-    plan.capture_delay =
-        std::max(plan.capture_delay, capture.settings.keep_alive + capture.settings.restart_wait);
+    plan.capture_delay = std::max(
+        plan.capture_delay, capture.settings.keep_alive + capture.settings.restart_wait +
+                                capture.settings.snapshot_delay + capture.settings.streaming_delay);
   }
 }
 

@@ -97,6 +97,8 @@ void TopicForecast::add_source(const PlacedConnector& connector, const DatabaseT
     if (!topic.is_declared)
       topic.partitions = wanted.empty() ? default_partitions : number_value<std::int32_t>(wanted);
     if (topic.partitions && *topic.partitions < 1) topic.partitions = default_partitions;
+    if (!topic.is_declared && !connector.value("topic.creation.groups").empty())
+      topic.partitions.reset();
     topic.is_written = true;
   }
 }

@@ -35,6 +35,7 @@ struct ConnectorClass {
   std::function<std::vector<IdleSetting>(const Properties&)> idle_settings{};
   /// A place that it would not find in the simulated world.
   std::function<std::optional<ConfigProblem>(const Properties&, const Resolver&)> unreachable{};
+  std::function<Translation(const Properties&)> translate{};
 };
 
 }  // namespace logquake::connect

@@ -5,6 +5,7 @@
 
 #include "models/connect/data/converter.h"
 #include "sim/base/format.h"
+#include "sim/base/regex.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::connect {
@@ -26,6 +27,7 @@ std::optional<std::string> name_complaint(const std::string& name) {
 
 std::optional<std::string> converter_complaint(const std::string& name) {
   if (!converter_settings(name).empty()) return std::nullopt;
+  if (!unmodelled_converter(name).empty()) return std::nullopt;  // refused by name elsewhere
   return format("Class {} could not be found.", name);
 }
 
@@ -72,7 +74,7 @@ ConfigDefinition common_definition(ConnectorType type) {
   std::vector<ConfigKey> keys;
   add_common(keys);
   if (type == ConnectorType::source) {
-    keys.push_back(key("topic.creation.groups", list, "").only({""}));
+    keys.push_back(key("topic.creation.groups", list, ""));
     keys.push_back(key("exactly.once.support", string, "requested")
                        .one_of({"requested", "required"})
                        .only({"requested"}));
@@ -102,6 +104,30 @@ ConfigDefinition topic_creation_definition() {
   };
   return ConfigDefinition({positive("topic.creation.default.replication.factor", int16),
                            positive("topic.creation.default.partitions", int32)});
+}
+
+ConfigDefinition topic_groups_definition(const Properties& connector) {
+  const auto complaint = [](const std::string& patterns) -> std::optional<std::string> {
+    for (const std::string& pattern : split_list(patterns)) {
+      if (!Regex::parse(pattern)) return "Syntax error in regular expression: " + pattern;
+    }
+    return std::nullopt;
+  };
+  const ConfigDefinition defaults = topic_creation_definition();
+  std::vector<ConfigKey> keys = defaults.keys();
+  for (const std::string& group : split_list(setting_in(connector, "topic.creation.groups"))) {
+    if (group == "default") continue;
+    for (const ConfigKey& inherited : defaults.keys()) {
+      ConfigKey& own = keys.emplace_back(inherited);
+      own.name.replace(own.name.find("default"), std::string_view("default").size(), group);
+      own.required = false;
+      own.fallback = setting_in(connector, inherited.name);
+    }
+    for (const char* side : {"include", "exclude"})
+      keys.push_back(key(format("topic.creation.{}.{}", group, side), list, "")
+                         .valid(complaint, "regular expressions"));
+  }
+  return ConfigDefinition(std::move(keys));
 }
 
 }  // namespace logquake::connect

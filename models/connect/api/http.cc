@@ -1,6 +1,7 @@
 #include "models/connect/api/http.h"
 
 #include <algorithm>
+#include <charconv>
 
 namespace logquake::connect {
 
@@ -27,6 +28,22 @@ std::vector<std::string_view> segments_of(std::string_view path) {
     begin = end + 1;
   }
   return segments;
+}
+
+std::string percent_decoded(std::string_view text) {
+  std::string out;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    unsigned value = 0;
+    const auto* digits = text.data() + at + 1;
+    if (text[at] == '%' && at + 2 < text.size() &&
+        std::from_chars(digits, digits + 2, value, 16).ptr == digits + 2) {
+      out += static_cast<char>(value);
+      at += 2;
+    } else {
+      out += text[at];
+    }
+  }
+  return out;
 }
 
 }  // namespace logquake::connect

@@ -28,6 +28,8 @@ struct HttpResponse {
 
 /// What stands between the slashes of a path, before its query.
 std::vector<std::string_view> segments_of(std::string_view path);
+/// A segment with its %XX escapes resolved.
+std::string percent_decoded(std::string_view text);
 
 /// Sends one request over a connection of its own and waits for the answer. Blocks. Errors: those of
 /// Node::connect and Connection::receive.

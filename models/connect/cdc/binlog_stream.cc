@@ -126,6 +126,7 @@ Status BinlogStream::take_rows(const database::RowsEvent& rows) {
   if (!capture_.settings.captures(map.database, map.name) || offset.event < done_.first) return {};
   const database::TableSchema* table = capture_.structures.find(map.database, map.name);
   if (table == nullptr) {
+    if (capture_.settings.skips_unknown_tables) return {};
     return connect_error(format("Encountered change event for table {}.{} {}", map.database,
                                 map.name, unknown_schema));
   }

@@ -21,10 +21,20 @@ Result<std::vector<database::Row>> Capture::ask(const std::string& sql) {
 Status Capture::define(const std::string& database, const std::string& ddl) {
   std::vector<StructureChange> changes = structures.apply(database, ddl);
   std::erase_if(changes, [this](const StructureChange& change) {
-    return !change.database.empty() && !settings.captures(change.database);
+    return !change.database.empty() && !settings.keeps_ddl(change.database, change.table);
   });
   if (changes.empty()) return {};
-  if (auto kept = history.add(events.offset, database, ddl); !kept) return kept;
+  // RENAME and CREATE LIKE may refer to a table that the history lacks, so the result is stored too.
+  Json::Array tables;
+  for (const StructureChange& change : changes) {
+    if (!settings.keeps_only_captured_tables || !change.structure || events.offset.is_in_snapshot)
+      continue;
+    tables.emplace_back(
+        Json::Object{{"databaseName", change.database},
+                     {"table", change.table},
+                     {"ddl", structures.definition_of(change.database, change.table)}});
+  }
+  if (auto kept = history.add_with_tables(events.offset, database, ddl, tables); !kept) return kept;
   events.now = context.node.wall_clock();
   for (const StructureChange& change : changes) {
     events.add_schema_change(change);

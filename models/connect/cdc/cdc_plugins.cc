@@ -25,7 +25,7 @@ class CdcConnector : public Connector {
 
 std::optional<ConfigProblem> unreachable_server(const Properties& config, const Resolver& resolve) {
   const auto settings = CdcSettings::of(config);
-  if (!settings) return std::nullopt;  // that is told
+  if (!settings || resolve == nullptr) return std::nullopt;  // that is told
   const auto address = resolve(settings->host_and_port);
   if (address) return std::nullopt;
   return ConfigProblem{"database.hostname", address.error().message, "a server of this scenario"};
@@ -40,7 +40,8 @@ ConnectorClass cdc_class(const std::string& name) {
               [](SourceTaskContext& context) { return std::make_unique<CdcTask>(context); },
           .problems = cdc_problems,
           .idle_settings = cdc_idle_settings,
-          .unreachable = unreachable_server};
+          .unreachable = unreachable_server,
+          .translate = translate_cdc};
 }
 
 }  // namespace

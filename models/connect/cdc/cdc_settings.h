@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "models/connect/api/connector_plugin.h"
+#include "models/connect/cdc/cdc_definition.h"
+#include "models/connect/cdc/column_rules.h"
 #include "models/connect/data/config_definition.h"
 #include "sim/base/regex.h"
 #include "sim/base/time.h"
@@ -16,23 +18,24 @@ namespace logquake::connect {
 /// Whether `connector.class` names one of them.
 bool is_cdc(const Properties& config);
 
-ConfigDefinition cdc_definition();
-std::vector<ConfigProblem> cdc_problems(const Properties& config);
-std::vector<IdleSetting> cdc_idle_settings(const Properties& config);
-
 /// An include list, or else an exclude list: whole names, without regard to case.
 struct NameFilter {
   std::vector<Regex> included{};
   std::vector<Regex> excluded{};
+  std::vector<Regex> excepted{};  // these never pass, even if they are included
   bool passes(std::string_view name) const;
+  /// Ignores `excepted`.
+  bool lists_pass(std::string_view name) const;
 };
 
 struct CdcSettings {
   /// Errors: config.
-  static Result<CdcSettings> of(const Properties& config);
+  static Result<CdcSettings> of(const Properties& written);
 
   bool captures(const std::string& database) const;
   bool captures(const std::string& database, const std::string& table) const;
+  /// Whether the schema history records the table; with an empty `table`, the database.
+  bool keeps_ddl(const std::string& database, const std::string& table) const;
   /// "cdc.shop.users".
   std::string topic_of(const std::string& database, const std::string& table) const;
   /// By its letter: c, u, d, t.
@@ -46,7 +49,7 @@ struct CdcSettings {
   std::string prefix;
   NameFilter databases;
   NameFilter tables;          // "shop.users"
-  NameFilter columns;         // "shop.users.id"
+  NameFilter columns;         // "shop.users.id": masked, truncated and renamed ones are excepted
   std::string snapshot_mode;  // by its newer name
   std::string locking_mode;
   std::string decimal_mode;
@@ -67,6 +70,20 @@ struct CdcSettings {
   Duration keep_alive{};
   Duration lock_timeout{};
   Duration restart_wait{};
+  Duration snapshot_delay{};
+  Duration streaming_delay{};
+  std::int64_t max_retries = -1;  // negative: unlimited
+  bool keeps_only_captured_databases = true;
+  bool keeps_only_captured_tables = false;
+  bool skips_unknown_tables = false;
+  bool adjusts_schema_names = false;
+  bool adjusts_field_names = false;
+  bool has_precise_bigints = false;
+  std::string binary_mode = "bytes";
+  std::string delimiter = ".";
+  std::string transaction_topic{};
+  std::vector<ColumnRule> column_rules{};  // the first match applies
+  std::vector<Regex> key_columns{};        // message.key.columns
 };
 
 }  // namespace logquake::connect

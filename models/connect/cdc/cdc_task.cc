@@ -41,7 +41,9 @@ Status CdcTask::open() {
   const auto stored = context_.stored_offsets({capture_->events.partition()});
   if (!stored) return Error{ErrorCode::retriable, stored.error().message};
   if (auto opened = capture_->history.open(); !opened) return opened;
-  return plan(stored->front());
+  Status planned = plan(stored->front());
+  delay_ = snapshot_ ? settings_.snapshot_delay : Duration::zero();
+  return planned;
 }
 
 Status CdcTask::check_server() {
@@ -108,8 +110,11 @@ Result<bool> CdcTask::has_position(const CdcOffset& offset) {
 
 Status CdcTask::go_on() {
   if (capture_ == nullptr) return context_.stop.sleep(settings_.restart_wait) ? open() : Status();
-  if (const auto snapshot = std::exchange(snapshot_, {}))
+  if (delay_ > Duration::zero() && !context_.stop.sleep(std::exchange(delay_, {}))) return {};
+  if (const auto snapshot = std::exchange(snapshot_, {})) {
+    delay_ = settings_.streaming_delay;
     return take_snapshot(*capture_, *snapshot);
+  }
   if (settings_.snapshot_mode == "initial_only") {
     context_.stop.sleep(settings_.poll_interval);
     return {};
@@ -120,8 +125,15 @@ Status CdcTask::go_on() {
 Result<std::vector<SourceRecord>> CdcTask::poll() {
   std::vector<SourceRecord> batch;
   if (capture_ == nullptr || capture_->events.records.empty()) {
+    const bool was_open = capture_ != nullptr;  // failed restarts do not count as retries
     if (const Status status = go_on(); !status) {
       if (status.error().code != ErrorCode::retriable) return status.error();
+      if (was_open && retries_++ == settings_.max_retries) {
+        return connect_error(
+            format("An exception occurred in the change event producer. This connector will be "
+                   "stopped (errors.max.retries={}): {}",
+                   settings_.max_retries, status.error().message));
+      }
       if (!context_.stop.raised())
         context_.node.record(CaptureInterrupted{context_.id.connector, status.error().message});
       stop();
@@ -132,6 +144,7 @@ Result<std::vector<SourceRecord>> CdcTask::poll() {
     batch.push_back(std::move(capture_->events.records.front()));
     capture_->events.records.pop_front();
   }
+  if (!batch.empty()) retries_ = 0;
   return batch;
 }
 

@@ -34,6 +34,8 @@ class CdcTask : public SourceTask {
   std::unique_ptr<Capture> capture_;    // null while it waits to begin anew
   std::optional<SnapshotOf> snapshot_;  // that is yet to be taken
   std::optional<BinlogStream> stream_;
+  Duration delay_{};          // before the next snapshot or stream
+  std::int64_t retries_ = 0;  // since the last records
 };
 
 }  // namespace logquake::connect

@@ -5,6 +5,7 @@
 #include "models/connect/data/decimal.h"
 #include "models/database/values/comparison.h"
 #include "models/database/values/conversion.h"
+#include "sim/base/base64.h"
 #include "sim/base/text.h"
 
 namespace logquake::connect {
@@ -28,9 +29,26 @@ Schema calendar_schema(const database::ColumnType& type, bool has_connect_times)
                                                         : "io.debezium.time.Timestamp");
 }
 
+bool is_precise_bigint(const database::ColumnType& type, const CdcSettings& settings) {
+  return settings.has_precise_bigints && type.kind == database::TypeKind::bigint &&
+         type.is_unsigned;
+}
+
+Value binary_value(Bytes bytes, const std::string& mode) {
+  if (mode == "bytes") return bytes;
+  if (mode == "hex") return lower_case(to_hex(bytes));
+  std::string text = to_base64(bytes);
+  if (mode == "base64-url-safe") {
+    std::ranges::replace(text, '+', '-');
+    std::ranges::replace(text, '/', '_');
+  }
+  return text;
+}
+
 Schema required_schema_of(const database::ColumnType& type, const CdcSettings& settings) {
   using Kind = database::TypeKind;
-  Schema schema{.type = database::is_binary(type.kind) ? SchemaType::bytes : SchemaType::string};
+  const bool is_raw = database::is_binary(type.kind) && settings.binary_mode == "bytes";
+  Schema schema{.type = is_raw ? SchemaType::bytes : SchemaType::string};
   switch (type.kind) {
     case Kind::tinyint:
       return {.type = SchemaType::int16};
@@ -41,6 +59,7 @@ Schema required_schema_of(const database::ColumnType& type, const CdcSettings& s
     case Kind::integer:
       return {.type = type.is_unsigned ? SchemaType::int64 : SchemaType::int32};
     case Kind::bigint:
+      if (is_precise_bigint(type, settings)) return *decimal_schema(0, false, 20);
       return {.type = SchemaType::int64};
     case Kind::real_float:
       return {.type = SchemaType::float32};
@@ -112,13 +131,15 @@ Value event_value_of(const database::Value& value, const database::Column& colum
                      const CdcSettings& settings, bool is_of_snapshot) {
   if (value.is_null()) return {};
   if (column.type.kind == database::TypeKind::bit) return bits_value(value, column.type);
+  if (is_precise_bigint(column.type, settings)) return decimal_bytes(to_string(value), 0).value();
   if (const auto* number = value.as<std::int64_t>()) return *number;
   if (const auto* number = value.as<std::uint64_t>()) return static_cast<std::int64_t>(*number);
   // The connector knows no use for what its own driver, Connector/J 3.2.0, makes of a BLOB.
   const bool is_blob = column.type.kind >= database::TypeKind::tinyblob &&
                        column.type.kind <= database::TypeKind::longblob;
   if (is_blob && is_of_snapshot && column.is_nullable && settings.flavour == "mariadb") return {};
-  if (const auto* bytes = value.as<database::Binary>()) return to_bytes(bytes->bytes);
+  if (const auto* bytes = value.as<database::Binary>())
+    return binary_value(to_bytes(bytes->bytes), settings.binary_mode);
   if (const auto* time = value.as<database::Time>())
     return settings.has_connect_times ? time->microseconds / 1000 : time->microseconds;
   // The date of zeros is NULL, or where that may not be, the beginning of 1970.

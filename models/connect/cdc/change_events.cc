@@ -6,8 +6,10 @@
 #include "models/connect/cdc/cdc_types.h"
 #include "models/connect/cdc/struct_builder.h"
 #include "models/connect/cdc/table_changes.h"
+#include "models/connect/transforms/adjusted_names.h"
 #include "models/connect/transforms/value_text.h"
 #include "models/database/values/key.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -35,6 +37,47 @@ SchemaAndValue place_in_transaction(CdcOffset& offset, const std::string& table,
       .build(is_told);
 }
 
+std::vector<std::size_t> message_key_of(const database::TableSchema& table,
+                                        const CdcSettings& settings) {
+  std::vector<std::size_t> columns;
+  for (const Regex& pattern : settings.key_columns) {
+    for (std::size_t i = 0; i < table.columns.size(); ++i) {
+      if (pattern.matches(format("{}.{}", table.full_name(), table.columns[i].name)) &&
+          !contains(columns, i))
+        columns.push_back(i);
+    }
+  }
+  return columns.empty() ? key_columns_of(table) : columns;
+}
+
+/// Null where the column is neither masked nor long enough to be truncated.
+const ColumnRule* rule_for(const std::string& name, const database::ColumnType& type,
+                           const CdcSettings& settings) {
+  for (const ColumnRule& rule : settings.column_rules) {
+    if (std::ranges::none_of(rule.columns,
+                             [&name](const Regex& each) { return each.matches(name); }))
+      continue;
+    return rule.masks || type.length == 0 || std::cmp_greater(type.length, rule.length) ? &rule
+                                                                                        : nullptr;
+  }
+  return nullptr;
+}
+
+/// Java counts UTF-16 code units.
+Value truncated_value(const Value& value, std::int64_t length) {
+  if (const Bytes* bytes = value.bytes())
+    return Bytes(bytes->begin(), bytes->begin() + std::min(length, std::ssize(*bytes)));
+  if (value.text() == nullptr) return value;
+  std::string kept;
+  for (const char letter : *value.text()) {
+    const auto byte = static_cast<unsigned char>(letter);
+    if ((byte & 0xc0U) != 0x80) length -= byte >= 0xf0 ? 2 : 1;
+    if (length < 0) break;
+    kept += letter;
+  }
+  return kept;
+}
+
 }  // namespace
 
 std::vector<std::size_t> key_columns_of(const database::TableSchema& table) {
@@ -51,22 +94,51 @@ ChangeEvents::Shape& ChangeEvents::shape_of(const database::TableSchema& table) 
   const auto [known, is_new] = shapes_.try_emplace(table.full_name());
   Shape& shape = known->second;
   if (!is_new) return shape;
-  shape.name = format("{}.{}", settings_.prefix, table.full_name());
   shape.topic = settings_.topic_of(table.database, table.name);
-  shape.key_columns = key_columns_of(table);
-  for (std::size_t i = 0; i < table.columns.size(); ++i) {
-    if (settings_.columns.passes(format("{}.{}", table.full_name(), table.columns[i].name)))
-      shape.value_columns.push_back(i);
-  }
-  const auto schema_over = [&](StructBuilder builder, const std::vector<std::size_t>& columns) {
-    for (const std::size_t i : columns)
-      builder.add(table.columns[i].name, {event_schema_of(table.columns[i], settings_), {}});
-    return builder.build(false).schema;
+  shape.name = settings_.adjusts_schema_names ? adjusted_schema_name(shape.topic) : shape.topic;
+  shape.key_columns = message_key_of(table, settings_);
+  const auto field_name = [this](const database::Column& column) {
+    return settings_.adjusts_field_names ? adjusted_field_name(column.name) : column.name;
   };
-  if (!shape.key_columns.empty())
-    shape.key = schema_over(StructBuilder(shape.name + ".Key"), shape.key_columns);
-  shape.value = schema_over(StructBuilder(shape.name + ".Value", {}, true), shape.value_columns);
+  StructBuilder key(shape.name + ".Key");
+  for (const std::size_t i : shape.key_columns)
+    key.add(field_name(table.columns[i]), {event_schema_of(table.columns[i], settings_), {}});
+  if (!shape.key_columns.empty()) shape.key = key.build(false).schema;
+  StructBuilder value(shape.name + ".Value", {}, true);
+  for (std::size_t i = 0; i < table.columns.size(); ++i) {
+    const database::Column& column = table.columns[i];
+    const auto name = format("{}.{}", table.full_name(), column.name);
+    const ColumnRule* rule = rule_for(name, column.type, settings_);
+    if (!settings_.columns.lists_pass(name)) continue;
+    Schema schema = *event_schema_of(column, settings_);
+    if (rule != nullptr) {
+      schema.parameters.emplace_back(rule->masks ? "masked" : "truncateLength",
+                                     rule->masks ? "true" : std::to_string(rule->length));
+      const auto kind = column.type.kind;
+      const bool is_text = schema.type == SchemaType::string && !database::is_binary(kind) &&
+                           !database::is_temporal(kind);
+      if (kind != database::TypeKind::decimal &&
+          (is_text || (!rule->masks && database::is_binary(kind))))
+        shape.rules[shape.value_columns.size()] = rule;
+    }
+    shape.value_columns.push_back(i);
+    value.add(field_name(column), {std::make_shared<const Schema>(std::move(schema)), {}});
+  }
+  shape.value = value.build(false).schema;
   return shape;
+}
+
+Value ChangeEvents::value_of(const Shape& shape, const database::TableSchema& table,
+                             const database::Row* row) const {
+  Value image = image_of(shape.value, shape.value_columns, table, row);
+  if (image.is_null() || shape.rules.empty()) return image;
+  Struct changed = *image.structure();
+  for (const auto& [at, rule] : shape.rules) {
+    changed.values[at] = rule->masks
+                             ? Value(std::string(static_cast<std::size_t>(rule->length), '*'))
+                             : truncated_value(changed.values[at], rule->length);
+  }
+  return changed;
 }
 
 Value ChangeEvents::image_of(const SchemaRef& schema, const std::vector<std::size_t>& columns,
@@ -129,8 +201,8 @@ void ChangeEvents::add_event(const database::TableSchema& table, const std::stri
   const Duration time = now.time_since_epoch();
   SchemaAndValue envelope =
       StructBuilder(shape.name + ".Envelope", 2)
-          .add("before", {shape.value, image_of(shape.value, shape.value_columns, table, before)})
-          .add("after", {shape.value, image_of(shape.value, shape.value_columns, table, after)})
+          .add("before", {shape.value, value_of(shape, table, before)})
+          .add("after", {shape.value, value_of(shape, table, after)})
           .add("source", source_of(table.database, table.name))
           .add("transaction", place_in_transaction(offset, table.full_name(), is_in_transaction_))
           .required("op", SchemaType::string, operation)
@@ -233,7 +305,7 @@ void ChangeEvents::add_boundary(bool is_end) {
   for (const auto& [table, count] : offset.counts)
     collections.push_back(collection(table, count).value);
   const std::string name = "io.debezium.connector.common.TransactionMetadata";
-  add(settings_.prefix + ".transaction",
+  add(settings_.transaction_topic,
       StructBuilder(name + "Key", 1).required("id", SchemaType::string, offset.transaction).build(),
       StructBuilder(name + "Value", 1)
           .required("status", SchemaType::string, is_end ? "END" : "BEGIN")

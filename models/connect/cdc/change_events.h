@@ -58,11 +58,14 @@ class ChangeEvents {
     SchemaRef envelope;  // null until it is needed
     std::vector<std::size_t> key_columns;
     std::vector<std::size_t> value_columns;
+    std::map<std::size_t, const ColumnRule*> rules;  // by position in the value
   };
 
   Shape& shape_of(const database::TableSchema& table);
   Value image_of(const SchemaRef& schema, const std::vector<std::size_t>& columns,
                  const database::TableSchema& table, const database::Row* row) const;
+  Value value_of(const Shape& shape, const database::TableSchema& table,
+                 const database::Row* row) const;
   SchemaAndValue source_of(const std::string& database, Value table) const;
   void add_event(const database::TableSchema& table, const std::string& operation,
                  const database::Row* before, const database::Row* after,

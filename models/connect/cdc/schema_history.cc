@@ -49,7 +49,9 @@ Status SchemaHistory::open_topic(const std::string& topic) {
     return history_failure(to_string(made.error()));
   if (!topic_) {
     TopicLog::Settings log{topic, client, client};
-    log.producer["acks"] = settings_.history.at("producer.acks");
+    for (const auto& [name, value] : settings_.history) {
+      if (name.starts_with("producer.")) log.producer[name.substr(name.find('.') + 1)] = value;
+    }
     log.consumer["auto.offset.reset"] = "earliest";
     topic_.emplace(context_.node, std::move(log), [this](const kafka::ConsumerRecord& read) {
       if (read.record.value) lines_.emplace_back(text_of(*read.record.value));
@@ -62,11 +64,17 @@ Status SchemaHistory::open_topic(const std::string& topic) {
 
 Status SchemaHistory::add(const CdcOffset& offset, const std::string& database,
                           const std::string& ddl) {
-  const std::string line =
-      to_json_text(Json::Object{{"source", Json::Object{{"server", settings_.prefix}}},
-                                {"position", offset.json()},
-                                {"databaseName", database},
-                                {"ddl", ddl}});
+  return add_with_tables(offset, database, ddl, {});
+}
+
+Status SchemaHistory::add_with_tables(const CdcOffset& offset, const std::string& database,
+                                      const std::string& ddl, const Json::Array& tables) {
+  Json record(Json::Object{{"source", Json::Object{{"server", settings_.prefix}}},
+                           {"position", offset.json()},
+                           {"databaseName", database},
+                           {"ddl", ddl}});
+  if (!tables.empty()) record.set("tableChanges", tables);
+  const std::string line = to_json_text(record);
   if (topic_) {
     const Status written = topic_->write({}, line, history_budget);
     return written ? written : history_failure(written.error().message);
@@ -91,6 +99,14 @@ void SchemaHistory::replay(const CdcOffset& offset, TableStructures& structures)
       continue;
     last = at.is_in_snapshot ? std::nullopt : std::optional(at.start);
     structures.apply(text("databaseName"), text("ddl"));
+    const Json* tables = record->find("tableChanges");
+    if (tables == nullptr || tables->array() == nullptr) continue;
+    for (const Json& table : *tables->array()) {
+      const std::string owner = text_member(table, "databaseName");
+      structures.apply(
+          owner, "DROP TABLE IF EXISTS " + database::quoted_name(text_member(table, "table")));
+      structures.apply(owner, text_member(table, "ddl"));
+    }
   }
 }
 

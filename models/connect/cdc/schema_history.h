@@ -26,6 +26,9 @@ class SchemaHistory {
   Status open();
   bool is_empty() const { return lines_.empty(); }
   Status add(const CdcOffset& offset, const std::string& database, const std::string& ddl);
+  /// Also stores the tables that the statement leaves: objects of databaseName, table and ddl.
+  Status add_with_tables(const CdcOffset& offset, const std::string& database,
+                         const std::string& ddl, const Json::Array& tables);
   /// Gives it all that was in force where a reader from `offset` begins.
   void replay(const CdcOffset& offset, TableStructures& structures) const;
 

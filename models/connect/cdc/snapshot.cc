@@ -86,7 +86,7 @@ class Snapshot {
         "SELECT schema_name, default_collation_name FROM information_schema.schemata ORDER BY 1");
     if (!databases) return databases.error();
     for (const database::Row& row : *databases) {
-      if (!capture_.settings.captures(to_string(row[0]))) continue;
+      if (!capture_.settings.keeps_ddl(to_string(row[0]), {})) continue;
       if (auto status = read_database(to_string(row[0]), to_string(row[1])); !status) return status;
     }
     return {};
@@ -103,6 +103,7 @@ class Snapshot {
     if (!tables) return tables.error();
     for (const database::Row& row : *tables) {
       const std::string table = to_string(row[0]);
+      if (!capture_.settings.keeps_ddl(name, table)) continue;
       const std::string full_name = format("{}.{}", quoted, database::quoted_name(table));
       const auto shown = capture_.ask("SHOW CREATE TABLE " + full_name);
       if (!shown) return shown.error();

@@ -98,4 +98,12 @@ std::vector<const database::TableSchema*> TableStructures::tables() const {
   return all;
 }
 
+std::string TableStructures::definition_of(const std::string& database,
+                                           const std::string& table) const {
+  const auto shown = database::Session(*engine_, {.connection = 0, .database = {}})
+                         .execute(format("SHOW CREATE TABLE {}.{}", database::quoted_name(database),
+                                         database::quoted_name(table)));
+  return to_string(shown.value().rows.front()[1]);
+}
+
 }  // namespace logquake::connect

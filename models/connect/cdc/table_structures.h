@@ -39,6 +39,8 @@ class TableStructures {
   const database::TableSchema* find(const std::string& database, const std::string& table) const;
   /// All, likewise.
   std::vector<const database::TableSchema*> tables() const;
+  /// The CREATE TABLE statement of a known table.
+  std::string definition_of(const std::string& database, const std::string& table) const;
 
  private:
   void begin_anew(std::string character_set);

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "models/connect/jdbc/jdbc_validation.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::connect {
 namespace {
@@ -11,6 +13,7 @@ namespace {
 constexpr auto pool_keys =
     std::to_array({"connection.pool.min_size", "connection.pool.max_size",
                    "connection.pool.acquire_increment", "connection.pool.timeout"});
+constexpr auto collection_format = "collection.name.format";
 constexpr std::string_view topic_mark = "${topic}";
 
 }  // namespace
@@ -21,17 +24,20 @@ ConfigDefinition cdc_sink_definition() {
       required_key("connection.url", string),
       required_key("connection.username", string),
       required_key("connection.password", password),
-      key("insert.mode", string, "insert").enumerator({"insert", "upsert", "update"}),
+      key("insert.mode", string, "insert").any_case_of({"insert", "upsert", "update"}),
       key("delete.enabled", boolean, "false"),
       key("truncate.enabled", boolean, "false"),
       key("table.name.format", string, std::string(topic_mark)),
       key("primary.key.mode", string, "none")
-          .one_of({"none", "kafka", "record_key", "record_value", "record_header"})
+          .any_case_of({"none", "kafka", "record_key", "record_value", "record_header"})
           .only({"none", "record_key", "record_value"}),
       key("primary.key.fields", list, ""),
-      key("schema.evolution", string, "none").enumerator({"none", "basic"}),
+      key("schema.evolution", string, "none").any_case_of({"none", "basic"}),
       key("quote.identifiers", boolean, "false"),
-      key("database.time_zone", string, "UTC").only({"UTC"}),
+      key("database.time_zone", string, "UTC").only({"UTC", "Etc/UTC", "GMT"}),
+      key("use.reduction.buffer", boolean, "false"),
+      key("flush.max.retries", int32, "0").only({"0"}),
+      key("connection.restart.on.errors", boolean, "false").only({"false"}),
       key("batch.size", int32, "500")};
   for (const char* name : {"field.include.list", "field.exclude.list", "table.naming.strategy",
                            "column.naming.strategy"})
@@ -41,7 +47,7 @@ ConfigDefinition cdc_sink_definition() {
 }
 
 std::vector<ConfigProblem> cdc_sink_problems(const Properties& config) {
-  const std::string keys = setting_in(config, "primary.key.mode");
+  const std::string keys = lower_case(setting_in(config, "primary.key.mode"));
   const auto late = [](const char* name, const char* expected) {
     return std::vector<ConfigProblem>{
         {name,
@@ -52,7 +58,16 @@ std::vector<ConfigProblem> cdc_sink_problems(const Properties& config) {
     return late("insert.mode", "a primary.key.mode beside upsert");
   if (lower_case(setting_in(config, "delete.enabled")) == "true" && keys != "record_key")
     return late("delete.enabled", "primary.key.mode=record_key beside it");
-  return {};
+  if (cdc_sink_table(config, "topic").find("${source.") != std::string::npos)
+    return {{"table.name.format",
+             "Not modelled by this simulation: source fields other than db and table",
+             "${topic}, ${source.db} or ${source.table}", true}};
+  if (boolean_value(setting_in(config, "use.reduction.buffer")) == true &&
+      lower_case(setting_in(config, "insert.mode")) != "upsert")
+    return {{"use.reduction.buffer",
+             "Not modelled by this simulation: use.reduction.buffer without upserts", "false",
+             true}};
+  return jdbc_sink_problems({{"connection.url", setting_in(config, "connection.url")}});
 }
 
 std::vector<IdleSetting> cdc_sink_idle_settings(const Properties& config) {
@@ -61,17 +76,41 @@ std::vector<IdleSetting> cdc_sink_idle_settings(const Properties& config) {
     if (config.contains(name)) idle.push_back({name, name, reason});
   };
   for (const char* name : pool_keys) name_if_given(name, "a task has one connection");
-  name_if_given("quote.identifiers", "names are always quoted");
+  name_if_given("use.reduction.buffer", "every upsert is written, which leaves the same rows");
   name_if_given("batch.size", "what a poll brings is one batch");
+  for (const auto& [name, value] : config) {
+    if (name.starts_with("hibernate.")) idle.push_back({name, name, "Hibernate is not simulated"});
+  }
   return idle;
 }
 
 std::string cdc_sink_table(const Properties& config, std::string topic) {
+  std::string name(trimmed_value(setting_in(
+      config, config.contains(collection_format) ? collection_format : "table.name.format")));
+  if (name.empty()) name = topic_mark;
+  const auto fill = [&name](std::string_view mark, const std::string& value) {
+    for (auto at = name.find(mark); at != name.npos; at = name.find(mark, at + value.size()))
+      name.replace(at, mark.size(), value);
+  };
+  // The task verifies that the event's source agrees with its topic.
+  fill("${source.table}", simple_name(topic));
+  fill("${source.db}", simple_name(topic.substr(0, topic.rfind('.'))));
   std::ranges::replace(topic, '.', '_');
-  std::string name = setting_in(config, "table.name.format");
-  if (name.empty()) return topic;
-  const auto at = name.find(topic_mark);
-  return at == std::string::npos ? name : name.replace(at, topic_mark.size(), topic);
+  fill(topic_mark, topic);
+  return name;
+}
+
+Translation translate_cdc_sink(const Properties& config) {
+  const Properties names{{collection_format, "table.name.format"},
+                         {"collection.naming.strategy", "table.naming.strategy"},
+                         {"use.time.zone", "database.time_zone"}};
+  Translation translation{config, {}, "Debezium 3"};
+  for (const auto& [newer, modelled] : names) {
+    if (translation.config.erase(newer) == 0) continue;
+    translation.config[modelled] = config.at(newer);
+    translation.renamed[newer] = modelled;
+  }
+  return translation;
 }
 
 }  // namespace logquake::connect

@@ -20,4 +20,7 @@ std::vector<IdleSetting> cdc_sink_idle_settings(const Properties& config);
 /// Where the records of a topic go: "cdc_shop_users" for "cdc.shop.users".
 std::string cdc_sink_table(const Properties& config, std::string topic);
 
+/// Gives the settings that Debezium 3 renamed their names of 2.7.
+Translation translate_cdc_sink(const Properties& config);
+
 }  // namespace logquake::connect

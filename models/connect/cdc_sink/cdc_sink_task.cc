@@ -9,6 +9,7 @@
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/connect/jdbc/jdbc_sink_task.h"
 #include "models/connect/jdbc/jdbc_validation.h"
+#include "models/database/sql/parser.h"
 #include "models/database/values/schema.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -53,6 +54,28 @@ Error write_failure(const database::SqlError& error) {
   return connect_error("JDBC sink connector failure: " + sql_exception_text(error));
 }
 
+/// Table names are planned from topics, so ${source.*} must name what the topic ends with.
+Status check_source_names(const SinkRecord& record, const std::string& name_format) {
+  if (name_format.find("${source.") == std::string::npos) return {};
+  const Struct* event = record.value.structure();
+  const Value* source = event == nullptr ? nullptr : event->find("source");
+  if (source == nullptr || source->structure() == nullptr)
+    return data_error("source is not a valid field name");
+  for (const std::string field : {"db", "table"}) {
+    const std::string mark = "${source." + field + "}";
+    const Value* name = source->structure()->find(field);
+    if (name_format.find(mark) == std::string::npos ||
+        (name != nullptr &&
+         *name == Value(cdc_sink_table({{"table.name.format", mark}}, record.topic))))
+      continue;
+    return connect_error(
+        format("Not modelled by this simulation: {} for the topic {}, which does not end in "
+               "database.table",
+               mark, record.topic));
+  }
+  return {};
+}
+
 }  // namespace
 
 ConnectorClass cdc_sink_class() {
@@ -66,13 +89,15 @@ ConnectorClass cdc_sink_class() {
       .problems = cdc_sink_problems,
       .idle_settings = cdc_sink_idle_settings,
       .unreachable = unreachable_database,
+      .translate = translate_cdc_sink,
   };
 }
 
 CdcSinkTask::CdcSinkTask(SinkTaskContext& context)
     : context_(context), mistakes_{.drops_everything = context.node.has(drop_everything)} {}
 
-Status CdcSinkTask::start(const Properties& properties) {
+Status CdcSinkTask::start(const Properties& written) {
+  const Properties properties = translate_cdc_sink(trimmed_settings(written)).config;
   auto parsed = cdc_sink_definition().parse(properties);
   if (!parsed) return parsed.error();
   if (const auto problems = cdc_sink_problems(properties); !problems.empty())
@@ -102,6 +127,8 @@ Result<CdcSinkTask::Change> CdcSinkTask::change_of(const SinkRecord& record) con
         "Schema change records are not supported by JDBC connector. Adjust `topics` or "
         "`topics.regex` to exclude schema change topic.");
   }
+  if (auto named = check_source_names(record, config_.text("table.name.format")); !named)
+    return named.error();
   const Struct* row = record.value.structure();
   const Struct* gone = nullptr;
   if (row != nullptr && kind.ends_with("Envelope")) {
@@ -156,6 +183,7 @@ Status CdcSinkTask::put(const std::vector<SinkRecord>& records) {
 
 Status CdcSinkTask::define(const std::string& table, const std::string& statement) {
   if (auto committed = commit(); !committed) return committed;
+  if (auto checked = check_unquoted(statement); !checked) return checked;
   const auto done = client_->execute(statement);
   // Another task may have been quicker.
   if (!done && done.error().code != database::SqlErrorCode::table_exists &&
@@ -228,6 +256,7 @@ Status CdcSinkTask::write(const Change& change) {
   }
   if (statement != run_.statement) {
     if (auto committed = commit(); !committed) return committed;
+    if (auto checked = check_unquoted(statement); !checked) return checked;
     run_ = {change.table, statement};
   }
   std::vector<database::Value> parameters;
@@ -237,6 +266,14 @@ Status CdcSinkTask::write(const Change& change) {
   if (!done) return write_failure(done.error());
   ++run_.records;
   return {};
+}
+
+Status CdcSinkTask::check_unquoted(std::string statement) {
+  if (config_.flag("quote.identifiers")) return {};
+  std::erase(statement, '`');
+  std::ranges::replace(statement, '?', '0');
+  const auto parsed = database::parse_statement(statement);
+  return parsed ? Status() : write_failure(parsed.error());
 }
 
 Status CdcSinkTask::commit() {

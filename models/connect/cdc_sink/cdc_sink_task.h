@@ -21,7 +21,7 @@ class CdcSinkTask : public SinkTask {
   /// `context` is lent for its life.
   explicit CdcSinkTask(SinkTaskContext& context);
 
-  Status start(const Properties& properties) override;
+  Status start(const Properties& written) override;
   Status put(const std::vector<SinkRecord>& records) override;
   void stop() override { connection_.reset(); }
 
@@ -41,6 +41,8 @@ class CdcSinkTask : public SinkTask {
   Status prepare_table(const Change& change);
   Status write(const Change& change);
   Status commit();
+  /// Without quote.identifiers the server refuses names that need quotes.
+  Status check_unquoted(std::string statement);
   Status define(const std::string& table, const std::string& statement);
 
   SinkTaskContext& context_;

@@ -2,6 +2,7 @@
 
 #include <bit>
 
+#include "models/connect/data/avro_reader.h"
 #include "models/connect/data/avro_schema.h"
 #include "models/connect/data/single_precision.h"
 #include "sim/base/format.h"
@@ -14,9 +15,11 @@ constexpr std::size_t id_bytes = 4;
 class AvroWriter {
  public:
   Bytes bytes;
+  bool keeps_nulls = false;
 
   Status write(const Schema& schema, const Value& given) {
-    const Value& value = given.is_null() && schema.default_value ? *schema.default_value : given;
+    const bool fills = schema.default_value && !(keeps_nulls && schema.optional);
+    const Value& value = given.is_null() && fills ? *schema.default_value : given;
     if (schema.optional) number(value.is_null() == schema.default_value.has_value() ? 1 : 0);
     if (value.is_null())
       return schema.optional ? Status() : data_error("Found null value for non-optional schema");
@@ -70,79 +73,6 @@ class AvroWriter {
   }
 };
 
-class AvroReader {
- public:
-  explicit AvroReader(ByteView bytes) : bytes_(bytes) {}
-  bool ok() const { return ok_; }
-
-  Value read(const SchemaRef& schema) {
-    if (schema->optional && (number() == 1) == schema->default_value.has_value()) return {};
-    switch (schema->type) {
-      case SchemaType::float32:
-        return single_of_bits(static_cast<std::uint32_t>(fixed(4)));
-      case SchemaType::float64:
-        return std::bit_cast<double>(fixed(8));
-      case SchemaType::boolean:
-        return fixed(1) != 0;
-      case SchemaType::string:
-        return std::string(text_of(take(number())));
-      case SchemaType::bytes:
-        return to_bytes(text_of(take(number())));
-      case SchemaType::array:
-      case SchemaType::map:
-        return read_blocks(*schema);
-      case SchemaType::structure: {
-        Struct structure{schema, {}};
-        for (const Field& field : schema->fields) structure.values.push_back(read(field.schema));
-        return structure;
-      }
-      default:
-        return number();
-    }
-  }
-
- private:
-  Value read_blocks(const Schema& schema) {
-    List items;
-    Entries entries;
-    for (std::int64_t left = number(); left != 0 && ok_; left = left == 1 ? number() : left - 1) {
-      ok_ = left > 0 && left <= std::ssize(bytes_);
-      if (schema.type == SchemaType::array) {
-        items.push_back(read(schema.value_schema));
-      } else {
-        Value key = read(schema.key_schema);
-        entries.emplace_back(std::move(key), read(schema.value_schema));
-      }
-    }
-    return schema.type == SchemaType::array ? Value(std::move(items)) : Value(std::move(entries));
-  }
-
-  ByteView take(std::int64_t size) {
-    ok_ = ok_ && size >= 0 && size <= std::ssize(bytes_);
-    const auto taken = ok_ ? static_cast<std::size_t>(size) : 0;
-    return std::exchange(bytes_, bytes_.subspan(taken)).first(taken);
-  }
-  std::uint64_t fixed(std::int64_t size) {
-    std::uint64_t value = 0;
-    const ByteView bytes = take(size);
-    for (std::size_t i = 0; i < bytes.size(); ++i)
-      value |= static_cast<std::uint64_t>(bytes[i]) << (8 * i);
-    return value;
-  }
-  std::int64_t number() {
-    std::uint64_t value = 0;
-    for (unsigned shift = 0; shift < 64; shift += 7) {
-      const std::uint64_t byte = fixed(1);
-      value |= (byte & 0x7fU) << shift;
-      if (byte < 0x80) break;
-    }
-    return static_cast<std::int64_t>((value >> 1U) ^ (0 - (value & 1U)));
-  }
-
-  ByteView bytes_;
-  bool ok_ = true;
-};
-
 }  // namespace
 
 Result<std::int32_t> AvroConverter::id_of(const std::string& topic, const SchemaRef& schema) {
@@ -153,8 +83,19 @@ Result<std::int32_t> AvroConverter::id_of(const std::string& topic, const Schema
   if (!avro) return avro.error();
   const std::pair name(topic, to_json_text(*avro));
   if (!ids_.contains(name)) {
-    const auto id = registry_.add(format("{}-{}", topic, side_), name.second);
-    if (!id) return data_error("Error registering Avro schema: " + id.error().message);
+    if (settings_.subject_has_record && (schema->type != SchemaType::structure || schema->optional))
+      return data_error(format("The message {} must only be a record schema", side_));
+    std::string subject = side_;
+    if (settings_.subject_has_record) {
+      const std::string space = text_member(*avro, "namespace");
+      subject = format("{}{}{}", space, space.empty() ? "" : ".", text_member(*avro, "name"));
+    }
+    if (settings_.subject_has_topic) subject = format("{}-{}", topic, subject);
+    const auto id = (settings_.registers ? registry_.add : registry_.look_up)(subject, name.second);
+    if (!id)
+      return data_error(format("Error {} Avro schema: {}",
+                               settings_.registers ? "registering" : "retrieving",
+                               id.error().message));
     ids_[name] = *id;
   }
   last_[topic] = {schema, ids_[name]};
@@ -170,21 +111,28 @@ Result<std::optional<Bytes>> AvroConverter::from_connect(const std::string& topi
   if (data.schema == nullptr) return failure("data without a schema is not modelled in Avro");
   const auto id = id_of(topic, data.schema);
   if (!id) return failure(id.error().message);
-  AvroWriter writer{Bytes(1)};
+  AvroWriter writer{Bytes(1), settings_.keeps_nulls};
   for (std::size_t left = id_bytes; left > 0; --left)
     writer.bytes.push_back(static_cast<std::byte>(*id >> (8 * (left - 1))));
+  // Confluent's serializer writes plain bytes without Avro's length.
+  if (const Bytes* raw = data.value.bytes(); raw != nullptr && !data.schema->optional) {
+    writer.bytes.insert(writer.bytes.end(), raw->begin(), raw->end());
+    return std::optional(std::move(writer.bytes));
+  }
   if (auto written = writer.write(*data.schema, data.value); !written)
     return failure(written.error().message);
   return std::optional(std::move(writer.bytes));
 }
 
-Result<SchemaRef> AvroConverter::schema_of(std::int32_t id) {
+Result<AvroConverter::WriterSchema> AvroConverter::schema_of(std::int32_t id) {
   if (const auto known = schemas_.find(id); known != schemas_.end()) return known->second;
   const auto text = registry_.find(id);
   if (!text) return text.error();
-  auto schema = schema_of_avro(json_or_null(*text));
-  if (schema) schemas_[id] = *schema;
-  return schema;
+  const auto avro = parse_avro_schema(json_or_null(*text));
+  if (!avro) return avro.error();
+  const auto schema = connect_schema_of(**avro, settings_.has_full_names);
+  if (!schema) return schema.error();
+  return schemas_[id] = {*avro, *schema};
 }
 
 Result<SchemaAndValue> AvroConverter::to_connect(const std::string& topic,
@@ -202,10 +150,12 @@ Result<SchemaAndValue> AvroConverter::to_connect(const std::string& topic,
   if (!schema)
     return failure(
         format("Error retrieving Avro {} schema for id {}: {}", side_, id, schema.error().message));
-  AvroReader reader(ByteView(*bytes).subspan(1 + id_bytes));
-  Value value = reader.read(*schema);
-  if (!reader.ok()) return failure(format("Error deserializing Avro message for id {}", id));
-  return SchemaAndValue{*schema, std::move(value)};
+  const ByteView body = ByteView(*bytes).subspan(1 + id_bytes);
+  if (schema->avro->kind == AvroType::Kind::bytes)
+    return SchemaAndValue{schema->connect, Bytes(body.begin(), body.end())};
+  auto value = read_avro(body, *schema->avro, schema->connect);
+  if (!value) return failure(format("Error deserializing Avro message for id {}", id));
+  return SchemaAndValue{schema->connect, std::move(*value)};
 }
 
 }  // namespace logquake::connect

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "models/connect/data/avro_schema.h"
+#include "models/connect/data/converter.h"
 #include "models/connect/data/decimal.h"
 #include "sim/base/format.h"
 
@@ -88,6 +89,31 @@ TEST(AvroConverter, RefusesJsonAndNamesWithADash) {
             "Failed to deserialize data for topic t to Avro: Unknown magic byte!");
   EXPECT_EQ(avro_schema_of({.type = SchemaType::structure, .name = "my-users"}).error().message,
             "Illegal character in: my-users");
+}
+
+TEST(AvroConverter, NamesSubjectsAndRegistersAsItsSettingsSay) {
+  std::string asked;
+  const auto note = [&asked](std::string verb) {
+    return [&asked, verb = std::move(verb)](const std::string& subject,
+                                            const std::string&) -> Result<std::int32_t> {
+      asked += verb + subject;
+      return 1;
+    };
+  };
+  const auto sample = avro_sample();
+  for (const auto& [name, value] :
+       Properties{{"auto.register.schemas", "false"},
+                  {"value.subject.name.strategy",
+                   "io.confluent.kafka.serializers.subject.TopicRecordNameStrategy"}}) {
+    auto converter = Converter::from_properties(
+        {{"value.converter", "AvroConverter"},
+         {"value.converter.schema.registry.url", "http://any:1"},
+         {"value.converter." + name, value}},
+        "value.converter", {.add = note(" add "), .look_up = note("look up ")});
+    EXPECT_TRUE(converter->from_connect(sample.schema, sample.value, "t").ok());
+  }
+
+  EXPECT_EQ(asked, "look up t-value add t-users");
 }
 
 }  // namespace

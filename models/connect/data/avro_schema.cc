@@ -2,11 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
+#include <limits>
 #include <set>
 #include <utility>
 
-#include "sim/base/ascii.h"
+#include "models/connect/data/avro_compatibility.h"
+#include "models/connect/data/limits.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -20,17 +21,6 @@ constexpr std::string_view nameless = "io.confluent.connect.avro.ConnectDefault"
 
 std::string_view avro_type_of(const Schema& schema) {
   return avro_types.at(static_cast<std::size_t>(schema.type));
-}
-
-Status check_avro_name(const std::string& name) {
-  const auto is_letter = [](char c) {
-    return (to_lower(c) >= 'a' && to_lower(c) <= 'z') || c == '_' ||
-           static_cast<unsigned char>(c) >= 0x80;
-  };
-  if (name.empty() || !is_letter(name.front()))
-    return data_error("Illegal initial character: " + name);
-  if (std::ranges::all_of(name, [&](char c) { return is_letter(c) || is_digit(c); })) return {};
-  return data_error("Illegal character in: " + name);
 }
 
 /// Of a plain type. Bytes are a text of the characters U+0000 to U+00FF.
@@ -48,13 +38,17 @@ Json avro_default_of(const Value& value) {
   return text;
 }
 
+/// Null where the default does not fit the type: Confluent's converter ignores it then.
 Value default_in_avro(const Json& json, SchemaType type) {
-  if (json.boolean() != nullptr) return *json.boolean();
-  if (json.number() != nullptr) return *json.number();
-  if (json.integer() != nullptr)
-    return type < SchemaType::float32 ? Value(*json.integer())
-                                      : Value(static_cast<double>(*json.integer()));
-  if (json.text() == nullptr) return json.array() != nullptr ? Value(List{}) : Value();
+  if (type == SchemaType::boolean && json.boolean() != nullptr) return *json.boolean();
+  if (type < SchemaType::float32)
+    return json.integer() != nullptr ? Value(*json.integer()) : Value();
+  if (type <= SchemaType::float64 && json.number() != nullptr) return *json.number();
+  if (type <= SchemaType::float64 && json.integer() != nullptr)
+    return static_cast<double>(*json.integer());
+  if (type == SchemaType::array && json.array() != nullptr) return List{};
+  if (json.text() == nullptr || (type != SchemaType::string && type != SchemaType::bytes))
+    return {};
   if (type != SchemaType::bytes) return *json.text();
   Bytes bytes;
   unsigned high = 0;
@@ -143,104 +137,152 @@ class AvroSchemaWriter {
   int nameless_ = 0;
 };
 
+/// Connect's schemas are trees, so a named type is expanded wherever it is used.
 class AvroSchemaReader {
  public:
-  Result<Schema> read(const Json& avro) {
-    if (const auto* branches = avro.array()) {
-      const auto null = std::ranges::find(*branches, Json("null"));
-      if (branches->size() != 2 || null == branches->end())
-        return data_error("Unions other than of null and one type are not modelled");
-      auto schema = read(null == branches->begin() ? branches->back() : branches->front());
-      if (schema) schema->optional = true;
-      return schema;
+  explicit AvroSchemaReader(bool has_full_names) : has_full_names_(has_full_names) {}
+
+  Result<std::shared_ptr<Schema>> read(const AvroType& avro, int depth) {
+    if (++count_ > most_avro_types || depth > most_avro_depth) {
+      return data_error(
+          format("A schema that is recursive, or expands to more than {} types or {} levels, is "
+                 "not modelled",
+                 most_avro_types, most_avro_depth));
     }
-    const std::string type = avro.text() != nullptr ? *avro.text() : text_member(avro, "type");
-    if (const auto known = records_.find(type); known != records_.end()) return known->second;
-    const auto* place =
-        std::find(avro_types.begin() + 2, avro_types.end(), type == "enum" ? "string" : type);
-    if (place == avro_types.end()) return data_error("Undefined name: " + to_json_text(avro));
-    Schema schema{.type = static_cast<SchemaType>(place - avro_types.begin())};
-    read_properties(avro, schema);
-    if (schema.type == SchemaType::structure) return read_record(avro, std::move(schema));
-    if (schema.type < SchemaType::array) return schema;
-    auto inner = read(member_at(avro, schema.type == SchemaType::array ? "items" : "values"));
+    if (avro.kind == Kind::null)
+      return data_error("Standalone null schemas are not supported by this converter");
+    if (avro.kind == Kind::choice) return read_union(avro, depth);
+    auto schema = shell_of(avro);
+    count_ += schema->parameters.size();
+    for (const AvroField& field : avro.fields) {
+      auto own = read(*field.type, depth + 1);
+      if (!own) return own;
+      // A union's default would replace its explicit nulls, so only connect.default counts there.
+      if (field.type->kind != Kind::choice) set_default(**own, field.default_value);
+      schema->fields.push_back({field.name, *own});
+    }
+    if (avro.members.empty()) return schema;
+    auto inner = read(*avro.members.front(), depth + 1);
     if (!inner) return inner;
-    schema.value_schema = std::make_shared<const Schema>(std::move(inner).value());
-    if (schema.type == SchemaType::map) schema.key_schema = make_schema(SchemaType::string);
+    schema->value_schema = *inner;
+    if (avro.kind == Kind::map) schema->key_schema = make_schema(SchemaType::string);
     return schema;
   }
 
  private:
-  static Json member_at(const Json& avro, std::string_view name) {
-    return avro.find(name) == nullptr ? Json() : *avro.find(name);
-  }
+  using Kind = AvroType::Kind;
 
-  static void read_properties(const Json& avro, Schema& schema) {
-    schema.name = text_member(avro, "connect.name");
-    if (text_member(avro, "connect.type") == "int8") schema.type = SchemaType::int8;
-    if (text_member(avro, "connect.type") == "int16") schema.type = SchemaType::int16;
-    if (const Json version = member_at(avro, "connect.version"); version.integer() != nullptr)
-      schema.version = static_cast<int>(*version.integer());
-    if (const Json parameters = member_at(avro, "connect.parameters");
-        parameters.object() != nullptr) {
-      for (const auto& member : *parameters.object())
-        schema.parameters.emplace_back(member.name, text_member(parameters, member.name));
-    }
-  }
-
-  Result<Schema> read_record(const Json& avro, Schema schema) {
-    const Json fields = member_at(avro, "fields");
-    if (fields.array() == nullptr) return data_error("Record has no fields: " + to_json_text(avro));
-    for (const Json& field : *fields.array()) {
-      auto own = read(member_at(field, "type"));
+  Result<std::shared_ptr<Schema>> read_union(const AvroType& avro, int depth) {
+    auto schema = std::make_shared<Schema>();
+    schema->type = SchemaType::structure;
+    schema->name = "io.confluent.connect.avro.Union";
+    std::set<std::string> names;
+    for (const AvroType* branch : avro.members) {
+      if (branch->kind == Kind::null) {
+        schema->optional = true;
+        continue;
+      }
+      auto own = read(*branch, depth + 1);
       if (!own) return own;
-      if (Value usual = default_in_avro(member_at(field, "default"), own->type); !usual.is_null())
-        own->default_value = std::move(usual);
-      schema.fields.push_back(
-          {text_member(field, "name"), std::make_shared<const Schema>(std::move(own).value())});
+      (*own)->optional = true;
+      if (is_nullable_type(avro)) return own;
+      std::string name = has_full_names_ ? branch->name : branch->short_name();
+      if (name.empty()) name = branch->kind_name();
+      if (!names.insert(name).second)
+        return data_error("Multiple union schemas map to the Connect union field name");
+      schema->fields.push_back({std::move(name), *own});
     }
-    const std::string name = text_member(avro, "name");
-    const std::string space = text_member(avro, "namespace");
-    const std::string whole = space.empty() ? name : space + "." + name;
-    if (!whole.starts_with(nameless)) schema.name = whole;
-    return records_[name] = records_[whole] = std::move(schema);
+    return schema;
   }
 
-  std::map<std::string, Schema> records_;
+  static void set_default(Schema& schema, const Json* json) {
+    if (json == nullptr) return;
+    if (Value usual = default_in_avro(*json, schema.type); !usual.is_null())
+      schema.default_value = std::move(usual);
+  }
+
+  static int number_at(const Json& json, std::string_view name, int otherwise) {
+    const Json* member = json.find(name);
+    if (member == nullptr || member->integer() == nullptr) return otherwise;
+    return static_cast<int>(
+        std::clamp<std::int64_t>(*member->integer(), -1, std::numeric_limits<int>::max()));
+  }
+
+  /// Connect has four logical types; the others keep their underlying type.
+  static SchemaRef base_of(const AvroType& avro) {
+    const std::string meaning = text_member(*avro.json, "logicalType");
+    const std::string width = text_member(*avro.json, "connect.type");
+    if (avro.kind == Kind::bytes || avro.kind == Kind::fixed) {
+      if (meaning != "decimal") return make_schema(SchemaType::bytes);
+      return decimal_schema(number_at(*avro.json, "scale", 0), false,
+                            number_at(*avro.json, "precision", -1));
+    }
+    if (avro.kind == Kind::int32) {
+      if (meaning == "date") return date_schema(false);
+      if (meaning == "time-millis") return time_schema(false);
+      return make_schema(width == "int8"    ? SchemaType::int8
+                         : width == "int16" ? SchemaType::int16
+                                            : SchemaType::int32);
+    }
+    if (avro.kind == Kind::int64 && meaning == "timestamp-millis") return timestamp_schema(false);
+    if (avro.kind == Kind::enumeration) return make_schema(SchemaType::string);
+    return make_schema(static_cast<SchemaType>(std::ranges::find(avro_types, avro.kind_name()) -
+                                               avro_types.begin()));
+  }
+
+  /// All but the fields and items.
+  static std::shared_ptr<Schema> shell_of(const AvroType& avro) {
+    const Json& json = *avro.json;
+    auto schema = std::make_shared<Schema>(*base_of(avro));
+    if (schema->name.empty()) schema->name = text_member(json, "connect.name");
+    if (schema->name.empty() && !avro.name.starts_with(nameless)) schema->name = avro.name;
+    if (const int version = number_at(json, "connect.version", -1); version >= 0)
+      schema->version = version;
+    if (const Json* given = json.find("connect.parameters");
+        given != nullptr && given->object() != nullptr) {
+      if (given->find("scale") != nullptr) schema->parameters.clear();
+      for (const auto& [name, value] : *given->object())
+        schema->parameters.emplace_back(name, value.text() == nullptr ? "" : *value.text());
+    }
+    set_default(*schema, json.find("connect.default"));
+    return schema;
+  }
+
+  const bool has_full_names_;
+  std::size_t count_ = 0;
 };
 
 }  // namespace
 
 Result<Json> avro_schema_of(const Schema& schema) { return AvroSchemaWriter().write(schema); }
 
-Result<SchemaRef> schema_of_avro(const Json& avro) {
-  auto schema = AvroSchemaReader().read(avro);
+bool is_nullable_type(const AvroType& choice) {
+  return choice.members.size() == 2 &&
+         std::ranges::count(choice.members, AvroType::Kind::null, &AvroType::kind) == 1;
+}
+
+Result<SchemaRef> connect_schema_of(const AvroType& avro, bool has_full_names) {
+  const auto schema = AvroSchemaReader(has_full_names).read(avro, 0);
   if (!schema) return schema.error();
-  return std::make_shared<const Schema>(std::move(schema).value());
+  return SchemaRef(*schema);
+}
+
+Result<SchemaRef> schema_of_avro(const Json& avro) {
+  const auto parsed = parse_avro_schema(avro);
+  if (!parsed) return parsed.error();
+  return connect_schema_of(**parsed, false);
 }
 
 std::optional<std::string> avro_incompatibility(const Schema& reader, const Schema& writer) {
-  const auto is_text = [](SchemaType type) {
-    return type == SchemaType::string || type == SchemaType::bytes;
-  };
-  const bool widens = writer.type <= reader.type && reader.type <= SchemaType::float64;
-  if (writer.optional && !reader.optional) return "MISSING_UNION_BRANCH, of null";
-  if (avro_type_of(reader) != avro_type_of(writer) && !widens &&
-      !(is_text(reader.type) && is_text(writer.type)))
-    return format("TYPE_MISMATCH, {} cannot read {}", avro_type_of(reader), avro_type_of(writer));
-  if (reader.value_schema != nullptr)
-    return avro_incompatibility(*reader.value_schema, *writer.value_schema);
-  const auto simple = [](const std::string& name) { return name.substr(name.rfind('.') + 1); };
-  if (reader.type == SchemaType::structure && simple(reader.name) != simple(writer.name))
-    return format("NAME_MISMATCH, expected: {}", writer.name);
-  for (const auto& [name, own] : reader.fields) {
-    const auto place = writer.index_of(name);
-    if (!place && !own->optional && !own->default_value)
-      return format("READER_FIELD_MISSING_DEFAULT_VALUE, of the field '{}'", name);
-    if (!place) continue;
-    if (auto why = avro_incompatibility(*own, *writer.fields[*place].schema)) return why;
+  std::vector<AvroSchema> both;
+  for (const Schema* schema : {&reader, &writer}) {
+    const auto json = avro_schema_of(*schema);
+    const auto parsed = json ? parse_avro_schema(*json) : json.error();
+    if (!parsed) return parsed.error().message;
+    both.push_back(*parsed);
   }
-  return std::nullopt;
+  const auto why = find_incompatibility(*both.front(), *both.back());
+  return why ? *why : why.error().message;
 }
 
 }  // namespace logquake::connect

@@ -40,7 +40,10 @@ std::optional<std::string> type_complaint(ConfigType type, std::string_view text
   return std::nullopt;
 }
 
-bool is_trimmed(ConfigType type) { return type != ConfigType::password; }
+std::string value_as_read(const ConfigKey& defined, std::string_view written) {
+  const std::string_view value = trimmed_value(written);
+  return defined.ignores_case ? lower_case(value) : std::string(value);
+}
 
 std::string invalid_value(std::string_view value, std::string_view name, std::string_view why) {
   return format("Invalid value {} for configuration {}: {}", value, name, why);
@@ -58,7 +61,7 @@ ConfigProblem missing_problem(const ConfigKey& defined, const std::string& prefi
 
 std::optional<ConfigProblem> value_problem(const ConfigKey& defined, const std::string& prefix,
                                            std::string_view written) {
-  const std::string value(is_trimmed(defined.type) ? trimmed_value(written) : written);
+  const std::string value = value_as_read(defined, written);
   const auto problem = [&](const std::string& name, const std::string& why) {
     const std::string shown = defined.type == ConfigType::password ? "[hidden]"
                               : defined.type == ConfigType::list   ? list_text(split_list(value))
@@ -92,6 +95,11 @@ std::optional<ConfigProblem> value_problem(const ConfigKey& defined, const std::
 std::string setting_in(const Properties& properties, const std::string& name) {
   const auto at = properties.find(name);
   return at == properties.end() ? std::string() : at->second;
+}
+
+Properties trimmed_settings(Properties properties) {
+  for (auto& [name, value] : properties) value = std::string(trimmed_value(value));
+  return properties;
 }
 
 std::string_view name_of(ConfigType type) {
@@ -153,6 +161,11 @@ ConfigKey ConfigKey::enumerator(std::vector<std::string> allowed) && {
     return "Invalid enumerator";
   };
   return std::move(*this).valid(std::move(check), std::move(what));
+}
+
+ConfigKey ConfigKey::any_case_of(std::vector<std::string> allowed) && {
+  ignores_case = true;
+  return std::move(*this).one_of(std::move(allowed));
 }
 
 ConfigKey ConfigKey::non_empty() && {
@@ -250,9 +263,7 @@ Result<ParsedConfig> ConfigDefinition::parse(const Properties& properties) const
     if (at == properties.end()) {
       config.values_.insert_or_assign(defined.name, defined.fallback);
     } else {
-      const std::string_view value =
-          is_trimmed(defined.type) ? trimmed_value(at->second) : std::string_view(at->second);
-      config.values_.insert_or_assign(defined.name, std::string(value));
+      config.values_.insert_or_assign(defined.name, value_as_read(defined, at->second));
     }
   }
   return config;

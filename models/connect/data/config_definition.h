@@ -21,6 +21,9 @@ using Properties = std::map<std::string, std::string>;
 /// What the configuration says of `name`; empty where it says nothing.
 std::string setting_in(const Properties& properties, const std::string& name);
 
+/// The values as Kafka's ConfigDef reads them: without surrounding blanks.
+Properties trimmed_settings(Properties properties);
+
 enum class ConfigType : std::uint8_t {
   boolean,
   string,
@@ -50,11 +53,14 @@ struct ConfigKey {
   bool refuses_null = false;        // a text that is no number is complained about twice
   std::string complaint_of_null{};  // what its validator says, too, where a required one is missing
   bool complains_in_own_words = false;  // without "Invalid value … for configuration …"
+  bool ignores_case = false;            // the value is read in lower case
 
   ConfigKey at_least(std::int64_t minimum) &&;
   ConfigKey one_of(std::vector<std::string> allowed) &&;  // ConfigDef.ValidString
   /// The JDBC connector's own: all letters small or all capital, one form in `allowed`.
   ConfigKey enumerator(std::vector<std::string> allowed) &&;
+  /// Like one_of() in any letter case, as Debezium reads its enums. `allowed` is in lower case.
+  ConfigKey any_case_of(std::vector<std::string> allowed) &&;
   ConfigKey non_empty() &&;
   ConfigKey regex() &&;
   /// Of the real values this simulation has only these.

@@ -4,6 +4,7 @@
 
 #include "models/connect/data/number_converter.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::connect {
 namespace {
@@ -21,6 +22,48 @@ ConfigDefinition json_converter_definition() {
        key("schemas.cache.size", ConfigType::int32, "1000"),
        key("decimal.format", ConfigType::string, "BASE64").valid(is_format, "NUMERIC or BASE64"),
        key("replace.null.with.default", ConfigType::boolean, "true")});
+}
+
+ConfigKey modelled_values(std::string name, std::vector<std::string> values) {
+  ConfigKey made = key(std::move(name), ConfigType::string, values.front());
+  made.ignores_case = true;
+  return std::move(made).only(std::move(values));
+}
+
+/// Source: Confluent's AbstractKafkaSchemaSerDeConfig and AvroDataConfig.
+ConfigDefinition avro_converter_definition() {
+  const std::string package = "io.confluent.kafka.serializers.subject.";
+  std::vector<ConfigKey> keys{required_key("schema.registry.url", ConfigType::list).non_empty(),
+                              key("auto.register.schemas", ConfigType::boolean, "true"),
+                              key("enhanced.avro.schema.support", ConfigType::boolean, "false"),
+                              key("ignore.default.for.nullables", ConfigType::boolean, "false"),
+                              modelled_values("connect.meta.data", {"true"}),
+                              modelled_values("use.schema.id", {"-1"})};
+  for (const char* name :
+       {"use.latest.version", "scrub.invalid.names", "generalized.sum.type.support"})
+    keys.push_back(modelled_values(name, {"false"}));
+  for (const char* name : {"key.subject.name.strategy", "value.subject.name.strategy"}) {
+    keys.push_back(key(name, ConfigType::string, package + "TopicNameStrategy")
+                       .only({package + "TopicNameStrategy", package + "RecordNameStrategy",
+                              package + "TopicRecordNameStrategy"}));
+  }
+  return ConfigDefinition(std::move(keys));
+}
+
+ConfigDefinition converter_definition(Converter::Kind kind) {
+  if (kind == Converter::Kind::json) return json_converter_definition();
+  if (kind == Converter::Kind::avro) return avro_converter_definition();
+  if (kind != Converter::Kind::string) return {};
+  return ConfigDefinition({modelled_values("converter.encoding", {"utf-8", "utf8"})});
+}
+
+Properties converter_properties(const Properties& properties, std::string_view which) {
+  const std::string prefix = std::string(which) + ".";
+  Properties own;
+  for (const auto& [name, value] : properties) {
+    if (name.starts_with(prefix)) own.emplace(name.substr(prefix.size()), value);
+  }
+  return own;
 }
 
 struct KnownConverter {
@@ -48,6 +91,7 @@ const KnownConverter& known_converter(Converter::Kind kind) {
 
 /// By the class's whole name, its simple one, or that without "Converter".
 std::optional<Converter::Kind> kind_of(std::string_view class_name) {
+  class_name = trimmed_value(class_name);
   constexpr std::string_view suffix = "Converter";
   for (const KnownConverter& each : known_converters) {
     const auto short_name = each.name.substr(0, each.name.size() - suffix.size());
@@ -65,13 +109,31 @@ std::vector<std::string> converter_settings(std::string_view class_name) {
   const auto kind = kind_of(class_name);
   if (!kind) return {};
   std::vector<std::string> names = {"converter.type"};
-  if (*kind == Converter::Kind::string) names.emplace_back("converter.encoding");
-  if (*kind == Converter::Kind::avro) names.emplace_back("schema.registry.url");
-  if (*kind == Converter::Kind::json) {
-    const ConfigDefinition definition = json_converter_definition();
-    for (const ConfigKey& defined : definition.keys()) names.push_back(defined.name);
-  }
+  const ConfigDefinition definition = converter_definition(*kind);
+  for (const ConfigKey& defined : definition.keys()) names.push_back(defined.name);
   return names;
+}
+
+std::string unmodelled_converter(std::string_view class_name) {
+  if (class_name.starts_with("io.apicurio.")) return "Apicurio Registry";
+  if (class_name.starts_with("com.amazonaws.")) return "AWS Glue Schema Registry";
+  if (class_name.ends_with("ProtobufConverter")) return "Protobuf";
+  if (class_name.ends_with("JsonSchemaConverter")) return "JSON Schema";
+  return class_name.starts_with("io.debezium.converters.") ? std::string(class_name) : "";
+}
+
+std::vector<ConfigProblem> converter_limits(const Properties& properties,
+                                            const std::string& which) {
+  const std::string name(trimmed_value(setting_in(properties, which)));
+  if (const auto other = unmodelled_converter(name); !other.empty())
+    return {{which, other + " is not modelled by this simulation",
+             "one of Kafka's converters, or Confluent's AvroConverter", true}};
+  const auto kind = kind_of(name);
+  if (!kind) return {};
+  auto problems = converter_definition(*kind).validate_behind(
+      which + ".", converter_properties(properties, which));
+  std::erase_if(problems, [](const ConfigProblem& problem) { return !problem.is_limit; });
+  return problems;
 }
 
 Result<Converter> Converter::from_properties(const Properties& properties, std::string_view which,
@@ -83,24 +145,23 @@ Result<Converter> Converter::from_properties(const Properties& properties, std::
                  format("Invalid value {} for configuration {}: Class {} could not be found.", name,
                         which, name)};
   }
+  const auto parsed = converter_definition(*kind).parse(converter_properties(properties, which));
+  if (!parsed.ok()) return parsed.error();
   if (*kind == Kind::avro) {
-    if (setting_in(properties, format("{}.schema.registry.url", which)).empty()) {
-      return Error{
-          ErrorCode::config,
-          "Missing required configuration \"schema.registry.url\" which has no default value."};
-    }
+    const std::string side(which.substr(0, which.find('.')));
+    const std::string& strategy =
+        parsed->text(side == "key" ? "key.subject.name.strategy" : "value.subject.name.strategy");
     Converter converter(Kind::avro);
-    converter.avro_.emplace(std::string(which.substr(0, which.find('.'))), registry);
+    converter.avro_.emplace(
+        side, registry,
+        AvroSettings{.registers = parsed->flag("auto.register.schemas"),
+                     .subject_has_topic = !strategy.ends_with(".RecordNameStrategy"),
+                     .subject_has_record = strategy.ends_with("RecordNameStrategy"),
+                     .keeps_nulls = parsed->flag("ignore.default.for.nullables"),
+                     .has_full_names = parsed->flag("enhanced.avro.schema.support")});
     return converter;
   }
   if (*kind != Kind::json) return Converter(*kind);
-  const std::string prefix = std::string(which) + ".";
-  Properties own;
-  for (const auto& [key, value] : properties) {
-    if (key.starts_with(prefix)) own.emplace(key.substr(prefix.size()), value);
-  }
-  const auto parsed = json_converter_definition().parse(own);
-  if (!parsed.ok()) return parsed.error();
   JsonConverter::Settings settings;
   settings.schemas_enable = parsed->flag("schemas.enable");
   settings.replace_null_with_default = parsed->flag("replace.null.with.default");

@@ -57,4 +57,9 @@ class Converter {
 /// "schemas.enable"; empty for a class that is none.
 std::vector<std::string> converter_settings(std::string_view class_name);
 
+/// What a well-known converter that is not modelled is called: "Protobuf". Empty for other classes.
+std::string unmodelled_converter(std::string_view class_name);
+/// The class or settings of `which` ("key.converter") that are valid and not modelled.
+std::vector<ConfigProblem> converter_limits(const Properties& properties, const std::string& which);
+
 }  // namespace logquake::connect

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "sim/base/format.h"
@@ -63,6 +64,7 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
     Json finished = std::move(open_.back());
     open_.pop_back();
     keys_.pop_back();
+    indexes_.erase(open_.size() + 1);
     return put(std::move(finished));
   }
   bool put(Json value) {
@@ -71,11 +73,25 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
     } else if (auto* array = open_.back().array()) {
       array->push_back(std::move(value));
     } else {
-      open_.back().set(keys_.back(), std::move(value));
+      put_member(std::move(value));
     }
     return true;
   }
+  /// A large object gets an index: searching for each repeated name would take quadratic time.
+  void put_member(Json value) {
+    constexpr std::size_t small = 64;  // chosen: most rows have fewer columns
+    Json::Object& members = *open_.back().object();
+    if (members.size() < small) return open_.back().set(keys_.back(), std::move(value));
+    auto& index = indexes_[open_.size()];
+    for (std::size_t at = index.size(); at < members.size(); ++at) index[members[at].name] = at;
+    if (const auto known = index.find(keys_.back()); known != index.end()) {
+      members[known->second].value = std::move(value);
+    } else {
+      members.push_back({keys_.back(), std::move(value)});
+    }
+  }
   int depth_;
+  std::map<std::size_t, std::map<std::string, std::size_t>> indexes_;  // by depth
   std::vector<Json> open_;
   std::vector<std::string> keys_;
 };

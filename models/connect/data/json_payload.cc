@@ -1,6 +1,7 @@
 #include "models/connect/data/json_payload.h"
 
 #include "models/connect/data/decimal.h"
+#include "models/connect/data/limits.h"
 #include "sim/base/base64.h"
 #include "sim/base/format.h"
 
@@ -143,6 +144,9 @@ class Reader {
     if (json.text() != nullptr) {
       auto bytes = from_base64(*json.text());
       if (!bytes) return data_error("Invalid bytes for Decimal field");
+      if (std::ssize(*bytes) > most_decimal_digits)
+        return data_error(
+            format("A Decimal of more than {} bytes is not modelled", most_decimal_digits));
       return Value(std::move(*bytes));
     }
     const auto scale = decimal_scale(schema);

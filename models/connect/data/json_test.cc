@@ -57,5 +57,16 @@ TEST(Json, PrintsNumbersAsJavaDoes) {
   EXPECT_EQ(double_text(0), "0.0");
 }
 
+TEST(LargeJsonObjects, KeepTheLastOfARepeatedName) {
+  std::string object = "{";
+  for (int at = 0; at < 200; ++at)
+    object += "\"" + std::to_string(at % 100) + "\":" + std::to_string(at) + (at < 199 ? "," : "}");
+
+  const Json both = parse_json("[" + object + "," + object + "]").value();
+
+  EXPECT_EQ(both.array()->back().object()->size(), 100U);
+  EXPECT_EQ(*both.array()->back().find("99"), Json(199));
+}
+
 }  // namespace
 }  // namespace logquake::connect

@@ -6,6 +6,7 @@
 #include "models/connect/data/civil_time.h"
 #include "models/connect/data/decimal.h"
 #include "models/connect/data/json.h"
+#include "models/connect/data/limits.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
@@ -151,6 +152,8 @@ Result<int> decimal_scale(const Schema& schema) {
   }
   const auto scale = parse_number<int>(*text);
   if (!scale) return Error{ErrorCode::data, "Invalid scale parameter found in Decimal schema: "};
+  if (*scale > most_decimal_digits || *scale < -most_decimal_digits)
+    return data_error(format("A Decimal's scale above {} is not modelled", most_decimal_digits));
   return *scale;
 }
 

@@ -5,7 +5,8 @@
 
 namespace logquake::connect {
 
-std::optional<ConnectorLogin> connector_login(const Properties& config) {
+std::optional<ConnectorLogin> connector_login(const Properties& written) {
+  const Properties config = trimmed_settings(written);
   const auto url = parse_jdbc_url(setting_in(config, "connection.url"), driver_properties(config));
   if (!url.ok()) return std::nullopt;
   const auto* user = config.contains("connection.username") && !config.contains("connection.user")

@@ -16,6 +16,6 @@ struct ConnectorLogin {
   std::string password;
 };
 /// Nothing where the URL cannot be read.
-std::optional<ConnectorLogin> connector_login(const Properties& config);
+std::optional<ConnectorLogin> connector_login(const Properties& written);
 
 }  // namespace logquake::connect

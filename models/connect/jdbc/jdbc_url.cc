@@ -15,6 +15,15 @@ std::size_t subprotocol_end(std::string_view url) {
   return url.starts_with(scheme) ? url.find(':', scheme.size()) : std::string_view::npos;
 }
 
+/// The URL for a message: without credentials before the host or among the parameters.
+std::string printable_url(std::string_view url) {
+  std::string text(url);
+  const auto parameters = text.find_first_of("?;");
+  if (lower_case(text).find("password", parameters) != std::string::npos) text.resize(parameters);
+  if (const auto at = text.rfind('@'); at != std::string::npos) text.replace(0, at, "...");
+  return text;
+}
+
 Error sql_error(std::string message) {
   return {ErrorCode::connect, "java.sql.SQLException: " + std::move(message)};
 }
@@ -64,12 +73,12 @@ std::string JdbcUrl::host_and_port() const { return format("{}:{}", host, port);
 Status check_jdbc_url(std::string_view url) {
   const auto end = subprotocol_end(url);
   if (end != std::string_view::npos && end > scheme.size()) return {};
-  return Error{ErrorCode::connect, format("Not a valid JDBC URL: {}", url)};
+  return Error{ErrorCode::connect, format("Not a valid JDBC URL: {}", printable_url(url))};
 }
 
 Result<JdbcUrl> parse_jdbc_url(std::string_view url, const Properties& beside) {
   if (auto checked = check_jdbc_url(url); !checked.ok()) return checked.error();
-  const std::string_view whole = url;
+  const std::string whole = printable_url(url);
   JdbcUrl parsed;
   parsed.subprotocol = url.substr(scheme.size(), subprotocol_end(url) - scheme.size());
   url.remove_prefix(subprotocol_end(url) + 1);
@@ -102,6 +111,8 @@ Result<JdbcUrl> parse_jdbc_url(std::string_view url, const Properties& beside) {
                  "[replication:|loadbalance:|sequential:|aurora:]//<hostDescription>"
                  "[,<hostDescription>...]/[database][?<key1>=<value1>[&<key2>=<value2>]])"};
   }
+  if (url.find_first_of("@;") != std::string_view::npos)
+    return unreadable("expected host:port, with user and password as parameters after '?'");
   if (auto read = read_host(url, parsed); !read.ok()) return read.error();
   parsed.connect_timeout = timeout_in(parameters, "connectTimeout");
   parsed.socket_timeout = timeout_in(parameters, "socketTimeout");

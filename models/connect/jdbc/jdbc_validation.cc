@@ -49,7 +49,9 @@ std::vector<IdleSetting> idle_parameters(const Properties& config) {
   std::vector<IdleSetting> idle;
   for (const auto& [key, parameter] : driver_parameters(config)) {
     if (parameter.effect != DriverParameter::Effect::none) continue;
-    idle.push_back({key, format("{}={}", parameter.name, parameter.value), parameter.reason});
+    const bool is_secret = lower_case(parameter.name).ends_with("password");
+    idle.push_back({key, format("{}={}", parameter.name, is_secret ? "[hidden]" : parameter.value),
+                    parameter.reason});
   }
   return idle;
 }

@@ -3,13 +3,16 @@
 #include <set>
 
 #include "models/client/config.h"
+#include "models/connect/cdc/cdc_settings.h"
 #include "models/connect/data/converter.h"
 #include "models/connect/plugins/connector_text.h"
 #include "models/connect/plugins/connector_validation.h"
 #include "models/connect/plugins/plugin_registry.h"
+#include "models/connect/plugins/unmodelled.h"
 #include "models/connect/transforms/transform_chain.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
+#include "sim/base/text.h"
 
 namespace logquake::connect {
 namespace {
@@ -67,6 +70,25 @@ std::vector<Family> families_of(const ConnectorClass& known, const Properties& c
   return families;
 }
 
+bool has_variable_name(const std::string& key, const Properties& config) {
+  const auto is_of = [&key](const std::string& group) {
+    return key.starts_with(format("topic.creation.{}.", group));
+  };
+  return std::ranges::any_of(split_list(setting_in(config, "topic.creation.groups")), is_of) ||
+         (is_cdc(config) && (is_history_producer_key(key) || ColumnRule::named(key)));
+}
+
+void report_renamed(const Translation& translation, const ConnectorPlugin& plugin,
+                    Remarks& remarks) {
+  std::vector<std::string> pairs;
+  for (const auto& [written, current] : translation.renamed)
+    pairs.push_back(format("{} as {}", written, current));
+  if (pairs.empty()) return;
+  remarks.warn(translation.renamed.begin()->first,
+               format("written for {}; it runs as version {}, with {}", translation.version,
+                      plugin.version, logquake::joined(pairs)));
+}
+
 /// Keys that nobody knows: the worker passes over them in silence.
 void check_names(const ConnectorClass& known_class, const Properties& config, Remarks& remarks) {
   const ConfigDefinition definition = definition_of(known_class.plugin);
@@ -74,7 +96,7 @@ void check_names(const ConnectorClass& known_class, const Properties& config, Re
   for (const ConfigKey& defined : definition.keys()) own.push_back(defined.name);
   const auto families = families_of(known_class, config);
   for (const auto& [key, value] : config) {
-    if (definition.find(key) != nullptr) continue;
+    if (definition.find(key) != nullptr || has_variable_name(key, config)) continue;
     const std::vector<std::string>* known = &own;
     std::string_view prefix;
     for (const Family& family : families) {
@@ -120,9 +142,12 @@ std::vector<ConnectorProblem> check_connector(std::string_view text, const Resol
   if (config.size() <= 1 && !remarks.all.empty()) return remarks.all;  // nothing to look at
   const auto class_name = config.find("connector.class");
   if (class_name == config.end()) {
-    remarks.add("connector.class",
-                "Connector config " + map_text(config) + " contains no connector type",
-                "a connector class");
+    remarks.add("connector.class", missing_class_message(config), "a connector class");
+    return remarks.all;
+  }
+  for (const auto& refusal : {unmodelled_system(config), oversized(config)}) {
+    if (!refusal) continue;
+    remarks.add(refusal->key, refusal->message, refusal->expected);
     return remarks.all;
   }
   const auto plugin = find_connector_plugin(class_name->second);
@@ -147,12 +172,18 @@ std::vector<ConnectorProblem> check_connector(std::string_view text, const Resol
         problem.is_late;
   }
   const ConnectorClass known = class_of(plugin.value());
-  const auto unreachable =
-      known.unreachable ? known.unreachable(config, resolve) : std::optional<ConfigProblem>();
+  Translation translation = translated(plugin.value(), config);
+  report_renamed(translation, plugin.value(), remarks);
+  const auto unreachable = known.unreachable ? known.unreachable(translation.config, resolve)
+                                             : std::optional<ConfigProblem>();
   if (unreachable) remarks.add(unreachable->key, unreachable->message, unreachable->expected);
-  for (const IdleSetting& idle : idle_settings(plugin.value(), config))
+  for (const IdleSetting& idle : idle_settings(plugin.value(), config)) {
     remarks.warn(idle.key, format("{} has no effect here: {}", idle.setting, idle.reason));
-  check_names(known, config, remarks);
+    // One remark for a key is enough.
+    const auto renamed = translation.renamed.find(idle.key);
+    translation.config.erase(renamed == translation.renamed.end() ? idle.key : renamed->second);
+  }
+  check_names(known, translation.config, remarks);
   check_client_names(plugin.value().type, config, remarks);
   return remarks.all;
 }

@@ -91,5 +91,29 @@ TEST(ConnectorLogins, AreThoseOfTheUrlFirst) {
   EXPECT_FALSE(connector_login({}).has_value());
 }
 
+TEST(ConnectorLogins, AreTrimmedAsTheConnectorTrimsThem) {
+  const auto login = connector_login({{"connection.url", " jdbc:mysql://db/d "},
+                                      {"connection.user", "b "},
+                                      {"connection.password", " p"}})
+                         .value();
+
+  EXPECT_EQ(login.database + login.user + login.password, "dbp");
+}
+
+TEST(ConnectorCheck, RepeatsNoPassword) {
+  for (const std::string rest :
+       {"database.password=hunter2",
+        "connector.class=JdbcSink\nconnection.url=mysql://u:hunter2@db/d",
+        "connector.class=JdbcSink\nconnection.url=jdbc:mysql://u:hunter2@db/d",
+        "connector.class=JdbcSink\nconnection.url=jdbc:x://db/d?password=hunter2"}) {
+    const auto said = problems_in("name=s\ntopics=t\n" + rest);
+    EXPECT_TRUE(!said.empty() && said.find("hunter2") == std::string::npos) << said;
+  }
+}
+
+TEST(ConnectorCheck, ReadsJsonInAMarkdownFence) {
+  EXPECT_EQ(problems_in("```json\n" + std::string(as_put) + "\n```\n", "s"), "");
+}
+
 }  // namespace
 }  // namespace logquake::connect::connector_check_test

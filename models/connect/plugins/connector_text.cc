@@ -299,7 +299,8 @@ std::string ConnectorText::path_of(const std::string& key) const {
 ConnectorText read_connector_text(std::string_view text, std::string_view name) {
   const std::string_view marked = text;
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-  if (is_command(text)) return read_command(text, name);
+  if (first_word(text).starts_with("```json") || first_word(text) == "```" || is_command(text))
+    return read_command(text, name);
   const std::string_view word = first_word(text);
   const bool is_json = word.empty() || word.front() == '{' || word.front() == '[' ||
                        word.front() == '"' || word.starts_with("//") || word.starts_with("/*");

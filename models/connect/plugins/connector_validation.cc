@@ -9,6 +9,7 @@
 #include "models/client/config_table.h"
 #include "models/connect/data/converter.h"
 #include "models/connect/plugins/plugin_registry.h"
+#include "models/connect/plugins/unmodelled.h"
 #include "models/connect/transforms/transform_chain.h"
 #include "sim/base/format.h"
 #include "sim/base/regex.h"
@@ -107,7 +108,7 @@ void check_topic_creation(const Properties& config, std::vector<ConfigProblem>& 
     return entry.first.starts_with("topic.creation.");
   });
   if (!wants_it) return;
-  for (ConfigProblem& problem : topic_creation_definition().validate(config)) {
+  for (ConfigProblem& problem : topic_groups_definition(config).validate(config)) {
     problem.is_late = true;
     problems.push_back(std::move(problem));
   }
@@ -118,17 +119,49 @@ void check_converters(const Properties& config, std::vector<ConfigProblem>& prob
   for (const auto* which : {"key.converter", "value.converter"}) {
     if (converter_settings(setting_in(config, which)).empty()) continue;
     const auto converter = Converter::from_properties(config, which);
-    if (converter.ok()) continue;
+    if (converter.ok() || !converter_limits(config, which).empty()) continue;
     problems.push_back(
         {which, converter.error().message, "settings that the converter knows", false, true});
   }
 }
 
+std::string key_as_written(const Translation& translation, const std::string& key) {
+  for (const auto& [written, current] : translation.renamed) {
+    if (current == key) return written;
+  }
+  return key;
+}
+
 }  // namespace
 
+Translation translated(const ConnectorPlugin& plugin, const Properties& written) {
+  const auto translate = class_of(plugin).translate;
+  return translate ? translate(trimmed_settings(written)) : Translation{trimmed_settings(written)};
+}
+
+Properties config_as_read(const Properties& written) {
+  const auto plugin = plugin_of(written);
+  Properties config = plugin ? translated(*plugin, written).config : written;
+  if (const auto password = written.find("database.password"); password != written.end())
+    config[password->first] = password->second;  // Debezium does not trim it
+  return config;
+}
+
+std::string missing_class_message(const Properties& config) {
+  Properties shown = config;
+  const auto hidden = std::erase_if(
+      shown, [](const auto& each) { return each.first != "name" && each.first != "tasks.max"; });
+  std::string text = map_text(shown);
+  if (hidden > 0) text.insert(text.size() - 1, shown.empty() ? "..." : ", ...");
+  return format("Connector config {} contains no connector type", text);
+}
+
 std::vector<ConfigProblem> validate_connector(const ConnectorPlugin& plugin,
-                                              const Properties& config,
+                                              const Properties& written,
                                               std::string_view worker_group) {
+  if (auto problem = oversized(written)) return {std::move(*problem)};
+  const Translation translation = translated(plugin, written);
+  const Properties& config = translation.config;
   const ConnectorClass known = class_of(plugin);
   auto problems = definition_of(plugin).validate(config);
   if (plugin.type == ConnectorType::sink) {
@@ -143,6 +176,10 @@ std::vector<ConfigProblem> validate_connector(const ConnectorPlugin& plugin,
   check_clients(plugin.type, config, problems);
   check_converters(config, problems);
   if (plugin.type == ConnectorType::source) check_topic_creation(config, problems);
+  for (auto& problem : unmodelled_settings(plugin.type, known.settings, config))
+    problems.push_back(std::move(problem));
+  if (auto other = unmodelled_system(config)) problems.push_back(std::move(*other));
+  for (ConfigProblem& problem : problems) problem.key = key_as_written(translation, problem.key);
   std::stable_sort(
       problems.begin(), problems.end(),
       [](const ConfigProblem& a, const ConfigProblem& b) { return a.is_limit < b.is_limit; });
@@ -172,7 +209,9 @@ std::optional<Error> refusal_of(const ConnectorPlugin& plugin,
                       count, list)};
 }
 
-std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Properties& config) {
+std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Properties& written) {
+  const Translation translation = translated(plugin, written);
+  const Properties& config = translation.config;
   const ConnectorClass known = class_of(plugin);
   auto idle = known.idle_settings ? known.idle_settings(config) : std::vector<IdleSetting>();
   const auto name_if_given = [&](const std::string& key, std::string reason) {
@@ -185,6 +224,8 @@ std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Prop
         name_if_given(key, format("the worker's converter counts where there is no {}", which));
     }
   }
+  for (const std::string client : {"producer", "consumer", "admin"})
+    name_if_given(client + ".override.bootstrap.servers", "a scenario has one cluster");
   name_if_given("header.converter", "headers are text here, as SimpleHeaderConverter writes them");
   name_if_given("config.action.reload", "no configuration provider is there that could change");
   name_if_given("errors.retry.timeout",
@@ -199,6 +240,10 @@ std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Prop
     for (const std::string name : {"topic.replication.factor", "context.headers.enable"})
       name_if_given("errors.deadletterqueue." + name,
                     "errors.deadletterqueue.topic.name is not set");
+  }
+  for (IdleSetting& each : idle) {
+    each.key = key_as_written(translation, each.key);
+    each.setting = key_as_written(translation, each.setting);
   }
   return idle;
 }

@@ -14,7 +14,7 @@ namespace logquake::connect {
 /// between keys (C-RST-33 to 35), what a task would fail of, then what is not modelled.
 /// `worker_group` is the worker's group.id.
 std::vector<ConfigProblem> validate_connector(const ConnectorPlugin& plugin,
-                                              const Properties& config,
+                                              const Properties& written,
                                               std::string_view worker_group);
 
 /// What the worker answers to a configuration with these problems; nothing where there are none.
@@ -23,6 +23,14 @@ std::optional<Error> refusal_of(const ConnectorPlugin& plugin,
                                 const std::vector<ConfigProblem>& problems);
 
 /// What the configuration names in vain.
-std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Properties& config);
+std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Properties& written);
+
+/// The configuration as the connector reads it: values trimmed, keys of other versions renamed.
+Translation translated(const ConnectorPlugin& plugin, const Properties& written);
+/// The same for whoever plans or judges a run, by `connector.class`.
+Properties config_as_read(const Properties& written);
+
+/// The worker's "Connector config {…} contains no connector type", without values that may be secret.
+std::string missing_class_message(const Properties& config);
 
 }  // namespace logquake::connect

@@ -5,6 +5,7 @@
 #include "models/connect/cdc/cdc_plugins.h"
 #include "models/connect/cdc_sink/cdc_sink_task.h"
 #include "models/connect/jdbc/jdbc_plugins.h"
+#include "models/connect/plugins/unmodelled.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -45,6 +46,9 @@ Result<ConnectorPlugin> find_connector_plugin(std::string_view name) {
     if (answers_to(plugin, name)) return plugin;
     available += (available.empty() ? "" : ", ") + description_of(plugin);
   }
+  if (const auto other = unmodelled_system({{"connector.class", std::string(name)}}))
+    return Error{ErrorCode::bad_request,
+                 format("{}; expected {}", other->message, other->expected)};
   return Error{ErrorCode::connect,
                format("Failed to find any class that implements Connector and which name matches "
                       "{}, available connectors are: {}",

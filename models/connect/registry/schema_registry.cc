@@ -60,7 +60,7 @@ class SchemaRegistry {
     if (request == nullptr) return;
     turn_.lock();
     HttpResponse response = subjects_.answer(*request);
-    if (request->method != "GET" && response.status == 200) {
+    if (Subjects::may_change(*request) && response.status == 200) {
       const auto line = to_json_text(Json::Array{request->method, request->path, request->body});
       expect(file_.append(to_bytes(line + "\n")).ok() && file_.sync().ok());
     }
@@ -81,7 +81,10 @@ Result<Json> ask_registry(sim::Node& node, const HttpRequest& request, std::stri
       call_rest(node, {std::string(registry_node), registry_port}, request, read_timeout);
   if (!answer) return data_error(to_string(answer.error()));
   const Json body = parse_json(answer->body).value();
-  if (answer->status == 200) return *body.find(member);
+  if (answer->status == 200) {
+    if (const Json* found = body.find(member)) return *found;
+    return data_error("Unexpected answer to " + request.path);
+  }
   return data_error(format("{}; error code: {}", *body.find("message")->text(),
                            *body.find("error_code")->integer()));
 }
@@ -92,15 +95,19 @@ void run_schema_registry(sim::Node& node) { SchemaRegistry(node).run(); }
 
 RegistryAccess registry_access(sim::Node& node) {
   RegistryAccess access;
-  access.add = [&node](const std::string& subject,
-                       const std::string& schema) -> Result<std::int32_t> {
-    const auto id = ask_registry(node,
-                                 {"POST", format("/subjects/{}/versions", subject),
-                                  to_json_text(Json::Object{{"schema", schema}})},
-                                 "id");
-    if (!id) return id.error();
-    return static_cast<std::int32_t>(*id->integer());
+  const auto posting_to = [&node](std::string suffix) {
+    return [&node, suffix = std::move(suffix)](const std::string& subject,
+                                               const std::string& schema) -> Result<std::int32_t> {
+      const auto id = ask_registry(node,
+                                   {"POST", format("/subjects/{}{}", subject, suffix),
+                                    to_json_text(Json::Object{{"schema", schema}})},
+                                   "id");
+      if (!id) return id.error();
+      return static_cast<std::int32_t>(*id->integer());
+    };
   };
+  access.add = posting_to("/versions");
+  access.look_up = posting_to("");
   access.find = [&node](std::int32_t id) -> Result<std::string> {
     const auto schema = ask_registry(node, {"GET", format("/schemas/ids/{}", id), {}}, "schema");
     if (!schema) return schema.error();

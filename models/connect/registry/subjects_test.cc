@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "sim/base/format.h"
+#include "sim/simulation.h"
+
 namespace logquake::connect {
 namespace {
 
@@ -46,6 +49,57 @@ TEST(Subjects, TakeAChangeAsTheirCompatibilitySays) {  // C-CNV-14
   EXPECT_EQ(statuses_of(R"({"name":"id","type":"long"})"), "200 409 409 200 ");
   EXPECT_EQ(statuses_of(R"({"name":"id","type":["null","int"]})"), "200 409 409 200 ");
   EXPECT_EQ(statuses_of(R"({"name":"id","type":"string"})"), "409 409 409 200 ");
+}
+
+TEST(Subjects, LookUpAndTestWithoutRegistering) {  // C-CNV-14
+  Subjects subjects;
+  const std::string number = R"({"schema":"\"int\""})";
+  const std::string text = R"({"schema":"\"string\""})";
+  subjects.answer({"POST", "/subjects/a%20b/versions", number});
+
+  EXPECT_EQ(
+      subjects
+          .answer({"POST", "/subjects/a%20b?deleted=false", R"({"schema":"{\"type\":\"int\"}"})"})
+          .body,
+      R"({"subject":"a b","version":1,"id":1,"schema":"\"int\""})");
+  EXPECT_EQ(subjects.answer({"POST", "/subjects/a%20b", text}).status, 404);
+  EXPECT_EQ(subjects.answer({"POST", "/compatibility/subjects/a%20b/versions/latest", text}).body,
+            R"({"is_compatible":false})");
+  EXPECT_EQ(subjects.answer({"POST", "/compatibility/subjects/a%20b/versions", number}).body,
+            R"({"is_compatible":true})");
+  EXPECT_EQ(subjects.answer({"GET", "/schemas/ids/1/subjects", ""}).body, R"(["a b"])");
+  EXPECT_EQ(subjects.answer({"GET", "/schemas/ids/2", ""}).status, 404);
+}
+
+TEST(Subjects, KeepTheNumbersOfSoftlyDeletedVersions) {
+  Subjects subjects;
+  post_fields(subjects, whole_id);
+
+  EXPECT_EQ(subjects.answer({"DELETE", "/subjects/s?permanent=true", ""}).status, 404);
+  EXPECT_EQ(subjects.answer({"DELETE", "/subjects/s/versions/1", ""}).body, "1");
+  EXPECT_EQ(post_fields(subjects, R"({"name":"id","type":"string"})").status, 200);
+  EXPECT_EQ(subjects.answer({"DELETE", "/subjects/s", ""}).body, "[2]");
+  EXPECT_EQ(subjects.answer({"DELETE", "/subjects/s?permanent=true", ""}).body, "[1,2]");
+}
+
+TEST(Subjects, HandleTheDeepestSchemasOnATasksStack) {
+  const auto nested = [](const char* innermost) {
+    std::string type = innermost;
+    for (int level = 0; level < 60; ++level)
+      type = format(R"({{"type":"array","items":{}}})", type);
+    return format(R"({{"name":"a","type":{}}})", type);
+  };
+  std::vector<int> statuses;
+  sim::Simulation simulation;
+  simulation.add_node("registry", [&](sim::Node&) {
+    Subjects subjects;
+    for (const char* type : {"\"int\"", "\"long\""})
+      statuses.push_back(post_fields(subjects, nested(type)).status);
+  });
+
+  simulation.run_until([&] { return statuses.size() == 2; }, 1s);
+
+  EXPECT_EQ(statuses, (std::vector{200, 422}));
 }
 
 }  // namespace

@@ -25,7 +25,8 @@ struct Placement {
 Result<std::vector<Placement>> placements_in(const std::vector<std::string>& texts) {
   std::vector<Placement> placements;
   for (const std::string& text : texts) {
-    const std::vector<std::string> parts = colon_parts(text);
+    std::vector<std::string> parts = colon_parts(text);
+    if (parts.size() > 1) parts[1] = lower_case(parts[1]);
     if (parts.size() < 2 ||
         (parts[1] != "header" && parts[1] != "envelope" && parts[1] != "partition"))
       return Error{ErrorCode::config, format("Invalid field configuration: {}", text)};
@@ -81,6 +82,9 @@ struct EventRouter {
       payload = expanded_json(*payload.value.text(), "payload").value_or(payload);
     std::vector<FieldValue> parts{{"payload", payload}};
     for (const auto& [from, place, name] : placements) {
+      if (field_named(fields, from) == nullptr &&
+          !config.flag("table.fields.additional.error.on.missing"))
+        continue;
       const SchemaAndValue data = column(from);
       if (place == "header") add_header(name, data);
       if (place == "envelope") parts.push_back({name, data});
@@ -109,30 +113,33 @@ struct EventRouter {
 
 TransformationClass event_router() {
   using enum ConfigType;
-  return {.name = "EventRouter",
-          .settings = ConfigDefinition(
-              {key("table.field.event.id", string, "id"),
-               key("table.field.event.key", string, "aggregateid"),
-               key("table.field.event.type", string, "type"),
-               key("table.field.event.timestamp", string, std::nullopt),
-               key("table.field.event.payload", string, "payload"),
-               key("table.field.event.schema.version", string, "").only({""}),
-               key(placement_key, list, ""), key("table.expand.json.payload", boolean, "false"),
-               key("table.json.payload.null.behavior", string, "ignore").only({"ignore"}),
-               key("table.op.invalid.behavior", string, "warn").one_of({"warn", "error", "fatal"}),
-               key("route.by.field", string, "aggregatetype"),
-               key("route.topic.regex", string, "(?<routedByValue>.*)").regex(),
-               key("route.topic.replacement", string, "outbox.event.${routedByValue}"),
-               key("route.tombstone.on.empty.payload", boolean, "false")}),
-          .make = [](const ParsedConfig& config, Side) -> Result<Transformation> {
-            auto placements = placements_in(config.list(placement_key));
-            if (!placements) return placements.error();
-            return Transformation(
-                EventRouter{config, Regex::parse(config.text("route.topic.regex")).value(),
-                            std::move(placements).value()});
-          },
-          .package = "io.debezium.transforms.outbox.",
-          .routes_by_content = true};
+  return {
+      .name = "EventRouter",
+      .settings = ConfigDefinition(
+          {key("table.field.event.id", string, "id"),
+           key("table.field.event.key", string, "aggregateid"),
+           key("table.field.event.type", string, "type"),
+           key("table.field.event.timestamp", string, std::nullopt),
+           key("table.field.event.payload", string, "payload"),
+           key("table.field.event.schema.version", string, "").only({""}),
+           key(placement_key, list, ""),
+           key("table.fields.additional.error.on.missing", boolean, "true"),
+           key("table.expand.json.payload", boolean, "false"),
+           key("table.json.payload.null.behavior", string, "ignore").only({"ignore"}),
+           key("table.op.invalid.behavior", string, "warn").any_case_of({"warn", "error", "fatal"}),
+           key("route.by.field", string, "aggregatetype"),
+           key("route.topic.regex", string, "(?<routedByValue>.*)").regex(),
+           key("route.topic.replacement", string, "outbox.event.${routedByValue}"),
+           key("route.tombstone.on.empty.payload", boolean, "false")}),
+      .make = [](const ParsedConfig& config, Side) -> Result<Transformation> {
+        auto placements = placements_in(config.list(placement_key));
+        if (!placements) return placements.error();
+        return Transformation(EventRouter{config,
+                                          Regex::parse(config.text("route.topic.regex")).value(),
+                                          std::move(placements).value()});
+      },
+      .package = "io.debezium.transforms.outbox.",
+      .routes_by_content = true};
 }
 
 }  // namespace logquake::connect

@@ -29,17 +29,22 @@ struct EnvelopeField {
     return {is_own ? "" : is_of_transaction ? "transaction" : "source", path, prefix + name};
   }
 
+  /// Without a schema where neither the part nor the envelope has the field: it is left out.
   Result<SchemaAndValue> in(const Struct& envelope) const {
     const auto place = envelope.schema->index_of(part);
-    const SchemaRef schema = place ? envelope.schema->fields[*place].schema : envelope.schema;
-    const Struct* holder = place ? envelope.values[*place].structure() : &envelope;
+    if (!place && !part.empty())
+      return Error{ErrorCode::null_pointer, format("A change event has no part \"{}\"", part)};
+    const bool is_in_part = place && envelope.schema->fields[*place].schema->index_of(field);
+    const SchemaRef schema = is_in_part ? envelope.schema->fields[*place].schema : envelope.schema;
+    const Struct* holder = is_in_part ? envelope.values[*place].structure() : &envelope;
     const auto index = schema->index_of(field);
-    if (!index)
-      return Error{ErrorCode::illegal_argument, format("Unexpected field name: {}", field)};
+    if (!index) return SchemaAndValue{};
     Schema optional = *schema->fields[*index].schema;
     optional.optional = true;
-    return SchemaAndValue{std::make_shared<const Schema>(std::move(optional)),
-                          holder == nullptr ? Value() : holder->values[*index]};
+    Value value = holder == nullptr ? Value() : holder->values[*index];
+    // The connector leaves source.snapshot unset where it has its default.
+    if (std::exchange(optional.default_value, {}) == std::optional(value)) value = {};
+    return SchemaAndValue{std::make_shared<const Schema>(std::move(optional)), std::move(value)};
   }
 };
 
@@ -54,13 +59,15 @@ struct NewRecordState {
   DeleteHandling deletes;
   std::vector<EnvelopeField> fields;
   std::vector<EnvelopeField> headers;
+  std::string route_field;
+  bool fills_defaults;
 
   Status operator()(ConnectRecord& record) const {
     using Event = DeleteHandling::Event;
     if (record.value.value.is_null()) return pass_tombstone(record);
     const Struct* found = record.value.value.structure();
     if (found == nullptr || !found->schema->name.ends_with(".Envelope") ||
-        !found->schema->index_of("after"))
+        !found->schema->index_of("after") || !found->schema->index_of("before"))
       return {};
     const Struct envelope = *found;
     const bool is_deletion = envelope.find("after")->is_null();
@@ -70,23 +77,40 @@ struct NewRecordState {
     for (const EnvelopeField& header : headers) {
       const auto value = header.in(envelope);
       if (!value) return value.error();
+      if (value->schema == nullptr) continue;
       record.headers.push_back(
           {header.name, value->value.is_null() ? std::nullopt : std::optional(value_text(*value))});
     }
+    if (auto routed = route(record, *row); !routed) return routed;
     if (is_deletion && deletes.event == Event::make_null) {
       record.value = {row->schema, {}};
       return {};
     }
     std::vector<FieldValue> all = fields_of(*row);
+    // Only the rewriting modes copy the row in a way that replaces NULL with the default.
+    if (deletes.event != Event::rewrite || !fills_defaults) {
+      for (std::size_t at = 0; at < all.size(); ++at) all[at].data.value = row->values[at];
+    }
     if (deletes.event == Event::rewrite)
       all.push_back(
           {"__deleted", {make_schema(SchemaType::string, true), is_deletion ? "true" : "false"}});
     for (const EnvelopeField& field : fields) {
       auto value = field.in(envelope);
       if (!value) return value.error();
-      all.push_back({field.name, std::move(value).value()});
+      if (value->schema != nullptr) all.push_back({field.name, std::move(value).value()});
     }
     return replace(record.value, make_struct(basics_of(*row->schema), std::move(all)));
+  }
+
+  Status route(ConnectRecord& record, const Struct& row) const {
+    if (route_field.empty()) return {};
+    const Value* topic = row.find(route_field);
+    if (topic == nullptr) return data_error(format("{} is not a valid field name", route_field));
+    if (topic->is_null()) return {};
+    if (topic->text() == nullptr)
+      return data_error(format("Field '{}' is not of type STRING", route_field));
+    if (!topic->text()->empty()) record.topic = *topic->text();
+    return {};
   }
 
   /// It has no envelope, so that of the headers only `op` is known.
@@ -119,19 +143,24 @@ TransformationClass new_record_state() {
   return {"ExtractNewRecordState",
           false,
           ConfigDefinition({key("delete.tombstone.handling.mode", ConfigType::string, std::nullopt)
-                                .one_of({"drop", "tombstone", "rewrite", "rewrite-with-tombstone"}),
+                                .any_case_of({"drop", "tombstone", "rewrite",
+                                              "rewrite-with-tombstone", "delete-to-tombstone"})
+                                .only({"drop", "tombstone", "rewrite", "rewrite-with-tombstone"}),
                             key("delete.handling.mode", ConfigType::string, "drop")
-                                .one_of({"drop", "rewrite", "none"}),
+                                .any_case_of({"drop", "rewrite", "none"}),
                             key("drop.tombstones", ConfigType::boolean, "true"),
                             key("add.fields", ConfigType::list, ""),
                             key("add.fields.prefix", ConfigType::string, "__"),
                             key("add.headers", ConfigType::list, ""),
                             key("add.headers.prefix", ConfigType::string, "__"),
-                            key("route.by.field", ConfigType::string, "").only({""})}),
+                            key("route.by.field", ConfigType::string, ""),
+                            key("replace.null.with.default", ConfigType::boolean, "true"),
+                            key("drop.fields.header.name", ConfigType::string, "").only({""})}),
           [](const ParsedConfig& config, Side) -> Result<Transformation> {
-            return Transformation(NewRecordState{DeleteHandling::of(config),
-                                                 envelope_fields(config, "add.fields"),
-                                                 envelope_fields(config, "add.headers")});
+            return Transformation(NewRecordState{
+                DeleteHandling::of(config), envelope_fields(config, "add.fields"),
+                envelope_fields(config, "add.headers"), config.text("route.by.field"),
+                config.flag("replace.null.with.default")});
           },
           false,
           "io.debezium.transforms."};

@@ -4,9 +4,11 @@
 #include <set>
 #include <utility>
 
+#include "models/connect/data/limits.h"
 #include "models/connect/transforms/event_router.h"
 #include "models/connect/transforms/field_transforms.h"
 #include "models/connect/transforms/header_transforms.h"
+#include "models/connect/transforms/logical_table_router.h"
 #include "models/connect/transforms/new_record_state.h"
 #include "models/connect/transforms/predicates.h"
 #include "models/connect/transforms/routers.h"
@@ -36,7 +38,8 @@ std::vector<KnownClass> known_classes() {
   std::vector<KnownClass> known;
   for (const auto& family :
        {field_transformations(), value_transformations(), std::vector{timestamp_converter()},
-        header_transformations(), routers(), std::vector{new_record_state(), event_router()}}) {
+        header_transformations(), routers(),
+        std::vector{new_record_state(), event_router(), logical_table_router()}}) {
     for (const TransformationClass& each : family) {
       ConfigDefinition settings({key("predicate", ConfigType::string, std::nullopt),
                                  key("negate", ConfigType::boolean, "false")});
@@ -118,9 +121,8 @@ class Member {
     if (type_.starts_with("io.debezium.") || type_.starts_with("io.confluent.")) {
       return {name,
               about +
-                  "Not modelled by this simulation, which has EventRouter, ExtractNewRecordState "
-                  "and those that "
-                  "come with Kafka",
+                  "Not modelled by this simulation, which has ByLogicalTableRouter, EventRouter, "
+                  "ExtractNewRecordState and those that come with Kafka",
               format("a class of {}*", transforms_package), true};
     }
     const auto simple = type_.substr(type_.rfind('.') + 1);
@@ -194,7 +196,7 @@ Result<TransformChain::Stage> TransformChain::stage_of(const Properties& connect
   auto transform = kind.make(*config, known.side);
   if (!transform) return transform.error();
   Stage stage{alias, known.name, std::move(transform).value(), kind.only_routes,
-              kind.routes_by_content};
+              kind.routes_by_content || !setting_in(member.settings(), "route.by.field").empty()};
   const auto guard_alias = config->maybe("predicate");
   if (!guard_alias) return stage;
   if (std::ranges::count(split_list(setting_in(connector, "predicates")), *guard_alias) == 0)
@@ -210,6 +212,7 @@ Result<TransformChain::Stage> TransformChain::stage_of(const Properties& connect
 }
 
 Result<TransformChain> TransformChain::of(const Properties& connector) {
+  if (connector.size() > most_settings) return connect_error("The connector has too many settings");
   TransformChain chain;
   for (const auto& alias : split_list(setting_in(connector, "transforms"))) {
     auto stage = stage_of(connector, alias);

@@ -66,10 +66,9 @@ HttpResponse validate_settings(const RestRequest& request, std::string_view work
           .config;
   if (name == nullptr) config.erase("name");
   if (!config.contains("connector.class")) {
-    return error_response({ErrorCode::internal,
-                           "org.apache.kafka.connect.runtime.rest.errors.BadRequestException: "
-                           "Connector config " +
-                               map_text(config) + " contains no connector type"});
+    return error_response(
+        {ErrorCode::internal, "org.apache.kafka.connect.runtime.rest.errors.BadRequestException: " +
+                                  missing_class_message(config)});
   }
   if (const auto& type = config.at("connector.class");
       bare_name(type) != bare_name(request.connector)) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "models/connect/data/json.h"
 #include "models/connect/plugins/plugin_registry.h"
@@ -11,23 +10,6 @@
 
 namespace logquake::connect {
 namespace {
-
-/// "%20" is a blank.
-std::string decoded(std::string_view text) {
-  std::string out;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    unsigned value = 0;
-    const auto* digits = text.data() + at + 1;
-    if (text[at] == '%' && at + 2 < text.size() &&
-        std::from_chars(digits, digits + 2, value, 16).ptr == digits + 2) {
-      out += static_cast<char>(value);
-      at += 2;
-    } else {
-      out += text[at];
-    }
-  }
-  return out;
-}
 
 bool query_has(std::string_view query, std::string_view wanted) {
   for (std::size_t begin = 0; begin <= query.size();) {
@@ -81,7 +63,7 @@ bool matches(const Route& route, const std::vector<std::string_view>& path, Rest
   if (wanted.size() != path.size()) return false;
   for (std::size_t at = 0; at < path.size(); ++at) {
     if (wanted[at] == "{c}") {
-      request.connector = decoded(path[at]);
+      request.connector = percent_decoded(path[at]);
     } else if (wanted[at] == "{t}") {
       const auto task = parse_number<int>(path[at]);
       if (!task) return false;

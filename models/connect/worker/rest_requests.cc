@@ -166,8 +166,7 @@ HttpResponse RestRequests::put_config(const RestRequest& request) {
 HttpResponse RestRequests::write_config(const std::string& name, const Properties& config,
                                         std::optional<TargetState> state, bool may_replace) {
   if (!config.contains("connector.class")) {
-    return error_response({ErrorCode::bad_request,
-                           "Connector config " + map_text(config) + " contains no connector type"});
+    return error_response({ErrorCode::bad_request, missing_class_message(config)});
   }
   const auto plugin = plugin_of(config);
   if (!plugin.ok()) return error_response(plugin.error());

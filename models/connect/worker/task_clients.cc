@@ -5,6 +5,7 @@
 
 #include "models/connect/api/connector_plugin.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::connect {
 namespace {
@@ -12,7 +13,9 @@ namespace {
 kafka::Config laid_over(kafka::Config config, const Properties& connector,
                         std::string_view prefix) {
   for (const auto& [name, value] : connector) {
-    if (name.starts_with(prefix)) config[name.substr(prefix.size())] = value;
+    // A scenario has one cluster, whatever the connector calls it.
+    if (name.starts_with(prefix) && !name.ends_with(".bootstrap.servers"))
+      config[name.substr(prefix.size())] = value;
   }
   return config;
 }
@@ -30,6 +33,16 @@ kafka::Config producer_called(const TaskClients& clients, const std::string& cli
 
 }  // namespace
 
+const TopicCreation& TopicCreation::rule_for(const std::string& topic) const {
+  const auto matches = [&topic](const Regex& pattern) { return pattern.matches(topic); };
+  for (const TopicCreation& group : groups) {
+    if (std::ranges::any_of(group.included, matches) &&
+        std::ranges::none_of(group.excluded, matches))
+      return group;
+  }
+  return *this;
+}
+
 kafka::Config TaskClients::producer() const {
   return producer_called(*this, format("connector-producer-{}", id));
 }
@@ -39,7 +52,9 @@ kafka::Config TaskClients::dead_letter_producer() const {
 }
 
 kafka::Config TaskClients::admin() const {
-  return worker.client_config(bootstrap, format("connector-adminclient-{}", id), {}, "admin.");
+  return laid_over(
+      worker.client_config(bootstrap, format("connector-adminclient-{}", id), {}, "admin."),
+      connector, "admin.override.");
 }
 
 kafka::Config TaskClients::consumer() const {
@@ -65,26 +80,35 @@ Result<TaskConverters> TaskClients::converters(const RegistryAccess& registry) c
 }
 
 Result<std::optional<TopicCreation>> TaskClients::topic_creation() const {
-  constexpr std::string_view prefix = "topic.creation.default.";
   const bool wants_it = std::any_of(connector.begin(), connector.end(), [](const auto& entry) {
     return entry.first.starts_with("topic.creation.");
   });
   const auto enabled = worker.properties.find("topic.creation.enable");
   const bool is_forbidden =
-      enabled != worker.properties.end() && lower_case(enabled->second) == "false";
+      enabled != worker.properties.end() && boolean_value(enabled->second) == false;
   if (!wants_it || is_forbidden) return std::optional<TopicCreation>();
-  const auto parsed = topic_creation_definition().parse(connector);
+  const auto parsed = topic_groups_definition(connector).parse(connector);
   if (!parsed.ok()) return parsed.error();
-  const std::string replication(format("{}replication.factor", prefix));
-  const std::string partitions(format("{}partitions", prefix));
-  TopicCreation creation;
-  creation.admin = admin();
-  creation.replication = static_cast<std::int16_t>(parsed->integer(replication));
-  creation.partitions = static_cast<std::int32_t>(parsed->integer(partitions));
-  for (const auto& [name, value] : connector) {
-    if (name.starts_with(prefix) && name != replication && name != partitions)
-      creation.configs[name.substr(prefix.size())] = value;
-  }
+  const auto read_group = [&](const std::string& group) {
+    const std::string prefix = format("topic.creation.{}.", group);
+    const kafka::Config given = laid_over({}, connector, prefix);
+    TopicCreation rule{
+        .admin = admin(),
+        .partitions = static_cast<std::int32_t>(parsed->integer(prefix + "partitions")),
+        .replication = static_cast<std::int16_t>(parsed->integer(prefix + "replication.factor")),
+        .configs = {given.begin(), given.end()}};
+    for (const char* own : {"partitions", "replication.factor", "include", "exclude"})
+      rule.configs.erase(own);
+    if (group == "default") return rule;
+    for (const auto& pattern : parsed->list(prefix + "include"))
+      rule.included.push_back(Regex::parse(pattern).value());
+    for (const auto& pattern : parsed->list(prefix + "exclude"))
+      rule.excluded.push_back(Regex::parse(pattern).value());
+    return rule;
+  };
+  TopicCreation creation = read_group("default");
+  for (const auto& group : split_list(setting_in(connector, "topic.creation.groups")))
+    creation.groups.push_back(read_group(group));
   return std::optional(std::move(creation));
 }
 

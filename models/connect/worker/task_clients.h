@@ -12,6 +12,7 @@
 #include "models/connect/data/converter.h"
 #include "models/connect/data/task_id.h"
 #include "models/connect/worker/worker_config.h"
+#include "sim/base/regex.h"
 
 namespace logquake::connect {
 
@@ -21,6 +22,12 @@ struct TopicCreation {
   std::int32_t partitions = -1;  // -1: the broker's default
   std::int16_t replication = -1;
   std::map<std::string, std::string> configs;
+  std::vector<TopicCreation> groups{};  // topic.creation.groups
+  std::vector<Regex> included{};        // of a group
+  std::vector<Regex> excluded{};
+
+  /// The first group that matches the topic, or else this default.
+  const TopicCreation& rule_for(const std::string& topic) const;
 };
 
 struct TaskConverters {

@@ -88,5 +88,25 @@ TEST(TaskClients, MakeTopicsOnlyWhereTheConnectorSaysHowAndTheWorkerAllowsIt) {
                   .is(ErrorCode::config));
 }
 
+TEST(TaskClients, MakeATopicByItsFirstMatchingGroup) {  // C-SRC-9
+  const auto made = Given("", {{"topic.creation.default.partitions", "4"},
+                               {"topic.creation.default.replication.factor", "2"},
+                               {"topic.creation.groups", "big"},
+                               {"topic.creation.big.include", "a.*"},
+                               {"topic.creation.big.exclude", "ab"},
+                               {"topic.creation.big.partitions", "9"},
+                               {"topic.creation.big.retention.ms", "5"}})
+                        .clients()
+                        .topic_creation()
+                        .value()
+                        .value();
+
+  EXPECT_EQ(made.rule_for("aa").partitions, 9);
+  EXPECT_EQ(made.rule_for("aa").replication, 2);
+  EXPECT_EQ(made.rule_for("aa").configs, (Properties{{"retention.ms", "5"}}));
+  EXPECT_EQ(made.rule_for("ab").partitions, 4);
+  EXPECT_EQ(made.rule_for("b").partitions, 4);
+}
+
 }  // namespace
 }  // namespace logquake::connect

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "models/connect/data/converter.h"
+#include "models/connect/data/limits.h"
 #include "models/connect/worker/worker_config_table.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
@@ -34,12 +35,18 @@ SettingsReport check_admin(const PropertiesText& text) { return kafka::check_adm
 
 /// Converters judge their own settings; these names are theirs.
 constexpr SettingRow converter_rows[] = {
+    {"auto.register.schemas", SettingType::boolean, "true"},
+    {"converter.encoding", SettingType::text, "UTF-8"},
     {"decimal.format", SettingType::text, "BASE64", "(case insensitive) [NUMERIC, BASE64]"},
+    {"enhanced.avro.schema.support", SettingType::boolean, "false"},
+    {"ignore.default.for.nullables", SettingType::boolean, "false"},
+    {"key.subject.name.strategy", SettingType::text, ""},
     {"replace.null.with.default", SettingType::boolean, "true"},
     {"schema.registry.url", SettingType::list, ""},
     {"schemas.cache.size", SettingType::int32, "1000", "[0,...]", SettingUse::without_effect,
      "schemas are converted each time"},
     {"schemas.enable", SettingType::boolean, "true"},
+    {"value.subject.name.strategy", SettingType::text, ""},
 };
 SettingsReport check_converter(const PropertiesText& text) {
   return check_settings(text, converter_rows);
@@ -109,7 +116,13 @@ void check_converter_class(SettingsReport& report, const PropertiesText& text,
   const auto* entry = text.find(key);
   if (entry == nullptr) return;
   const std::string name(trimmed_value(entry->value));
-  if (!converter_settings(name).empty()) return;
+  const auto limits = converter_limits(text.values(), key);
+  for (const ConfigProblem& limit : limits) {
+    const auto* refused = text.find(limit.key);
+    report.problems.push_back(
+        {Kind::refused, limit.key, refused->value_place, limit.message, refused->value});
+  }
+  if (!limits.empty() || !converter_settings(name).empty()) return;
   report.problems.push_back(
       {Kind::unfit, key, entry->value_place,
        format("Class {} could not be found. Here are the converters that come with Kafka, such as "
@@ -140,6 +153,14 @@ SettingsReport check_own_settings(const PropertiesText& text) {
   check_converter_class(report, text, "key.converter");
   check_converter_class(report, text, "value.converter");
   check_listeners(report, text);
+  for (const std::string name : {"offset.storage.partitions", "status.storage.partitions"}) {
+    const auto* entry = text.find(name);
+    if (entry == nullptr || whole_number_value(entry->value).value_or(0) <= most_topic_partitions)
+      continue;
+    report.problems.push_back({Kind::refused, name, entry->value_place,
+                               format("expected at most {} partitions", most_topic_partitions),
+                               entry->value});
+  }
   return report;
 }
 
@@ -224,7 +245,14 @@ kafka::Config WorkerConfig::client_config(const std::vector<sim::Address>& boots
     servers += (servers.empty() ? "" : ",") + to_string(address);
   config["bootstrap.servers"] = servers;
   config["client.id"] = std::string(client_id);
-  if (prefix.empty()) return config;
+  if (prefix.empty()) {  // the worker's own clients
+    for (const char* name :
+         {"metadata.max.age.ms", "reconnect.backoff.max.ms", "reconnect.backoff.ms",
+          "request.timeout.ms", "retry.backoff.max.ms", "retry.backoff.ms"}) {
+      if (properties.contains(name)) config[name] = properties.at(name);
+    }
+    return config;
+  }
   for (const auto& [name, value] : properties) {
     if (name.starts_with(prefix) && name != std::string(prefix) + "bootstrap.servers") {
       config[name.substr(prefix.size())] = value;

@@ -12,7 +12,7 @@ using enum SettingUse;
 constexpr std::string_view buffers = "the simulated network has no such limit";
 constexpr std::string_view built_in = "the connectors are built in";
 constexpr std::string_view exactly_once = "sources that write exactly once are not modelled";
-constexpr std::string_view headers = "records carry no headers of Connect";
+constexpr std::string_view headers = "headers are text, as SimpleHeaderConverter writes them";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view older_kafka = "only older versions of Kafka read it";
 constexpr std::string_view signatures = "requests between workers are trusted without a key";
@@ -32,7 +32,7 @@ constexpr SettingRow worker_rows[] = {
     {"bootstrap.servers", list, "localhost:9092"},
     {"client.dns.lookup", text, "use_all_dns_ips",
      "[use_all_dns_ips, resolve_canonical_bootstrap_servers_only]", without_effect, the_scenario},
-    {"client.id", text, "", "", without_effect, signatures},
+    {"client.id", text, "", "", without_effect, metrics},
     {"config.providers", list, "", "", without_effect, no_placeholders},
     {"config.storage.replication.factor", int16, "3", "-1 or a positive number"},
     {"config.storage.topic", text, "required"},
@@ -53,7 +53,7 @@ constexpr SettingRow worker_rows[] = {
     {"inter.worker.verification.algorithms", list, "HmacSHA256", "", without_effect, signatures},
     {"key.converter", klass, "required"},
     {"listeners", list, "http://:8083", "URLs"},
-    {"metadata.max.age.ms", int64, "300000", "[0,...]", without_effect, signatures},
+    {"metadata.max.age.ms", int64, "300000", "[0,...]"},
     {"metric.reporters", list, "", "", without_effect, metrics},
     {"metrics.num.samples", int32, "2", "[1,...]", without_effect, metrics},
     {"metrics.recording.level", text, "INFO", "[INFO, DEBUG]", without_effect, metrics},
@@ -69,16 +69,16 @@ constexpr SettingRow worker_rows[] = {
     {"plugin.path", list, "null", "", without_effect, built_in},
     {"rebalance.timeout.ms", int32, "60000"},
     {"receive.buffer.bytes", int32, "32768", "[-1,...]", without_effect, buffers},
-    {"reconnect.backoff.max.ms", int64, "1000", "[0,...]", without_effect, signatures},
-    {"reconnect.backoff.ms", int64, "50", "[0,...]", without_effect, signatures},
-    {"request.timeout.ms", int32, "40000", "[0,...]", without_effect, signatures},
+    {"reconnect.backoff.max.ms", int64, "1000", "[0,...]"},
+    {"reconnect.backoff.ms", int64, "50", "[0,...]"},
+    {"request.timeout.ms", int32, "40000", "[0,...]"},
     {"response.http.headers.config", text, "", "", without_effect, rest},
     {"rest.advertised.host.name", text, "null"},
     {"rest.advertised.listener", text, "null", "", without_effect, rest},
     {"rest.advertised.port", int32, "null", "", without_effect, rest},
     {"rest.extension.classes", list, "", "", without_effect, rest},
-    {"retry.backoff.max.ms", int64, "1000", "[0,...]", without_effect, signatures},
-    {"retry.backoff.ms", int64, "100", "[0,...]", without_effect, signatures},
+    {"retry.backoff.max.ms", int64, "1000", "[0,...]"},
+    {"retry.backoff.ms", int64, "100", "[0,...]"},
     {"sasl.login.refresh.buffer.seconds", int16, "300", "[0,...,3600]", without_effect, security},
     {"sasl.login.refresh.min.period.seconds", int16, "60", "[0,...,900]", without_effect, security},
     {"sasl.login.refresh.window.factor", decimal, "0.8", "[0.5,...,1.0]", without_effect, security},

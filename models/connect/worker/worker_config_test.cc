@@ -109,5 +109,12 @@ TEST(WorkerConfig, HandsSettingsToItsInternalTopics) {
   EXPECT_EQ(config.value().config_topic.settings, Properties{});
 }
 
+TEST(WorkerConfig, HandsItsTimeoutsToItsOwnClientsOnly) {
+  const auto config = WorkerConfig::from(std::string(text) + "\nrequest.timeout.ms=7").value();
+
+  EXPECT_EQ(config.client_config({}, "c", {}, "").at("request.timeout.ms"), "7");
+  EXPECT_FALSE(config.client_config({}, "c", {}, "producer.").contains("request.timeout.ms"));
+}
+
 }  // namespace
 }  // namespace logquake::connect

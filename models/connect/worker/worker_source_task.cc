@@ -143,7 +143,7 @@ Status WorkerSourceTask::send_batch(const std::vector<SourceRecord>& records) {
 // C-SRC-9: the topic is made when its first record is sent.
 Status WorkerSourceTask::ensure_topic(const std::string& topic) {
   if (!settings_.topic_creation || known_topics_.contains(topic)) return {};
-  const TopicCreation& creation = *settings_.topic_creation;
+  const TopicCreation& creation = settings_.topic_creation->rule_for(topic);
   auto admin = kafka::Admin::create(node_, creation.admin);
   if (!admin.ok()) return Error{ErrorCode::config, admin.error().message};
   if (!admin->describe_topic(topic).ok()) {
