@@ -159,11 +159,28 @@ bool append_surrogates(std::string& out, std::string_view text) {
 }  // namespace
 
 Json::Json() = default;
-Json::Json(const Json&) = default;
+// Copying and destroying are written out: unoptimized, the variant's own need twenty frames for each
+// level, and max_json_depth levels would overflow a task's stack.
+Json::Json(const Json& other) {
+  if (const Array* items = other.array()) {
+    Array& own = value_.emplace<Array>();
+    own.reserve(items->size());
+    for (const Json& item : *items) own.push_back(item);
+  } else if (const Object* members = other.object()) {
+    Object& own = value_.emplace<Object>();
+    own.reserve(members->size());
+    for (const JsonMember& member : *members) own.push_back(member);
+  } else {
+    value_ = other.value_;
+  }
+}
 Json::Json(Json&&) noexcept = default;
 Json& Json::operator=(const Json&) = default;
 Json& Json::operator=(Json&&) noexcept = default;
-Json::~Json() = default;
+Json::~Json() {
+  for (Array* items = array(); items != nullptr && !items->empty();) items->pop_back();
+  for (Object* members = object(); members != nullptr && !members->empty();) members->pop_back();
+}
 Json::Json(std::nullptr_t) {}
 Json::Json(bool value) : value_(value) {}
 Json::Json(int value) : value_(std::int64_t{value}) {}

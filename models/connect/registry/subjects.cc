@@ -149,8 +149,7 @@ Result<Subjects::Stored> Subjects::read_schema(const HttpRequest& request) {
   auto json = parse_json(text_member(body, "schema"));
   if (!json) return data_error(to_string(json.error()));
   std::string text = to_json_text(*json);
-  // Parsed again, because copying deep JSON takes much of the task's stack.
-  const auto avro = parse_avro_schema(json_or_null(text));
+  const auto avro = parse_avro_schema(*json);
   if (!avro) return avro.error();
   sort_members(*json);
   return Stored{std::move(text), to_json_text(*json), *avro};
