@@ -44,7 +44,8 @@ const Input inputs[] = {
      "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n"
      "listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT\n"
      "controller.listener.names=CONTROLLER\n",
-     "1:1 process.roles: KRaft is not modelled; expected no value, found \"broker,controller\"\n"
+     "* line 1: process.roles: KRaft is not modelled: the brokers run as Kafka 3.7 with ZooKeeper, "
+     "so controller failover and the time to detect a dead broker differ\n"
      "* accepted without effect here: node.id, controller.quorum.voters, listeners, "
      "listener.security.protocol.map, controller.listener.names\n"},
     {"a file of Kafka 0.10", kafka::check_broker_settings,

@@ -81,12 +81,23 @@ void check_listeners(SettingsReport& report, const PropertiesText& text) {
     }
     return std::string("none");
   };
+  // No client connects to a KRaft controller. Kafka's sample files call its listener CONTROLLER.
+  const auto* named = text.find("controller.listener.names");
+  const auto of_controllers = list_value(named == nullptr ? "CONTROLLER" : named->value);
   for (const auto* key : {"listeners", "advertised.listeners"}) {
     const auto* entry = text.find(key);
     if (entry == nullptr) continue;
     for (const auto& listener : list_value(entry->value)) {
       const auto protocol = protocol_of(name_in(listener));
-      if (protocol == "PLAINTEXT") continue;
+      if (protocol == "PLAINTEXT" || std::ranges::count(of_controllers, name_in(listener)) > 0)
+        continue;
+      if (protocol != "SSL" && !protocol.starts_with("SASL_")) {
+        report.problems.push_back({Kind::refused, key, entry->value_place,
+                                   "expected NAME://HOST:PORT with a name that "
+                                   "listener.security.protocol.map maps to PLAINTEXT",
+                                   listener});
+        continue;
+      }
       report.problems.push_back(
           {Kind::refused, key, entry->value_place,
            format("the protocol of this listener is {}, and SSL and SASL are not modelled; "
@@ -95,6 +106,22 @@ void check_listeners(SettingsReport& report, const PropertiesText& text) {
            listener});
     }
   }
+}
+
+void check_kraft(SettingsReport& report, const PropertiesText& text) {
+  const auto* roles = text.find("process.roles");
+  const auto* entry = roles != nullptr ? roles : text.find("controller.quorum.voters");
+  if (entry == nullptr || trimmed_value(entry->value).empty()) return;
+  std::erase_if(report.notices, [&](const auto& notice) { return notice.key == entry->key; });
+  if (trimmed_value(entry->value) == "controller") {
+    report.problems.push_back({Kind::refused, entry->key, entry->key_place,
+                               "these are the settings of a KRaft controller; expected a broker's",
+                               entry->value});
+    return;
+  }
+  report.notices.push_back({Kind::surprising, entry->key, entry->key_place,
+                            "KRaft is not modelled: the brokers run as Kafka 3.7 with ZooKeeper, "
+                            "so controller failover and the time to detect a dead broker differ"});
 }
 
 /// Kafka sets no limit, and dies of a topic with millions of partitions.
@@ -272,6 +299,7 @@ SettingsReport check_broker_settings(const PropertiesText& text) {
   auto report = check_settings(text, broker_settings());
   allow_no_limit(report);
   check_listeners(report, text);
+  check_kraft(report, text);
   check_partition_counts(report, text);
   check_protocol_level(report, text);
   check_replica_selector(report, text);

@@ -22,6 +22,7 @@ constexpr std::string_view kraft = "only KRaft reads it";
 constexpr std::string_view kraft_roles = "KRaft is not modelled";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view new_groups = "the group protocol of KIP-848 is not modelled";
+constexpr std::string_view newer_kafka = "only newer versions of Kafka read it";
 constexpr std::string_view no_request = "nothing here waits for it";
 constexpr std::string_view one_disk = "without log.dirs the one directory is called kafka-logs";
 constexpr std::string_view one_version = "all programs are of one version";
@@ -145,7 +146,7 @@ constexpr SettingRow broker_rows[] = {
      consumer_protocol},
     {"group.coordinator.new.enable", boolean, "false", "", refused, new_groups},
     {"group.coordinator.rebalance.protocols", list, "classic", "[consumer, classic]", refused,
-     new_groups},
+     new_groups, "classic,consumer | consumer,classic"},
     {"group.coordinator.threads", int32, "1", "[1,...]", without_effect, threads},
     {"group.initial.rebalance.delay.ms", int32, "3000", "[0,...]"},
     {"group.max.session.timeout.ms", int32, "1800000", "[1,...]"},
@@ -253,7 +254,7 @@ constexpr SettingRow broker_rows[] = {
     {"principal.builder.class", klass,
      "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder", "",
      without_effect, security},
-    {"process.roles", list, "", "[broker, controller]", refused, kraft_roles},
+    {"process.roles", list, "", "[broker, controller]", without_effect, kraft},
     {"producer.id.expiration.check.interval.ms", int32, "600000", "[1,...]"},
     {"producer.id.expiration.ms", int32, "86400000", "[1,...]"},
     {"producer.purgatory.purge.interval.requests", int32, "1000", "", without_effect, purgatory},
@@ -377,12 +378,17 @@ constexpr SettingRow other_rows[] = {
     {"config.providers", list, "", "", without_effect, placeholders},
     {"config.providers.*", text, "", "", without_effect, placeholders},
     {"confluent.*", text, "", "", without_effect, plug_ins},
+    {"controller.quorum.auto.join.enable", boolean, "false", "", without_effect, kraft},
+    {"controller.quorum.bootstrap.servers", list, "", "", without_effect, kraft},
     {"cruise.control.*", text, "", "", without_effect, plug_ins},
+    {"group.share.*", text, "", "", without_effect, newer_kafka},
+    {"group.streams.*", text, "", "", without_effect, newer_kafka},
     {"host.name", text, "null", "", without_effect, older_kafka},
     {"listener.name.*", text, "", "", without_effect, security},
     {"port", int32, "9092", "[1,...,65535]", without_effect, the_scenario},
     {"rlmm.config.*", text, "", "", without_effect, tiers},
     {"rsm.config.*", text, "", "", without_effect, tiers},
+    {"share.*", text, "", "", without_effect, newer_kafka},
     {"super.users", text, "", "", without_effect, access},
     {"zookeeper.sync.time.ms", int32, "2000", "", without_effect, older_kafka},
 };
