@@ -22,7 +22,8 @@ install(EXPORT logquakeTargets NAMESPACE logquake:: DESTINATION ${package_dir} C
 
 install(DIRECTORY sim reports models scenarios
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/logquake COMPONENT development
-  FILES_MATCHING PATTERN "*.h" PATTERN "testdata" EXCLUDE PATTERN "library" EXCLUDE PATTERN "lessons" EXCLUDE)
+  FILES_MATCHING PATTERN "*.h" PATTERN "testdata" EXCLUDE PATTERN "library" EXCLUDE PATTERN "lessons" EXCLUDE
+  REGEX "/scenarios/(config|init)$" EXCLUDE)
 install(DIRECTORY ${LOGQUAKE_MOVED_HEADERS}/
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/logquake COMPONENT development FILES_MATCHING PATTERN "*.h")
 # The READMEs' links lead to these.
@@ -44,7 +45,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # What models of one's own are compiled with.
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "cmake, g++, libboost-context-dev, libcli11-dev, libfmt-dev, libisal-dev, liblz4-dev, \
-libpcre2-dev, libsnappy-dev, libspdlog-dev, libtomlplusplus-dev, libzstd-dev, nlohmann-json3-dev, zlib1g-dev")
+libpcre2-dev, libsnappy-dev, libspdlog-dev, libtomlplusplus-dev, libyaml-dev, libzstd-dev, nlohmann-json3-dev, zlib1g-dev")
 include(CPack)
 
 # The examples are built as a user builds them: against an installed package.

@@ -142,6 +142,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"scenarios/linearizability", "scenarios/engine/* reports sim sim/base"},
     {"scenarios/shrink", "scenarios/engine/* reports sim sim/base"},
     {"scenarios/testing", "scenarios/engine/* scenarios/shrink reports sim sim/base"},
+    {"scenarios/config", "scenarios/engine/document models/* sim/base"},
     {"scenarios/cli", "scenarios/* reports sim sim/base"},
     {"scenarios", "scenarios/* models models/* reports sim sim/base"},
     {"property_tests", "scenarios/* models models/* reports sim sim/base sim/testing"},
@@ -209,7 +210,7 @@ struct Door {
   bool in_tests;
 };
 
-constexpr std::array<Door, 23> doors{{
+constexpr std::array<Door, 24> doors{{
     {"librdkafka/", "conformance/clients/", false},
     {"boost/asio", "scenarios/gateway/", false},
     {"boost/beast/", "scenarios/gateway/ scenarios/kafka/doors/http_door.cc", false},
@@ -227,6 +228,7 @@ constexpr std::array<Door, 23> doors{{
      "scenarios/",
      true},
     {"toml++/", "scenarios/engine/document/document.cc", false},
+    {"yaml.h", "scenarios/config/yaml.cc", false},
     {"CLI/", "scenarios/cli/", false},
     {"gtest/", "sim/testing/ scenarios/testing/ examples/", true},
     {"gmock/", "sim/testing/ examples/", true},

@@ -10,6 +10,7 @@ add_library(logquake_cli
   hunt_command.cc
   hunt_output.cc
   hunt_progress.cc
+  init_command.cc
   interruption.cc
   item_list.cc
   lesson_command.cc
@@ -37,7 +38,7 @@ target_link_libraries(logquake_cli
 add_executable(logquake main.cc)
 target_compile_definitions(logquake PRIVATE LOGQUAKE_LIBRARY_FOLDER="${PROJECT_SOURCE_DIR}/scenarios/library")
 target_link_libraries(logquake PRIVATE logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
-  logquake::warnings)
+  logquake::init logquake::warnings)
 # So that a watchdog can name the functions that never end.
 set_target_properties(logquake PROPERTIES ENABLE_EXPORTS ON)
 # An allocator that saves hunts a sixth of their time; any other does. Sanitizers bring their own.
@@ -76,6 +77,12 @@ logquake_test(readme
     passwords_test.cc
   LIBRARIES logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
     nlohmann_json::nlohmann_json)
+
+logquake_test(project_files
+  SOURCES
+    project_files_test.cc
+  LIBRARIES logquake::cli logquake::config logquake::init logquake::services_kit
+  LABEL scenario)
 
 logquake_test(korean
   SOURCES

@@ -12,6 +12,7 @@
 #include "reports/hidden_passwords.h"
 #include "scenarios/cli/commands.h"
 #include "scenarios/cli/flags.h"
+#include "scenarios/cli/init_command.h"
 #include "scenarios/engine/document/suggestion.h"
 #include "scenarios/engine/run/runner.h"
 #include "sim/base/format.h"
@@ -27,6 +28,7 @@ A scenario says what is simulated, which load it gets, which faults strike and w
 
 constexpr std::string_view examples = R"(
 Begin here:
+  logquake init                                a scenario from your compose file, connectors and SQL
   logquake list                                what there is to run
   logquake run gossip --seed 7                 one run, its story and a report to open in a browser
   logquake hunt gossip --seeds 1..300          three hundred seeds, each with other faults
@@ -80,6 +82,15 @@ std::vector<Command> all_commands() {
        {"format"},
        "\nExamples:\n  logquake explain K-INV-2\n  logquake explain acks",
        explain_command},
+      {"init",
+       "Writes a scenario for a project's compose file, connectors, SQL and application settings",
+       "FOLDER",
+       "the project; default: the current folder. An empty one gets an example",
+       false,
+       {},
+       "\nIt writes FOLDER/logquake.toml, and overwrites nothing.\n\nExample:\n  logquake init\n"
+       "  logquake hunt logquake.toml",
+       init_command},
       {"check",
        "Reads a scenario, tells every problem in it and prints its plan of faults",
        "SCENARIO",

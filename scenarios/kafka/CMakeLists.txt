@@ -135,7 +135,7 @@ set_target_properties(logquake_kafka_scenarios PROPERTIES EXPORT_NAME kafka_scen
 logquake_public_headers(logquake_kafka_scenarios)
 target_link_libraries(logquake_kafka_scenarios
   PUBLIC logquake::engine logquake::cluster
-  PRIVATE logquake::interpreters logquake::zookeeper_scenarios logquake::warnings)
+  PRIVATE logquake::config logquake::interpreters logquake::zookeeper_scenarios logquake::warnings)
 
 logquake_test(kafka_scenarios
   SOURCES

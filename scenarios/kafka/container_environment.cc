@@ -64,7 +64,7 @@ bool is_for_java(std::string_view name) {
                      [name](std::string_view beginning) { return name.starts_with(beginning); });
 }
 
-/// One underscore is a dot, two are a dash, three are one underscore.
+/// One underscore is a dot, two are one underscore, three are a dash.
 std::string setting_of(std::string_view name) {
   std::string setting;
   while (!name.empty()) {
@@ -75,7 +75,7 @@ std::string setting_of(std::string_view name) {
       name.remove_prefix(1);
       continue;
     }
-    setting += count == 1 ? '.' : count == 2 ? '-' : '_';
+    setting += count == 1 ? '.' : count == 2 ? '_' : '-';
     name.remove_prefix(std::min<std::size_t>(count, 3));
   }
   return setting;

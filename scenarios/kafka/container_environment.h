@@ -14,7 +14,8 @@ enum class Container { broker, worker };
 /// Configuration Parameters for Confluent Platform"; KAFKA_CFG_ is Bitnami's.
 ///
 /// Of a whole compose file only the variables of one service are left: those of the first broker,
-/// or of the first Connect worker. It may have none.
+/// or of the first Connect worker. It may have none. That serves stored runs of format 1, which
+/// carry whole compose files; scenario files go through scenarios/config first.
 PlacedText without_variables(PlacedText text, Container container = Container::broker);
 
 }  // namespace logquake::scenario

@@ -17,7 +17,7 @@ TEST(ContainerEnvironment, IsReadAsTheSettingsThatItStandsFor) {
                                 "min.insync.replicas=2"));
 
   EXPECT_EQ(settings.text,
-            "num.partitions=3\nlog.dirs=C:\\\\logs\ngroup.id=a b\na_b-c=x\nmin.insync.replicas=2");
+            "num.partitions=3\nlog.dirs=C:\\\\logs\ngroup.id=a b\na-b_c=x\nmin.insync.replicas=2");
 }
 
 TEST(ContainerEnvironment, KeepsThePlaces) {

@@ -37,8 +37,8 @@ runs keep its text, so that `replay` needs the file no more. Connectors from fil
 
 **Settings** of brokers, topics, clients, workers and connectors have the real systems' names, defaults and units.
 Variables of a container's environment (`KAFKA_NUM_PARTITIONS=3`, `CONNECT_GROUP_ID: a`) count as the settings that they
-stand for. A whole compose file does as well: `properties = "docker-compose.yml"` takes the variables of its first broker,
-under `[connect]` those of its first Connect worker. How many brokers there are says `brokers`.
+stand for. Compose, Spring and Strimzi files are read as they are, and a list joins several texts:
+see [your own project](your-project.md).
 
 **Names of machines.** `localhost:3306` in a JDBC URL is the first database server, `localhost:9092` all brokers. Hosts
 of somewhere else (`mysql:3306`, `kafka:29092`) are taken for the server that has the URL's database, and for the

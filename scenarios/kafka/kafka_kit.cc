@@ -20,6 +20,7 @@
 #include "models/quorum/message_title.h"
 #include "models/quorum/probes.h"
 #include "models/quorum/zab/zab_defects.h"
+#include "scenarios/config/import.h"
 #include "scenarios/engine/scenario/grants.h"
 #include "scenarios/kafka/connect_excuses.h"
 #include "scenarios/kafka/database_excuses.h"
@@ -54,6 +55,9 @@ class KafkaKit : public Kit {
   }
   std::vector<Choice> keys() const override { return KafkaSetup::keys(); }
   std::vector<std::string> file_keys() const override { return KafkaSetup::file_keys(); }
+  void import_configuration(Value& document, Problems& problems) const override {
+    config::import_configuration(document, problems);
+  }
   std::vector<Shrinkable> shrinkable() const override { return KafkaSetup::shrinkable(); }
   std::unique_ptr<Setup> read(TableReader& root) const override {
     return std::make_unique<KafkaSetup>(root);

@@ -69,7 +69,11 @@ class ServicesKit : public Kit {
   }
 
   std::vector<std::string> file_keys() const override {
-    return followed_by(kafka_->file_keys(), {"streams.*.properties"});
+    return followed_by(kafka_->file_keys(), {"streams.*.properties", "service.*.properties",
+                                             "service.*.listener.*.properties"});
+  }
+  void import_configuration(Value& document, Problems& problems) const override {
+    kafka_->import_configuration(document, problems);
   }
   std::vector<Choice> workloads() const override {
     return followed_by(kafka_->workloads(), services_workloads());

@@ -21,8 +21,9 @@ bool names_a_file(const Value& value) {
   if (has_ending && text.find_first_of(" \t:") == std::string_view::npos) return true;
   constexpr std::array endings{// of names that may have blanks
                                std::string_view(".properties"), std::string_view(".json"),
-                               std::string_view(".sql"), std::string_view(".cfg"),
-                               std::string_view(".txt")};
+                               std::string_view(".sql"),        std::string_view(".cfg"),
+                               std::string_view(".txt"),        std::string_view(".yml"),
+                               std::string_view(".yaml"),       std::string_view(".cnf")};
   return std::any_of(endings.begin(), endings.end(),
                      [text](std::string_view ending) { return text.ends_with(ending); });
 }
@@ -177,7 +178,14 @@ std::optional<std::string> read_plain_text(const std::string& file, Problems& pr
   auto text = read_text_file(file, problems, most_bytes);
   if (!text) return std::nullopt;
   if (const auto problem = no_text(*text, file)) {
-    problems.add(problem->place, problem->message);
+    auto message = problem->message;
+    if (const auto hint = message.find("is this a scenario file?"); hint != std::string::npos) {
+      message.resize(hint);
+      message += text->find('\0') == std::string::npos
+                     ? "remove this control character"
+                     : "if the file is UTF-16 or compressed, save it as plain UTF-8";
+    }
+    problems.add(problem->place, message);
     return std::nullopt;
   }
   return plain(std::move(*text));

@@ -215,7 +215,7 @@ std::optional<Scenario> load_scenario(const std::string& name, const Catalog& ca
     if (is_of_a_platform(name)) {
       problems.add({},
                    "this is no scenario: a scenario is a .toml file, which can name files such as "
-                   "this one; examples/first-pipeline.toml shows how");
+                   "this one; `logquake init` writes one");
     }
     return std::nullopt;
   }

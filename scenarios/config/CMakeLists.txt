@@ -1,0 +1,21 @@
+add_library(logquake_config
+  compose.cc
+  config_file.cc
+  created_topics.cc
+  dockerfile.cc
+  embedded_connectors.cc
+  import.cc
+  importers.cc
+  kafka_images.cc
+  mysql_image.cc
+  patterns.cc
+  service_roles.cc
+  settings.cc
+  spring.cc
+  strimzi.cc
+  variables.cc
+  yaml.cc)
+add_library(logquake::config ALIAS logquake_config)
+set_target_properties(logquake_config PROPERTIES EXPORT_NAME config)
+logquake_public_headers(logquake_config)
+target_link_libraries(logquake_config PUBLIC logquake::engine PRIVATE logquake::cluster yaml logquake::warnings)

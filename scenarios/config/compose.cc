@@ -1,0 +1,282 @@
+#include "scenarios/config/compose.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "scenarios/config/dockerfile.h"
+#include "scenarios/config/patterns.h"
+#include "scenarios/config/variables.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::scenario::config {
+namespace {
+
+/// Files of version 1 have their services at the top.
+const YamlNode& services_of(const YamlNode& root) {
+  return root["services"].is_null() && root["include"].is_null() ? root : root["services"];
+}
+
+/// A service while its definitions are merged. `environment` wins over every env_file, whichever
+/// file names it.
+struct ServiceLayers {
+  ComposeService service;
+  Settings from_env_files;
+  Settings build_arguments;
+  std::string context;
+  std::string dockerfile = "Dockerfile";
+};
+
+class ComposeReader {
+ public:
+  explicit ComposeReader(Problems& problems) : problems_(problems) {}
+
+  std::vector<ComposeService> read(const YamlNode& root) {
+    add_file(root);
+    const auto file = file_of(root);
+    const auto stem = captured(base_name(file), R"(^((?:docker-)?compose)\.ya?ml$)");
+    for (const auto* ending : {".override.yml", ".override.yaml"}) {
+      if (stem.empty() || !is_file(path_beside(file, stem + ending))) continue;
+      root.at.notice(problems_, format("{}{} is applied too, as by docker compose", stem, ending));
+      add_file(load(stem + ending, root, problems_));
+      break;
+    }
+    std::vector<ComposeService> services;
+    for (auto& layers : services_) {
+      auto& service = layers.service;
+      for (const auto& variable : layers.from_env_files.all)
+        service.environment.set_default(variable);
+      if (!layers.context.empty())
+        apply_dockerfile(layers.context, layers.dockerfile, layers.build_arguments, service);
+      services.push_back(std::move(service));
+    }
+    return services;
+  }
+
+ private:
+  std::string file_of(const YamlNode& node) const {
+    return node.at.file.empty() ? problems_.file() : node.at.file;
+  }
+  std::string text(const YamlNode& node) const {
+    return interpolated({{}, node.text}, variables_).value;
+  }
+  std::string path(const YamlNode& node) const { return path_beside(file_of(node), text(node)); }
+
+  bool may_follow(const YamlNode& reference) {
+    constexpr int most = 200;  // chosen; it also ends cycles
+    if (++references_ == most)
+      reference.at.fail(
+          problems_,
+          format("expected fewer than {} uses of include and extends; is there a cycle?", most));
+    return references_ < most;
+  }
+
+  YamlNode load(const std::string& name, const YamlNode& from, Problems& problems) const {
+    const auto file = load_file(path_beside(file_of(from), name), from.at, problems);
+    const auto documents = file ? parse_yaml(*file, problems) : std::nullopt;
+    return documents && !documents->empty() ? documents->front() : YamlNode{};
+  }
+
+  void add_file(const YamlNode& root) {
+    if (root.is_null()) return;
+    const auto outer = variables_;
+    for (const auto& variable : dot_env_beside(file_of(root), problems_).all)
+      variables_.set_default(variable);
+    variables_.set_default({"PWD", "."});
+    for (const auto& include : root["include"].as_list()) {
+      for (const auto& key : include.children) {
+        if (key.key != "path")
+          key.at.fail(problems_,
+                      format("include: {} is not supported; expected only path", key.key));
+      }
+      for (const auto& name : (include.is_map() ? include["path"] : include).as_list()) {
+        if (may_follow(name)) add_file(load(text(name), name, problems_));
+      }
+    }
+    for (const auto& node : services_of(root).children) {
+      auto found = std::ranges::find_if(
+          services_, [&](const auto& each) { return each.service.name == node.key; });
+      if (found == services_.end())
+        found = services_.insert(found, ServiceLayers{{.name = node.key,
+                                                       .at = node.at,
+                                                       .hosts = {node.key},
+                                                       .deferred = Problems(problems_.file())}});
+      apply(node, root, *found);
+    }
+    variables_ = outer;
+  }
+
+  void extend(const YamlNode& extends, const YamlNode& root, ServiceLayers& layers) {
+    const auto other =
+        extends["file"].is_null() ? YamlNode{} : load(text(extends["file"]), extends, problems_);
+    const auto& home = extends["file"].is_null() ? root : other;
+    const auto name = text(extends.is_map() ? extends["service"] : extends);
+    const auto& base = services_of(home)[name];
+    if (base.is_null() && !home.is_null())
+      extends.at.fail(problems_, format("extends: there is no service \"{}\"", name));
+    apply(base, home, layers);
+  }
+
+  void apply(const YamlNode& node, const YamlNode& root, ServiceLayers& layers) {
+    auto& service = layers.service;
+    if (!node["extends"].is_null() && may_follow(node["extends"]))
+      extend(node["extends"], root, layers);
+    for (const auto& entry : node.children) {
+      const auto& key = entry.key;
+      const bool replaces = entry.tag == "!override" || entry.tag == "!reset";
+      if (key == "image") {
+        service.image = text(entry);
+      } else if (key == "environment") {
+        if (replaces) service.environment = {};
+        add_variables(entry, service.environment, service.deferred);
+      } else if (key == "env_file") {
+        if (replaces) layers.from_env_files = {};
+        for (const auto& file : entry.as_list()) add_env_file(file, layers);
+      } else if (key == "command" || key == "entrypoint") {
+        (key == "command" ? service.command : service.entrypoint) = command_line(entry);
+      } else if (key == "volumes") {
+        if (replaces) service.mounts.clear();
+        for (const auto& volume : entry.as_list()) add_volume(volume, service);
+      } else if (key == "configs") {
+        for (const auto& use : entry.as_list())
+          add_config(root["configs"][text(use["source"])], use, service);
+      } else if (key == "build") {
+        layers.context = path_beside(file_of(entry),
+                                     text(entry.is_map() ? entry["context"] : entry) +
+                                         (entry.is_map() && entry["context"].is_null() ? "." : ""));
+        if (!entry["dockerfile"].is_null()) layers.dockerfile = text(entry["dockerfile"]);
+        add_variables(entry["args"], layers.build_arguments, service.deferred);
+      } else if (key == "container_name" || key == "hostname") {
+        service.hosts.push_back(text(entry));
+      } else if (key == "ports") {
+        for (const auto& port : entry.as_list()) service.ports.push_back(text(port));
+      } else if (key == "scale" || key == "deploy") {
+        service.replicas =
+            number_value<std::uint8_t>(text(key == "scale" ? entry : entry["replicas"]))
+                .value_or(1);
+      } else if (key == "profiles") {
+        const auto enabled = list_value(variables_.value("COMPOSE_PROFILES"));
+        service.is_active =
+            entry.children.empty() || std::ranges::any_of(entry.children, [&](const auto& each) {
+              return std::ranges::count(enabled, each.text) > 0;
+            });
+      } else if (has_match(key, "^(env|[A-Z0-9_]+$)")) {
+        entry.at.fail(service.deferred, format("{} is no key of a compose service; expected "
+                                               "variables indented under \"environment\"",
+                                               key));
+      }
+    }
+  }
+
+  void add_variables(const YamlNode& node, Settings& into, Problems& problems) const {
+    if (node.kind == YamlNode::Kind::scalar)
+      node.at.fail(problems,
+                   format("{}: expected lines of `NAME: value` or `- NAME=value`", node.key));
+    for (const auto& entry : node.children) {
+      const auto equals = entry.text.find('=');
+      const std::string name = node.is_map() ? entry.key : entry.text.substr(0, equals);
+      if (!entry.children.empty()) {
+        entry.at.fail(problems, format("{}: expected `NAME: value` or `- NAME=value`", node.key));
+      } else if (entry.tag == "!reset") {
+        into.erase(name);
+      } else if (node.is_map() ? entry.is_null() : equals == std::string::npos) {
+        // A bare name passes the variable through.
+        into.set(
+            {name, variables_.value(name), entry.at, variables_.find(name) == nullptr ? name : ""});
+      } else {
+        into.set(interpolated({name, entry.text.substr(node.is_map() ? 0 : equals + 1), entry.at},
+                              variables_));
+      }
+    }
+  }
+
+  void add_env_file(const YamlNode& entry, ServiceLayers& layers) const {
+    const auto name = path(entry.is_map() ? entry["path"] : entry);
+    if (entry["required"].text == "false" && !is_file(name)) return;
+    if (const auto file = load_file(name, entry.at, layers.service.deferred))
+      layers.from_env_files.merge(parse_env_file(*file, variables_));
+  }
+
+  Setting command_line(const YamlNode& node) const {
+    auto line = interpolated({node.key, node.text, node.at}, variables_);
+    for (const auto& element : node.children) {
+      const auto word = interpolated({{}, element.text}, variables_);
+      line.value += " '" + replaced(word.value, "'", R"('"'"')") + "'";
+      if (!word.unresolved.empty()) line.unresolved = word.unresolved;
+    }
+    return line;
+  }
+
+  void add_volume(const YamlNode& volume, ComposeService& service) const {
+    const auto source =
+        volume.is_map() ? text(volume["source"]) : captured(text(volume), "^([^:]*):");
+    const auto target =
+        volume.is_map() ? text(volume["target"]) : captured(text(volume), ":([^:]*)");
+    const bool is_named_volume = source.find_first_of("./") == std::string::npos;
+    if (!is_named_volume)
+      service.mounts.push_back({path_beside(file_of(volume), source), target, volume.at});
+  }
+
+  void add_config(const YamlNode& config, const YamlNode& use, ComposeService& service) const {
+    if (!config["file"].is_null())
+      service.mounts.push_back({path(config["file"]), text(use["target"]), use.at});
+    if (!config["content"].is_null())
+      service.mounts.push_back(
+          {{}, text(use["target"]), config["content"].at, text(config["content"])});
+  }
+
+  Problems& problems_;
+  Settings variables_;
+  std::vector<ServiceLayers> services_;
+  int references_ = 0;
+};
+
+}  // namespace
+
+std::vector<std::string> ComposeService::words() const {
+  std::vector<std::string> all;
+  for (const auto& word : command_words(entrypoint.value + " " + command.value)) {
+    if (word == ";") continue;  // Compose splits a command itself; no shell sees the line ends
+    const bool is_script = !all.empty() && has_match(all.back(), "^-[a-z]*c[a-z]*$");
+    for (auto& part : is_script ? command_words(word) : std::vector{word})
+      all.push_back(std::move(part));
+  }
+  return all;
+}
+
+std::vector<PlacedText> ComposeService::mounted(std::string_view pattern,
+                                                Problems& problems) const {
+  std::map<std::string, Mount> by_target;
+  for (const auto& mount : mounts) {
+    if (!is_folder(mount.source)) by_target[mount.target] = mount;
+    for (const auto& file : files_in(mount.source))
+      by_target[replaced(mount.target + "/", "//", "/") + base_name(file)] = {file, {}, mount.at};
+  }
+  std::vector<PlacedText> texts;
+  for (const auto& [target, mount] : by_target) {
+    if (!has_match(target, pattern)) continue;
+    if (mount.content) {
+      TextAssembly content;
+      content.add(*mount.content, mount.at);
+      texts.push_back(content.text());
+    } else if (auto file = load_file(mount.source, mount.at, problems)) {
+      texts.push_back(std::move(*file));
+    }
+  }
+  return texts;
+}
+
+bool is_compose(const YamlNode& root) {
+  return !root["include"].is_null() ||
+         std::ranges::any_of(services_of(root).children, [](const YamlNode& service) {
+           return !service["image"].text.empty() || !service["build"].is_null() ||
+                  !service["environment"].is_null() || !service["extends"].is_null();
+         });
+}
+
+std::vector<ComposeService> read_compose(const YamlNode& root, Problems& problems) {
+  return ComposeReader(problems).read(root);
+}
+
+}  // namespace logquake::scenario::config

@@ -1,0 +1,49 @@
+// The services of a compose file as `docker compose up` would start them.
+// Source: the Compose Specification.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/config/settings.h"
+#include "scenarios/config/yaml.h"
+
+namespace logquake::scenario::config {
+
+/// A file or folder that a volume, a config or a Dockerfile's COPY puts into a container.
+struct Mount {
+  std::string source;
+  std::string target;
+  Location at;
+  std::optional<std::string> content;  // of a config that is written in the compose file
+};
+
+struct ComposeService {
+  std::string name;
+  Location at;
+  std::string image;  // with its tag; of a service that is built, the base image
+  Settings environment;
+  Setting entrypoint;  // as a command line
+  Setting command;
+  std::vector<Mount> mounts;
+  std::vector<std::string> hosts;  // the names by which other containers reach it
+  std::vector<std::string> ports;  // "3307:3306"
+  int replicas = 1;
+  bool is_active = true;  // false: it needs a profile that is not enabled
+  /// Reported only if the service is simulated: an application's missing env_file does not matter.
+  Problems deferred{""};
+
+  /// The words of entrypoint and command, with those of a `sh -c` script in its place.
+  std::vector<std::string> words() const;
+  /// The mounted files whose path in the container matches, ordered by that path.
+  std::vector<PlacedText> mounted(std::string_view pattern, Problems& problems) const;
+};
+
+bool is_compose(const YamlNode& root);
+
+/// Follows .env, `include`, `extends`, `env_file`, `build` and the override file beside `root`'s.
+std::vector<ComposeService> read_compose(const YamlNode& root, Problems& problems);
+
+}  // namespace logquake::scenario::config

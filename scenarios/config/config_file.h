@@ -1,0 +1,31 @@
+// A text of the scenario, parsed according to its format.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scenarios/config/compose.h"
+#include "scenarios/config/yaml.h"
+
+namespace logquake::scenario::config {
+
+struct ConfigFile {
+  /// `native` is what the simulated program reads itself: .properties, JSON, SQL, an option file.
+  enum class Format : std::uint8_t { native, compose, kubernetes, spring, other_yaml, broken };
+
+  ConfigFile(PlacedText written, Problems& problems);
+
+  /// "a compose file".
+  std::string description() const;
+  /// All connectors in the file. Where there are several, each has a name of its own.
+  std::vector<Settings> connectors(Problems& problems) const;
+
+  PlacedText text;
+  Location at;
+  Format format = Format::native;
+  std::vector<YamlNode> documents;
+  std::vector<ComposeService> services;
+};
+
+}  // namespace logquake::scenario::config

@@ -1,0 +1,78 @@
+#include "scenarios/config/dockerfile.h"
+
+#include "scenarios/config/patterns.h"
+#include "scenarios/config/variables.h"
+#include "sim/base/ascii.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::config {
+namespace {
+
+void add_copies(const std::vector<std::string>& words, const std::string& context,
+                const Location& at, std::vector<Mount>& mounts) {
+  const auto& target = words.back();
+  const bool into_folder = target.ends_with('/') || target.ends_with(".d");
+  for (std::size_t index = 0; index + 1 < words.size(); ++index) {
+    if (words[index].starts_with("--from")) return;
+    if (words[index].starts_with("--")) continue;
+    const auto source = path_beside(context + "/", "./" + words[index]);
+    const auto star = source.rfind('*');
+    for (const auto& file :
+         star == std::string::npos ? std::vector{source} : files_in(path_beside(source, "."))) {
+      if (star != std::string::npos &&
+          !(file.starts_with(source.substr(0, star)) && file.ends_with(source.substr(star + 1))))
+        continue;
+      mounts.push_back(
+          {file,
+           into_folder && !is_folder(file) ? path_beside(target + "/", base_name(file)) : target,
+           at});
+    }
+  }
+}
+
+}  // namespace
+
+void apply_dockerfile(const std::string& context, const std::string& name, Settings arguments,
+                      ComposeService& service) {
+  Problems unreadable(service.deferred.file());
+  const auto file = load_file(path_beside(context + "/", name), service.at, unreadable);
+  service.deferred.take(unreadable, false);
+  if (!file) return;
+  ComposeService stage;
+  for (const auto& line : all_matches(file->text, R"((?m)^[ \t]*(\w+)[ \t]+((?:\\\n|.)*+))")) {
+    const auto instruction = upper_case(line.groups[1]);
+    auto rest =
+        interpolated({instruction, line.groups[2], location_in(*file, line.begin)}, arguments);
+    if (rest.value.starts_with('['))
+      rest.value = replaced(captured(rest.value, R"((?s)\[(.*)\])"), "\",", "\" ");
+    const auto words = command_words(rest.value);
+    if (words.empty()) continue;
+    if (instruction == "FROM") {
+      stage = {.image = words[words.size() > 1 && words[0].starts_with("--") ? 1 : 0]};
+    } else if (instruction == "ENV" && words[0].find('=') == std::string::npos) {
+      stage.environment.set(
+          {words[0], joined({words.begin() + 1, words.end()}, " "), rest.at, rest.unresolved});
+    } else if (instruction == "ENV" || instruction == "ARG") {
+      for (const auto& word : words) {
+        const Setting variable{word.substr(0, word.find('=')), captured(word, "=(.*)"), rest.at,
+                               rest.unresolved};
+        arguments.set_default(variable);
+        if (instruction == "ENV") stage.environment.set(variable);
+      }
+    } else if (instruction == "COPY" || instruction == "ADD") {
+      add_copies(words, context, rest.at, stage.mounts);
+    } else if (instruction == "CMD") {
+      stage.command = rest;
+    } else if (instruction == "RUN" &&
+               has_match(rest.value, R"((sed|echo|printf|cat) .*\.(cnf|properties))")) {
+      rest.at.notice(service.deferred,
+                     "not read: this RUN instruction, which may edit a configuration file");
+    }
+  }
+  service.image = stage.image;
+  for (const auto& variable : stage.environment.all) service.environment.set_default(variable);
+  service.mounts.insert(service.mounts.begin(), stage.mounts.begin(), stage.mounts.end());
+  if (service.command.value.empty()) service.command = stage.command;
+}
+
+}  // namespace logquake::scenario::config

@@ -1,0 +1,231 @@
+#include "scenarios/config/import.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/config/importers.h"
+#include "scenarios/config/patterns.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::scenario::config {
+namespace {
+
+using Format = ConfigFile::Format;
+
+/// Flyway's order: V2__b.sql comes before V10__a.sql, and repeatable migrations last.
+std::string migration_order(const std::string& path) {
+  std::string key = base_name(path).starts_with("R__") ? "1" : "0";
+  for (const auto& part : all_matches(replaced(base_name(path), "__", " "), R"((\d+)|\D+)"))
+    key += part.groups[1].empty() ? part.groups[0] : format("{:0>20}", part.groups[1]);
+  return key;
+}
+
+/// An element of a list is a file, a folder of SQL files, or the text itself.
+void add_part(const Value& element, std::vector<ConfigFile>& parts, const ImportSite& site) {
+  const Location at{{}, element.place};
+  if (!element.is(Value::Kind::text))
+    return at.fail(site.problems, format("{}: expected texts or file names, found {}", site.path,
+                                         found_phrase(element)));
+  const auto path = path_beside(site.problems.file(), element.text());
+  if (!is_file(path) && !is_folder(path) && has_match(element.text(), R"([\s=;]|^-)")) {
+    parts.emplace_back(placed(element), site.problems);
+    return;
+  }
+  std::vector files{path};
+  if (is_folder(path) && site.path.ends_with(".sql")) {
+    files = files_in(path);
+    std::erase_if(files, [](const auto& file) {
+      return !has_match(base_name(file), R"(^(?!U\d.*__).*(?<!\.down)\.sql$)");
+    });
+    std::ranges::stable_sort(files, {}, migration_order);
+    if (files.empty())
+      at.fail(site.problems, format("{}: expected .sql files in {}", site.path, path));
+  }
+  for (const auto& file : files) {
+    if (auto text = load_file(file, at, site.problems))
+      parts.emplace_back(std::move(*text), site.problems);
+  }
+}
+
+/// Addresses and credentials decide nothing in a run, so they may stay unresolved.
+void require_values(Settings& settings, const ImportSite& site) {
+  Settings unread;
+  for (const auto& setting : settings.all) {
+    if (setting.unresolved.empty() ||
+        has_match(setting.name, R"(^(database|connection)\.(user(name)?|password)$)"))
+      continue;
+    if (has_match(
+            setting.name,
+            R"(listeners|^(advertised|rest|ssl|sasl)\.|^(bootstrap\.servers|zookeeper\.connect|(broker|node|client)\.id|controller\.quorum\.voters|plugin\.path)$)")) {
+      unread.set(setting);
+    } else {
+      setting.at.fail(
+          site.problems,
+          format("{}: {} depends on {}, which no file defines (the environment is not read); give "
+                 "it a default, or write [\"FILE\", \"{}=VALUE\"] in the scenario",
+                 site.path, setting.name, setting.unresolved, setting.name));
+    }
+  }
+  for (const auto& setting : unread.all) settings.erase(setting.name);
+  list_names(site.path + ": not read, because a variable has no value", unread, site.problems);
+}
+
+class DocumentImport {
+ public:
+  DocumentImport(Value& document, Problems& problems) : document_(document), problems_(problems) {}
+
+  void run() {
+    settings("cluster", "properties", import_cluster);
+    settings("cluster", "zoo_cfg", import_zookeeper);
+    settings("zookeeper", "zoo_cfg", import_zookeeper);
+    settings("broker", "properties", import_broker);
+    settings("topic", "properties", import_topic);
+    settings("connect", "properties", import_worker);
+    settings("connector", "json", import_connector);
+    for (const auto* table : {"workload", "service", "service.listener", "streams"})
+      settings(table, "properties", import_client);
+    script("database", "sql", "\n;\n");
+    script("database", "my_cnf", "\n[mysqld]\n");
+    script("replica", "my_cnf", "\n[mysqld]\n");
+    for (auto& addition : additions_) add_table(addition);
+  }
+
+ private:
+  using Importer = Settings (*)(const ConfigFile&, const ImportSite&);
+
+  void collect(Value& value, std::string_view rest, const std::string& path, const std::string& key,
+               std::vector<ImportSite>& sites) {
+    for (std::size_t at = 0; at < value.elements().size(); ++at)
+      collect(value.elements()[at], rest, format("{}{}.", path, at), key, sites);
+    const auto name = rest.substr(0, rest.find('.'));
+    if (name.empty()) {
+      if (value.find(key) != nullptr) sites.push_back({value, path + key, additions_, problems_});
+    } else if (auto* inner = value.find(name)) {
+      collect(*inner, rest.substr(std::min(name.size() + 1, rest.size())),
+              format("{}{}.", path, name), key, sites);
+    }
+  }
+
+  /// Calls `convert` for each value under `key` that is not already what its program reads.
+  template <class Convert>
+  void rewrite(std::string_view tables, const std::string& key, Convert convert) {
+    std::vector<ImportSite> sites;
+    collect(document_, tables, "", key, sites);
+    for (const auto& site : sites) {
+      const auto written = *site.table.find(key);
+      const auto known_problems = problems_.size();
+      std::vector<ConfigFile> parts;
+      if (written.is(Value::Kind::list)) {
+        for (const auto& element : written.elements()) add_part(element, parts, site);
+      } else if (written.is(Value::Kind::text) && is_as_written(written)) {
+        parts.emplace_back(placed(written), problems_);
+      } else {
+        continue;
+      }
+      for (const auto& part : parts) {
+        if (!part.at.file.empty() && trimmed_value(part.text.text).empty())
+          part.at.notice(problems_, format("{}: the file is empty", site.path));
+      }
+      PlacedText text;
+      if (written.is(Value::Kind::text) && is_native(parts.front(), key)) {
+        text = parts.front().text;
+      } else if (problems_.size() == known_problems) {
+        text = convert(parts, site);
+      }
+      // One error is enough: the readers skip a text that is missing.
+      if (problems_.size() > known_problems)
+        text = {{}, {}, std::make_shared<const TextSource>(TextSource{.is_missing = true})};
+      site.table.set(key, text_value(text)).place = written.place;
+    }
+  }
+
+  /// False for a file that is missing, and for the result of an earlier import, which starts nowhere.
+  static bool is_as_written(const Value& text) {
+    return text.text_source == nullptr ||
+           (!text.text_source->is_missing && text.text_place != Place{});
+  }
+
+  static bool is_native(const ConfigFile& file, const std::string& key) {
+    if (file.format != Format::native) return false;
+    if (key != "json") return true;
+    const auto& text = file.text.text;
+    const auto objects = all_matches(text, R"re(["']connector\.class\\?["'])re").size();
+    const bool is_one_request =
+        has_match(
+            text,
+            R"(^(\s|[$%>]|#.*|//.*)*+(\{|/\*|(curl|echo|cat|printf|http|POST|PUT|sudo)\b))") &&
+        !has_match(text, R"("raw"|\$\{?(env:)?[A-Z][A-Z0-9_]+\b)");
+    return objects == 0 || (objects == 1 && is_one_request);
+  }
+
+  void settings(std::string_view tables, const std::string& key, Importer importer) {
+    rewrite(tables, key, [&](const std::vector<ConfigFile>& parts, const ImportSite& site) {
+      Settings all;
+      Settings removed;
+      for (const auto& part : parts) {
+        const bool is_plain =
+            part.format == Format::native &&
+            !(key == "json" && has_match(part.text.text, R"re(["']connector\.class)re"));
+        for (const auto& setting :
+             (is_plain ? parse_settings(part.text) : importer(part, site)).all) {
+          if (!setting.name.starts_with('-')) {
+            all.set(setting);
+          } else if (all.find(setting.name.substr(1)) != nullptr) {
+            all.erase(setting.name.substr(1));
+            removed.set_as(setting.name.substr(1), setting);
+          } else {
+            setting.at.notice(problems_, format("{}: {} removes nothing", site.path, setting.name));
+          }
+        }
+      }
+      list_names(site.path + ": left out by the scenario", removed, problems_);
+      require_values(all, site);
+      return as_properties(all);
+    });
+  }
+
+  void script(std::string_view tables, const std::string& key, std::string_view separator) {
+    rewrite(tables, key, [&](const std::vector<ConfigFile>& parts, const ImportSite& site) {
+      TextAssembly text;
+      for (const auto& part : parts) {
+        if (&part != &parts.front()) text.add(separator, part.at);
+        text.add(part.format == Format::native ? part.text : import_database(part, site));
+      }
+      return text.text();
+    });
+  }
+
+  /// A table that the scenario has itself wins.
+  void add_table(const AddedTable& addition) {
+    if (document_.find(addition.list) == nullptr) document_.set(addition.list, Value::of_list({}));
+    auto& tables = document_.find(addition.list)->elements();
+    const auto& identity = addition.table.entries().front();
+    const auto own = std::ranges::find_if(tables, [&](const Value& table) {
+      const auto* value = table.find(identity.key);
+      return value == nullptr ? addition.list == "broker" : *value == identity.value;
+    });
+    if (own == tables.end()) return tables.push_back(addition.table);
+    for (const auto& entry : addition.table.entries()) {
+      if (own->find(identity.key) != nullptr && own->find(entry.key) == nullptr) {
+        own->set(entry.key, entry.value);
+      } else if (own->find(entry.key) != nullptr && !(*own->find(entry.key) == entry.value)) {
+        problems_.notice(own->place,
+                         format("{} {}: `{}` replaces what the imported file sets", addition.list,
+                                found_phrase(identity.value), entry.key));
+      }
+    }
+  }
+
+  Value& document_;
+  Problems& problems_;
+  std::vector<AddedTable> additions_;
+};
+
+}  // namespace
+
+void import_configuration(Value& document, Problems& problems) {
+  DocumentImport(document, problems).run();
+}
+
+}  // namespace logquake::scenario::config

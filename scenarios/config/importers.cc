@@ -1,0 +1,358 @@
+#include "scenarios/config/importers.h"
+
+#include <algorithm>
+
+#include "models/broker/config_table.h"
+#include "scenarios/config/created_topics.h"
+#include "scenarios/config/kafka_images.h"
+#include "scenarios/config/mysql_image.h"
+#include "scenarios/config/patterns.h"
+#include "scenarios/config/service_roles.h"
+#include "scenarios/config/spring.h"
+#include "scenarios/config/strimzi.h"
+#include "sim/base/ascii.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+#include "sim/base/suggestion.h"
+
+namespace logquake::scenario::config {
+namespace {
+
+Settings refuse(const ConfigFile& file, const ImportSite& site, std::string_view expected) {
+  file.at.fail(site.problems,
+               format("{}: expected {}, found {}", site.path, expected, file.description()));
+  return {};
+}
+
+std::string text_under(const Value& table, std::string_view key) {
+  return table.find(key) == nullptr ? "" : table.find(key)->text();
+}
+
+std::int64_t number_under(const Value& table, std::string_view key, std::int64_t otherwise) {
+  return table.find(key) == nullptr ? otherwise : table.find(key)->integer();
+}
+
+/// Sets a key that the table lacks. One that it has wins, with a notice.
+void fill_in(const ImportSite& site, const std::string& key, const std::string& text) {
+  if (text.empty()) return;
+  const auto number = key == "name" ? std::nullopt : whole_number_value(text);
+  const auto value = number ? Value::of_integer(*number) : Value::of_text(text);
+  if (const auto* own = site.table.find(key); own == nullptr) {
+    site.table.set(key, value).place = site.table.place;
+  } else if (!(*own == value)) {
+    site.problems.notice(own->place, format("{}: the file has {} = {}; the scenario's {} is used",
+                                            site.path, key, text, found_phrase(*own)));
+  }
+}
+
+/// With a compose file the scenario's count holds, even if it is only the default.
+void compare_count(const std::vector<ComposeService>& services, const ImportSite& site,
+                   std::string_view key, int otherwise) {
+  const auto count = container_count(services);
+  const auto simulated = number_under(site.table, key, otherwise);
+  if (count == 0 || count == simulated) return;
+  site.problems.notice(site.table.place, format("{0}: the run has {1} = {2}, but the compose file "
+                                                "starts {3}; write {1} = {3} to match it",
+                                                site.path, key, simulated, count));
+}
+
+Settings fill_topic(const TopicDefinition& topic, const ImportSite& site) {
+  fill_in(site, "name", topic.name);
+  fill_in(site, "partitions", topic.partitions);
+  fill_in(site, "replicas", topic.replicas);
+  return topic.settings;
+}
+
+void add_topic(const TopicDefinition& topic, const ImportSite& site) {
+  if (topic.name.empty()) return topic.at.fail(site.problems, "expected the topic's name");
+  Value table;
+  table.place = site.table.place;
+  const auto settings = fill_topic(topic, {table, site.path, site.additions, site.problems});
+  if (!settings.all.empty()) table.set("properties", text_value(as_properties(settings)));
+  site.additions.push_back({"topic", table});
+}
+
+std::vector<TopicDefinition> topics_in(const ConfigFile& file, Problems& problems) {
+  auto topics = topics_created_by(file.services, problems);
+  for (const auto& resource : resources_of(file.documents, "KafkaTopic"))
+    topics.push_back(strimzi_topic(resource));
+  return topics;
+}
+
+Settings differing(const Settings& first, const Settings& other) {
+  auto all = first;
+  all.merge(other);
+  std::erase_if(all.all, [&](const Setting& each) {
+    return first.value(each.name) == other.value(each.name);
+  });
+  return all;
+}
+
+/// The notices would repeat those of the first service.
+Settings quietly(Settings (*read)(const ComposeService&, Problems&), const ComposeService& service,
+                 Problems& problems) {
+  Problems own(problems.file());
+  auto settings = read(service, own);
+  if (!own.empty()) problems.take(own, true);
+  return settings;
+}
+
+Settings shared_by(const std::vector<ComposeService>& brokers, const ImportSite& site) {
+  const auto shared = broker_settings_of(brokers.front(), site.problems);
+  for (std::size_t index = 1; index < brokers.size(); ++index) {
+    const auto own = quietly(broker_settings_of, brokers[index], site.problems);
+    Settings unread;
+    for (const auto& setting : differing(shared, own).all) {
+      const auto* row = find_setting(kafka::broker_settings(), setting.name);
+      if (row != nullptr &&
+          (row->use == SettingUse::without_effect ||
+           shared.value(setting.name, row->otherwise) == own.value(setting.name, row->otherwise)))
+        continue;
+      const auto id = static_cast<std::int64_t>(index) + 1;
+      if (setting.name == "broker.rack" && id <= number_under(site.table, "brokers", 3)) {
+        Value table;
+        table.set("id", Value::of_integer(id));
+        table.set("properties", text_value(as_properties({{setting}})));
+        site.additions.push_back({"broker", table});
+      } else if (has_match(setting.name, R"(^(min\.insync|unclean\.leader))")) {
+        setting.at.fail(site.problems,
+                        format("{}: {} differs between {} and {}, which is not modelled; expected "
+                               "one value for all brokers",
+                               site.path, setting.name, brokers.front().name, brokers[index].name));
+      } else {
+        unread.set(setting);
+      }
+    }
+    list_names(format("service {}: not read, because all brokers get the values of {}",
+                      brokers[index].name, brokers.front().name),
+               unread, site.problems);
+  }
+  return shared;
+}
+
+/// Spring's listener container switches auto-commit off and commits after each poll.
+void apply_listener(const Settings& application, Settings& consumer, const ConfigFile& file,
+                    const ImportSite& site) {
+  const auto listener = [&](const std::string& name) {
+    return spring_value(application, "spring.kafka.listener." + name);
+  };
+  consumer.set_default({"auto.offset.reset", "latest", file.at});
+  consumer.set_default({"enable.auto.commit", "false", file.at});
+  // As @KafkaListener(groupId = ...) does.
+  if (const auto group = text_under(site.table, "group"); !group.empty()) {
+    fill_in(site, "group", consumer.value("group.id"));
+    consumer.erase("group.id");
+  }
+  const auto mode = replaced(upper_case(listener("ack-mode")), "-", "_");
+  if (site.path.starts_with("service")) {
+    fill_in(site, "concurrency", listener("concurrency"));
+    fill_in(site, "ack_mode", mode);
+    fill_in(site, "ack_count", listener("ack-count"));
+    if (const auto time = listener("ack-time"); !time.empty())
+      fill_in(site, "ack_time", without_unit(time) + "ms");
+    return;
+  }
+  fill_in(site, "members", listener("concurrency"));
+  if (boolean_value(consumer.value("enable.auto.commit")) == false &&
+      site.table.find("commits_after_each_poll") == nullptr)
+    site.table.set("commits_after_each_poll", Value::of_boolean(true));
+  if (!mode.empty() && mode != "BATCH")
+    file.at.notice(site.problems, format("{}: not read: ack-mode {}; this workload commits as "
+                                         "BATCH does, and a [[service.listener]] has all modes",
+                                         site.path, mode));
+}
+
+/// Refuses by name if the compose file has another system in the place of the one that is needed.
+bool refuses_other_system(const ConfigFile& file, const ImportSite& site, bool is_broker,
+                          const std::string& host = {}) {
+  for (const auto& service : file.services) {
+    const auto system = unmodelled_system(service);
+    if (system.empty() || (system == "Redpanda") != is_broker ||
+        (!host.empty() && std::ranges::count(service.hosts, host) == 0))
+      continue;
+    service.at.fail(site.problems, format("{}: {} is not modelled; expected {}", site.path, system,
+                                          is_broker ? "Kafka" : "MySQL or MariaDB"));
+    return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+Value text_value(const PlacedText& text) {
+  auto value = Value::of_text(text.text);
+  value.text_place = text.place;
+  value.text_source = text.source;
+  return value;
+}
+
+Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
+  for (const auto& topic : topics_in(file, site.problems)) add_topic(topic, site);
+  if (const auto brokers = with_role(file.services, Role::broker); !brokers.empty()) {
+    compare_count(brokers, site, "brokers", 3);
+    const auto ensemble = with_role(file.services, Role::zookeeper);
+    compare_count(ensemble, site, "zookeeper", 1);
+    Settings unread;
+    for (const auto& service : with_role(file.services, Role::controller))
+      unread.set({service.name, {}, service.at});
+    if (site.table.find("zoo_cfg") == nullptr) {
+      for (const auto& service : ensemble)
+        unread.set({service.name + " (name the file as zoo_cfg too)", {}, service.at});
+    }
+    list_names("the settings of these services are not read", unread, site.problems);
+    return shared_by(brokers, site);
+  }
+  if (refuses_other_system(file, site, true)) return {};
+  const auto clusters = resources_of(file.documents, "Kafka");
+  if (clusters.size() != 1)
+    return refuse(
+        file, site,
+        "server.properties, a compose file that has a Kafka broker, or one Strimzi Kafka");
+  if (const auto count = strimzi_broker_count(clusters.front(), file.documents); count > 0) {
+    fill_in(site, "brokers", std::to_string(count));
+  } else if (site.table.find("brokers") == nullptr) {
+    file.at.notice(
+        site.problems,
+        "no KafkaNodePool in this file gives the number of brokers; the run has brokers = 3");
+  }
+  fill_in(site, "zookeeper", clusters.front()["spec"]["zookeeper"]["replicas"].text);
+  return strimzi_broker_settings(clusters.front(), site.problems);
+}
+
+Settings import_broker(const ConfigFile& file, const ImportSite& site) {
+  const auto brokers = with_role(file.services, Role::broker);
+  if (brokers.empty())
+    return refuse(file, site, "server.properties, or a compose file that has a Kafka broker");
+  const auto id = number_under(site.table, "id",
+                               whole_number_value(captured(site.path, R"((\d+))")).value_or(0) + 1);
+  return broker_settings_of(
+      brokers[id >= 1 && id <= std::ssize(brokers) ? static_cast<std::size_t>(id) - 1 : 0],
+      site.problems);
+}
+
+Settings import_zookeeper(const ConfigFile& file, const ImportSite& site) {
+  const auto servers = with_role(file.services, Role::zookeeper);
+  if (servers.empty())
+    return refuse(file, site, "zoo.cfg, or a compose file that has a ZooKeeper server");
+  return zookeeper_settings_of(servers.front(), site.problems);
+}
+
+Settings import_topic(const ConfigFile& file, const ImportSite& site) {
+  const auto topics = topics_in(file, site.problems);
+  if (topics.empty()) return refuse(file, site, "a topic's settings or a Strimzi KafkaTopic");
+  const auto name = text_under(site.table, "name");
+  if (name.empty() || topics.size() == 1) {
+    for (std::size_t at = 1; at < topics.size(); ++at) add_topic(topics[at], site);
+    return fill_topic(topics.front(), site);
+  }
+  const auto found = std::ranges::find(topics, name, &TopicDefinition::name);
+  if (found != topics.end()) return fill_topic(*found, site);
+  file.at.fail(site.problems,
+               format("{}: expected a topic named \"{}\" in this file", site.path, name));
+  return {};
+}
+
+Settings import_worker(const ConfigFile& file, const ImportSite& site) {
+  if (const auto resources = resources_of(file.documents, "KafkaConnect"); resources.size() == 1) {
+    fill_in(site, "workers", resources.front()["spec"]["replicas"].text);
+    return strimzi_worker_settings(resources.front(), site.problems);
+  }
+  const auto workers = with_role(file.services, Role::worker);
+  if (workers.empty() && file.format == ConfigFile::Format::compose) {
+    file.at.notice(
+        site.problems,
+        format("{}: no service is a Connect worker; the default settings are used", site.path));
+    return {};
+  }
+  if (workers.empty())
+    return refuse(file, site, "a worker's .properties, a compose file or one Strimzi KafkaConnect");
+  compare_count(workers, site, "workers", 1);
+  if (has_match(workers.front().command.value, "connect-standalone") &&
+      site.table.find("standalone") == nullptr)
+    site.table.set("standalone", Value::of_boolean(true));
+  const auto shared = worker_settings_of(workers.front(), site.problems);
+  for (std::size_t at = 1; at < workers.size(); ++at) {
+    list_names(format("service {}: not read, because all workers get the values of {}",
+                      workers[at].name, workers.front().name),
+               differing(shared, quietly(worker_settings_of, workers[at], site.problems)),
+               site.problems);
+  }
+  return shared;
+}
+
+Settings import_connector(const ConfigFile& file, const ImportSite& site) {
+  const auto connectors = file.connectors(site.problems);
+  if (connectors.empty())
+    return refuse(file, site, "a connector's JSON, its .properties or a Strimzi KafkaConnector");
+  if (connectors.size() == 1) return connectors.front();
+  const auto name = text_under(site.table, "name");
+  if (name.empty() && file.format == ConfigFile::Format::kubernetes) {
+    for (std::size_t at = 1; at < connectors.size(); ++at) {
+      Value table;
+      table.set("name", Value::of_text(connectors[at].value("name")));
+      table.set("json", text_value(as_properties(connectors[at])));
+      site.additions.push_back({"connector", table});
+    }
+    return connectors.front();
+  }
+  std::vector<std::string> names;
+  for (const auto& connector : connectors) {
+    if (names.emplace_back(connector.value("name")) == name) return connector;
+  }
+  file.at.fail(
+      site.problems,
+      format(
+          "{}: the file has several connectors; expected a [[connector]] whose `name` is one of {}",
+          site.path, quoted_list(names)));
+  return {};
+}
+
+Settings import_client(const ConfigFile& file, const ImportSite& site) {
+  if (file.format != ConfigFile::Format::spring)
+    return refuse(file, site,
+                  "a client's .properties, or Spring's application.yml with spring.kafka");
+  const bool consumes =
+      text_under(site.table, "type") == "consume" || has_match(site.path, "listener");
+  const auto known_problems = site.problems.size();
+  const auto application = read_spring(file.text, site.problems);
+  if (site.problems.size() > known_problems) return {};
+  if (std::ranges::none_of(application.all, [](const Setting& each) {
+        return each.name.starts_with("spring.kafka.");
+      }))
+    file.at.fail(
+        site.problems,
+        format("{}: expected settings under spring.kafka in an active Spring profile, found none",
+               site.path));
+  auto settings = spring_client_settings(application,
+                                         consumes                           ? "consumer"
+                                         : site.path.starts_with("streams") ? "streams"
+                                                                            : "producer",
+                                         site.problems);
+  if (consumes) apply_listener(application, settings, file, site);
+  return settings;
+}
+
+PlacedText import_database(const ConfigFile& file, const ImportSite& site) {
+  const auto host = text_under(site.table, "server");
+  const auto servers = with_role(file.services, Role::mysql);
+  if ((servers.empty() || !host.empty()) &&
+      refuses_other_system(file, site, false, servers.empty() ? "" : host))
+    return {};
+  std::vector<std::string> names;
+  for (const auto& server : servers) {
+    if (servers.size() == 1 || std::ranges::count(server.hosts, host) > 0)
+      return (site.path.ends_with(".sql") ? initial_sql_of : option_file_of)(server, site.problems);
+    names.push_back(server.name);
+  }
+  if (servers.empty()) {
+    refuse(file, site, "the database's own file, or a compose file that has MySQL or MariaDB");
+  } else {
+    file.at.fail(
+        site.problems,
+        format("{}: the file has several database servers; expected `server` to be one of {}",
+               site.path, quoted_list(names)));
+  }
+  return {};
+}
+
+}  // namespace logquake::scenario::config

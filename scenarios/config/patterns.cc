@@ -1,0 +1,40 @@
+#include "scenarios/config/patterns.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace logquake::scenario::config {
+
+bool has_match(std::string_view text, std::string_view pattern) {
+  return Regex::parse(pattern).value().find_in(text).has_value();
+}
+
+std::string captured(std::string_view text, std::string_view pattern) {
+  const auto match = Regex::parse(pattern).value().find_in(text);
+  return match ? match->groups.at(1) : std::string();
+}
+
+std::vector<Regex::Match> all_matches(std::string_view text, std::string_view pattern) {
+  const auto regex = Regex::parse(pattern).value();
+  std::vector<Regex::Match> matches;
+  for (std::size_t at = 0; at < text.size();) {
+    auto match = regex.find_in(text.substr(at));
+    if (!match) break;
+    match->begin += at;
+    match->end += at;
+    at = std::max(match->end, at + 1);
+    matches.push_back(std::move(*match));
+  }
+  return matches;
+}
+
+std::string replaced(std::string_view text, std::string_view from, std::string_view to) {
+  std::string result;
+  for (auto at = text.find(from); at != std::string_view::npos; at = text.find(from)) {
+    result.append(text.substr(0, at)).append(to);
+    text.remove_prefix(at + from.size());
+  }
+  return result.append(text);
+}
+
+}  // namespace logquake::scenario::config

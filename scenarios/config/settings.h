@@ -1,0 +1,71 @@
+// Settings with the file and line that each came from. Internal, as is this whole folder.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/engine/document/table_reader.h"
+
+namespace logquake::scenario::config {
+
+struct Location {
+  std::string file;  // empty: the scenario
+  Place place;
+
+  void fail(Problems& problems, const std::string& message) const;
+  void notice(Problems& problems, const std::string& message) const;
+};
+Location location_in(const PlacedText& text, std::size_t offset = 0);
+
+struct Setting {
+  std::string name;
+  std::string value;
+  Location at;
+  std::string unresolved;  // a variable in the value that no file defines
+};
+
+/// In the order of first definition. A later definition replaces the value.
+struct Settings {
+  std::vector<Setting> all;
+
+  void set(Setting setting);
+  void set_as(std::string name, Setting setting);
+  void set_default(Setting setting);
+  void merge(const Settings& later);
+  void erase(std::string_view name);
+  const Setting* find(std::string_view name) const;
+  std::string value(std::string_view name, std::string_view otherwise = {}) const;
+};
+
+/// Builds one text from pieces, so that an error in it points to the file that has the piece.
+class TextAssembly {
+ public:
+  void add(std::string_view piece, const Location& at);
+  void add(const PlacedText& piece);
+  PlacedText text() const;
+
+ private:
+  std::string text_;
+  TextSource source_;
+};
+
+Settings parse_settings(const PlacedText& properties);
+PlacedText as_properties(const Settings& settings);
+
+/// One notice, "WHAT: a, b, c", unless `settings` is empty. Values are not shown.
+void list_names(const std::string& what, const Settings& settings, Problems& problems);
+
+/// A file that is named at `from`, where a failure to read it is reported.
+std::optional<PlacedText> load_file(const std::string& path, const Location& from,
+                                    Problems& problems);
+/// `name`, relative to the folder of `file`.
+std::string path_beside(const std::string& file, const std::string& name);
+bool is_file(const std::string& path);
+bool is_folder(const std::string& path);
+/// The files directly in a folder, sorted.
+std::vector<std::string> files_in(const std::string& folder);
+std::string base_name(const std::string& path);
+
+}  // namespace logquake::scenario::config

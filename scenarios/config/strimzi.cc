@@ -1,0 +1,95 @@
+#include "scenarios/config/strimzi.h"
+
+#include "scenarios/config/patterns.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::scenario::config {
+namespace {
+
+void list_other_fields(const YamlNode& map, std::string_view read, const std::string& what,
+                       Problems& problems) {
+  Settings unread;
+  for (const auto& field : map.children) {
+    if (!has_match(field.key, format("^({})$", read))) unread.set({field.key, {}, field.at});
+  }
+  list_names(what + ": not read", unread, problems);
+}
+
+void copy_field(const YamlNode& field, const char* name, Settings& settings) {
+  if (!field.is_null()) settings.set({name, field.text, field.at});
+}
+
+}  // namespace
+
+std::vector<YamlNode> resources_of(const std::vector<YamlNode>& documents, std::string_view kind) {
+  std::vector<YamlNode> found;
+  for (const auto& document : documents) {
+    if (document["kind"].text == kind) found.push_back(document);
+    for (auto& item : resources_of(document["items"].children, kind))
+      found.push_back(std::move(item));
+  }
+  return found;
+}
+
+Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems) {
+  const auto& spec = kafka["spec"];
+  if (!spec["kafka"].is_map()) kafka.at.fail(problems, "Kafka: expected spec.kafka");
+  auto settings = flattened(spec["kafka"]["config"]);
+  if (spec["zookeeper"].is_null()) settings.set({"process.roles", "broker", kafka.at});
+  list_other_fields(spec, "kafka|zookeeper", "Kafka spec", problems);
+  list_other_fields(spec["kafka"], "config|replicas", "Kafka spec.kafka", problems);
+  list_other_fields(spec["zookeeper"], "replicas", "Kafka spec.zookeeper", problems);
+  if (const auto& type = spec["kafka"]["storage"]["type"]; type.text == "ephemeral")
+    type.at.notice(problems,
+                   "ephemeral storage is lost with its pod; a simulated broker keeps its disk "
+                   "unless a fault destroys it");
+  return settings;
+}
+
+Settings strimzi_worker_settings(const YamlNode& connect, Problems& problems) {
+  const auto& spec = connect["spec"];
+  auto settings = flattened(spec["config"]);
+  copy_field(spec["groupId"], "group.id", settings);
+  copy_field(spec["configStorageTopic"], "config.storage.topic", settings);
+  copy_field(spec["offsetStorageTopic"], "offset.storage.topic", settings);
+  copy_field(spec["statusStorageTopic"], "status.storage.topic", settings);
+  settings.set_default({"offset.flush.interval.ms", "60000", connect.at});
+  list_other_fields(spec, "config|replicas|groupId|.*StorageTopic", "KafkaConnect spec", problems);
+  return settings;
+}
+
+Settings strimzi_connector_settings(const YamlNode& connector, Problems& problems) {
+  const auto& spec = connector["spec"];
+  auto settings = flattened(spec["config"]);
+  copy_field(connector["metadata"]["name"], "name", settings);
+  copy_field(spec["class"], "connector.class", settings);
+  copy_field(spec["tasksMax"], "tasks.max", settings);
+  if (spec["class"].is_null()) connector.at.fail(problems, "KafkaConnector: expected spec.class");
+  if (spec["pause"].text == "true" || has_match(spec["state"].text, "paused|stopped"))
+    spec.at.fail(problems,
+                 "KafkaConnector: this connector is paused or stopped; expected state: running");
+  list_other_fields(spec, "config|class|tasksMax|pause|state", "KafkaConnector spec", problems);
+  return settings;
+}
+
+TopicDefinition strimzi_topic(const YamlNode& topic) {
+  const auto& spec = topic["spec"];
+  const auto& name = spec["topicName"].is_null() ? topic["metadata"]["name"] : spec["topicName"];
+  return {name.text, spec["partitions"].text, spec["replicas"].text, flattened(spec["config"]),
+          topic.at};
+}
+
+int strimzi_broker_count(const YamlNode& kafka, const std::vector<YamlNode>& documents) {
+  const auto replicas = [](const YamlNode& spec) {
+    return number_value<std::int16_t>(spec["replicas"].text).value_or(0);
+  };
+  int count = 0;
+  for (const auto& pool : resources_of(documents, "KafkaNodePool")) {
+    if (has_match(flattened(pool["spec"]).value("roles"), "broker"))
+      count += replicas(pool["spec"]);
+  }
+  return count > 0 ? count : replicas(kafka["spec"]["kafka"]);
+}
+
+}  // namespace logquake::scenario::config

@@ -1,0 +1,24 @@
+// Strimzi's custom resources. Source: Strimzi, "Custom Resource API Reference".
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "scenarios/config/created_topics.h"
+#include "scenarios/config/yaml.h"
+
+namespace logquake::scenario::config {
+
+/// The resources of one kind, also those in a `kind: List`.
+std::vector<YamlNode> resources_of(const std::vector<YamlNode>& documents, std::string_view kind);
+
+/// Each of these reports the fields of `spec` that it does not read.
+Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems);
+Settings strimzi_worker_settings(const YamlNode& connect, Problems& problems);
+Settings strimzi_connector_settings(const YamlNode& connector, Problems& problems);
+TopicDefinition strimzi_topic(const YamlNode& topic);
+
+/// Of the node pools with the broker role, or else spec.kafka.replicas; zero if neither is there.
+int strimzi_broker_count(const YamlNode& kafka, const std::vector<YamlNode>& documents);
+
+}  // namespace logquake::scenario::config

@@ -1,0 +1,285 @@
+#include "scenarios/init/connectors.h"
+
+#include <algorithm>
+#include <map>
+
+#include "models/connect/cdc/cdc_settings.h"
+#include "scenarios/config/mysql_image.h"
+#include "scenarios/config/patterns.h"
+#include "scenarios/init/connector_search.h"
+#include "scenarios/init/database.h"
+#include "scenarios/init/row_changes.h"
+#include "sim/base/ascii.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::init {
+namespace {
+
+using config::has_match;
+
+struct CapturedTable {
+  TableName name;
+  std::string topic;  // empty: it depends on the row
+  const FoundConnector* source;
+};
+
+class PipelineDraft {
+ public:
+  PipelineDraft(const Project& project, Draft& draft)
+      : project_(project),
+        draft_(draft),
+        compose_(project.running(config::Role::mysql)),
+        connectors_(find_connectors(project, draft)) {
+    if (compose_ != nullptr) services_ = with_role(compose_->file.services, config::Role::mysql);
+  }
+
+  ConnectorTopics add(const DraftedCluster& cluster) {
+    for (auto& connector : connectors_) {
+      if (connector.parsed.login())
+        connector.parsed.is_source() ? prepare_source(connector) : prepare_sink(connector);
+    }
+    for (const auto& service : services_) {
+      if (!servers_.contains(service.name))
+        draft_.skipped(
+            format("service {}: no simulated connector uses this database", service.name));
+    }
+    if (connectors_.empty()) return {};
+    for (const auto& host : order_) servers_.at(host).finish(logging_.contains(host));
+    add_workers(project_, cluster, draft_);
+    for (auto& connector : connectors_) add_connector(connector);
+    if (!cluster.creates_topics) add_topics();
+    return add_workloads();
+  }
+
+ private:
+  /// By its name, by its published port, or else the first.
+  const config::ComposeService* service_at(const std::string& address) const {
+    for (const auto& service : services_) {
+      if (std::ranges::count(service.hosts, address.substr(0, address.rfind(':'))) > 0)
+        return &service;
+    }
+    for (const auto& service : services_) {
+      for (const auto& port : service.ports) {
+        if (address.ends_with(":" + config::captured(port, R"((\d+):\d+$)"))) return &service;
+      }
+    }
+    return services_.empty() ? nullptr : &services_.front();
+  }
+
+  std::string host_of(const FoundConnector& connector) const {
+    const auto address = connector.parsed.login()->host_and_port;
+    const auto* service = service_at(address);
+    return service != nullptr ? service->name : "mysql";
+  }
+
+  DraftedServer& server_for(const FoundConnector& connector, const std::string& database,
+                            bool runs_scripts = true) {
+    const auto host = host_of(connector);
+    if (!servers_.contains(host)) order_.push_back(host);
+    auto& server = servers_
+                       .try_emplace(host, project_, draft_, host, database,
+                                    compose_ != nullptr ? compose_->name : "", runs_scripts)
+                       .first->second;
+    server.create_database(database);
+    for (const auto& name : server.engine().databases()) hosts_.try_emplace(name, host);
+    return server;
+  }
+
+  std::string default_database(const FoundConnector& source) const {
+    const auto* service = service_at(source.parsed.login()->host_and_port);
+    if (service != nullptr && !default_database_of(*service).empty())
+      return default_database_of(*service);
+    constexpr auto use = R"((?im)^\s*(?:USE|CREATE DATABASE(?: IF NOT EXISTS)?)\s+`?(\w+))";
+    const auto scripts = project_.find(R"(\.sql$)", use);
+    return scripts.empty() ? "app" : config::captured(scripts.front()->text.text, use);
+  }
+
+  void prepare_source(const FoundConnector& connector) {
+    const auto& source = connector.parsed;
+    const auto capture = connect::CdcSettings::of(source.config);
+    if (source.is_log_based()) logging_.insert(host_of(connector));
+    for (auto named : tables_named_by(source, project_)) {
+      if (named.database.empty()) named.database = default_database(connector);
+      auto& server = server_for(connector, named.database);
+      if (!server.find_table(named.database, named.table))
+        server.invent_table(named.database, named.table.empty() ? "items" : named.table,
+                            guessed_columns(connectors_));
+      for (const auto& table : server.engine().tables_of(named.database)) {
+        if (!named.table.empty() && table != named.table) continue;
+        if (source.is_log_based() && (!capture->captures(named.database, table) ||
+                                      capture->signal_table == named.database + "." + table))
+          continue;
+        if (std::ranges::any_of(captured_, [&](const auto& each) {
+              return each.source == &connector && each.name.database == named.database &&
+                     each.name.table == table;
+            }))
+          continue;
+        const auto topic = source.is_log_based()
+                               ? source.routed(capture->topic_of(named.database, table))
+                               : source.topic_of(source.value("query").empty() ? table : "");
+        captured_.push_back({{named.database, table}, topic.value_or(""), &connector});
+      }
+    }
+  }
+
+  void prepare_sink(FoundConnector& connector) {
+    const auto login = *connector.parsed.login();
+    if (login.database.empty() || !is_fed(connector.parsed)) return;
+    const bool clashes =
+        (hosts_.contains(login.database) && hosts_[login.database] != host_of(connector)) ||
+        std::ranges::any_of(captured_, [&](const CapturedTable& each) {
+          return each.name.database == login.database &&
+                 each.source->parsed.login()->host_and_port != login.host_and_port;
+        });
+    if (clashes) {
+      std::string parameters;
+      for (const auto& parameter :
+           config::all_matches(connector.parsed.value("connection.url"), "[?&]([^&]+)"))
+        parameters += (parameters.empty() ? "?" : "&") +
+                      (has_match(parameter.groups[1], "^user=")         ? "user=sink"
+                       : has_match(parameter.groups[1], "(?i)password") ? "password="
+                                                                        : parameter.groups[1]);
+      connector.override_with(format("connection.url=jdbc:mysql://{}/{}_copy{}",
+                                     login.host_and_port, login.database, parameters),
+                              "two servers of a scenario cannot have databases of one name",
+                              draft_);
+    }
+    const auto database = connector.parsed.database();
+    auto& server = server_for(connector, database, !clashes);
+    if (has_match(
+            connector.parsed.value("auto.create") + connector.parsed.value("schema.evolution"),
+            "(?i)true|basic"))
+      return;
+    for (const auto& each : captured_) {
+      const auto target =
+          connector.parsed.reads(each.topic) ? connector.parsed.table_of(each.topic) : "";
+      if (target.starts_with(database + "."))
+        server.find_table(database, target.substr(database.size() + 1));
+    }
+  }
+
+  /// Whether the sink may get records: a topic that depends on the row may be one of its own.
+  bool is_fed(const PlacedConnector& sink) const {
+    return std::ranges::any_of(
+        captured_, [&](const auto& each) { return each.topic.empty() || sink.reads(each.topic); });
+  }
+
+  void add_connector(FoundConnector& connector) {
+    if (connector.parsed.login() && !connector.parsed.is_source() && !is_fed(connector.parsed))
+      return draft_.skipped(connector.label + ": no simulated source connector writes its topics");
+    if (const auto login = connector.parsed.login();
+        login && connector.parsed.is_log_based() && servers_.size() > 1 &&
+        !hosts_.contains(login->database) && login->host_and_port != host_of(connector) + ":3306") {
+      connector.override_with("database.hostname=" + host_of(connector),
+                              "the simulated server has the service's name", draft_);
+      connector.table.parts.emplace_back("database.port=3306");
+    }
+    if (const auto error = draft_.add(connector.table); !error.empty()) {
+      draft_.skipped(connector.label + ": " + error);
+      std::erase_if(captured_, [&](const auto& each) { return each.source == &connector; });
+      return;
+    }
+    draft_.found(connector.label);
+    if (!connector.parsed.is_source()) sinks_.push_back(&connector.parsed);
+  }
+
+  void add_topics() {
+    for (const auto& each : captured_) {
+      const auto& source = each.source->parsed;
+      if (!source.value("topic.creation.default.partitions").empty()) continue;
+      for (const auto& topic :
+           {each.topic,
+            source.is_log_based() ? connect::CdcSettings::of(source.config)->prefix : ""}) {
+        if (!topic.empty() && std::ranges::count(draft_.topics(), topic) == 0)
+          draft_.add({.header = "[[topic]]",
+                      .keys = {{"name", toml_text(topic)}},
+                      .guesses = {format("topic {}: the brokers do not create it", topic)}});
+      }
+    }
+  }
+
+  /// Only the changes that the pipeline is set up to carry.
+  WantedChanges changes_for(const CapturedTable& table) {
+    const auto& source = table.source->parsed;
+    const bool carries_all = source.is_log_based() && !has_match(source.body, "EventRouter");
+    WantedChanges wanted{carries_all || source.value("mode").starts_with("timestamp"), carries_all};
+    for (const auto* sink : sinks_) {
+      if (!sink->reads(table.topic)) continue;
+      wanted.updates &= lower_case(sink->value("insert.mode")) == "upsert";
+      wanted.deletes &= lower_case(sink->value("delete.enabled")) == "true";
+    }
+    if (!wanted.deletes)
+      draft_.guessed(format("no {}DELETE in {}.{}: its connectors are not set up to carry them",
+                            wanted.updates ? "" : "UPDATE or ", table.name.database,
+                            table.name.table));
+    return wanted;
+  }
+
+  ConnectorTopics add_workloads() {
+    constexpr std::size_t most_tables = 8;
+    ConnectorTopics topics;
+    std::map<std::string, std::vector<std::string>> rounds;  // by database
+    std::vector<std::string> left_out;
+    const auto has_sink = [&](const CapturedTable& table) {
+      return std::ranges::any_of(sinks_,
+                                 [&](const auto* sink) { return sink->reads(table.topic); });
+    };
+    prefer(captured_, has_sink);
+    for (const auto& each : captured_) {
+      const auto& name = each.name;
+      if (topics.written.size() >= most_tables && !has_sink(each)) {
+        left_out.push_back(name.table);
+        continue;
+      }
+      const auto statements = row_changes(servers_.at(host_of(*each.source)).engine(),
+                                          name.database, name.table, changes_for(each));
+      if (!statements) {
+        draft_.skipped(
+            format("writes to {}.{}: {}", name.database, name.table, statements.error().message));
+        continue;
+      }
+      for (const auto& statement : *statements) {
+        if (std::ranges::count(rounds[name.database], statement) == 0)
+          rounds[name.database].push_back(statement);
+      }
+      topics.written.insert(each.topic);
+      if (has_sink(each)) topics.read.insert(each.topic);
+    }
+    if (!left_out.empty())
+      draft_.skipped(format("writes to more than {} tables: {}", most_tables, joined(left_out)));
+    for (const auto& [database, statements] : rounds) {
+      const auto error = draft_.add(
+          {.header = "[[workload]]",
+           .comment = "{n} counts the rounds.",
+           .keys = {{"type", toml_text("sql")},
+                    {"database", toml_text(database)},
+                    {"every", toml_text("1s")},
+                    {"statements", toml_list(statements)}},
+           .guesses = {format("the application's writes to {}, from the schema", database)}});
+      if (!error.empty()) draft_.skipped(format("writes to {}: {}", database, error));
+    }
+    return topics;
+  }
+
+  const Project& project_;
+  Draft& draft_;
+  const Deployment* compose_;
+  std::vector<FoundConnector> connectors_;
+  std::vector<config::ComposeService> services_;
+  std::map<std::string, DraftedServer> servers_;  // by host
+  std::vector<std::string> order_;                // of the hosts; the first is localhost too
+  std::map<std::string, std::string> hosts_;      // by database
+  std::set<std::string> logging_;                 // hosts that Debezium reads
+  std::vector<CapturedTable> captured_;
+  std::vector<const PlacedConnector*> sinks_;
+};
+
+}  // namespace
+
+ConnectorTopics add_connectors(const Project& project, const DraftedCluster& cluster,
+                               Draft& draft) {
+  return PipelineDraft(project, draft).add(cluster);
+}
+
+}  // namespace logquake::scenario::init

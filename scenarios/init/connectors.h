@@ -1,0 +1,18 @@
+// The connectors of a drafted scenario, their databases, and a workload for the captured tables.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "scenarios/init/cluster.h"
+
+namespace logquake::scenario::init {
+
+struct ConnectorTopics {
+  std::set<std::string> written;
+  std::set<std::string> read;
+};
+
+ConnectorTopics add_connectors(const Project& project, const DraftedCluster& cluster, Draft& draft);
+
+}  // namespace logquake::scenario::init

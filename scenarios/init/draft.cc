@@ -1,0 +1,190 @@
+#include "scenarios/init/draft.h"
+
+#include <algorithm>
+
+#include "models/connect/data/json.h"
+#include "scenarios/config/import.h"
+#include "scenarios/config/patterns.h"
+#include "scenarios/engine/document/document.h"
+#include "scenarios/engine/document/text_files.h"
+#include "scenarios/engine/scenario/scenario.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::init {
+namespace {
+
+using config::captured;
+using config::has_match;
+
+/// Users' names are in comments too, so no control character may end the line.
+std::string comment_lines(std::string text) {
+  std::ranges::replace_if(
+      text, [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }, ' ');
+  std::string lines;
+  for (const auto& line : config::all_matches(text, R"(\S.{0,105}(?= |$)|\S+)"))
+    lines += "# " + line.groups[0] + "\n";
+  return lines;
+}
+
+/// The setting that the message names first.
+std::string setting_named_in(const std::string& message, const config::Settings& settings) {
+  for (const auto& word : config::all_matches(message, R"([\w.-]*\w)")) {
+    if (settings.find(word.groups[0]) != nullptr) return word.groups[0];
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string toml_text(const std::string& text) {
+  if (text.find('\n') != std::string::npos && !has_match(text, "'''|'$|\r"))
+    return "'''\n" + text + "'''";
+  std::string literal;
+  connect::append_json_string(literal, text);
+  return literal;
+}
+
+std::string toml_list(const std::vector<std::string>& texts) {
+  std::vector<std::string> literals;
+  for (const auto& text : texts) literals.push_back(toml_text(text));
+  const auto line = joined(literals);
+  return line.size() <= 90 ? "[" + line + "]" : "[\n  " + joined(literals, ",\n  ") + ",\n]";
+}
+
+void DraftTable::override_with(const std::string& line, const std::string& why) {
+  parts.push_back(line);
+  guesses.push_back(
+      format("{}: {}", line.starts_with('-') ? "without " + line.substr(1) : line, why));
+}
+
+std::string DraftTable::toml() const {
+  auto text = "\n" + comment_lines(comment);
+  for (const auto& guess : guesses) text += comment_lines("Guessed: " + guess);
+  text += header + "\n";
+  for (const auto& [key, value] : keys) text += format("{} = {}\n", key, value);
+  if (parts.empty()) return text;
+  const bool is_one_file = parts.size() == 1 && has_match(parts.front(), R"(^[\w./-]+\.\w+$)");
+  return text +
+         format("{} = {}\n", text_key, is_one_file ? toml_text(parts.front()) : toml_list(parts));
+}
+
+Draft::Draft(const std::string& folder, const Catalog& catalog)
+    : file_(config::path_beside(folder + "/", "logquake.toml")), catalog_(catalog) {
+  result_.toml =
+      "# Written by `logquake init`. The files that it names are read again for every run.\n"
+      "# To try another setting, add it after the file: properties = [\"FILE\", "
+      "\"min.insync.replicas=2\"]\n"
+      "about = \"Does this pipeline lose or duplicate data under faults?\"\n"
+      "length = \"60s\"    # of simulated time\n";
+}
+
+void Draft::note(std::vector<std::string>& lines, const std::string& line) {
+  if (std::ranges::count(lines, line) == 0) lines.push_back(line);
+}
+
+std::string Draft::described(const Problem& problem) const {
+  auto text = captured(problem.message,
+                       R"(^(?:\w+(?:\.\d+)?\.(?:json|properties|sql|my_cnf|zoo_cfg): )?(.*))");
+  if (problem.file != file_) text = format("{}:{}: {}", problem.file, problem.place.line, text);
+  const auto folder = file_.substr(0, file_.rfind('/') + 1);
+  return folder.size() < 2 ? text : config::replaced(text, folder, "");
+}
+
+Value Draft::imported(const std::string& toml, Problems& problems) const {
+  auto document = parse_document(toml, problems).value_or(Value());
+  for (const auto& kit : catalog_.kits()) read_text_files(document, kit->file_keys(), problems);
+  config::import_configuration(document, problems);
+  return document;
+}
+
+Result<PlacedText> Draft::text_of(const DraftTable& table) const {
+  if (table.parts.empty()) return PlacedText{};
+  auto as_list = table;
+  as_list.parts.emplace_back(" ");  // so that JSON, too, is rewritten as properties
+  Problems problems(file_);
+  const auto document = imported(as_list.toml(), problems);
+  if (!problems.empty())
+    return Error{ErrorCode::invalid_argument, described(problems.sorted().front())};
+  const auto& first = document.entries().front().value;
+  return placed(
+      *(first.elements().empty() ? first : first.elements().front()).find(table.text_key));
+}
+
+config::Settings Draft::settings_of(const std::string& name) const {
+  Problems ignored(file_);
+  const auto document = imported(result_.toml, ignored);
+  const auto* text =
+      document.find(name) == nullptr ? nullptr : document.find(name)->find("properties");
+  return text == nullptr ? config::Settings{} : config::parse_settings(placed(*text));
+}
+
+std::vector<std::string> Draft::topics() const {
+  Problems ignored(file_);
+  const auto document = imported(result_.toml, ignored);
+  std::vector<std::string> names;
+  if (const auto* tables = document.find("topic")) {
+    for (const auto& table : tables->elements()) names.push_back(table.find("name")->text());
+  }
+  return names;
+}
+
+bool Draft::repair(DraftTable& table, const std::string& message) const {
+  if (table.text_key != "properties" && table.text_key != "json") return false;
+  const auto why = message.substr(0, message.find("; "));
+  const auto apply = [&](const std::string& line) {
+    if (std::ranges::count(table.parts, line) > 0) return false;
+    table.override_with(line, why);
+    return true;
+  };
+  if (const auto name = captured(message, R"((\S+) depends on )"); !name.empty())
+    return apply("-" + name);
+  if (const auto hint = config::all_matches(message, R"re(write "([\w.]+)": "(\w+)")re");
+      !hint.empty())
+    return apply(hint[0].groups[1] + "=" + hint[0].groups[2]);
+  const auto text = text_of(table);
+  if (!text) return false;
+  const auto settings = config::parse_settings(*text);
+  if (has_match(message, "Access denied")) {
+    for (const auto* key : {"database.user", "connection.user", "connection.username"}) {
+      if (settings.find(key) != nullptr)
+        return apply(format("{}=user{}", key, result_.found.size()));
+    }
+  }
+  const auto name = setting_named_in(message, settings);
+  if (name.empty() ||
+      has_match(name, R"(^(name|connector\.class|connection\.url|topics(\.regex)?|query)$)"))
+    return false;
+  if (const auto alias = captured(name, R"(^transforms\.([^.]+)\.type$)"); !alias.empty()) {
+    auto chain = list_value(settings.value("transforms"));
+    std::erase(chain, alias);
+    return apply("transforms=" + joined(chain, ","));
+  }
+  return apply("-" + name);
+}
+
+std::string Draft::add(DraftTable table) {
+  constexpr int most_repairs = 16;
+  std::string first_error;
+  for (int repairs = 0; repairs <= most_repairs; ++repairs) {
+    Problems problems(file_);
+    auto document = imported(result_.toml + table.toml(), problems);
+    if (problems.empty()) {
+      if (const auto scenario = read_scenario(std::move(document), file_, catalog_, {}, problems))
+        scenario->setup->rehearse(scenario->document, problems);
+    }
+    if (problems.empty()) {
+      result_.toml += table.toml();
+      for (const auto& guess : table.guesses) guessed(guess);
+      return {};
+    }
+    const auto message = described(problems.sorted().front());
+    if (first_error.empty()) first_error = message;
+    if (!repair(table, message))
+      return message == first_error ? message : first_error + "; with that changed: " + message;
+  }
+  return first_error;
+}
+
+}  // namespace logquake::scenario::init

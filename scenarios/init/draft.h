@@ -1,0 +1,60 @@
+// A scenario that grows table by table, and passes `logquake check` after each.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/config/settings.h"
+#include "scenarios/engine/scenario/catalog.h"
+
+namespace logquake::scenario::init {
+
+std::string toml_text(const std::string& text);
+std::string toml_list(const std::vector<std::string>& texts);
+
+struct DraftTable {
+  std::string header;  // "[[connector]]"
+  std::string comment;
+  std::vector<std::pair<std::string, std::string>> keys;  // with values in TOML
+  std::string text_key;                                   // "properties"
+  std::vector<std::string> parts;  // its value: files, then lines that override them
+  std::vector<std::string> guesses;
+
+  /// Adds "name=value" or "-name", and the reason to the guesses.
+  void override_with(const std::string& line, const std::string& why);
+  std::string toml() const;
+};
+
+class Draft {
+ public:
+  Draft(const std::string& folder, const Catalog& catalog);
+
+  /// Adds the table. A setting that the check refuses is overridden, which is reported as a guess.
+  /// Returns why the table cannot be added even so; empty if it was.
+  std::string add(DraftTable table);
+  /// The text that the table's `parts` add up to, or the first error.
+  Result<PlacedText> text_of(const DraftTable& table) const;
+  /// Of the first table under `name` that was added.
+  config::Settings settings_of(const std::string& name) const;
+  /// Those of [[topic]] tables, also imported ones.
+  std::vector<std::string> topics() const;
+
+  void found(const std::string& line) { note(result_.found, line); }
+  void guessed(const std::string& line) { note(result_.guessed, line); }
+  void skipped(const std::string& line) { note(result_.skipped, line); }
+  const ScenarioDraft& result() const { return result_; }
+  /// "FILE:LINE: MESSAGE", relative to the project.
+  std::string described(const Problem& problem) const;
+
+ private:
+  static void note(std::vector<std::string>& lines, const std::string& line);
+  Value imported(const std::string& toml, Problems& problems) const;
+  bool repair(DraftTable& table, const std::string& message) const;
+
+  std::string file_;
+  const Catalog& catalog_;
+  ScenarioDraft result_;
+};
+
+}  // namespace logquake::scenario::init

@@ -1,0 +1,14 @@
+// `logquake init`: a scenario from a project's own files. Internal, as is this whole folder.
+#pragma once
+
+#include <string>
+
+#include "scenarios/engine/scenario/catalog.h"
+
+namespace logquake::scenario::init {
+
+/// The scenario's file names are relative to `folder`. Without anything of Kafka there, it is an
+/// example.
+ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog);
+
+}  // namespace logquake::scenario::init

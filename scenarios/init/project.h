@@ -1,0 +1,45 @@
+// The files of a project that may configure Kafka, Connect, a database or a client.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/config/config_file.h"
+#include "scenarios/config/service_roles.h"
+#include "scenarios/init/draft.h"
+
+namespace logquake::scenario::init {
+
+/// Moves the preferred elements to the front, and keeps the order otherwise.
+template <class Element, class Predicate>
+void prefer(std::vector<Element>& elements, Predicate is_preferred) {
+  std::stable_partition(elements.begin(), elements.end(), is_preferred);
+}
+
+struct ProjectFile {
+  std::string name;  // relative to the project
+  PlacedText text;
+};
+
+/// A compose file, or Kubernetes resources.
+struct Deployment {
+  std::string name;
+  config::ConfigFile file;
+};
+
+struct Project {
+  /// Does not follow links, and leaves out hidden folders, dependencies and build output.
+  Project(const std::string& folder, Draft& draft);
+
+  /// Both are regular expressions.
+  std::vector<const ProjectFile*> find(std::string_view name, std::string_view content = "") const;
+  /// The first deployment with such a service, or with such a resource; null if there is none.
+  const Deployment* running(config::Role role, std::string_view kind = "?") const;
+
+  std::vector<ProjectFile> files;       // those beside the main deployment first, tests last
+  std::vector<Deployment> deployments;  // the most complete first
+};
+
+}  // namespace logquake::scenario::init

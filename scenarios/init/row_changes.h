@@ -1,0 +1,21 @@
+// Statements that change a table's rows, derived from its schema.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "models/database/storage/engine.h"
+
+namespace logquake::scenario::init {
+
+struct WantedChanges {
+  bool updates = false;
+  bool deletes = false;
+};
+
+/// One round of an SQL workload: rows for the parents of the table's foreign keys, then its own.
+/// Each statement has worked on `engine`. Errors: why no row can be inserted.
+Result<std::vector<std::string>> row_changes(database::Engine& engine, const std::string& database,
+                                             const std::string& table, WantedChanges wanted);
+
+}  // namespace logquake::scenario::init
