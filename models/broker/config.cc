@@ -108,6 +108,20 @@ void check_listeners(SettingsReport& report, const PropertiesText& text) {
   }
 }
 
+/// A run has no ACLs, so one of Kafka's own authorizers that then allows everyone changes nothing.
+void allow_open_authorizer(SettingsReport& report, const PropertiesText& text) {
+  const auto* open = text.find("allow.everyone.if.no.acl.found");
+  const auto refusal =
+      std::ranges::find(report.problems, "authorizer.class.name", &SettingRemark::key);
+  if (open == nullptr || boolean_value(open->value) != true || refusal == report.problems.end())
+    return;
+  if (!refusal->found.starts_with("kafka.") && !refusal->found.starts_with("org.apache.kafka."))
+    return;
+  report.notices.push_back({Kind::surprising, refusal->key, refusal->place,
+                            "ACLs are not modelled: every client is allowed"});
+  report.problems.erase(refusal);
+}
+
 void check_kraft(SettingsReport& report, const PropertiesText& text) {
   const auto* roles = text.find("process.roles");
   const auto* entry = roles != nullptr ? roles : text.find("controller.quorum.voters");
@@ -298,6 +312,7 @@ Result<Properties> parse_properties(std::string_view text) {
 SettingsReport check_broker_settings(const PropertiesText& text) {
   auto report = check_settings(text, broker_settings());
   allow_no_limit(report);
+  allow_open_authorizer(report, text);
   check_listeners(report, text);
   check_kraft(report, text);
   check_partition_counts(report, text);

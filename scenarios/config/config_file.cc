@@ -69,8 +69,10 @@ std::vector<Settings> ConfigFile::connectors(Problems& problems) const {
     found.push_back(strimzi_connector_settings(resource, problems));
   if (found.empty()) found = embedded_connectors(text, problems);
   if (found.empty() && format == Format::native &&
-      has_match(text.text, R"((?m)^\s*connector\.class\s*[=:])") && !at.file.ends_with(".md"))
+      has_match(text.text, R"((?m)^\s*connector\.class\s*[=:])") &&
+      !has_match(at.file, R"(\.(sh|md)$)"))
     found.push_back(parse_settings(text));
+  if (found.empty()) found = embedded_properties(text);
   std::set<std::string> names;
   for (std::size_t index = 0; found.size() > 1 && index < found.size(); ++index) {
     auto name = found[index].value("name", "connector");

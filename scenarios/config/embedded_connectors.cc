@@ -90,6 +90,20 @@ Settings members_of(const std::string& object, const Location& start, const Sett
 
 }  // namespace
 
+std::vector<Settings> embedded_properties(const PlacedText& text) {
+  std::vector<Settings> connectors;
+  for (const auto& block :
+       all_matches(text.text, R"((?m)(?:^[ \t]*[a-z][\w.-]* *=.*\n?(?:[ \t]*(?:#.*)?\n)*+)++)")) {
+    TextAssembly lines;
+    // In Markdown a backslash ends a line.
+    lines.add(replaced(block.groups[0], " \\\n", "\n"), location_in(text, block.begin));
+    auto settings = parse_settings(lines.text());
+    for (auto& setting : settings.all) setting = with_variables(setting, {});
+    if (settings.find("connector.class") != nullptr) connectors.push_back(settings);
+  }
+  return connectors;
+}
+
 std::vector<Settings> embedded_connectors(const PlacedText& text, Problems& problems) {
   const auto& all = text.text;
   const auto file = location_in(text).file;

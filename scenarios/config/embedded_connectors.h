@@ -12,4 +12,7 @@ namespace logquake::scenario::config {
 /// same file and from the .env beside it.
 std::vector<Settings> embedded_connectors(const PlacedText& text, Problems& problems);
 
+/// Each block of `name=value` lines that sets connector.class.
+std::vector<Settings> embedded_properties(const PlacedText& text);
+
 }  // namespace logquake::scenario::config

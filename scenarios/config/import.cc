@@ -156,6 +156,7 @@ class DocumentImport {
             text,
             R"(^(\s|[$%>]|#.*|//.*)*+(\{|/\*|(curl|echo|cat|printf|http|POST|PUT|sudo)\b))") &&
         !has_match(text, R"("raw"|\$\{?(env:)?[A-Z][A-Z0-9_]+\b)");
+    if (has_match(file.at.file, R"(\.(sh|md)$)")) return false;
     return objects == 0 || (objects == 1 && is_one_request);
   }
 
@@ -166,7 +167,8 @@ class DocumentImport {
       for (const auto& part : parts) {
         const bool is_plain =
             part.format == Format::native &&
-            !(key == "json" && has_match(part.text.text, R"re(["']connector\.class)re"));
+            !(key == "json" && (has_match(part.text.text, R"re(["']connector\.class)re") ||
+                                has_match(part.at.file, R"(\.(sh|md)$)")));
         for (const auto& setting :
              (is_plain ? parse_settings(part.text) : importer(part, site)).all) {
           if (!setting.name.starts_with('-')) {

@@ -203,6 +203,12 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
     return shared_by(brokers, site);
   }
   if (refuses_other_system(file, site, true)) return {};
+  if (file.format == ConfigFile::Format::compose) {
+    file.at.fail(site.problems,
+                 format("{}: expected a service with a Kafka image or KAFKA_LISTENERS, found none",
+                        site.path));
+    return {};
+  }
   const auto clusters = resources_of(file.documents, "Kafka");
   if (clusters.size() != 1)
     return refuse(

@@ -37,6 +37,12 @@ Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems) {
   if (!spec["kafka"].is_map()) kafka.at.fail(problems, "Kafka: expected spec.kafka");
   auto settings = flattened(spec["kafka"]["config"]);
   if (spec["zookeeper"].is_null()) settings.set({"process.roles", "broker", kafka.at});
+  constexpr auto protocol = "inter.broker.protocol.version";
+  if (has_match(settings.value(protocol), R"(^3\.[89])")) {
+    settings.find(protocol)->at.notice(problems,
+                                       format("{}: not read; the brokers are Kafka 3.7", protocol));
+    settings.erase(protocol);
+  }
   list_other_fields(spec, "kafka|zookeeper", "Kafka spec", problems);
   list_other_fields(spec["kafka"], "config|replicas", "Kafka spec.kafka", problems);
   list_other_fields(spec["zookeeper"], "replicas", "Kafka spec.zookeeper", problems);

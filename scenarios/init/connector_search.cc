@@ -22,6 +22,15 @@ void parse_connector(FoundConnector& connector, const Draft& draft) {
     connector.parsed = read_connector(*text, "unnamed", "");
 }
 
+/// Debezium's settings must parse before its database can be set up.
+void make_readable(FoundConnector& connector, const Draft& draft) {
+  while (connector.parsed.is_log_based()) {
+    const auto settings = connect::CdcSettings::of(connector.parsed.config);
+    if (settings || !draft.repair(connector.table, settings.error().message)) return;
+    parse_connector(connector, draft);
+  }
+}
+
 /// Templates have ${DB_HOST} or <your host> where a deployment puts the value.
 void fill_placeholders(const config::Settings& settings, DraftTable& table) {
   const bool is_sink = has_match(settings.value("connector.class"), "Sink");
@@ -63,9 +72,10 @@ std::vector<std::string> identities_of(const PlacedConnector& connector) {
                                                          ? "database.server.name"
                                                          : "topic.prefix"));
   } else {
-    identities.push_back(connector.database());
-    for (const auto* key : {"connector.class", "topic.prefix", "table.whitelist", "topics",
-                            "topics.regex", "table.name.format"})
+    identities.push_back(connector.login() ? connector.database()
+                                           : connector.value("connector.class"));
+    for (const auto* key :
+         {"topic.prefix", "table.whitelist", "topics", "topics.regex", "table.name.format"})
       identities.back() += " " + connector.value(key);
   }
   return identities;
@@ -130,6 +140,7 @@ std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft
         connector.table.keys = {{"name", toml_text(settings.value("name"))}};
       fill_placeholders(settings, connector.table);
       parse_connector(connector, draft);
+      make_readable(connector, draft);
       all.push_back(std::move(connector));
     }
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/connect/data/json.h"
+#include "reports/hidden_passwords.h"
 #include "scenarios/config/import.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/engine/document/document.h"
@@ -87,6 +88,7 @@ void Draft::note(std::vector<std::string>& lines, const std::string& line) {
 std::string Draft::described(const Problem& problem) const {
   auto text = captured(problem.message,
                        R"(^(?:\w+(?:\.\d+)?\.(?:json|properties|sql|my_cnf|zoo_cfg): )?(.*))");
+  text = report::with_hidden_passwords(text);
   if (problem.file != file_) text = format("{}:{}: {}", problem.file, problem.place.line, text);
   const auto folder = file_.substr(0, file_.rfind('/') + 1);
   return folder.size() < 2 ? text : config::replaced(text, folder, "");

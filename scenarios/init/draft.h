@@ -33,6 +33,8 @@ class Draft {
   /// Adds the table. A setting that the check refuses is overridden, which is reported as a guess.
   /// Returns why the table cannot be added even so; empty if it was.
   std::string add(DraftTable table);
+  /// Overrides the setting that the error message is about. False if no override can help.
+  bool repair(DraftTable& table, const std::string& message) const;
   /// The text that the table's `parts` add up to, or the first error.
   Result<PlacedText> text_of(const DraftTable& table) const;
   /// Of the first table under `name` that was added.
@@ -50,7 +52,6 @@ class Draft {
  private:
   static void note(std::vector<std::string>& lines, const std::string& line);
   Value imported(const std::string& toml, Problems& problems) const;
-  bool repair(DraftTable& table, const std::string& message) const;
 
   std::string file_;
   const Catalog& catalog_;
