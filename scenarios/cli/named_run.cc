@@ -169,8 +169,15 @@ std::optional<NamedRun> find_named_run(std::string_view command, const std::stri
       warn(format("recorded by version {}, this is {}", stored->report.version, version()));
   } else {
     Problems problems("logquake");
-    const Overrides overrides{.sets = name->sets, .defects = name->defects, .is_recorded = true};
+    Overrides overrides{.sets = name->sets, .defects = name->defects, .is_recorded = true};
     scenario = load_scenario(name->scenario, catalog, overrides, problems);
+    if (!scenario || scenario->content_hash() != name->content_hash) {
+      overrides.is_verbatim = true;
+      Problems ignored("logquake");
+      auto verbatim = load_scenario(name->scenario, catalog, overrides, ignored);
+      if (verbatim && verbatim->content_hash() == name->content_hash)
+        scenario = std::move(verbatim);
+    }
     if (!scenario) print_error(problems.to_text());
   }
   if (!scenario) return std::nullopt;

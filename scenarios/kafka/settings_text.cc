@@ -27,6 +27,14 @@ SettingsReport read_settings(TableReader& table, std::string_view key, UnknownSe
         format("{}.{}: nothing here is a setting: expected variables such as {}", table.path(), key,
                container_of(table) == Container::worker ? "CONNECT_GROUP_ID" : "KAFKA_BROKER_ID"));
   }
+  if (written.text.starts_with("services:") ||
+      written.text.find("\nservices:") != std::string::npos) {
+    written.add_notice(
+        table.problems(), 0,
+        format("{}.{}: this compose text is read line by line, without merge keys, variables or "
+               "image rules; run the scenario from its file to have them",
+               table.path(), key));
+  }
   auto report = check(read_properties(placed.text));
   tell_settings(report, placed, format("{}.{}", table.path(), key), unknown, table.problems());
   return report;

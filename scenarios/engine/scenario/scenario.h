@@ -77,7 +77,7 @@ struct Overrides {
   /// For `logquake check`: what would go wrong in every run fails the file. A run tells it, and
   /// goes on to show it.
   bool is_checked = false;
-  /// Skips Kit::import_configuration. Hunts and run names of format 1 hash the files as written.
+  /// Skips Kit::import_configuration. Run names of format 1 hash the files as written.
   bool is_verbatim = false;
 };
 
