@@ -45,13 +45,14 @@ add_library(logquake_sim
   trace/fact_match.cc
   trace/logging.cc
   trace/recorder.cc
-  trace/trace.cc)
+  trace/trace.cc
+  disk/file_bytes.cc)
 add_library(logquake::sim ALIAS logquake_sim)
 set_target_properties(logquake_sim PROPERTIES EXPORT_NAME sim)
 logquake_public_headers(logquake_sim)
 target_link_libraries(logquake_sim
   PUBLIC logquake::base
-  PRIVATE Boost::context spdlog::spdlog logquake::warnings)
+  PRIVATE Boost::context lz4 spdlog::spdlog logquake::warnings)
 
 # For the tests of models, ours and users': the one part of sim that knows GoogleTest.
 add_library(logquake_sim_testing INTERFACE)
@@ -87,4 +88,5 @@ logquake_test(sim
     schedule/timing_wheel_test.cc
     trace/shared_view_test.cc
     trace/trace_test.cc
+    disk/file_bytes_test.cc
   LIBRARIES logquake::sim_testing rapidcheck)

@@ -236,7 +236,7 @@ constexpr std::array<Door, 24> doors{{
     {"benchmark/", "benchmarks/", false},
     {"valgrind/", "sim/schedule/fiber.cc", false},
     {"zlib.h", "reports/deflate.cc models/protocol/wire/compression.cc", true},
-    {"lz4.h", "models/protocol/wire/compression.cc", false},
+    {"lz4.h", "models/protocol/wire/compression.cc sim/disk/file_bytes.cc", false},
     {"lz4frame.h", "models/protocol/wire/compression.cc", false},
     {"snappy-c.h", "models/protocol/wire/compression.cc", false},
     {"zstd.h", "models/protocol/wire/compression.cc", false},

@@ -11,6 +11,7 @@
 #include "sim/base/bytes.h"
 #include "sim/base/time.h"
 #include "sim/disk/disk_overlay.h"
+#include "sim/disk/file_bytes.h"
 
 namespace logquake::sim {
 
@@ -24,8 +25,9 @@ class PageCache {
   /// 5 s.
   static constexpr Duration write_back = 35s;
 
-  std::int64_t size() const { return static_cast<std::int64_t>(cached_.size()); }
+  std::int64_t size() const { return cached_.size(); }
   /// The pristine bytes; what programs see are those with the overlay's damage applied.
+  /// Valid until the next change, or in a file that has exceeded 4 MiB until the next read.
   ByteView read(std::int64_t offset, std::int64_t length) const;
   void write(std::int64_t offset, ByteView bytes, Instant now);
   /// Where it makes the file shorter, this is the change of that number in the file system's
@@ -87,8 +89,8 @@ class PageCache {
   bool is_behind_open_cut(std::int64_t page) const;
   ByteView cached_page(std::int64_t page) const;
 
-  Bytes cached_;
-  Bytes durable_;
+  FileBytes cached_;
+  FileBytes durable_;
   std::map<std::int64_t, Instant> dirty_;  // page -> since when
   struct Cut {
     std::size_t change = 0;
