@@ -189,6 +189,7 @@ std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() co
 }
 
 void CapturedChanges::note(const std::string& source_offset, bool is_done) {
+  if (source_offset.find(R"("row":)") == std::string::npos) return;  // saves parsing a snapshot's
   const auto offset = connect::CdcOffset::of(connect::parse_json(source_offset).value());
   const auto group = groups_.find(offset.start);
   if (offset.row == 0 || offset.is_in_snapshot) return;

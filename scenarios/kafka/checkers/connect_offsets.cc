@@ -13,6 +13,7 @@
 #include "models/connect/facts.h"
 #include "scenarios/kafka/checkers.h"
 #include "sim/base/format.h"
+#include "sim/base/hash.h"
 
 namespace logquake::scenario {
 namespace {
@@ -23,7 +24,7 @@ class UncommittedReads {
  public:
   struct Read {
     std::string offset;
-    std::string value;
+    std::uint64_t value = 0;  // its hash
     bool is_acknowledged = false;
     sim::EventId fact;
   };
@@ -46,7 +47,7 @@ class UncommittedReads {
                                                                : nullptr;
   }
 
-  void acknowledge(std::string_view offset, std::string_view value) {
+  void acknowledge(std::string_view offset, std::uint64_t value) {
     for (auto each = by_value_.lower_bound({offset, value, dropped_}); each != by_value_.end();
          each = by_value_.erase(each)) {
       const auto& [its_offset, its_value, number] = *each;
@@ -77,7 +78,7 @@ class UncommittedReads {
   std::deque<Read> reads_;
   std::size_t dropped_ = 0;  // also the number of the first read
   std::set<std::pair<std::string_view, std::size_t>> by_offset_;
-  std::set<std::tuple<std::string_view, std::string_view, std::size_t>> by_value_;
+  std::set<std::tuple<std::string_view, std::uint64_t, std::size_t>> by_value_;
 };
 
 class SourceOffsetsAreCovered : public Checker {
@@ -90,21 +91,21 @@ class SourceOffsetsAreCovered : public Checker {
     } else if (const auto* read = event.as<connect::RecordRead>()) {
       // Who reads a record again, a cancelled task for one, does not take it out of Kafka.
       const Source source{read->connector, read->source_partition};
-      reads_[event.node][source].add({read->source_offset, read->value,
-                                      stored_[source].contains({read->source_offset, read->value}),
-                                      event.id});
+      const auto value = hash64(read->value);
+      const bool is_stored = stored_[source].contains({hash64(read->source_offset), value});
+      reads_[event.node][source].add({read->source_offset, value, is_stored, event.id});
     } else if (const auto* produced = event.as<connect::RecordProduced>()) {
       const Source source{produced->connector, produced->source_partition};
       auto& reads = reads_[event.node][source];
       const auto* record = reads.oldest_unacknowledged(produced->source_offset);
       if (record == nullptr) return;
-      stored_[source].emplace(record->offset, record->value);
+      stored_[source].emplace(hash64(record->offset), record->value);
       // Whoever else has read it, a cancelled task for one, finds it in Kafka, too.
       reads.acknowledge(record->offset, record->value);
     } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>()) {
       // Whether it may is for no-silent-drop to say.
       reads_[event.node][{skipped->connector, skipped->source_partition}].acknowledge(
-          skipped->source_offset, skipped->value);
+          skipped->source_offset, hash64(skipped->value));
     } else if (const auto* committed = event.as<connect::SourceOffsetsCommitted>()) {
       commit(*committed, event.node, findings);
     }
@@ -132,8 +133,9 @@ class SourceOffsetsAreCovered : public Checker {
     }
   }
 
-  std::map<sim::NodeId, std::map<Source, UncommittedReads>> reads_;         // by worker
-  std::map<Source, std::set<std::pair<std::string, std::string>>> stored_;  // offsets and values
+  std::map<sim::NodeId, std::map<Source, UncommittedReads>> reads_;  // by worker
+  // Hashes of offset and value.
+  std::map<Source, std::set<std::pair<std::uint64_t, std::uint64_t>>> stored_;
   std::int64_t commits_ = 0;
 };
 

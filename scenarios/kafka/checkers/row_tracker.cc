@@ -241,6 +241,7 @@ void RowTracker::on_row_fact(const sim::TraceEvent& event) {
     if (emptied->table == route_.to) {
       target_.clear();
       initial_.clear();
+      initial_keys_.clear();
       copies_.clear();
     }
     if (emptied->table == from) {
@@ -320,6 +321,7 @@ void RowTracker::insert_target(const std::string& row_key, const database::RowIm
   if (filling_.contains(target_server_)) initial_end_ = commit;
   if (commit <= initial_end_) {
     initial_.insert_or_assign({key, row_key}, row);
+    initial_keys_.emplace(row_key, key);
     return;
   }
   auto& known = target_[row_key];
@@ -338,7 +340,7 @@ void RowTracker::insert_target(const std::string& row_key, const database::RowIm
 }
 
 void RowTracker::erase_target(const std::string& row_key) {
-  std::erase_if(initial_, [&](const auto& entry) { return entry.first.second == row_key; });
+  if (const auto key = initial_keys_.extract(row_key)) initial_.erase({key.mapped(), row_key});
   const auto found = target_.find(row_key);
   if (found == target_.end()) return;
   if (--copies_[found->second.key] == 0) {

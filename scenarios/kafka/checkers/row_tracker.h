@@ -171,6 +171,7 @@ class RowTracker {
   std::map<std::string, TargetRow> target_;
   /// What the target's server put there itself, by its initial SQL, by key and row key.
   std::map<std::pair<std::string, std::string>, database::RowImage> initial_;
+  std::map<std::string, std::string> initial_keys_;  // the first part of those keys, by the second
   database::CommitNumber initial_end_{-1};  // the last such commit; a recovery may restate it
   std::set<std::string> filling_;           // machines that begin with an empty disk
   std::map<std::string, std::int64_t> copies_;

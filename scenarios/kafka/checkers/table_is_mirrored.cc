@@ -83,6 +83,7 @@ class TableIsMirrored : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     if (!ending.healed || !ending.pending.empty()) return;  // the world tells what is on its way
     if (changes_->never_ran()) return;
+    losses_.clear();
     if (source_.keys().empty())
       return findings.unknown(format("no row was ever in {}", mirror_.from));
     const auto& mode = mirror_.capture.settings.snapshot_mode;
@@ -435,15 +436,22 @@ class TableIsMirrored : public Checker {
     return std::nullopt;
   }
 
-  /// A loss that took a record of the transaction or made the sink skip one; or one after the key's
-  /// last change, for which the sink wrote older records again.
-  const Excuse* loss_in_kafka(const std::string& key, const database::BinlogPosition& place) const {
+  const Excuse* loss_of_transaction(const database::BinlogPosition& place) const {
     for (const auto& [partition, at] :
          unwritten_.places_of(unwritten_.knows(place) ? place : database::BinlogPosition{})) {
       const kafka::Offset offset(at);
       if (const auto* lost = history_->excuse_from(partition, offset)) return lost;
       if (const auto* hole = history_->excuse_of_hole(partition, offset, offset + 1)) return hole;
     }
+    return nullptr;
+  }
+
+  /// A loss that took a record of the transaction or made the sink skip one; or one after the key's
+  /// last change, for which the sink wrote older records again.
+  const Excuse* loss_in_kafka(const std::string& key, const database::BinlogPosition& place) const {
+    const auto [known, is_new] = losses_.try_emplace(place, nullptr);
+    if (is_new) known->second = loss_of_transaction(place);
+    if (known->second != nullptr) return known->second;
     if (!was_overtaken(key)) return nullptr;
     for (const auto& [partition, logs] : history_->logs().partitions()) {
       if (topic_of(partition) != mirror_.topic) continue;
@@ -468,6 +476,8 @@ class TableIsMirrored : public Checker {
   sim::SharedView<CapturedChanges> changes_;
   sim::SharedView<CleanHistory> history_;
   UnwrittenChanges unwritten_;
+  // Results of loss_of_transaction(), which would scan a snapshot once for each missing row.
+  mutable std::map<database::BinlogPosition, const Excuse*> losses_;
   TableRows source_;
   TableRows former_source_;
   TableRows target_;

@@ -20,7 +20,11 @@ void UnwrittenChanges::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* produced = event.as<connect::RecordProduced>()) {
     const auto record = acknowledged_.find({produced->partition, produced->offset});
     if (produced->connector != source_ || record == acknowledged_.end()) return;
-    const auto offset = connect::CdcOffset::of(connect::json_or_null(produced->source_offset));
+    // A snapshot's offsets have no row, and need no parsing.
+    const auto& text = produced->source_offset;
+    const auto offset = text.find(R"("row":)") == std::string::npos
+                            ? connect::CdcOffset{}
+                            : connect::CdcOffset::of(connect::json_or_null(text));
     const bool is_streamed = offset.row > 0 && !offset.is_in_snapshot;
     if (is_streamed) produced_[offset.start].insert(record->second);
     if (!is_streamed || !offset.incremental.tables.empty()) produced_[{}].insert(record->second);

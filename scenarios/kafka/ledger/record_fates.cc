@@ -10,6 +10,27 @@
 #include "sim/simulation.h"
 
 namespace logquake::scenario::ledger {
+namespace {
+
+/// False if the segment is damaged or torn, or `visit` returns false. Reads it in pieces, because
+/// it can have a gigabyte.
+template <class Visit>
+bool visit_stored_batches(const sim::File& file, const Visit& visit) {
+  std::int64_t piece = 4 << 20;
+  for (std::int64_t at = 0;;) {
+    const auto bytes = file.read(at, piece);
+    if (!bytes) return false;
+    const bool is_last = at + piece >= file.size();
+    const auto split = kafka::wire::split(*bytes);
+    if (!split || (is_last && split->leftover > 0)) return false;
+    if (!std::ranges::all_of(split->batches, visit)) return false;
+    if (is_last) return true;
+    at += piece - static_cast<std::int64_t>(split->leftover);
+    if (split->batches.empty()) piece *= 2;
+  }
+}
+
+}  // namespace
 
 RecordFates::RecordFates(const PartitionRecords& records, RecordNumber end,
                          const CleanHistory& history, sim::Simulation* simulation)
@@ -49,32 +70,30 @@ bool RecordFates::find_in_files(sim::Simulation& simulation, kafka::BrokerId bro
   const auto folder = "/" + records.name + "/";
   // A segment may hold records below the log start offset, which no client can read.
   const auto start = history_->logs().find(records.name, broker)->start.value();
+  const auto find_records = [&](const auto& view) {
+    const auto& header = view.header;
+    const auto is_same = [&](RecordNumber each) { return records[each].crc == header.crc; };
+    const auto base = header.base_offset.value();
+    if (records.find(header.last_offset().value(), is_same) != no_record) {
+      for (auto offset = std::max(base, start); offset <= header.last_offset().value(); ++offset)
+        found(records.find(offset, is_same), fate);
+      return true;
+    }
+    const auto batch = kafka::wire::decode(view.bytes);  // compaction has rewritten it
+    if (!batch) return false;
+    for (const auto& kept : batch->records) {
+      const auto value = kafka::client::digest_of(kept.record.value);
+      const auto is_it = [&](RecordNumber each) { return records[each].value == value; };
+      if (base + kept.offset_delta >= start)
+        found(records.find(base + kept.offset_delta, is_it), fate);
+    }
+    return true;
+  };
   for (const auto& path : node->disk().list("")) {
     const bool is_segment = path.ends_with(".log") || path.ends_with(".log.swap");
     if (!is_segment || path.find(folder) == std::string::npos) continue;
     const auto file = node->disk().open(path, sim::Open::existing);
-    const auto bytes = file ? file->read_all() : file.error();
-    if (!bytes) return false;
-    const auto batches = kafka::wire::split(*bytes);
-    if (!batches || batches->leftover > 0) return false;
-    for (const auto& view : batches->batches) {
-      const auto& header = view.header;
-      const auto is_same = [&](RecordNumber each) { return records[each].crc == header.crc; };
-      const auto base = header.base_offset.value();
-      if (records.find(header.last_offset().value(), is_same) != no_record) {
-        for (auto offset = std::max(base, start); offset <= header.last_offset().value(); ++offset)
-          found(records.find(offset, is_same), fate);
-        continue;
-      }
-      const auto batch = kafka::wire::decode(view.bytes);  // compaction has rewritten it
-      if (!batch) return false;
-      for (const auto& kept : batch->records) {
-        const auto value = kafka::client::digest_of(kept.record.value);
-        const auto is_it = [&](RecordNumber each) { return records[each].value == value; };
-        if (base + kept.offset_delta >= start)
-          found(records.find(base + kept.offset_delta, is_it), fate);
-      }
-    }
+    if (!file || !visit_stored_batches(*file, find_records)) return false;
   }
   return true;
 }
