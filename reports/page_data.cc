@@ -467,9 +467,16 @@ PageData page_data(const RunReport& report, const PageViews& views, std::size_t 
   if (packed.block.size() <= budget) return packed;
   auto stride = packed.block.size() / std::max<std::size_t>(budget, 1) + 1;
   Duration around = 5s;  // chosen: a fault's first consequences
+  auto packed_items = report.facts.size() + report.messages.size();
   for (int tries = 0; tries < most_tries && packed.block.size() > budget; ++tries) {
-    packed =
-        Packer(report, views, ways, thinned_run(report, views.kinds, around, stride), head).pack();
+    const auto choice = thinned_run(report, views.kinds, around, stride);
+    const auto items = choice.facts.size() + choice.messages.size();
+    // Views need every row of a table, so thinning hardly shrinks the page of a large dump.
+    const bool is_futile = items > packed_items / 10 * 9 && packed.block.size() > budget / 4 * 5;
+    if (!is_futile) {
+      packed = Packer(report, views, ways, choice, head).pack();
+      packed_items = items;
+    }
     stride *= 2;
     around /= 2;
   }
