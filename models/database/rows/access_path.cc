@@ -1,6 +1,7 @@
 #include "models/database/rows/access_path.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <vector>
 
@@ -134,6 +135,11 @@ class Conditions {
 
   /// The value as the column would keep it, where comparing either is the same.
   std::optional<Value> as_key(const Value& value, const Column& column) const {
+    // JavaScript drivers bind every number as a DOUBLE.
+    const auto* real = value.as<double>();
+    if (real != nullptr && is_integer(column.type.kind) && std::abs(*real) < 0x1p53 &&
+        std::trunc(*real) == *real)
+      return as_key(Value(static_cast<std::int64_t>(*real)), column);
     const Value::Kind kind = value.kind();
     const bool whole = kind == Value::Kind::integer || kind == Value::Kind::unsigned_integer;
     const bool text = kind == Value::Kind::text;

@@ -39,6 +39,18 @@ TEST(NamedLocks, StayWithTheVictimOfADeadlock) {
   });
 }
 
+TEST(SkipLocked, LetsEachPollerChangeItsOwnRows) {
+  with_two_sessions([](sim::Node&, Speaker& a, Speaker& b) {
+    a("create table t (id int primary key) select 1 id union select 2 union select 3");
+    a("begin");
+    b("begin");
+    EXPECT_EQ(a("select id from t order by id limit 1 for update skip locked"), "1");
+    EXPECT_EQ(b("select id from t order by id limit 2 for update skip locked"), "2;3");
+    EXPECT_EQ(a("delete from t where id = 1e0"), "ok 1");
+    EXPECT_EQ(b("delete from t where id in (2, 3)"), "ok 2");
+  });
+}
+
 TEST(Sleep, BlocksOnlyItsSessionAndCanBeKilled) {
   with_two_sessions([](sim::Node&, Speaker& a, Speaker& b) {
     const std::string id = a("select connection_id()");

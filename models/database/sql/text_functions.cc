@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/database/sql/plain_functions.h"
 #include "models/database/values/casts.h"
 #include "models/database/values/comparison.h"
 #include "models/database/values/conversion.h"
@@ -12,11 +13,11 @@ namespace logquake::database {
 Value substring(Arguments arguments) {
   const std::string text = to_string(arguments[0]);
   const auto characters = static_cast<std::int64_t>(character_count(text));
-  auto start = static_cast<std::int64_t>(number_of(arguments[1]));
+  auto start = whole_argument(arguments[1]);
   if (start < 0) start += characters + 1;
   if (start < 1 || start > characters) return Value(std::string());
   std::int64_t length = characters;
-  if (arguments.size() == 3) length = static_cast<std::int64_t>(number_of(arguments[2]));
+  if (arguments.size() == 3) length = whole_argument(arguments[2]);
   if (length < 1) return Value(std::string());
   const auto begin = character_position(text, static_cast<std::size_t>(start - 1));
   const auto end =

@@ -10,6 +10,7 @@ select cast('1.5x' as decimal(5,2)), cast('x' as decimal), cast('2x' as double),
 show warnings;
 select cast(1000 as decimal(3,1)), cast('12345678901234567890.12' as decimal(30,2));
 select cast('abc' as binary), hex(cast('a' as binary(2))), hex(unhex('fFf')), unhex('g');
+select substring('abc', 2, 1e30), substring('abc', 1.6);
 select 1/0, 1 % 0;
 show warnings;
 create table t (a int);
