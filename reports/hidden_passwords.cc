@@ -41,10 +41,14 @@ std::string hex_spelling(std::string_view text) {
 }  // namespace
 
 Secrets::Secrets(const std::vector<std::string_view>& texts) {
+  // Chosen: more than any configuration has. The rows of a dump may have a "token" each.
+  constexpr std::size_t most_uncertain = 1000;
   // Masks take a number too, so that a run with stars numbers the other secrets as before.
   std::set<std::string> seen;
   for (const auto text : texts) {
+    std::size_t uncertain = 0;
     for (const auto& span : find_secrets(text)) {
+      if (!span.is_certain && ++uncertain > most_uncertain) continue;
       const auto& secret = span.value;
       seen.insert(secret);
       if (is_mask(secret)) continue;
@@ -101,7 +105,7 @@ std::string Secrets::hide(std::string_view text, Mode mode) const {
   auto spans = find_secrets(text);
   std::erase_if(spans, [&](const SecretSpan& each) {
     return !masks_.contains(each.value) &&
-           (is_mask(each.value) || !each.is_certain || mode == Mode::known);
+           (is_mask(each.value) || (!each.is_certain && mode != Mode::file) || mode == Mode::known);
   });
   if (spans.empty() && spellings_.empty()) return std::string(text);
   std::string out;

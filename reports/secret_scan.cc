@@ -125,12 +125,12 @@ class Scanner {
   bool add_quoted(std::size_t quote) {
     const char sign = at_or_end(quote);
     if (!is_among(sign, "\"'")) return false;
-    const auto limit = until(quote, "\r\n");
+    const auto limit = std::min(quote + longest_value, text_.size());
     auto end = quote + 1;
-    for (; end < limit; ++end) {
+    for (; end < limit && text_[end] != '\n' && text_[end] != '\r'; ++end) {
       const bool is_doubled =
           sign == '\'' && part(end, end + 2) == "''" && at_or_end(end + 2) != sign;
-      if (text_[end] == '\\' || is_doubled) {
+      if ((text_[end] == '\\' && at_or_end(end + 1) != '\n') || is_doubled) {
         ++end;
       } else if (text_[end] == sign) {
         break;
