@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/connect/cdc/cdc_settings.h"
+#include "models/connect/plugins/unmodelled.h"
 #include "models/database/values/schema.h"
 #include "scenarios/config/patterns.h"
 #include "sim/base/ascii.h"
@@ -68,9 +69,7 @@ std::vector<std::string> identities_of(const PlacedConnector& connector) {
   if (connector.is_log_based()) {
     identities.push_back("server id " + connector.value("database.hostname") +
                          connector.value("database.server.id"));
-    identities.push_back("prefix " + connector.value(connector.value("topic.prefix").empty()
-                                                         ? "database.server.name"
-                                                         : "topic.prefix"));
+    identities.push_back("prefix " + connector.value("topic.prefix"));
   } else {
     identities.push_back(connector.login() ? connector.database()
                                            : connector.value("connector.class"));
@@ -140,6 +139,11 @@ std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft
         connector.table.keys = {{"name", toml_text(settings.value("name"))}};
       fill_placeholders(settings, connector.table);
       parse_connector(connector, draft);
+      if (const auto other = connect::unmodelled_system(connector.parsed.config)) {
+        draft.skipped(connector.label + ": " +
+                      config::captured(other->message, "([^:]*? not modelled)"));
+        continue;
+      }
       make_readable(connector, draft);
       all.push_back(std::move(connector));
     }

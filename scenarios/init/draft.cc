@@ -148,6 +148,14 @@ bool Draft::repair(DraftTable& table, const std::string& message) const {
   const auto text = text_of(table);
   if (!text) return false;
   const auto settings = config::parse_settings(*text);
+  if (const auto missing = captured(
+          message, R"re((?|Missing required configuration "([^"]+)|The '([^']+)'.*is required))re");
+      !missing.empty()) {
+    if (missing == "topic.prefix")
+      return apply("topic.prefix=" + settings.value("database.server.name", "cdc"));
+    if (missing == "database.server.id") return apply("database.server.id=5400");
+    return missing.ends_with("kafka.topic") && apply(missing + "=schema-history");
+  }
   if (has_match(message, "Access denied")) {
     for (const auto* key : {"database.user", "connection.user", "connection.username"}) {
       if (settings.find(key) != nullptr)

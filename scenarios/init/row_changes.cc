@@ -40,6 +40,7 @@ std::string parent_value(const TableSchema& table, const Column& column) {
 std::string sample_value(const TableSchema& table, const Column& column) {
   const auto& type = column.type;
   if (auto value = parent_value(table, column); !value.empty()) return value;
+  if (type.is_uuid) return "CONCAT('00000000-0000-1000-8000-', LPAD({n}, 12, '0'))";
   if (is_listed(type.kind)) return database::quoted_text(type.members.front());
   if (type.kind == TypeKind::year) return "2024";
   if (is_temporal(type.kind))
@@ -74,7 +75,7 @@ void add_inserts(database::Engine& engine, const TableSchema& table, const std::
   for (const auto& column : table.columns) {
     const bool has_default = column.default_value.kind != database::ColumnDefault::Kind::none &&
                              default_text(column) != "NULL";
-    if (column.is_auto_increment ||
+    if (column.is_auto_increment || column.is_generated() ||
         (has_default && !is_unique_column(table, column) && parent_value(table, column).empty()))
       continue;
     names.push_back(quoted_name(column.name));

@@ -9,6 +9,7 @@
 #include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/plugins/connector_request.h"
 #include "models/connect/plugins/connector_text.h"
+#include "models/connect/plugins/connector_validation.h"
 #include "models/connect/transforms/transform_chain.h"
 #include "sim/base/format.h"
 #include "sim/base/regex.h"
@@ -138,7 +139,9 @@ void PlacedConnector::tell(Problems& problems, const std::string& key,
 PlacedConnector read_connector(const PlacedText& text, const std::string& usual_name,
                                const std::string& path) {
   const auto read = connect::read_connector_text(text.text, usual_name);
-  return {text, path, read.request.name, read.body, read.request.config, read.places};
+  return {
+      text,       path, read.request.name, read.body, connect::config_as_read(read.request.config),
+      read.places};
 }
 
 PlacedConnector posted_connector(const std::string& body) {
@@ -149,7 +152,7 @@ PlacedConnector posted_connector(const std::string& body) {
   std::vector<connect::ConnectorProblem> problems;
   auto request = connect::read_create_request(*json, problems);
   connector.name = std::move(request.name);
-  connector.config = std::move(request.config);
+  connector.config = connect::config_as_read(request.config);
   connector.is_started = request.initial_state.value_or(connect::TargetState::started) ==
                          connect::TargetState::started;
   return connector;

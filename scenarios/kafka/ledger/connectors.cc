@@ -267,7 +267,7 @@ Connector* Connectors::find(const std::string& name) {
 
 std::vector<std::string> own_topics_of(const connect::CdcSettings& settings) {
   return {connect::setting_in(settings.history, "kafka.topic"), settings.prefix,
-          settings.prefix + ".transaction", settings.heartbeat_topic};
+          settings.transaction_topic, settings.heartbeat_topic};
 }
 
 }  // namespace logquake::scenario::ledger
