@@ -11,10 +11,12 @@ namespace logquake::kafka::znode {
 namespace {
 
 using Json = nlohmann::ordered_json;
+// An ordered object finds a key by linear search, and a topic has one key per partition.
+using ParsedJson = nlohmann::json;
 
-Json parse(std::string_view text) { return Json::parse(text, nullptr, false); }
+ParsedJson parse(std::string_view text) { return ParsedJson::parse(text, nullptr, false); }
 
-std::optional<std::int64_t> integer(const Json& json, const char* name) {
+std::optional<std::int64_t> integer(const ParsedJson& json, const char* name) {
   const auto found = json.is_object() ? json.find(name) : json.end();
   if (found == json.end()) return std::nullopt;
   if (found->is_number_integer()) return found->get<std::int64_t>();
@@ -22,7 +24,7 @@ std::optional<std::int64_t> integer(const Json& json, const char* name) {
   return parse_number<std::int64_t>(found->get_ref<const std::string&>());
 }
 
-std::optional<std::string> string(const Json& json, const char* name) {
+std::optional<std::string> string(const ParsedJson& json, const char* name) {
   const auto found = json.is_object() ? json.find(name) : json.end();
   if (found == json.end() || !found->is_string()) return std::nullopt;
   return found->get<std::string>();
@@ -39,7 +41,7 @@ Json list_of(const std::vector<BrokerId>& brokers) {
   return list;
 }
 
-std::optional<std::vector<BrokerId>> brokers_of(const Json& list) {
+std::optional<std::vector<BrokerId>> brokers_of(const ParsedJson& list) {
   if (!list.is_array()) return std::nullopt;
   std::vector<BrokerId> brokers_read;
   for (const auto& element : list) {
@@ -52,11 +54,14 @@ std::optional<std::vector<BrokerId>> brokers_of(const Json& list) {
 /// Replicas by the number of their partition.
 Json lists_of(const std::map<std::int32_t, Replicas>& lists) {
   Json json = Json::object();
-  for (const auto& [index, replicas] : lists) json[format("{}", index)] = list_of(replicas);
+  auto& members = json.get_ref<Json::object_t&>();  // the keys are distinct: no search is needed
+  members.reserve(lists.size());
+  for (const auto& [index, replicas] : lists)
+    members.emplace_back(format("{}", index), list_of(replicas));
   return json;
 }
 
-bool read_lists(const Json& json, std::map<std::int32_t, Replicas>& lists) {
+bool read_lists(const ParsedJson& json, std::map<std::int32_t, Replicas>& lists) {
   if (!json.is_object()) return false;
   for (const auto& [key, list] : json.items()) {
     const auto index = parse_number<std::int32_t>(key);
@@ -126,7 +131,7 @@ std::string write_broker(const BrokerEndpoint& endpoint, WallTime now) {
 }
 
 std::optional<BrokerEndpoint> read_broker(std::string_view text) {
-  const Json json = parse(text);
+  const auto json = parse(text);
   auto host = string(json, "host");
   const auto port = integer(json, "port");
   if (!host || !port) return std::nullopt;
@@ -165,7 +170,7 @@ std::string write_topic(const TopicAssignment& assignment) {
 }
 
 std::optional<TopicAssignment> read_topic(std::string_view text) {
-  const Json json = parse(text);
+  const auto json = parse(text);
   if (!json.is_object() || !json.contains("partitions") || !json["partitions"].is_object())
     return std::nullopt;
   TopicAssignment assignment;
@@ -189,7 +194,7 @@ std::string write_state(const LeaderAndIsr& state) {
 }
 
 std::optional<LeaderAndIsr> read_state(std::string_view text) {
-  const Json json = parse(text);
+  const auto json = parse(text);
   const auto elected_by = integer(json, "controller_epoch");
   const auto leader = integer(json, "leader");
   const auto leader_epoch = integer(json, "leader_epoch");
@@ -214,7 +219,7 @@ std::string write_isr_change(const std::vector<TopicPartition>& partitions) {
 }
 
 std::vector<TopicPartition> read_isr_change(std::string_view text) {
-  const Json json = parse(text);
+  const auto json = parse(text);
   std::vector<TopicPartition> partitions;
   if (!json.is_object() || !json.contains("partitions") || !json["partitions"].is_array())
     return partitions;
@@ -244,7 +249,7 @@ std::string write_config(const std::map<std::string, std::string>& config) {
 }
 
 std::optional<std::map<std::string, std::string>> read_config(std::string_view text) {
-  const Json json = parse(text);
+  const auto json = parse(text);
   if (!json.is_object() || !json.contains("config") || !json["config"].is_object())
     return std::nullopt;
   std::map<std::string, std::string> config;
@@ -287,7 +292,7 @@ std::string write_producer_ids(const ProducerIdBlock& block) {
 }
 
 std::optional<ProducerIdBlock> read_producer_ids(std::string_view text) {
-  const Json json = parse(text);
+  const auto json = parse(text);
   const auto owner = integer(json, "broker");
   const auto first = integer(json, "block_start");
   const auto last = integer(json, "block_end");
