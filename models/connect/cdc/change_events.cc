@@ -159,6 +159,7 @@ SchemaAndValue ChangeEvents::source_of(const std::string& database, Value table)
                      .parameters = {{"allowed", "true,last,false,incremental"}},
                      .default_value = Value("false")};
   return StructBuilder(format("io.debezium.connector.{}.Source", settings_.flavour))
+      .reusing(source_schema_)
       .required("version", SchemaType::string, "2.7.0.Final")
       .required("connector", SchemaType::string, settings_.flavour)
       .required("name", SchemaType::string, settings_.prefix)
@@ -201,6 +202,7 @@ void ChangeEvents::add_event(const database::TableSchema& table, const std::stri
   const Duration time = now.time_since_epoch();
   SchemaAndValue envelope =
       StructBuilder(shape.name + ".Envelope", 2)
+          .reusing(shape.envelope)
           .add("before", {shape.value, value_of(shape, table, before)})
           .add("after", {shape.value, value_of(shape, table, after)})
           .add("source", source_of(table.database, table.name))
@@ -212,7 +214,7 @@ void ChangeEvents::add_event(const database::TableSchema& table, const std::stri
           .build();
   // One schema for all of a table's records: converters know it again by its address.
   if (shape.envelope == nullptr) shape.envelope = envelope.schema;
-  envelope.schema = shape.envelope;
+  if (source_schema_ == nullptr) source_schema_ = source_of(table.database, table.name).schema;
   const database::Row* row = after != nullptr ? after : before;
   SchemaAndValue key{operation == "t" ? nullptr : shape.key,
                      image_of(shape.key, shape.key_columns, table, row)};

@@ -77,6 +77,7 @@ class ChangeEvents {
   const CdcSettings& settings_;
   std::map<std::string, Shape> shapes_;  // until the next change of any structure
   bool is_in_transaction_ = false;
+  SchemaRef source_schema_;  // the same for all records
 };
 
 }  // namespace logquake::connect
