@@ -62,7 +62,13 @@ void read_server_settings(TableReader& table, ClusterDatabaseServer& server) {
                server.node));
   }
   server.my_cnf = my_cnf.text;
-  database::ServerSettings settings;
+}
+
+// Whether a filter or lower_case_table_names changes the run depends on the server's databases.
+void check_server_settings(TableReader& table, const ClusterDatabaseServer& server) {
+  if (server.my_cnf.empty()) return;
+  const auto my_cnf = table.placed_text("my_cnf");
+  database::ServerSettings settings{.databases = server_settings_of(server).databases};
   tell_settings(database::read_my_cnf(my_cnf.text, settings), my_cnf,
                 format("{}.my_cnf", table.path()), UnknownSetting::fails, table.problems());
 }
@@ -200,6 +206,7 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
     }
     server->databases.push_back({name, sql.text});
   }
+  for (auto& table : tables) check_server_settings(table, *server_in(table));
   for (const auto& server : servers) {
     for (const auto& account : trial.accounts(server.node))
       users.note(server.node, account.user, account.password);
