@@ -81,6 +81,7 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
   void put_member(Json value) {
     constexpr std::size_t small = 64;  // chosen: most rows have fewer columns
     Json::Object& members = *open_.back().object();
+    if (members.empty()) members.reserve(16);  // chosen: a change event's `source` fits
     if (members.size() < small) return open_.back().set(keys_.back(), std::move(value));
     auto& index = indexes_[open_.size()];
     for (std::size_t at = index.size(); at < members.size(); ++at) index[members[at].name] = at;
@@ -256,7 +257,11 @@ std::string to_json_text(const Json& value) {
 
 void append_json_string(std::string& out, std::string_view text) {
   out += '"';
-  for (std::size_t i = 0; i < text.size(); ++i) {
+  const auto special = std::ranges::find_if(
+      text, [](char c) { return c < ' ' || c > '~' || c == '"' || c == '\\'; });
+  const auto plain = static_cast<std::size_t>(special - text.begin());
+  out.append(text.substr(0, plain));
+  for (std::size_t i = plain; i < text.size(); ++i) {
     const char c = text[i];
     if (append_surrogates(out, text.substr(i))) {
       i += 3;

@@ -212,7 +212,7 @@ std::string to_text(const SchemaRef& schema, const Value& value) {
       if (!first) out += ',';
       first = false;
       const Field& field = structure->schema->fields[i];
-      out += field.name + "=" + to_text(field.schema, structure->values[i]);
+      out.append(field.name).append(1, '=').append(to_text(field.schema, structure->values[i]));
     }
     return out + "}";
   }

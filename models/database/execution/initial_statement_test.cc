@@ -18,7 +18,7 @@ class InitialStatements : public ::testing::Test {
       if (!outcome.status.ok()) return to_string(outcome.status.error());
       differences.insert(differences.end(), outcome.differences.begin(), outcome.differences.end());
     }
-    return joined(differences, "; ");
+    return logquake::joined(differences, "; ");
   }
 
   StatementWorld world_;

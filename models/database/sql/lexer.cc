@@ -65,6 +65,8 @@ void Lexer::skip_blanks() {
     const std::string_view rest = sql_.substr(at_);
     if (is_blank(rest.front())) {
       ++at_;
+    } else if (rest.front() > '/' || rest.front() == ',') {
+      return;  // most tokens: no comment starts or ends with these
     } else if (rest.front() == '#' ||
                (rest.starts_with("--") && (rest.size() == 2 || is_blank(rest[2])))) {
       has_comment_ = true;
@@ -138,7 +140,7 @@ Token Lexer::next() {
   }
   if (at_ == sql_.size())
     return {.kind = Token::Kind::end, .text = {}, .begin = at_, .finish = at_};
-  if (!delimiter_.empty() && sql_.substr(at_).starts_with(delimiter_)) {
+  if (delimiter_.starts_with(sql_[at_]) && sql_.substr(at_).starts_with(delimiter_)) {
     const std::size_t begin = at_;
     at_ += delimiter_.size();
     return {.kind = Token::Kind::symbol, .text = delimiter_, .begin = begin, .finish = at_};
@@ -286,7 +288,7 @@ Token Lexer::symbol() {
     return {.kind = Token::Kind::broken, .text = {}, .begin = at_, .finish = at_};
   }
   for (const std::string_view symbol : long_symbols) {
-    if (rest.starts_with(symbol)) {
+    if (rest.front() == symbol.front() && rest.starts_with(symbol)) {
       at_ += symbol.size();
       return {
           .kind = Token::Kind::symbol, .text = std::string(symbol), .begin = begin, .finish = at_};

@@ -29,7 +29,9 @@ struct Token {
   std::size_t begin = 0;  // where it starts and ends in the statement
   std::size_t finish = 0;
 
-  bool is_symbol(std::string_view symbol) const { return kind == Kind::symbol && text == symbol; }
+  bool is_symbol(std::string_view symbol) const {
+    return kind == Kind::symbol && symbol.starts_with(text[0]) && text == symbol;
+  }
   /// Whether it is this keyword (given in capitals).
   bool is_word(std::string_view keyword) const;
 };
