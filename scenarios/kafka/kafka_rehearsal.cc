@@ -77,7 +77,6 @@ class Rehearsal {
       const auto path = format("connector.{}.json", at++);
       if (json == nullptr || !json->is(Value::Kind::text)) continue;
       auto connector = read_connector(placed(*json), text_of(table, "name"), path);
-      connector.config = connect::config_as_read(connector.config);
       if (connector.config.contains("connector.class")) connectors_.push_back(std::move(connector));
     }
     match_topics(connectors_, topics_beside_sources(plan), databases);

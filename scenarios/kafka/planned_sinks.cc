@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "models/connect/plugins/connector_validation.h"
 #include "scenarios/kafka/command_reader.h"
 #include "scenarios/kafka/mirror_reader.h"
 #include "sim/base/properties_text.h"
@@ -42,7 +41,6 @@ std::vector<PlacedConnector> posted_connectors(const KafkaPlan& plan,
                                                const DatabaseTrial& databases) {
   std::vector<PlacedConnector> connectors;
   for (const auto& body : plan.operations.connectors) connectors.push_back(posted_connector(body));
-  for (auto& connector : connectors) connector.config = connect::config_as_read(connector.config);
   match_topics(connectors, topics_beside_sources(plan), databases);
   return connectors;
 }

@@ -79,6 +79,8 @@ const Section* section_of(const std::string& key) {
   const auto* const found =
       std::find_if(std::begin(sections), std::end(sections),
                    [&key](const Section& section) { return key.starts_with(section.prefix); });
+  // The config topic always has one partition; a worker only warns of this key.
+  if (key == "config.storage.partitions") return nullptr;
   if (found == std::end(sections) || find_setting(worker_settings(), key) != nullptr ||
       is_a_slip(key, found->prefix))
     return nullptr;

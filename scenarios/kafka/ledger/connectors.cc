@@ -4,6 +4,7 @@
 #include "models/connect/cdc/cdc_offset.h"
 #include "models/connect/data/config_definition.h"
 #include "models/connect/data/json.h"
+#include "models/connect/plugins/connector_validation.h"
 #include "sim/base/ascii.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -69,10 +70,11 @@ Connectors::Handler Connectors::handler_of(const sim::TraceEvent& event) {
 void Connectors::configure(const connect::ConnectorConfigured& fact) {
   auto& connector = connectors_[fact.connector];
   connector.is_removed = false;
-  if (connector.placed.config == fact.config) return;  // each worker reads it
+  const auto config = connect::config_as_read(fact.config);
+  if (connector.placed.config == config) return;  // each worker reads it
   connector.was_reconfigured = !connector.placed.config.empty();
   connector.placed.name = fact.connector;
-  connector.placed.config = fact.config;
+  connector.placed.config = config;
   connector.cdc.reset();
   if (connector.placed.is_log_based()) {
     if (auto settings = connect::CdcSettings::of(fact.config)) connector.cdc = *std::move(settings);
