@@ -5,6 +5,7 @@
 
 #include "scenarios/config/importers.h"
 #include "scenarios/config/patterns.h"
+#include "scenarios/config/service_roles.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -85,6 +86,7 @@ class DocumentImport {
     settings("connector", "json", import_connector);
     for (const auto* table : {"workload", "service", "service.listener", "streams"})
       settings(table, "properties", import_client);
+    infer_server_options();
     script("database", "sql", "\n;\n");
     script("database", "my_cnf", "\n[mysqld]\n");
     script("replica", "my_cnf", "\n[mysqld]\n");
@@ -124,6 +126,7 @@ class DocumentImport {
         continue;
       }
       for (const auto& part : parts) {
+        if (with_role(part.services, Role::mysql).size() == 1) compose_with_mysql_ = part.text;
         if (!part.at.file.empty() && trimmed_value(part.text.text).empty())
           part.at.notice(problems_, format("{}: the file is empty", site.path));
       }
@@ -198,6 +201,26 @@ class DocumentImport {
     });
   }
 
+  /// Debezium needs a binary log, and a project on mysql:8 has one without any option file.
+  void infer_server_options() {
+    auto* databases = document_.find("database");
+    const auto* connectors = document_.find("connector");
+    if (!compose_with_mysql_ || databases == nullptr || databases->elements().empty() ||
+        connectors == nullptr)
+      return;
+    const auto has_options = [](const Value& table) {
+      return !table.is(Value::Kind::table) || table.find("my_cnf") != nullptr;
+    };
+    if (std::ranges::any_of(databases->elements(), has_options) ||
+        !has_match(canonical_text(*connectors), "(MySql|MariaDb)Connector"))
+      return;
+    auto& first = databases->elements().front();
+    first.set("my_cnf", text_value(*compose_with_mysql_));
+    problems_.notice(
+        first.place,
+        "database.0 has no my_cnf: it gets the options of the compose file's database service");
+  }
+
   /// A table that the scenario has itself wins.
   void add_table(const AddedTable& addition) {
     if (document_.find(addition.list) == nullptr) document_.set(addition.list, Value::of_list({}));
@@ -222,6 +245,7 @@ class DocumentImport {
   Value& document_;
   Problems& problems_;
   std::vector<AddedTable> additions_;
+  std::optional<PlacedText> compose_with_mysql_;
 };
 
 }  // namespace

@@ -140,6 +140,7 @@ void add_client_layer(const Settings& application, const std::string& prefix, Se
         setting.value = has_match(setting.value, "(?i)^(yes|on)$") ? "true" : "false";
       settings.set_as(name, setting);
     } else if (
+        (rest.starts_with("listener.") && !setting.unresolved.empty()) ||
         !has_match(
             relaxed(rest),
             R"(^((producer|consumer|streams)\.|listener\.(concurrency|ack(mode|count|time))$))")) {

@@ -60,8 +60,9 @@ class YamlParser {
     yaml_event_delete(&event_);
     if (!has_failed_ && yaml_parser_parse(&parser_, &event_) == 0) {
       fail(location_of(parser_.problem_mark),
-           format("not YAML: {}; check the indentation (spaces, no tabs) and the quotes",
-                  parser_.problem == nullptr ? "unreadable" : parser_.problem));
+           format(
+               "not YAML: {}; check indentation and quotes, and look for tabs and no-break spaces",
+               parser_.problem == nullptr ? "unreadable" : parser_.problem));
     }
     return !has_failed_;
   }

@@ -47,7 +47,7 @@ void fill_placeholders(const config::Settings& settings, DraftTable& table) {
   for (const auto& setting : settings.all) {
     if (setting.unresolved.empty() &&
         !has_match(setting.value,
-                   R"(\$\{(file|env|secrets|configmaps|directory):|\{\{|(^|[/:])<[\w -]+>)"))
+                   R"(\$\{(file|env|secrets|configmaps|directory):|\{\{|(?<!\?)<[\w -]+>)"))
       continue;
     if (has_match(setting.name, R"(^(database|connection)\.(user(name)?|password)$)")) continue;
     const auto stand_in = std::ranges::find_if(

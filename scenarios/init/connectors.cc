@@ -130,7 +130,10 @@ class PipelineDraft {
         (hosts_.contains(login.database) && hosts_[login.database] != host_of(connector)) ||
         std::ranges::any_of(captured_, [&](const CapturedTable& each) {
           return each.name.database == login.database &&
-                 each.source->parsed.login()->host_and_port != login.host_and_port;
+                 (each.source->parsed.login()->host_and_port != login.host_and_port ||
+                  (connector.parsed.reads(each.topic) &&
+                   connector.parsed.table_of(each.topic) ==
+                       login.database + "." + each.name.table));
         });
     if (clashes) {
       std::string parameters;
@@ -142,7 +145,7 @@ class PipelineDraft {
                                                                         : parameter.groups[1]);
       connector.override_with(format("connection.url=jdbc:mysql://{}/{}_copy{}",
                                      login.host_and_port, login.database, parameters),
-                              "two servers of a scenario cannot have databases of one name",
+                              "in a scenario the copy needs another database name than its source",
                               draft_);
     }
     const auto database = connector.parsed.database();

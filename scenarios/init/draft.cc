@@ -88,7 +88,7 @@ void Draft::note(std::vector<std::string>& lines, const std::string& line) {
 std::string Draft::described(const Problem& problem) const {
   auto text = captured(problem.message,
                        R"(^(?:\w+(?:\.\d+)?\.(?:json|properties|sql|my_cnf|zoo_cfg): )?(.*))");
-  text = report::with_hidden_passwords(text);
+  text = report::Secrets().hide(text);
   if (problem.file != file_) text = format("{}:{}: {}", problem.file, problem.place.line, text);
   const auto folder = file_.substr(0, file_.rfind('/') + 1);
   return folder.size() < 2 ? text : config::replaced(text, folder, "");
@@ -164,7 +164,9 @@ bool Draft::repair(DraftTable& table, const std::string& message) const {
   }
   const auto name = setting_named_in(message, settings);
   if (name.empty() ||
-      has_match(name, R"(^(name|connector\.class|connection\.url|topics(\.regex)?|query)$)"))
+      has_match(
+          name,
+          R"(^(name|connector\.class|connection\.url|topics(\.regex)?|query|(pk|primary\.key|insert)\.mode)$)"))
     return false;
   if (const auto alias = captured(name, R"(^transforms\.([^.]+)\.type$)"); !alias.empty()) {
     auto chain = list_value(settings.value("transforms"));
