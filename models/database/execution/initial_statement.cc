@@ -154,11 +154,12 @@ InitialOutcome execute_initial(Session& session, std::string_view sql) {
   }
   if (answer)
     return {keep_database_collation(session, translation.sql), std::move(translation.differences)};
-  if (const auto system = foreign_dialect_of(tokens)) {
-    return {.status = SqlError::of(SqlErrorCode::not_supported_yet,
-                                   format("{} is not modelled, and this statement has its syntax; "
-                                          "expected a script for MySQL or MariaDB",
-                                          *system)),
+  if (const auto foreign = foreign_dialect_of(tokens)) {
+    return {.status =
+                SqlError::of(SqlErrorCode::not_supported_yet,
+                             format("{} is not modelled, and this statement has its syntax at {}; "
+                                    "expected a script for MySQL or MariaDB",
+                                    foreign->system, tokens[foreign->token].text)),
             .is_foreign = true};
   }
   if (tokens.starts_with("CHANGE REPLICATION") || tokens.find("MASTER_AUTO_POSITION"))

@@ -45,11 +45,11 @@ constexpr auto dialect_marks = std::to_array<DialectMark>({
 
 }  // namespace
 
-std::optional<std::string_view> foreign_dialect_of(const TokenList& statement) {
+std::optional<ForeignSyntax> foreign_dialect_of(const TokenList& statement) {
   for (const DialectMark& mark : dialect_marks) {
     if (mark.is_at_start ? statement.starts_with(mark.phrase)
                          : statement.find(mark.phrase).has_value())
-      return mark.system;
+      return ForeignSyntax{mark.system, statement.find(mark.phrase).value_or(0)};
   }
   return std::nullopt;
 }

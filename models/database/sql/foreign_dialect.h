@@ -8,8 +8,13 @@
 
 namespace logquake::database {
 
-/// "PostgreSQL", "SQL Server", ... if the statement has syntax of that system. Meant for rejected
+struct ForeignSyntax {
+  std::string_view system;  // "PostgreSQL"
+  std::size_t token = 0;    // where that syntax begins
+};
+
+/// Finds syntax of another system in the statement. Meant for rejected
 /// statements: in a valid one such a word may be a name.
-std::optional<std::string_view> foreign_dialect_of(const TokenList& statement);
+std::optional<ForeignSyntax> foreign_dialect_of(const TokenList& statement);
 
 }  // namespace logquake::database
