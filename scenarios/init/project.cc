@@ -57,9 +57,9 @@ std::vector<std::string> candidate_files(const std::string& folder, Draft& draft
 
 bool is_test_file(const std::string& name) { return has_match(name, "(^|/)tests?/"); }
 
-bool runs(const Deployment& deployment, Role role, std::string_view kind) {
+bool runs(const Deployment& deployment, Role role, std::string_view resource) {
   return !with_role(deployment.file.services, role).empty() ||
-         !resources_of(deployment.file.documents, kind).empty();
+         (!resource.empty() && !resources_of(deployment.file.documents, resource).empty());
 }
 
 }  // namespace
@@ -80,7 +80,7 @@ Project::Project(const std::string& folder, Draft& draft) {
   }
   // The last criterion weighs most.
   prefer(deployments, [](const auto& each) { return runs(each, Role::worker, "KafkaConnect"); });
-  prefer(deployments, [](const auto& each) { return runs(each, Role::mysql, "?"); });
+  prefer(deployments, [](const auto& each) { return runs(each, Role::mysql, {}); });
   prefer(deployments, [](const auto& each) { return runs(each, Role::broker, "Kafka"); });
   prefer(deployments, [](const auto& each) { return !is_test_file(each.name); });
   const auto home = deployments.empty() ? "" : config::captured(deployments.front().name, "(.*/)");
@@ -97,9 +97,9 @@ std::vector<const ProjectFile*> Project::find(std::string_view name,
   return found;
 }
 
-const Deployment* Project::running(Role role, std::string_view kind) const {
-  const auto found =
-      std::ranges::find_if(deployments, [&](const auto& each) { return runs(each, role, kind); });
+const Deployment* Project::running(Role role, std::string_view resource) const {
+  const auto found = std::ranges::find_if(
+      deployments, [&](const auto& each) { return runs(each, role, resource); });
   return found == deployments.end() ? nullptr : &*found;
 }
 

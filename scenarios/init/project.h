@@ -36,7 +36,7 @@ struct Project {
   /// Both are regular expressions.
   std::vector<const ProjectFile*> find(std::string_view name, std::string_view content = "") const;
   /// The first deployment with such a service, or with such a resource; null if there is none.
-  const Deployment* running(config::Role role, std::string_view kind = "?") const;
+  const Deployment* running(config::Role role, std::string_view resource = {}) const;
 
   std::vector<ProjectFile> files;       // those beside the main deployment first, tests last
   std::vector<Deployment> deployments;  // the most complete first

@@ -12,6 +12,7 @@
 #include "scenarios/engine/run/runner.h"
 #include "scenarios/engine/scenario/scenario.h"
 #include "scenarios/kafka/kafka_kit.h"
+#include "sim/base/ascii.h"
 
 namespace logquake::scenario {
 namespace {
@@ -94,7 +95,7 @@ INSTANTIATE_TEST_SUITE_P(Kafka, Inputs, ::testing::ValuesIn(input_names()), [](c
   std::string name;
   bool begins = true;
   for (const char c : tested.param) {
-    if (c != '-') name += begins ? static_cast<char>(c - 'a' + 'A') : c;
+    if (c != '-') name += begins ? to_upper(c) : c;
     begins = c == '-';
   }
   return name;
