@@ -20,6 +20,7 @@
 #include "scenarios/kafka/placed_connector.h"
 #include "scenarios/kafka/settings_text.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
 namespace {
@@ -109,6 +110,17 @@ void judge(const PlacedConnector& connector, const std::string& usual_name,
     } else {
       text.add_problem(problems, offset, message);
     }
+  }
+}
+
+// Connect creates topics with settings such as topic.creation.default.min.insync.replicas.
+void note_created_topics(const std::map<std::string, std::string>& settings, KafkaPlan& plan) {
+  for (const auto& [name, value] : settings) {
+    const auto in_sync =
+        name.ends_with(".min.insync.replicas") ? number_value<int>(value) : std::nullopt;
+    if (!in_sync) continue;
+    plan.durability.min_insync_replicas = std::min(plan.durability.min_insync_replicas, *in_sync);
+    plan.most_min_insync = std::max(plan.most_min_insync, *in_sync);
   }
 }
 
@@ -222,6 +234,7 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   const auto servers =
       bootstrap_servers(plan.cluster, properties, "connect.properties", root.problems());
   plan.cluster.connect_properties = properties.text;
+  note_created_topics(read_properties(properties.text).values(), plan);
   if (read_properties(properties.text).find("bootstrap.servers") !=
       nullptr)  // the last line counts
     plan.cluster.connect_properties += "\nbootstrap.servers=" + addresses_text(servers) + "\n";
@@ -272,6 +285,7 @@ void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
     if (plan.cluster.connect_workers == 0) root.fail("connector", "a connector needs [connect]");
     const auto connector = read_connector(text, name, format("{}.json", table.path()));
     let_in(connector, plan, users, table.problems());
+    note_created_topics(connector.config, plan);
     plan.cluster.has_schema_registry |= names_avro(connector.body);
     if (auto& own = plan.cluster.standalone_connectors) own->push_back(connector.body);
     judge(connector, name, plan.cluster, table.problems());

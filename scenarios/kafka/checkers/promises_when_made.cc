@@ -52,6 +52,7 @@ class PromisesHoldWhenMade : public Checker {
                    "log ends at {}",
                    advanced->partition, advanced->leader, advanced->offset, advanced->log_end));
       } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
+        note_replicas(*elected);
         for (const auto member : elected->isr)
           judge_heir(elected->partition, member, elected->epoch, "K-INV-5", findings);
       }
@@ -79,6 +80,14 @@ class PromisesHoldWhenMade : public Checker {
     }
   }
 
+  /// The effective minimum ISR is at most the partition's replicas (K-REP-22), and Connect creates
+  /// topics with fewer than the cluster's default. Epoch 0 starts a new topic of that name.
+  void note_replicas(const kafka::LeaderElected& elected) {
+    if (elected.epoch == kafka::LeaderEpoch(0)) few_replicas_.erase(elected.partition);
+    const auto count = static_cast<int>(elected.replicas.size());
+    if (count > 0 && count < least_) few_replicas_.try_emplace(elected.partition, count);
+  }
+
   void judge_answer(const kafka::ProduceAcknowledged& fact, Findings& findings) {
     ++answers_;
     const auto& partition = ends_.partition(fact.partition);
@@ -102,7 +111,9 @@ class PromisesHoldWhenMade : public Checker {
       holders += replica.has(fact.last_offset) ? 1 : 0;
     const auto own =
         own_least_.empty() ? own_least_.end() : own_least_.find(topic_of(fact.partition));
-    const int least = own == own_least_.end() ? least_ : own->second;
+    const auto few = few_replicas_.find(fact.partition);
+    const int usual = few == few_replicas_.end() ? least_ : few->second;
+    const int least = own == own_least_.end() ? usual : own->second;
     if (holders < least) {
       findings.violation("K-REP-26",
                          format("{}, which {} of at least {} logs hold", what(), holders, least));
@@ -186,7 +197,8 @@ class PromisesHoldWhenMade : public Checker {
   }
 
   int least_;
-  std::map<std::string, int> own_least_;  // by topic
+  std::map<std::string, int> few_replicas_;  // of partitions that have fewer than least_
+  std::map<std::string, int> own_least_;     // by topic
   // What the controller has stored, until the leader has heard of it.
   std::map<std::string, std::pair<kafka::IsrAltered, sim::EventId>> unheard_;
   sim::SharedView<CleanHistory> history_;

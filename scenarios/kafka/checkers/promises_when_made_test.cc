@@ -77,6 +77,28 @@ TEST(PromisesWhenMade, AnAnswerIsForWhatAllInSyncHave) {
   EXPECT_TRUE(one_record().state(answers(1, 0)).end().broken().empty());
 }
 
+TEST(PromisesWhenMade, OneLogIsEnoughOnlyForAPartitionWithOneReplica) {
+  const auto answer_alone = [](std::vector<BrokerId> replicas) {
+    auto alone = leads(1, 0, 0, 0);
+    alone.isr = {BrokerId(1)};
+    Witness witness(promises_hold_when_made(safe));
+    return witness
+        .state(kafka::LeaderElected{.partition = "orders-0",
+                                    .leader = BrokerId(1),
+                                    .epoch = LeaderEpoch(0),
+                                    .isr = alone.isr,
+                                    .replicas = std::move(replicas)})
+        .state(alone)
+        .state(appends(1, 0, true))
+        .state(commits(1, 1, 1))
+        .state(answers(1, 0))
+        .broken();
+  };
+
+  EXPECT_EQ(answer_alone({BrokerId(1)}), Clauses{});
+  EXPECT_EQ(answer_alone({BrokerId(1), BrokerId(2)}), Clauses{"K-REP-26"});
+}
+
 TEST(PromisesWhenMade, AnAnswerBeyondTheHighWatermarkIsHollow) {
   EXPECT_EQ(one_record().state(appends(1, 1, true)).state(answers(1, 1)).broken(),
             Clauses{"K-REP-26"});
