@@ -67,8 +67,8 @@ std::vector<std::string> identities_of(const PlacedConnector& connector) {
   std::vector<std::string> identities;
   if (connector.name != "unnamed") identities.push_back("name " + connector.name);
   if (connector.is_log_based()) {
-    identities.push_back("server id " + connector.value("database.hostname") +
-                         connector.value("database.server.id"));
+    // Whatever their hosts: two host names may end up at one simulated server.
+    identities.push_back("server id " + connector.value("database.server.id"));
     identities.push_back("prefix " + connector.value("topic.prefix"));
   } else {
     identities.push_back(connector.login() ? connector.database()
