@@ -70,7 +70,12 @@ class PipelineDraft {
   std::string host_of(const FoundConnector& connector) const {
     const auto address = connector.parsed.login()->host_and_port;
     const auto* service = service_at(address);
-    return service != nullptr ? service->name : "mysql";
+    if (service != nullptr) return service->name;
+    // On the source's server, a source without an include list would capture the sink's writes.
+    const bool is_at_source = std::ranges::any_of(captured_, [&](const CapturedTable& each) {
+      return each.source->parsed.login()->host_and_port == address;
+    });
+    return connector.parsed.is_source() || is_at_source ? "mysql" : "mysql-target";
   }
 
   DraftedServer& server_for(const FoundConnector& connector, const std::string& database,
