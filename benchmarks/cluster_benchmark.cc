@@ -5,13 +5,13 @@
 #include <cstdint>
 #include <string>
 
+#include "harness/document/problems.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/scenario.h"
 #include "models/client/admin.h"
 #include "models/client/producer.h"
 #include "models/cluster.h"
-#include "scenarios/engine/document/problems.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/scenario.h"
-#include "scenarios/kafka/kafka_kit.h"
+#include "scenarios/platform/kafka_kit.h"
 #include "sim/simulation.h"
 
 namespace logquake::benchmarks {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "models/quorum/client/zookeeper_client.h"
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/server/zookeeper_server.h"
+#include "models/zookeeper/client/zookeeper_client.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/server/zookeeper_server.h"
 #include "sim/base/format.h"
 #include "sim/simulation.h"
 

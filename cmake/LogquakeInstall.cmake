@@ -20,7 +20,7 @@ install(FILES docs/clauses.md docs/glossary.md DESTINATION ${CMAKE_INSTALL_DATAD
 install(DIRECTORY fixtures scenarios/library scenarios/lessons DESTINATION ${CMAKE_INSTALL_DATADIR}/logquake)
 install(EXPORT logquakeTargets NAMESPACE logquake:: DESTINATION ${package_dir} COMPONENT development)
 
-install(DIRECTORY sim reports models scenarios
+install(DIRECTORY sim reports models harness scenarios
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/logquake COMPONENT development
   FILES_MATCHING PATTERN "*.h" PATTERN "testdata" EXCLUDE PATTERN "library" EXCLUDE PATTERN "lessons" EXCLUDE
   REGEX "/scenarios/(config|init)$" EXCLUDE)

@@ -3,7 +3,7 @@
 
 # Writes the headers of `list` into the folder `into`. The new ones stand below `sources`.
 function(logquake_forward_moved_headers list sources into)
-  set(installed "^(sim|reports|models|scenarios)/([a-z0-9_]+/)*[a-z0-9_]+\\.h$")
+  set(installed "^(sim|reports|models|harness|scenarios)/([a-z0-9_]+/)*[a-z0-9_]+\\.h$")
   file(READ ${list} lines)
   string(REGEX REPLACE "#[^\n]*" "" lines "${lines}")
   string(REGEX REPLACE "[];[]" "?" lines "${lines}")  # what CMake would read as a list's own

@@ -1,5 +1,5 @@
 // Kafka's tools against a simulated cluster: they print what the real ones printed, which
-// models/client/tools/testdata keeps.
+// models/tools/testdata keeps.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -8,15 +8,15 @@
 #include <regex>
 #include <string>
 
-#include "models/client/tools/tool.h"
 #include "models/cluster.h"
+#include "models/tools/tool.h"
 #include "sim/base/format.h"
 #include "sim/testing/golden_file.h"
 
 namespace logquake::kafka::tools {
 namespace {
 
-const std::string recordings = LOGQUAKE_SOURCE_DIR "/models/client/tools/testdata/";
+const std::string recordings = LOGQUAKE_SOURCE_DIR "/models/tools/testdata/";
 
 /// Does it at a terminal of a cluster whose three brokers are up.
 void at_terminal(const std::function<void(const Terminal&)>& work) {

@@ -13,8 +13,8 @@
 #include "models/connect/worker/worker_config.h"
 #include "models/database/server/my_cnf.h"
 #include "models/database/server/server.h"
-#include "models/quorum/server/zookeeper_server.h"
-#include "models/quorum/server_settings.h"
+#include "models/zookeeper/server/zookeeper_server.h"
+#include "models/zookeeper/server_settings.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 

@@ -14,7 +14,7 @@
 #include "models/cluster.h"
 #include "models/streams/runtime/partition_counts.h"
 #include "models/streams/runtime/placement.h"
-#include "models/streams/words/topology_words.h"
+#include "models/streams/text_dsl/topology_words.h"
 #include "sim/testing/run_program.h"
 
 namespace logquake::streams {

@@ -6,7 +6,7 @@
 #include "models/broker/config.h"
 #include "models/client/config.h"
 #include "models/connect/worker/worker_config.h"
-#include "models/quorum/zoo_cfg.h"
+#include "models/zookeeper/zoo_cfg.h"
 #include "sim/base/format.h"
 
 namespace logquake {

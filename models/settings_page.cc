@@ -13,7 +13,7 @@
 #include "models/broker/config_table.h"
 #include "models/client/config_table.h"
 #include "models/connect/worker/worker_config_table.h"
-#include "models/quorum/zoo_cfg.h"
+#include "models/zookeeper/zoo_cfg.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 

@@ -15,9 +15,9 @@
 #include "models/client/config_table.h"
 #include "models/connect/worker/worker_config.h"
 #include "models/connect/worker/worker_config_table.h"
-#include "models/quorum/server_settings.h"
-#include "models/quorum/zoo_cfg.h"
 #include "models/settings_page.h"
+#include "models/zookeeper/server_settings.h"
+#include "models/zookeeper/zoo_cfg.h"
 #include "sim/testing/golden_file.h"
 
 namespace logquake {

@@ -66,7 +66,7 @@ logquake_test(gossip_property
     fault_plans_test.cc
     gossip_runs_test.cc
     main.cc
-    ../scenarios/engine/scenario/trial_kit.cc
+    ../harness/scenario/trial_kit.cc
   LIBRARIES logquake::gen logquake::gossip_kit
   LABEL property)
 logquake_test(kafka_property

@@ -1,6 +1,6 @@
 // Drawn fault plans are what scenario files may hold, hold every kind there is, and spare whom a
 // model spares.
-#include "scenarios/testing/fault_plans.h"
+#include "harness/testing/fault_plans.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
+#include "harness/document/problems.h"
+#include "harness/document/table_reader.h"
+#include "harness/scenario/fault_reader.h"
 #include "property_tests/planted.h"
-#include "scenarios/engine/document/problems.h"
-#include "scenarios/engine/document/table_reader.h"
-#include "scenarios/engine/scenario/fault_reader.h"
 
 namespace logquake::property {
 namespace {

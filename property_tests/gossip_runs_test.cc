@@ -7,15 +7,15 @@
 #include <optional>
 #include <string>
 
+#include "harness/run/runner.h"
+#include "harness/scenario/trial_kit.h"
+#include "harness/shrink/shrink.h"
+#include "harness/testing/run_passes.h"
 #include "models/gossip/defects.h"
 #include "property_tests/gen/gossip_scenarios.h"
 #include "property_tests/gen/tables.h"
 #include "property_tests/planted.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/trial_kit.h"
 #include "scenarios/gossip/gossip_kit.h"
-#include "scenarios/shrink/shrink.h"
-#include "scenarios/testing/run_passes.h"
 #include "sim/base/format.h"
 #include "sim/testing/scratch_folder.h"
 

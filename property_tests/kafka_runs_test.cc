@@ -6,13 +6,13 @@
 #include <string>
 #include <utility>
 
+#include "harness/run/runner.h"
+#include "harness/shrink/shrink.h"
+#include "harness/testing/run_passes.h"
 #include "models/broker/replication_defects.h"
 #include "property_tests/gen/kafka_scenarios.h"
 #include "property_tests/planted.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/kafka/kafka_kit.h"
-#include "scenarios/shrink/shrink.h"
-#include "scenarios/testing/run_passes.h"
+#include "scenarios/platform/kafka_kit.h"
 #include "sim/testing/scratch_folder.h"
 
 namespace logquake::property {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "harness/scenario/run_facts.h"
 #include "models/broker/replication_facts.h"
 #include "models/client/facts.h"
 #include "models/database/facts.h"
@@ -10,7 +11,6 @@
 #include "models/queue/facts.h"
 #include "models/services/facts.h"
 #include "models/streams/facts.h"
-#include "scenarios/engine/scenario/run_facts.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/services/facts.h"
 #include "sim/disk/disk.h"

@@ -10,14 +10,14 @@
 #include <string_view>
 #include <utility>
 
+#include "harness/document/document.h"
+#include "harness/run/runner.h"
+#include "harness/testing/drawn_case.h"
 #include "property_tests/gen/careless_pipelines.h"
 #include "property_tests/ledger_oracle.h"
 #include "reports/outcome.h"
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/kafka/kafka_kit.h"
-#include "scenarios/services/services_kit.h"
-#include "scenarios/testing/drawn_case.h"
+#include "scenarios/platform/kafka_kit.h"
+#include "scenarios/platform/services_kit.h"
 
 namespace logquake::property {
 namespace {

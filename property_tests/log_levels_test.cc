@@ -10,12 +10,12 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/exam_file.h"
-#include "scenarios/engine/scenario/scenario.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/exam_file.h"
+#include "harness/scenario/scenario.h"
 #include "scenarios/gossip/gossip_kit.h"
-#include "scenarios/kafka/kafka_kit.h"
-#include "scenarios/services/services_kit.h"
+#include "scenarios/platform/kafka_kit.h"
+#include "scenarios/platform/services_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/testing/rounds.h"
 

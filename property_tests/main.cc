@@ -1,7 +1,7 @@
 // Runs the properties of a binary, as many cases as LOGQUAKE_PROPERTY_SIZE asks for.
 #include <gtest/gtest.h>
 
-#include "scenarios/testing/property_size.h"
+#include "harness/testing/property_size.h"
 
 int main(int argc, char** argv) {
   logquake::scenario::apply_property_size();

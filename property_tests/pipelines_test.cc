@@ -5,10 +5,10 @@
 #include <rapidcheck.h>
 #include <rapidcheck/gtest.h>
 
+#include "harness/testing/run_passes.h"
 #include "models/connect/defects.h"
 #include "property_tests/planted.h"
-#include "scenarios/kafka/kafka_kit.h"
-#include "scenarios/testing/run_passes.h"
+#include "scenarios/platform/kafka_kit.h"
 #include "sim/testing/scratch_folder.h"
 
 namespace logquake::property {

@@ -11,16 +11,16 @@
 #include <utility>
 #include <vector>
 
+#include "harness/document/document.h"
+#include "harness/run/concrete.h"
+#include "harness/run/runner.h"
+#include "harness/shrink/reduction.h"
+#include "harness/testing/drawn_case.h"
 #include "property_tests/gen/gossip_scenarios.h"
 #include "property_tests/gen/kafka_scenarios.h"
 #include "property_tests/planted.h"
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/concrete.h"
-#include "scenarios/engine/run/runner.h"
 #include "scenarios/gossip/gossip_kit.h"
-#include "scenarios/kafka/kafka_kit.h"
-#include "scenarios/shrink/reduction.h"
-#include "scenarios/testing/drawn_case.h"
+#include "scenarios/platform/kafka_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/base/format.h"
 

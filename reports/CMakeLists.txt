@@ -1,41 +1,41 @@
 add_library(logquake_reports
-  carried_scenario.cc
-  compared_run.cc
-  deflate.cc
-  field_values.cc
-  flow_table.cc
-  github_annotations.cc
+  html/carried_scenario.cc
+  html/compared_run.cc
+  html/deflate.cc
+  story/field_values.cc
+  text/flow_table.cc
+  machine/github_annotations.cc
   harm.cc
-  hidden_passwords.cc
-  html_chain.cc
-  html_clauses.cc
-  html_report.cc
-  html_timeline.cc
-  interest.cc
-  json_report.cc
-  junit_report.cc
-  markdown_summary.cc
-  older_texts.cc
+  secrets/hidden_passwords.cc
+  html/html_chain.cc
+  html/html_clauses.cc
+  html/html_report.cc
+  html/html_timeline.cc
+  story/interest.cc
+  machine/json_report.cc
+  machine/junit_report.cc
+  machine/markdown_summary.cc
+  story/older_texts.cc
   outcome.cc
-  page_choice.cc
-  page_columns.cc
-  page_data.cc
-  page_files.cc
-  page_lesson.cc
-  page_templates.cc
+  html/page_choice.cc
+  html/page_columns.cc
+  html/page_data.cc
+  html/page_files.cc
+  html/page_lesson.cc
+  story/page_templates.cc
   plain_text.cc
-  row_content.cc
+  story/row_content.cc
   run_report.cc
-  schema.cc
-  story.cc
-  text_report.cc
-  timeline.cc
-  way_story.cc
-  ways.cc
-  secret_scan.cc
-  string_literal.cc)
-logquake_embeds(page_files.cc LOGQUAKE_PAGE_JS page/page.js)
-logquake_embeds(page_files.cc LOGQUAKE_PAGE_CSS page/page.css)
+  machine/schema.cc
+  story/story.cc
+  text/text_report.cc
+  story/timeline.cc
+  story/way_story.cc
+  story/ways.cc
+  secrets/secret_scan.cc
+  secrets/string_literal.cc)
+logquake_embeds(html/page_files.cc LOGQUAKE_PAGE_JS page/page.js)
+logquake_embeds(html/page_files.cc LOGQUAKE_PAGE_CSS page/page.css)
 add_library(logquake::reports ALIAS logquake_reports)
 set_target_properties(logquake_reports PROPERTIES EXPORT_NAME reports)
 logquake_public_headers(logquake_reports)
@@ -45,24 +45,24 @@ target_link_libraries(logquake_reports
 
 logquake_test(reports
   SOURCES
-    field_values_test.cc
-    hidden_passwords_test.cc
-    html_report_test.cc
-    interest_test.cc
-    json_report_test.cc
-    junit_report_test.cc
-    older_texts_test.cc
-    page_data_test.cc
-    page_lesson_test.cc
+    story/field_values_test.cc
+    secrets/hidden_passwords_test.cc
+    html/html_report_test.cc
+    story/interest_test.cc
+    machine/json_report_test.cc
+    machine/junit_report_test.cc
+    story/older_texts_test.cc
+    html/page_data_test.cc
+    html/page_lesson_test.cc
     plain_text_test.cc
-    row_content_test.cc
+    story/row_content_test.cc
     run_report_test.cc
     sample_report.cc
-    story_test.cc
-    text_report_test.cc
-    timeline_test.cc
-    way_story_test.cc
-    ways_test.cc
+    story/story_test.cc
+    text/text_report_test.cc
+    story/timeline_test.cc
+    story/way_story_test.cc
+    story/ways_test.cc
   LIBRARIES logquake::reports logquake::sim_testing nlohmann_json::nlohmann_json rapidcheck ZLIB::ZLIB)
 
 add_subdirectory(page)

@@ -21,20 +21,22 @@ constexpr auto layers = std::to_array<Layer>({
     {"sim", "sim/base"},
     {"reports", "sim sim/base"},
     {"models/protocol", "sim sim/base"},
-    {"models/quorum/wire", "sim sim/base"},
-    {"models/quorum/tree", "models/quorum/wire sim sim/base"},
-    {"models/quorum/zab", "models/quorum/tree models/quorum/wire sim sim/base"},
-    {"models/quorum/storage",
-     "models/quorum models/quorum/zab models/quorum/tree models/quorum/wire sim sim/base"},
-    {"models/quorum/service",
-     "models/quorum models/quorum/storage models/quorum/zab models/quorum/tree models/quorum/wire "
+    {"models/zookeeper/wire", "sim sim/base"},
+    {"models/zookeeper/tree", "models/zookeeper/wire sim sim/base"},
+    {"models/zookeeper/zab", "models/zookeeper/tree models/zookeeper/wire sim sim/base"},
+    {"models/zookeeper/storage",
+     "models/zookeeper models/zookeeper/zab models/zookeeper/tree models/zookeeper/wire sim "
+     "sim/base"},
+    {"models/zookeeper/service",
+     "models/zookeeper models/zookeeper/storage models/zookeeper/zab models/zookeeper/tree "
+     "models/zookeeper/wire "
      "sim sim/base"},
-    {"models/quorum/server",
-     "models/quorum models/quorum/service models/quorum/storage models/quorum/zab "
-     "models/quorum/tree models/quorum/wire sim sim/base"},
-    {"models/quorum/client", "models/quorum models/quorum/wire sim sim/base"},
+    {"models/zookeeper/server",
+     "models/zookeeper models/zookeeper/service models/zookeeper/storage models/zookeeper/zab "
+     "models/zookeeper/tree models/zookeeper/wire sim sim/base"},
+    {"models/zookeeper/client", "models/zookeeper models/zookeeper/wire sim sim/base"},
     // Settings, facts and catalogues: what its rooms share.
-    {"models/quorum", "models/quorum/zab models/quorum/wire sim sim/base"},
+    {"models/zookeeper", "models/zookeeper/zab models/zookeeper/wire sim sim/base"},
     {"models/database/values", "sim sim/base"},
     {"models/database/sql", "models/database/values sim sim/base"},
     {"models/database/binlog", "models/database/values sim sim/base"},
@@ -71,14 +73,16 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/client", "models/groups models/protocol sim sim/base"},
     {"models/broker/log", "models/broker models/protocol sim sim/base"},
     {"models/broker/controller",
-     "models/broker models/groups models/quorum models/quorum/* models/protocol sim sim/base"},
+     "models/broker models/groups models/zookeeper models/zookeeper/* models/protocol sim "
+     "sim/base"},
     {"models/broker/replication",
-     "models/broker models/broker/controller models/broker/log models/quorum models/quorum/* "
+     "models/broker models/broker/controller models/broker/log models/zookeeper models/zookeeper/* "
      "models/protocol sim sim/base"},
     {"models/broker/coordinator",
      "models/broker models/broker/log models/groups models/protocol sim sim/base"},
     {"models/broker/server",
-     "models/broker models/broker/* models/groups models/quorum models/quorum/* models/protocol "
+     "models/broker models/broker/* models/groups models/zookeeper models/zookeeper/* "
+     "models/protocol "
      "sim sim/base"},
     // Settings, facts and catalogues: what its rooms share.
     {"models/broker", "models/groups models/protocol sim sim/base"},
@@ -110,7 +114,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/streams/topology", "sim/base"},
     {"models/streams/operators", "models/streams/topology sim/base"},
     {"models/streams/dsl", "models/streams/operators models/streams/topology sim/base"},
-    {"models/streams/words",
+    {"models/streams/text_dsl",
      "models/streams/dsl models/streams/operators models/streams/topology models/connect/data "
      "sim/base"},
     {"models/streams/runtime",
@@ -124,26 +128,25 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/services",
      "models/scheduling models/client models/connect/data models/database/client sim sim/base"},
     {"models", "models/* sim sim/base"},
-    {"scenarios/engine/document", "reports sim sim/base"},
-    {"scenarios/engine/outside", "scenarios/engine/document sim sim/base"},
-    {"scenarios/engine/scenario",
-     "scenarios/engine/outside scenarios/engine/document reports sim sim/base"},
-    {"scenarios/engine/process", "reports sim sim/base"},
-    {"scenarios/engine/run",
-     "scenarios/engine/scenario scenarios/engine/outside scenarios/engine/document "
-     "scenarios/engine/process reports sim "
+    {"harness/document", "reports sim sim/base"},
+    {"harness/serve/endpoint", "harness/document sim sim/base"},
+    {"harness/scenario", "harness/serve/endpoint harness/document reports sim sim/base"},
+    {"harness/process", "reports sim sim/base"},
+    {"harness/run",
+     "harness/scenario harness/serve/endpoint harness/document "
+     "harness/process reports sim "
      "sim/base"},
-    {"scenarios/engine/inspect",
-     "scenarios/engine/run scenarios/engine/scenario scenarios/engine/document reports sim "
+    {"harness/inspect",
+     "harness/run harness/scenario harness/document reports sim "
      "sim/base"},
-    {"scenarios/campaign", "scenarios/shrink scenarios/engine/* reports sim sim/base"},
-    {"scenarios/gateway", "scenarios/engine/* reports sim sim/base"},
-    {"scenarios/lesson", "scenarios/shrink scenarios/engine/* reports sim sim/base"},
-    {"scenarios/linearizability", "scenarios/engine/* reports sim sim/base"},
-    {"scenarios/shrink", "scenarios/engine/* reports sim sim/base"},
-    {"scenarios/testing", "scenarios/engine/* scenarios/shrink reports sim sim/base"},
-    {"scenarios/config", "scenarios/engine/document models/* sim/base"},
-    {"scenarios/cli", "scenarios/* reports sim sim/base"},
+    {"harness/campaign", "harness/shrink harness/* reports sim sim/base"},
+    {"harness/serve", "harness/* reports sim sim/base"},
+    {"harness/lesson", "harness/shrink harness/* reports sim sim/base"},
+    {"harness/linearizability", "harness/* reports sim sim/base"},
+    {"harness/shrink", "harness/* reports sim sim/base"},
+    {"harness/testing", "harness/* harness/shrink reports sim sim/base"},
+    {"scenarios/config", "harness/document models/* sim/base"},
+    {"harness/cli", "scenarios/* reports sim sim/base"},
     {"scenarios", "scenarios/* models models/* reports sim sim/base"},
     {"property_tests", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"conformance/released", "scenarios/* models models/* reports sim sim/base sim/testing"},
@@ -152,12 +155,12 @@ constexpr auto layers = std::to_array<Layer>({
     {"conformance/streams", "scenarios/services/* models/streams/* sim/base"},
     {"conformance/kafka", "models/* sim sim/base"},
     {"conformance/database", "models/database models/database/* sim sim/base"},
-    {"conformance/zookeeper", "models/quorum models/quorum/* sim sim/base"},
+    {"conformance/zookeeper", "models/zookeeper models/zookeeper/* sim sim/base"},
     {"benchmarks", "scenarios/* models models/* reports sim sim/base sim/testing"},
     {"examples",
-     "scenarios/engine/* scenarios/cli scenarios/gateway scenarios/linearizability "
-     "scenarios/shrink "
-     "scenarios/testing scenarios/services/* scenarios/kafka/* models/services reports sim "
+     "harness/* harness/cli harness/serve harness/linearizability "
+     "harness/shrink "
+     "harness/testing scenarios/services/* scenarios/kafka/* models/services reports sim "
      "sim/base sim/testing"},
     {"source_rules", "sim/base"},
 });
@@ -196,7 +199,7 @@ bool is_test(std::string_view path) {
 
 // The rooms of one model, or of the engine: a test of one may stand on all of them.
 bool are_of_one_house(std::string_view path, std::string_view other) {
-  constexpr std::string_view engine = "scenarios/engine";
+  constexpr std::string_view engine = "harness";
   if (lies_in(path, engine)) return lies_in(other, engine);
   constexpr std::string_view models = "models/";
   if (!path.starts_with(models)) return false;
@@ -212,30 +215,30 @@ struct Door {
 
 constexpr std::array<Door, 24> doors{{
     {"librdkafka/", "conformance/clients/", false},
-    {"boost/asio", "scenarios/gateway/", false},
-    {"boost/beast/", "scenarios/gateway/ scenarios/kafka/doors/http_door.cc", false},
+    {"boost/asio", "harness/serve/", false},
+    {"boost/beast/", "harness/serve/ scenarios/connect/wire/rest_protocol.cc", false},
     {"boost/context/", "sim/schedule/stack_jump.h conformance/database/sessions.", false},
-    {"boost/container/", "scenarios/kafka/checkers/replica_logs.h", false},
+    {"boost/container/", "scenarios/kafka/views/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},
     {"fmt/", "sim/base/format.h", false},
     {"isa-l/", "sim/base/hash.cc", false},
     {"pcre2.h", "sim/base/regex.cc", false},
     {"xxhash.h", "sim/base/hash.cc", false},
     {"nlohmann/",
-     "reports/json_report.cc reports/field_values.cc reports/page_data.cc "
+     "reports/machine/json_report.cc reports/story/field_values.cc reports/html/page_data.cc "
      "models/connect/data/json.cc "
-     "models/broker/controller/zookeeper_schema.cc "
+     "models/broker/zookeeper/zookeeper_schema.cc "
      "scenarios/",
      true},
-    {"toml++/", "scenarios/engine/document/document.cc", false},
+    {"toml++/", "harness/document/document.cc", false},
     {"yaml.h", "scenarios/config/yaml.cc", false},
-    {"CLI/", "scenarios/cli/", false},
-    {"gtest/", "sim/testing/ scenarios/testing/ examples/", true},
+    {"CLI/", "harness/cli/", false},
+    {"gtest/", "sim/testing/ harness/testing/ examples/", true},
     {"gmock/", "sim/testing/ examples/", true},
-    {"rapidcheck", "sim/testing/ scenarios/testing/ property_tests/ examples/", true},
+    {"rapidcheck", "sim/testing/ harness/testing/ property_tests/ examples/", true},
     {"benchmark/", "benchmarks/", false},
     {"valgrind/", "sim/schedule/fiber.cc", false},
-    {"zlib.h", "reports/deflate.cc models/protocol/wire/compression.cc", true},
+    {"zlib.h", "reports/html/deflate.cc models/protocol/wire/compression.cc", true},
     {"lz4.h", "models/protocol/wire/compression.cc sim/disk/file_bytes.cc", false},
     {"lz4frame.h", "models/protocol/wire/compression.cc", false},
     {"snappy-c.h", "models/protocol/wire/compression.cc", false},

@@ -175,8 +175,8 @@ Problems check_output(const Sources& files) {
       {"stdout", "stderr", "cout", "cerr", "clog", "printf", "puts"});
   Problems problems;
   for (const auto& file : files) {
-    if (!file.path.starts_with("scenarios/cli/") || file.path.ends_with("_test.cc") ||
-        file.path == "scenarios/cli/output.cc")
+    if (!file.path.starts_with("harness/cli/") || file.path.ends_with("_test.cc") ||
+        file.path == "harness/cli/output.cc")
       continue;
     for (const auto& token : tokens_of(file)) {
       if (std::ranges::find(streams, token.text) != streams.end())

@@ -18,14 +18,14 @@ bool finds(const Problems& problems, const std::string& path, int line) {
 TEST(Layers, FailOnAnArrowThatPointsUp) {
   EXPECT_TRUE(finds(check_layers(one("sim/node.cc", "\n#include \"models/broker/log.h\"\n")),
                     "sim/node.cc", 2));
-  EXPECT_TRUE(finds(check_layers(one("reports/story.cc", "#include \"models/broker/facts.h\"\n")),
-                    "reports/story.cc", 1));
-  EXPECT_TRUE(finds(
-      check_layers(one("models/broker/log.cc", "#include \"scenarios/engine/scenario/kit.h\"\n")),
-      "models/broker/log.cc", 1));
   EXPECT_TRUE(
-      finds(check_layers(one("scenarios/engine/run/runner.cc", "#include \"models/cluster.h\"\n")),
-            "scenarios/engine/run/runner.cc", 1));
+      finds(check_layers(one("reports/story/story.cc", "#include \"models/broker/facts.h\"\n")),
+            "reports/story/story.cc", 1));
+  EXPECT_TRUE(
+      finds(check_layers(one("models/broker/log.cc", "#include \"harness/scenario/kit.h\"\n")),
+            "models/broker/log.cc", 1));
+  EXPECT_TRUE(finds(check_layers(one("harness/run/runner.cc", "#include \"models/cluster.h\"\n")),
+                    "harness/run/runner.cc", 1));
   EXPECT_TRUE(
       finds(check_layers(one("sim/base/id.h", "#include \"sim/node.h\"\n")), "sim/base/id.h", 1));
 }
@@ -40,14 +40,14 @@ TEST(Layers, FailOnAnArrowBetweenStrangers) {
 }
 
 TEST(Layers, StandBetweenTheRoomsOfAModelToo) {
-  const std::string upward = "#include \"models/quorum/server/leader_role.h\"\n";
-  EXPECT_FALSE(check_layers(one("models/quorum/zab/leadership.cc", upward)).empty());
-  EXPECT_FALSE(check_layers(one("models/quorum/zab/leadership.h", upward)).empty());
+  const std::string upward = "#include \"models/zookeeper/server/leader_role.h\"\n";
+  EXPECT_FALSE(check_layers(one("models/zookeeper/zab/leadership.cc", upward)).empty());
+  EXPECT_FALSE(check_layers(one("models/zookeeper/zab/leadership.h", upward)).empty());
   EXPECT_FALSE(
       check_layers(one("models/broker/broker_test.cc", "#include \"models/client/producer.h\"\n"))
           .empty());
-  EXPECT_TRUE(check_layers(one("models/quorum/zab/leadership_test.cc", upward)).empty());
-  EXPECT_TRUE(check_layers(one("models/quorum/zab/zab_harness.h", upward)).empty());
+  EXPECT_TRUE(check_layers(one("models/zookeeper/zab/leadership_test.cc", upward)).empty());
+  EXPECT_TRUE(check_layers(one("models/zookeeper/zab/zab_harness.h", upward)).empty());
 }
 
 TEST(Layers, FailOnAnIncludeThatIsNotFromTheRoot) {
@@ -118,8 +118,8 @@ TEST(Names, PassOverCommentsAndText) {
       check_names(one("sim/a.cc", "std::map<NodeId, Node*> nodes; int hash; auto n = 1'000'000;"))
           .empty());
   EXPECT_TRUE(check_names(one("models/database/values/value.h", "double real;")).empty());
-  EXPECT_TRUE(check_names(one("scenarios/cli/a.cc", "auto now = std::chrono::steady_clock::now();"))
-                  .empty());
+  EXPECT_TRUE(
+      check_names(one("harness/cli/a.cc", "auto now = std::chrono::steady_clock::now();")).empty());
 }
 
 TEST(Shape, FailsOnALongFile) {

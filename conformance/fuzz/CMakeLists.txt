@@ -1,6 +1,6 @@
 # libFuzzer at the doors, where Clang builds with AddressSanitizer: see `run`.
 if(LOGQUAKE_BUILD_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_FLAGS MATCHES "-fsanitize=address")
-  add_executable(fuzz_doors doors.cc ${PROJECT_SOURCE_DIR}/scenarios/zookeeper/zookeeper_door.cc)
+  add_executable(fuzz_doors doors.cc ${PROJECT_SOURCE_DIR}/scenarios/zookeeper/wire/zookeeper_door.cc)
   target_link_libraries(fuzz_doors PRIVATE logquake::interpreters logquake::database logquake::protocol logquake::quorum logquake::warnings)
   target_compile_options(fuzz_doors PRIVATE -fsanitize=fuzzer-no-link)
   target_link_options(fuzz_doors PRIVATE -fsanitize=fuzzer)

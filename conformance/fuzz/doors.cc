@@ -11,9 +11,9 @@
 #include "models/protocol/produce.h"
 #include "models/protocol/wire/api.h"
 #include "models/protocol/wire/record_batch.h"
-#include "models/quorum/wire/messages.h"
-#include "scenarios/kafka/doors/interpreters.h"
-#include "scenarios/zookeeper/zookeeper_door.h"
+#include "models/zookeeper/wire/messages.h"
+#include "scenarios/common/interpreters.h"
+#include "scenarios/zookeeper/wire/zookeeper_door.h"
 
 namespace logquake::scenario {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "models/broker/server/broker.h"
 #include "models/protocol/wire/frame.h"
-#include "models/quorum/server/zookeeper_server.h"
-#include "models/quorum/server_settings.h"
+#include "models/zookeeper/server/zookeeper_server.h"
+#include "models/zookeeper/server_settings.h"
 #include "sim/base/format.h"
 #include "sim/schedule/sync.h"
 #include "sim/simulation.h"

@@ -38,6 +38,6 @@ set(LOGQUAKE_OURS ON)
 logquake_test(released
   SOURCES
     stored_test.cc
-    ../../scenarios/engine/scenario/trial_kit.cc
+    ../../harness/scenario/trial_kit.cc
   LIBRARIES logquake::cli logquake::gossip_kit logquake::kafka_scenarios logquake::zookeeper_scenarios
     nlohmann_json::nlohmann_json)

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cli/command_line_testing.h"
-#include "scenarios/kafka/kafka_kit.h"
+#include "harness/cli/command_line_testing.h"
+#include "scenarios/platform/kafka_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/base/format.h"
 

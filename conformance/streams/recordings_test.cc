@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "conformance/streams/transcript.h"
-#include "scenarios/services/whole_runs/runs_testing.h"
+#include "scenarios/platform/service_runs/runs_testing.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 

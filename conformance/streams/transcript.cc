@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "models/streams/text_dsl/topology_words.h"
 #include "models/streams/topology/test_driver.h"
-#include "models/streams/words/topology_words.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 

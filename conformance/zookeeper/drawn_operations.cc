@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include "models/quorum/wire/identity.h"
-#include "models/quorum/wire/path.h"
+#include "models/zookeeper/wire/identity.h"
+#include "models/zookeeper/wire/path.h"
 #include "sim/base/format.h"
 
 namespace logquake::zookeeper::conformance {

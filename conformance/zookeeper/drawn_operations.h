@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "conformance/zookeeper/steps.h"
-#include "models/quorum/wire/acl.h"
-#include "models/quorum/wire/operation.h"
+#include "models/zookeeper/wire/acl.h"
+#include "models/zookeeper/wire/operation.h"
 #include "sim/random.h"
 
 namespace logquake::zookeeper::conformance {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "models/quorum/wire/messages.h"
-#include "models/quorum/wire/wire.h"
+#include "models/zookeeper/wire/messages.h"
+#include "models/zookeeper/wire/wire.h"
 
 namespace logquake::zookeeper::conformance {
 

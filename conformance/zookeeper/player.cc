@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "conformance/zookeeper/transcript.h"
-#include "models/quorum/tree/request_preparer.h"
-#include "models/quorum/tree/session_tracker.h"
-#include "models/quorum/wire/path.h"
+#include "models/zookeeper/tree/request_preparer.h"
+#include "models/zookeeper/tree/session_tracker.h"
+#include "models/zookeeper/wire/path.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 

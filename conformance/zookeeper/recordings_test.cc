@@ -12,7 +12,7 @@
 #include "conformance/zookeeper/recording.h"
 #include "conformance/zookeeper/simulated_link.h"
 #include "conformance/zookeeper/transcript.h"
-#include "models/quorum/server/server_harness.h"
+#include "models/zookeeper/server/server_harness.h"
 
 namespace logquake::zookeeper::conformance {
 namespace {
@@ -22,7 +22,7 @@ using Way = std::function<std::vector<std::string>(const Draw&)>;
 std::vector<Recording> recordings() {
   std::vector<Recording> all;
   for (const auto& path : recordings_in(std::filesystem::path(LOGQUAKE_SOURCE_DIR) /
-                                        "models/quorum/testdata/conformance"))
+                                        "models/zookeeper/testdata/conformance"))
     all.push_back(read_recording(path));
   return all;
 }

@@ -6,8 +6,8 @@
 
 #include "conformance/zookeeper/link.h"
 #include "conformance/zookeeper/player.h"
-#include "models/quorum/server/ensemble_harness.h"
-#include "models/quorum/server/server_harness.h"
+#include "models/zookeeper/server/ensemble_harness.h"
+#include "models/zookeeper/server/server_harness.h"
 #include "sim/base/check.h"
 
 namespace logquake::zookeeper::conformance {

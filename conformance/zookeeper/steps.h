@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "models/quorum/wire/messages.h"
+#include "models/zookeeper/wire/messages.h"
 
 namespace logquake::zookeeper::conformance {
 

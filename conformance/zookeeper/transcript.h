@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "models/quorum/wire/messages.h"
-#include "models/quorum/wire/watch_event.h"
+#include "models/zookeeper/wire/messages.h"
+#include "models/zookeeper/wire/watch_event.h"
 
 namespace logquake::zookeeper::conformance {
 

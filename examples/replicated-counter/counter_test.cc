@@ -4,9 +4,9 @@
 #include <stdexcept>
 
 #include "counter_kit.h"
-#include "reports/text_report.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/catalog.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/catalog.h"
+#include "reports/text/text_report.h"
 
 namespace counter {
 namespace {

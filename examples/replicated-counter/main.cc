@@ -1,6 +1,6 @@
 // The whole command line over one's own models: ./counter hunt counter.toml --seeds 1..1000
 #include "counter_kit.h"
-#include "scenarios/cli/command_line.h"
+#include "harness/cli/command_line.h"
 
 int main(int argc, char** argv) {
   logquake::scenario::Catalog catalog;

@@ -1,7 +1,7 @@
 // The promise as a checker: it sees the facts and nothing else.
 #pragma once
 
-#include "scenarios/engine/scenario/checker.h"
+#include "harness/scenario/checker.h"
 
 namespace counter {
 

@@ -1,6 +1,6 @@
 // The whole command line over one's own model: build/register hunt register.toml --seeds 1..300
+#include "harness/cli/command_line.h"
 #include "register_kit.h"
-#include "scenarios/cli/command_line.h"
 
 int main(int argc, char** argv) {
   logquake::scenario::Catalog catalog;

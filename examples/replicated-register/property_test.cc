@@ -5,11 +5,11 @@
 #include <rapidcheck/gtest.h>
 
 #include "defects.h"
+#include "harness/document/document.h"
+#include "harness/shrink/shrink.h"
+#include "harness/testing/property_size.h"
+#include "harness/testing/run_passes.h"
 #include "register_kit.h"
-#include "scenarios/engine/document/document.h"
-#include "scenarios/shrink/shrink.h"
-#include "scenarios/testing/property_size.h"
-#include "scenarios/testing/run_passes.h"
 #include "sim/base/format.h"
 
 namespace atomic_register {

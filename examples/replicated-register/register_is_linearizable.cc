@@ -1,7 +1,7 @@
 #include "register_is_linearizable.h"
 
 #include "facts.h"
-#include "scenarios/linearizability/linearizability_checker.h"
+#include "harness/linearizability/linearizability_checker.h"
 
 namespace atomic_register {
 

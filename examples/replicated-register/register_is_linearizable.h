@@ -2,7 +2,7 @@
 // to what one register would have done.
 #pragma once
 
-#include "scenarios/engine/scenario/checker.h"
+#include "harness/scenario/checker.h"
 
 namespace atomic_register {
 

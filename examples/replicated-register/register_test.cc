@@ -3,10 +3,10 @@
 
 #include <stdexcept>
 
+#include "harness/run/runner.h"
+#include "harness/scenario/catalog.h"
 #include "register_kit.h"
-#include "reports/text_report.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/catalog.h"
+#include "reports/text/text_report.h"
 
 namespace atomic_register {
 namespace {

@@ -1,6 +1,6 @@
 // The whole command line, with the service's handlers in it.
 #include "booking.h"
-#include "scenarios/cli/command_line.h"
+#include "harness/cli/command_line.h"
 
 int main(int argc, char** argv) {
   logquake::scenario::Catalog catalog;

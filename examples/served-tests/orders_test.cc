@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <string>
 
-#include "scenarios/gateway/served_platform.h"
+#include "harness/serve/served_platform.h"
 
 namespace {
 

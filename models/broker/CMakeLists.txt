@@ -1,24 +1,24 @@
 add_library(logquake_broker
-  controller/administration.cc
+  zookeeper/administration.cc
   controller/administration_rules.cc
-  controller/changed_settings.cc
-  controller/control_channels.cc
+  zookeeper/changed_settings.cc
+  zookeeper/control_channels.cc
   controller/controller.cc
-  controller/isr_changes.cc
-  controller/leaving_broker.cc
-  controller/metadata_image.cc
-  controller/offline_replicas.cc
-  controller/placement.cc
-  controller/producer_ids.cc
-  controller/reassignment.cc
+  zookeeper/isr_changes.cc
+  zookeeper/leaving_broker.cc
+  metadata/metadata_image.cc
+  zookeeper/offline_replicas.cc
+  metadata/placement.cc
+  metadata/producer_ids.cc
+  metadata/reassignment.cc
   controller/topic_creation.cc
-  controller/topic_deletion.cc
-  controller/topic_growth.cc
-  controller/zookeeper_control_plane.cc
-  controller/zookeeper_controller.cc
-  controller/zookeeper_schema.cc
-  controller/zookeeper_settings.cc
-  controller/zookeeper_store.cc
+  zookeeper/topic_deletion.cc
+  metadata/topic_growth.cc
+  zookeeper/zookeeper_control_plane.cc
+  zookeeper/zookeeper_controller.cc
+  zookeeper/zookeeper_schema.cc
+  zookeeper/zookeeper_settings.cc
+  zookeeper/zookeeper_store.cc
   coordinator/group_coordinator.cc
   coordinator/group_deletion.cc
   coordinator/group_offsets.cc
@@ -78,7 +78,7 @@ add_library(logquake_broker
   replication_facts.cc
   storage_facts.cc
   topic_facts.cc
-  controller/size_limits.cc)
+  metadata/size_limits.cc)
 logquake_apart(config_table.cc)
 add_library(logquake::broker ALIAS logquake_broker)
 set_target_properties(logquake_broker PROPERTIES EXPORT_NAME broker)
@@ -108,13 +108,13 @@ logquake_test(broker
 logquake_test(broker_rules
   SOURCES
     controller/controller_test.cc
-    controller/isr_changes_test.cc
-    controller/placement_test.cc
-    controller/reassignment_test.cc
+    zookeeper/isr_changes_test.cc
+    metadata/placement_test.cc
+    metadata/reassignment_test.cc
     controller/topic_creation_test.cc
-    controller/topic_growth_test.cc
-    controller/zookeeper_schema_test.cc
-    controller/zookeeper_store_test.cc
+    metadata/topic_growth_test.cc
+    zookeeper/zookeeper_schema_test.cc
+    zookeeper/zookeeper_store_test.cc
     replication/partition_replica_test.cc
     replication/partition_test.cc
     replication/replica_keys_test.cc
@@ -125,7 +125,7 @@ logquake_test(broker_rules
 
 logquake_test(broker_cluster
   SOURCES
-    controller/zookeeper_controller_test.cc
+    zookeeper/zookeeper_controller_test.cc
     coordinator/group_deletion_test.cc
     server/admin_handler_test.cc
     server/broker_api_test.cc

@@ -18,22 +18,22 @@ add_library(logquake_client
   producer.cc
   producer_core.cc
   sequences.cc
-  tools/complaints.cc
-  tools/configs_tool.cc
-  tools/console_consumer_tool.cc
-  tools/console_producer_tool.cc
-  tools/consumer_groups_tool.cc
-  tools/delete_records_tool.cc
-  tools/leader_election_tool.cc
-  tools/offset_reset.cc
-  tools/partition_file.cc
-  tools/printed_tables.cc
-  tools/reassign_tool.cc
-  tools/shell_words.cc
-  tools/tool.cc
-  tools/tool_options.cc
-  tools/topics_tool.cc
-  tools/typed_commands.cc
+  ../tools/complaints.cc
+  ../tools/configs_tool.cc
+  ../tools/console_consumer_tool.cc
+  ../tools/console_producer_tool.cc
+  ../tools/consumer_groups_tool.cc
+  ../tools/delete_records_tool.cc
+  ../tools/leader_election_tool.cc
+  ../tools/offset_reset.cc
+  ../tools/partition_file.cc
+  ../tools/printed_tables.cc
+  ../tools/reassign_tool.cc
+  ../tools/shell_words.cc
+  ../tools/tool.cc
+  ../tools/tool_options.cc
+  ../tools/topics_tool.cc
+  ../tools/typed_commands.cc
   topic_pattern.cc)
 logquake_apart(config_table.cc)
 add_library(logquake::client ALIAS logquake_client)
@@ -55,6 +55,6 @@ logquake_test(client
     partitioner_test.cc
     producer_test.cc
     read_replicas_test.cc
-    tools/typed_commands_test.cc
+    ../tools/typed_commands_test.cc
     topic_pattern_test.cc
   LIBRARIES logquake::client logquake::sim_testing)

@@ -30,9 +30,9 @@ add_library(logquake_streams
   topology/test_driver.cc
   topology/timed_store.cc
   topology/topology.cc
-  words/template.cc
-  words/topology_words.cc
-  words/word_reader.cc)
+  text_dsl/template.cc
+  text_dsl/topology_words.cc
+  text_dsl/word_reader.cc)
 add_library(logquake::streams ALIAS logquake_streams)
 set_target_properties(logquake_streams PROPERTIES EXPORT_NAME streams)
 logquake_public_headers(logquake_streams)

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "scenarios/engine/document/value.h"
+#include "harness/document/value.h"
 #include "sim/base/time.h"
 
 namespace logquake::property {

@@ -2,9 +2,9 @@
 
 #include <vector>
 
+#include "harness/testing/drawn_case.h"
 #include "property_tests/gen/common_keys.h"
 #include "property_tests/gen/tables.h"
-#include "scenarios/testing/drawn_case.h"
 
 namespace logquake::property {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <rapidcheck.h>
 
-#include "scenarios/engine/document/value.h"
-#include "scenarios/engine/scenario/catalog.h"
+#include "harness/document/value.h"
+#include "harness/scenario/catalog.h"
 
 namespace logquake::property {
 

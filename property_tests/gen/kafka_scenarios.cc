@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "harness/testing/drawn_case.h"
 #include "property_tests/gen/common_keys.h"
 #include "property_tests/gen/tables.h"
-#include "scenarios/testing/drawn_case.h"
 #include "sim/base/format.h"
 
 namespace logquake::property {

@@ -3,7 +3,7 @@
 
 #include <rapidcheck.h>
 
-#include "scenarios/engine/document/value.h"
+#include "harness/document/value.h"
 
 namespace logquake::property {
 

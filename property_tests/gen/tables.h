@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/engine/document/value.h"
+#include "harness/document/value.h"
 #include "sim/base/time.h"
 
 namespace logquake::property {

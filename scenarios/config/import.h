@@ -2,7 +2,7 @@
 // Runs store the result, so they replay without those files and hold no other service's secrets.
 #pragma once
 
-#include "scenarios/engine/document/value.h"
+#include "harness/document/value.h"
 
 namespace logquake::scenario::config {
 

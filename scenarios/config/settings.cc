@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "scenarios/engine/document/text_files.h"
+#include "harness/document/text_files.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/text.h"

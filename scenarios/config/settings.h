@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/engine/document/table_reader.h"
+#include "harness/document/table_reader.h"
 
 namespace logquake::scenario::config {
 

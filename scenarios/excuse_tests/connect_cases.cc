@@ -8,7 +8,7 @@
 #include "models/database/facts.h"
 #include "models/database/replication_facts.h"
 #include "scenarios/excuse_tests/excuse_case.h"
-#include "scenarios/services/whole_runs/pipelines_testing.h"
+#include "scenarios/platform/service_runs/pipelines_testing.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::excuse_tests {

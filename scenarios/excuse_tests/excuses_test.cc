@@ -10,13 +10,13 @@
 #include <set>
 #include <stdexcept>
 
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/run_facts.h"
+#include "harness/document/document.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/run_facts.h"
 #include "scenarios/excuse_tests/excuse_case.h"
 #include "scenarios/gossip/gossip_kit.h"
-#include "scenarios/kafka/kafka_kit.h"
-#include "scenarios/services/services_kit.h"
+#include "scenarios/platform/kafka_kit.h"
+#include "scenarios/platform/services_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 
 namespace logquake::scenario::excuse_tests {

@@ -2,9 +2,9 @@
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
 #include "models/gossip/facts.h"
-#include "models/quorum/client/recipes/recipe_facts.h"
+#include "models/zookeeper/client/recipes/recipe_facts.h"
 #include "scenarios/excuse_tests/excuse_case.h"
-#include "scenarios/services/whole_runs/pipelines_testing.h"
+#include "scenarios/platform/service_runs/pipelines_testing.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::excuse_tests {

@@ -8,8 +8,8 @@
 #include "models/services/facts.h"
 #include "models/streams/facts.h"
 #include "scenarios/excuse_tests/excuse_case.h"
+#include "scenarios/platform/service_runs/pipelines_testing.h"
 #include "scenarios/services/facts.h"
-#include "scenarios/services/whole_runs/pipelines_testing.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::excuse_tests {

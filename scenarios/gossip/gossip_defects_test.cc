@@ -4,12 +4,12 @@
 
 #include <string>
 
+#include "harness/document/document.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/checker_testing.h"
+#include "harness/scenario/scenario.h"
 #include "models/gossip/defects.h"
 #include "models/gossip/facts.h"
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/engine/scenario/scenario.h"
 #include "scenarios/gossip/gossip_kit.h"
 #include "scenarios/gossip/rumours_reach_all.h"
 

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <array>
 
+#include "harness/scenario/grants.h"
+#include "harness/scenario/thread_reader.h"
 #include "models/gossip/defects.h"
 #include "models/gossip/facts.h"
 #include "models/gossip/gossip_node.h"
 #include "models/gossip/probes.h"
 #include "models/gossip/teller.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/engine/scenario/thread_reader.h"
 #include "scenarios/gossip/excuses.h"
 #include "scenarios/gossip/rumours_reach_all.h"
 #include "sim/base/format.h"

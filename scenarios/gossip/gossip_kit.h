@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "scenarios/engine/scenario/kit.h"
+#include "harness/scenario/kit.h"
 
 namespace logquake::scenario {
 

@@ -4,13 +4,13 @@
 #include <optional>
 #include <string>
 
+#include "harness/document/document.h"
+#include "harness/run/concrete.h"
+#include "harness/run/runner.h"
+#include "harness/shrink/shrink.h"
+#include "harness/shrink/shrunk_story.h"
 #include "models/gossip/defects.h"
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/concrete.h"
-#include "scenarios/engine/run/runner.h"
 #include "scenarios/gossip/gossip_kit.h"
-#include "scenarios/shrink/shrink.h"
-#include "scenarios/shrink/shrunk_story.h"
 
 namespace logquake::scenario {
 namespace {

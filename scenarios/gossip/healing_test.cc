@@ -1,13 +1,13 @@
 // Runs whose faults heal for some machines only.
-#include "scenarios/engine/scenario/healing.h"
+#include "harness/scenario/healing.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/scenario.h"
+#include "harness/document/document.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/scenario.h"
 #include "scenarios/gossip/gossip_kit.h"
 
 namespace logquake::scenario {

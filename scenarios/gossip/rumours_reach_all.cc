@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "harness/scenario/grants.h"
 #include "models/gossip/facts.h"
-#include "scenarios/engine/scenario/grants.h"
 #include "scenarios/gossip/excuses.h"
 #include "sim/base/format.h"
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "harness/scenario/checker.h"
 #include "models/gossip/messages.h"
-#include "scenarios/engine/scenario/checker.h"
 
 namespace logquake::scenario {
 

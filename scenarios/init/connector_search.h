@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/init/project.h"
-#include "scenarios/kafka/placed_connector.h"
 
 namespace logquake::scenario::init {
 

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "harness/document/document.h"
+#include "harness/document/text_files.h"
+#include "harness/scenario/scenario.h"
 #include "models/connect/data/json.h"
-#include "reports/hidden_passwords.h"
+#include "reports/secrets/hidden_passwords.h"
 #include "scenarios/config/import.h"
 #include "scenarios/config/patterns.h"
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/document/text_files.h"
-#include "scenarios/engine/scenario/scenario.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"

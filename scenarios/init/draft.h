@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/catalog.h"
 #include "scenarios/config/settings.h"
-#include "scenarios/engine/scenario/catalog.h"
 
 namespace logquake::scenario::init {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/engine/scenario/catalog.h"
+#include "harness/scenario/catalog.h"
 
 namespace logquake::scenario::init {
 

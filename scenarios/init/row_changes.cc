@@ -5,7 +5,7 @@
 
 #include "models/database/execution/session.h"
 #include "scenarios/config/patterns.h"
-#include "scenarios/kafka/workloads/sql_workload.h"
+#include "scenarios/database/workloads/sql_workload.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 

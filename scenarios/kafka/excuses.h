@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "scenarios/engine/scenario/excuse.h"
+#include "harness/scenario/excuse.h"
 
 namespace logquake::scenario::excuses {
 

@@ -1,16 +1,16 @@
 add_library(logquake_zookeeper_scenarios
   checkers/answers.cc
   checkers/asked_for.cc
-  checkers/client_view.cc
+  views/client_view.cc
   checkers/committed.cc
   checkers/deadlines.cc
   checkers/delivery.cc
   checkers/epochs.cc
   checkers/holes.cc
-  checkers/horizon.cc
+  views/horizon.cc
   checkers/leadership.cc
-  checkers/lost_history.cc
-  checkers/member_logs.cc
+  views/lost_history.cc
+  views/member_logs.cc
   checkers/protocol.cc
   checkers/reads.cc
   checkers/recipes.cc
@@ -23,23 +23,23 @@ add_library(logquake_zookeeper_scenarios
   checkers/tree.cc
   checkers/watches.cc
   checkers/writes.cc
-  checkers/znode_history.cc
+  views/znode_history.cc
   checkers/zxid_order.cc
-  ensemble.cc
-  ensemble_reader.cc
-  ensemble_view.cc
+  plan/ensemble.cc
+  plan/ensemble_reader.cc
+  views/ensemble_view.cc
   fact_kinds.cc
   workloads/client_program.cc
   workloads/narrow_workloads.cc
   workloads/recipe_workloads.cc
   workloads/visits_workload.cc
   workloads/znodes_workload.cc
-  zookeeper_checkers.cc
-  zookeeper_door.cc
+  checkers/zookeeper_checkers.cc
+  wire/zookeeper_door.cc
   zookeeper_kit.cc
   zookeeper_setup.cc
-  zookeeper_workloads.cc
-  zookeeper_world.cc)
+  workloads/zookeeper_workloads.cc
+  world/zookeeper_world.cc)
 logquake_embed(logquake_zookeeper_scenarios threads.toml zookeeper_threads_toml)
 logquake_embed(logquake_zookeeper_scenarios views.toml zookeeper_views_toml)
 add_library(logquake::zookeeper_scenarios ALIAS logquake_zookeeper_scenarios)
@@ -56,9 +56,9 @@ logquake_test(zookeeper_checkers
     checkers/delivery_test.cc
     checkers/epochs_test.cc
     checkers/holes_test.cc
-    checkers/horizon_test.cc
+    views/horizon_test.cc
     checkers/leadership_test.cc
-    checkers/lost_history_test.cc
+    views/lost_history_test.cc
     checkers/protocol_test.cc
     checkers/reads_test.cc
     checkers/recipes_test.cc
@@ -72,9 +72,9 @@ logquake_test(zookeeper_checkers
     checkers/watches_test.cc
     checkers/writes_test.cc
     checkers/zxid_order_test.cc
-    ensemble_reader_test.cc
-    ensemble_test.cc
-    ensemble_view_test.cc
+    plan/ensemble_reader_test.cc
+    plan/ensemble_test.cc
+    views/ensemble_view_test.cc
     fact_kinds_test.cc
   LIBRARIES logquake::zookeeper_scenarios)
 

@@ -1,12 +1,12 @@
 #include "scenarios/zookeeper/fact_kinds.h"
 
-#include "models/quorum/client/client_facts.h"
-#include "models/quorum/client/recipes/recipe_facts.h"
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "models/quorum/history_facts.h"
-#include "models/quorum/service/reply_facts.h"
-#include "scenarios/engine/scenario/thread_reader.h"
+#include "harness/scenario/thread_reader.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "models/zookeeper/client/recipes/recipe_facts.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/history_facts.h"
+#include "models/zookeeper/service/reply_facts.h"
 
 namespace logquake::scenario {
 

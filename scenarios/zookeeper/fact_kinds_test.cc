@@ -2,13 +2,13 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/engine/scenario/fact_kinds_testing.h"
+#include "harness/scenario/fact_kinds_testing.h"
 
 namespace logquake::scenario {
 namespace {
 
 TEST(ZookeeperFactKinds, AreAllThatItsModelsDeclare) {
-  EXPECT_EQ(zookeeper_fact_kinds(), declared_fact_kinds({"models/quorum"}));
+  EXPECT_EQ(zookeeper_fact_kinds(), declared_fact_kinds({"models/zookeeper"}));
 }
 
 TEST(ZookeeperFactKinds, HaveASentenceEach) {

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <string>
 
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/engine/scenario/scenario.h"
+#include "harness/document/document.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/checker_testing.h"
+#include "harness/scenario/scenario.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 
 namespace logquake::scenario {

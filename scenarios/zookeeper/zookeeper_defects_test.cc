@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "models/quorum/defects.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/engine/scenario/scenario.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/checker_testing.h"
+#include "harness/scenario/scenario.h"
+#include "models/zookeeper/defects.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 
 namespace logquake::scenario {

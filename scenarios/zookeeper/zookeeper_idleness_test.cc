@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "models/quorum/defects.h"
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/scenario.h"
+#include "harness/document/document.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/scenario.h"
+#include "models/zookeeper/defects.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/base/format.h"
 

@@ -2,11 +2,11 @@
 
 #include <utility>
 
-#include "models/quorum/defects.h"
-#include "models/quorum/message_title.h"
-#include "models/quorum/probes.h"
-#include "models/quorum/zab/zab_defects.h"
-#include "scenarios/engine/scenario/grants.h"
+#include "harness/scenario/grants.h"
+#include "models/zookeeper/defects.h"
+#include "models/zookeeper/message_title.h"
+#include "models/zookeeper/probes.h"
+#include "models/zookeeper/zab/zab_defects.h"
 #include "scenarios/zookeeper/excuses.h"
 #include "scenarios/zookeeper/fact_kinds.h"
 #include "scenarios/zookeeper/zookeeper_setup.h"

@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "scenarios/engine/scenario/kit.h"
+#include "harness/scenario/kit.h"
 
 namespace logquake::scenario {
 

@@ -4,13 +4,13 @@
 
 #include <string>
 
-#include "models/quorum/defects.h"
-#include "models/quorum/zab/zab_defects.h"
-#include "scenarios/engine/document/document.h"
-#include "scenarios/engine/run/runner.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/engine/scenario/scenario.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
+#include "harness/document/document.h"
+#include "harness/run/runner.h"
+#include "harness/scenario/checker_testing.h"
+#include "harness/scenario/scenario.h"
+#include "models/zookeeper/defects.h"
+#include "models/zookeeper/zab/zab_defects.h"
+#include "scenarios/zookeeper/views/horizon.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/base/format.h"
 #include "sim/testing/rounds.h"

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
-#include "scenarios/zookeeper/ensemble_reader.h"
-#include "scenarios/zookeeper/zookeeper_door.h"
-#include "scenarios/zookeeper/zookeeper_world.h"
+#include "scenarios/zookeeper/plan/ensemble_reader.h"
+#include "scenarios/zookeeper/wire/zookeeper_door.h"
+#include "scenarios/zookeeper/world/zookeeper_world.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/scenario/kit.h"
-#include "scenarios/zookeeper/zookeeper_checkers.h"
-#include "scenarios/zookeeper/zookeeper_plan.h"
-#include "scenarios/zookeeper/zookeeper_workloads.h"
+#include "harness/scenario/kit.h"
+#include "scenarios/zookeeper/checkers/zookeeper_checkers.h"
+#include "scenarios/zookeeper/plan/zookeeper_plan.h"
+#include "scenarios/zookeeper/workloads/zookeeper_workloads.h"
 
 namespace logquake::scenario {
 

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "models/broker/controller/controller.h"
-#include "models/broker/controller/metadata_image.h"
-#include "models/broker/controller/size_limits.h"
-#include "models/broker/controller/zookeeper_schema.h"
 #include "models/broker/described_settings.h"
 #include "models/broker/facts.h"
+#include "models/broker/metadata/metadata_image.h"
+#include "models/broker/metadata/size_limits.h"
 #include "models/broker/topic_facts.h"
+#include "models/broker/zookeeper/zookeeper_schema.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "models/broker/config.h"
-#include "models/broker/controller/control_plane.h"
+#include "models/broker/metadata/control_plane.h"
 #include "models/protocol/admin.h"
 #include "models/protocol/errors.h"
 #include "sim/node.h"

@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "models/broker/config.h"
-#include "models/broker/controller/metadata_image.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/broker/replication/partition.h"
 #include "models/protocol/alter_partition.h"
 #include "models/protocol/channel.h"

@@ -5,7 +5,7 @@
 #include <deque>
 #include <set>
 
-#include "models/broker/controller/control_plane.h"
+#include "models/broker/metadata/control_plane.h"
 #include "models/broker/replication/partition.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "models/broker/controller/metadata_image.h"
 #include "models/broker/log/log.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/broker/replication/partition_replica.h"
 #include "models/broker/replication/replica_keys.h"
 #include "models/protocol/fetch.h"

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "models/broker/config.h"
-#include "models/broker/controller/metadata_image.h"
 #include "models/broker/log/log_manager.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/broker/replication/isr_writer.h"
 #include "models/broker/replication/partition.h"
 #include "models/broker/replication/replica_fetcher.h"

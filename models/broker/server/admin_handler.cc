@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "models/broker/controller/size_limits.h"
+#include "models/broker/metadata/size_limits.h"
 #include "models/broker/server/config_handler.h"
 #include "sim/base/format.h"
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "models/broker/config.h"
-#include "models/broker/controller/control_plane.h"
-#include "models/broker/controller/metadata_image.h"
 #include "models/broker/controller/topic_creation.h"
-#include "models/broker/controller/zookeeper_controller.h"
+#include "models/broker/metadata/control_plane.h"
+#include "models/broker/metadata/metadata_image.h"
+#include "models/broker/zookeeper/zookeeper_controller.h"
 #include "models/protocol/admin.h"
 #include "sim/schedule/sync.h"
 

@@ -8,15 +8,13 @@
 #include <optional>
 #include <utility>
 
-#include "models/broker/controller/metadata_image.h"
-#include "models/broker/controller/producer_ids.h"
 #include "models/broker/controller/topic_creation.h"
-#include "models/broker/controller/zookeeper_controller.h"
-#include "models/broker/controller/zookeeper_store.h"
 #include "models/broker/current_config.h"
 #include "models/broker/described_settings.h"
 #include "models/broker/facts.h"
 #include "models/broker/log/log_manager.h"
+#include "models/broker/metadata/metadata_image.h"
+#include "models/broker/metadata/producer_ids.h"
 #include "models/broker/replication/isr_requests.h"
 #include "models/broker/replication/isr_writer.h"
 #include "models/broker/replication/replica_manager.h"
@@ -35,7 +33,9 @@
 #include "models/broker/server/records_handler.h"
 #include "models/broker/server/request_dispatcher.h"
 #include "models/broker/server/settings_listener.h"
-#include "models/quorum/client/zookeeper_client.h"
+#include "models/broker/zookeeper/zookeeper_controller.h"
+#include "models/broker/zookeeper/zookeeper_store.h"
+#include "models/zookeeper/client/zookeeper_client.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {

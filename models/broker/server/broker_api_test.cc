@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "models/broker/controller/metadata_image.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/broker/server/broker_testing.h"
 #include "models/broker/topic_facts.h"
 #include "models/protocol/api_versions.h"

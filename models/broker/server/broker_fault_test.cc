@@ -10,7 +10,7 @@
 
 #include "models/broker/server/broker_testing.h"
 #include "models/broker/server/replication_checker.h"
-#include "models/quorum/ensemble_facts.h"
+#include "models/zookeeper/ensemble_facts.h"
 #include "sim/fault.h"
 #include "sim/injector.h"
 

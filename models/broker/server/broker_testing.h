@@ -21,7 +21,7 @@
 #include "models/protocol/metadata.h"
 #include "models/protocol/produce.h"
 #include "models/protocol/wire/record_batch.h"
-#include "models/quorum/server/zookeeper_server.h"
+#include "models/zookeeper/server/zookeeper_server.h"
 #include "sim/base/format.h"
 #include "sim/simulation.h"
 #include "sim/testing/run_program.h"

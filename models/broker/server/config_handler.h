@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "models/broker/controller/control_plane.h"
-#include "models/broker/controller/metadata_image.h"
 #include "models/broker/current_config.h"
+#include "models/broker/metadata/control_plane.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/protocol/admin.h"
 #include "models/protocol/alter_configs.h"
 

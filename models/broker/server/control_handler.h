@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "models/broker/controller/zookeeper_controller.h"
 #include "models/broker/replication/replica_manager.h"
+#include "models/broker/zookeeper/zookeeper_controller.h"
 #include "models/protocol/control.h"
 #include "sim/schedule/sync.h"
 

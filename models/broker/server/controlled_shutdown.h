@@ -3,7 +3,7 @@
 #pragma once
 
 #include "models/broker/config.h"
-#include "models/broker/controller/metadata_image.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/protocol/ids.h"
 #include "sim/node.h"
 

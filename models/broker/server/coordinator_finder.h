@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "models/broker/controller/metadata_image.h"
 #include "models/broker/controller/topic_creation.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/protocol/group_membership.h"
 
 namespace logquake::kafka {

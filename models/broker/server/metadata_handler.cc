@@ -4,7 +4,7 @@
 #include <string_view>
 #include <utility>
 
-#include "models/broker/controller/size_limits.h"
+#include "models/broker/metadata/size_limits.h"
 
 namespace logquake::kafka {
 

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "models/broker/config.h"
-#include "models/broker/controller/metadata_image.h"
 #include "models/broker/controller/topic_creation.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/protocol/describe_cluster.h"
 #include "models/protocol/metadata.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "models/broker/controller/size_limits.h"
+#include "models/broker/metadata/size_limits.h"
 
 namespace logquake::kafka {
 

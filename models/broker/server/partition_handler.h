@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
-#include "models/broker/controller/metadata_image.h"
-#include "models/broker/controller/zookeeper_controller.h"
+#include "models/broker/metadata/metadata_image.h"
+#include "models/broker/zookeeper/zookeeper_controller.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/partition_reassignments.h"

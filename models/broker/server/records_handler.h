@@ -1,7 +1,7 @@
 // DeleteRecords. Source: K-LOG-33, K-LOG-34, K-API-21.
 #pragma once
 
-#include "models/broker/controller/metadata_image.h"
+#include "models/broker/metadata/metadata_image.h"
 #include "models/broker/replication/replica_manager.h"
 #include "models/protocol/delete_records.h"
 #include "sim/node.h"

@@ -6,8 +6,8 @@
 #include <functional>
 #include <string>
 
-#include "models/broker/controller/zookeeper_store.h"
-#include "models/quorum/wire/watch_event.h"
+#include "models/broker/zookeeper/zookeeper_store.h"
+#include "models/zookeeper/wire/watch_event.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "models/streams/operators/patterns.h"
+#include "models/streams/text_dsl/topology_words.h"
 #include "models/streams/topology/test_driver.h"
-#include "models/streams/words/topology_words.h"
 #include "sim/base/text.h"
 
 namespace logquake::streams {

@@ -1,11 +1,11 @@
 #include <gtest/gtest.h>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/broker/storage_facts.h"
 #include "models/client/facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::acked_records_survive_test {

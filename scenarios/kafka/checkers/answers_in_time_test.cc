@@ -1,10 +1,10 @@
 #include <gtest/gtest.h>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::testing::answers_in_time_test {

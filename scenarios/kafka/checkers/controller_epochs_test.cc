@@ -2,10 +2,10 @@
 
 #include <utility>
 
-#include "models/broker/controller/zookeeper_schema.h"
-#include "models/quorum/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "harness/scenario/checker_testing.h"
+#include "models/broker/zookeeper/zookeeper_schema.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario::controller_epochs_test {

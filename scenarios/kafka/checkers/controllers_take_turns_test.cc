@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
-#include "models/broker/controller/zookeeper_schema.h"
-#include "models/quorum/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "harness/scenario/checker_testing.h"
+#include "models/broker/zookeeper/zookeeper_schema.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/platform/checkers.h"
 
 namespace logquake::scenario::controllers_take_turns_test {
 namespace {

@@ -5,11 +5,11 @@
 #include <string>
 #include <utility>
 
+#include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/kafka/checkers.h"
-#include "scenarios/kafka/checkers/clean_history.h"
-#include "scenarios/kafka/checkers/doomed_topics.h"
+#include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/doomed_topics.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/broker/storage_facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {

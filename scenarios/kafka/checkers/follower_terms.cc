@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "models/broker/facts.h"
-#include "scenarios/kafka/checkers.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -10,16 +10,16 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
 #include "models/protocol/internal_topics.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/kafka/checkers.h"
-#include "scenarios/kafka/checkers/clean_history.h"
-#include "scenarios/kafka/checkers/doomed_topics.h"
 #include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/doomed_topics.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/faults/clock_faults.h"
 #include "sim/trace/kernel_facts.h"

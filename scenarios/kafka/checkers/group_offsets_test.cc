@@ -2,12 +2,12 @@
 
 #include <functional>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {

@@ -1,10 +1,10 @@
 #include <gtest/gtest.h>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "scenarios/platform/checkers.h"
 
 namespace logquake::scenario::testing::groups_go_forward_test {
 namespace {

@@ -6,14 +6,14 @@
 #include <tuple>
 #include <utility>
 
+#include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/kafka/checkers.h"
-#include "scenarios/kafka/checkers/clean_history.h"
-#include "scenarios/kafka/checkers/version_order.h"
 #include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/version_order.h"
 #include "scenarios/kafka/workloads/final_read.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"

@@ -3,11 +3,11 @@
 #include <initializer_list>
 #include <utility>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
 #include "scenarios/kafka/workloads/final_read.h"
+#include "scenarios/platform/checkers.h"
 
 namespace logquake::scenario::history_test {
 namespace {

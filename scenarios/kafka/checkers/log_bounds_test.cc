@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "scenarios/platform/checkers.h"
 
 namespace logquake::scenario {
 namespace {

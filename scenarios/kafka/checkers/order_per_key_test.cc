@@ -2,10 +2,10 @@
 
 #include <functional>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::order_per_key_test {

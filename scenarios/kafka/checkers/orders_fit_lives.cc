@@ -5,11 +5,11 @@
 #include <string>
 #include <utility>
 
-#include "models/broker/controller/zookeeper_schema.h"
 #include "models/broker/facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/kafka/checkers.h"
-#include "scenarios/kafka/cluster_view.h"
+#include "models/broker/zookeeper/zookeeper_schema.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

@@ -3,10 +3,10 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::orders_fit_lives_test {

@@ -4,12 +4,12 @@
 #include <string>
 #include <utility>
 
+#include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/kafka/checkers.h"
-#include "scenarios/kafka/checkers/clean_history.h"
-#include "scenarios/kafka/checkers/replica_ends.h"
-#include "scenarios/kafka/checkers/replica_logs.h"
+#include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/replica_ends.h"
+#include "scenarios/kafka/views/replica_logs.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

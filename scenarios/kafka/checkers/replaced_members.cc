@@ -3,14 +3,14 @@
 #include <set>
 #include <string>
 
+#include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
 #include "models/protocol/internal_topics.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/kafka/checkers.h"
-#include "scenarios/kafka/checkers/clean_history.h"
-#include "scenarios/kafka/checkers/replica_logs.h"
+#include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/replica_logs.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

@@ -2,10 +2,10 @@
 
 #include <string>
 
+#include "harness/scenario/checker_testing.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "scenarios/platform/checkers.h"
 
 namespace logquake::scenario {
 namespace {

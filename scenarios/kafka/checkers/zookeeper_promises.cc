@@ -2,10 +2,10 @@
 #include <optional>
 #include <string>
 
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "models/quorum/service/reply_facts.h"
-#include "scenarios/kafka/checkers.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/service/reply_facts.h"
+#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
-#include "models/quorum/facts.h"
-#include "models/quorum/service/reply_facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/kafka/checkers.h"
+#include "harness/scenario/checker_testing.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/service/reply_facts.h"
+#include "scenarios/platform/checkers.h"
 
 namespace logquake::scenario {
 namespace {

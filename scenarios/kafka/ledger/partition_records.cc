@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "models/protocol/wire/record_batch.h"
-#include "scenarios/kafka/checkers/replica_logs.h"
+#include "scenarios/kafka/views/replica_logs.h"
 
 namespace logquake::scenario::ledger {
 

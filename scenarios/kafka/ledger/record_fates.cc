@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "models/protocol/wire/record_batch.h"
-#include "scenarios/kafka/cluster_view.h"
+#include "scenarios/kafka/views/cluster_view.h"
 #include "sim/disk/disk.h"
 #include "sim/node.h"
 #include "sim/simulation.h"

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "scenarios/kafka/ledger/outcome.h"
+#include "scenarios/common/outcome.h"
 #include "scenarios/kafka/ledger/topics.h"
 
 namespace logquake::sim {

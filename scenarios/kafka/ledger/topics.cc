@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "models/broker/facts.h"
-#include "scenarios/kafka/cluster_view.h"
-#include "scenarios/kafka/doors/facts.h"
+#include "scenarios/common/served_facts.h"
+#include "scenarios/kafka/views/cluster_view.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {

@@ -6,8 +6,8 @@
 #include <set>
 #include <string>
 
-#include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/ledger/partition_records.h"
+#include "scenarios/kafka/views/clean_history.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::ledger {

@@ -7,7 +7,7 @@
 
 #include "models/client/config.h"
 #include "models/protocol/ids.h"
-#include "scenarios/kafka/workloads/progress.h"
+#include "scenarios/common/progress.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/trace/fact.h"

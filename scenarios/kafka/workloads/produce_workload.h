@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "models/client/config.h"
-#include "scenarios/kafka/workloads/progress.h"
+#include "scenarios/common/progress.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {

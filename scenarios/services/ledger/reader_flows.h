@@ -5,7 +5,7 @@
 #include <string>
 
 #include "scenarios/kafka/ledger/readers.h"
-#include "scenarios/services/apps/apps_plan.h"
+#include "scenarios/services/plan/apps_plan.h"
 
 namespace logquake::scenario::ledger {
 

@@ -4,11 +4,11 @@
 #include <memory>
 #include <string>
 
-#include "models/quorum/client/client_facts.h"
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/engine/scenario/run_facts.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "harness/scenario/run_facts.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

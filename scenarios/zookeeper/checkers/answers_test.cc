@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "scenarios/engine/scenario/run_facts.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "harness/scenario/run_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/checkers/client_story_testing.h"
 #include "sim/trace/kernel_facts.h"
 

@@ -1,7 +1,7 @@
 // A promise that a scenario asks for has to be put to the test.
 #pragma once
 
-#include "scenarios/engine/scenario/checker.h"
+#include "harness/scenario/checker.h"
 
 namespace logquake::scenario {
 

@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include "models/quorum/client/client_facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "harness/scenario/checker_testing.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 
 namespace logquake::scenario {
 namespace {

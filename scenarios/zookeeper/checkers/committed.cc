@@ -7,15 +7,15 @@
 #include <utility>
 #include <vector>
 
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "models/quorum/service/reply_facts.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/by_zxid.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
-#include "scenarios/zookeeper/checkers/member_logs.h"
+#include "harness/scenario/grants.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/service/reply_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
+#include "scenarios/zookeeper/views/by_zxid.h"
+#include "scenarios/zookeeper/views/horizon.h"
+#include "scenarios/zookeeper/views/member_logs.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "models/quorum/service/reply_facts.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "models/zookeeper/service/reply_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 #include "sim/trace/kernel_facts.h"
 

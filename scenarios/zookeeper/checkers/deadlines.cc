@@ -4,11 +4,11 @@
 #include <set>
 #include <string>
 
-#include "models/quorum/client/client_facts.h"
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/horizon.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/checkers/client_story_testing.h"
 #include "sim/trace/kernel_facts.h"
 

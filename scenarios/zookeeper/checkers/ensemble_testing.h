@@ -6,11 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "models/quorum/client/client_facts.h"
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/engine/scenario/checker_testing.h"
-#include "scenarios/zookeeper/ensemble.h"
+#include "harness/scenario/checker_testing.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/zookeeper/plan/ensemble.h"
 
 namespace logquake::scenario::testing {
 

@@ -4,13 +4,13 @@
 #include <string>
 #include <utility>
 
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "models/quorum/history_facts.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/member_logs.h"
+#include "harness/scenario/grants.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/history_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
+#include "scenarios/zookeeper/views/member_logs.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "models/quorum/history_facts.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "models/zookeeper/history_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 #include "sim/trace/kernel_facts.h"
 

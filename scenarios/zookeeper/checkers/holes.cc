@@ -2,12 +2,12 @@
 #include <memory>
 #include <string>
 
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/by_zxid.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
-#include "scenarios/zookeeper/checkers/member_logs.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/by_zxid.h"
+#include "scenarios/zookeeper/views/horizon.h"
+#include "scenarios/zookeeper/views/member_logs.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

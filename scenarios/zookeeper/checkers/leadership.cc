@@ -4,13 +4,13 @@
 #include <string>
 #include <utility>
 
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/by_zxid.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
+#include "harness/scenario/grants.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
+#include "scenarios/zookeeper/views/by_zxid.h"
+#include "scenarios/zookeeper/views/horizon.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"

@@ -1,9 +1,9 @@
 #include <memory>
 #include <string>
 
-#include "models/quorum/ensemble_facts.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "harness/scenario/grants.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"

@@ -5,13 +5,13 @@
 #include <string>
 #include <utility>
 
-#include "models/quorum/client/recipes/place_in_line.h"
-#include "models/quorum/client/recipes/recipe_facts.h"
-#include "models/quorum/wire/path.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/znode_history.h"
+#include "harness/scenario/grants.h"
+#include "models/zookeeper/client/recipes/place_in_line.h"
+#include "models/zookeeper/client/recipes/recipe_facts.h"
+#include "models/zookeeper/wire/path.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
+#include "scenarios/zookeeper/views/znode_history.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

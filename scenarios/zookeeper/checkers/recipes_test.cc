@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "models/quorum/client/recipes/recipe_facts.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "models/zookeeper/client/recipes/recipe_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 
 namespace logquake::scenario {

@@ -2,12 +2,12 @@
 #include <memory>
 #include <string>
 
-#include "models/quorum/client/client_facts.h"
-#include "models/quorum/facts.h"
-#include "models/quorum/tree/request_preparer.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/by_zxid.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/tree/request_preparer.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/by_zxid.h"
+#include "scenarios/zookeeper/views/horizon.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

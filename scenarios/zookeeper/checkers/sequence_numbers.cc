@@ -3,10 +3,10 @@
 #include <optional>
 #include <string>
 
-#include "models/quorum/wire/path.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/first_told.h"
-#include "scenarios/zookeeper/checkers/znode_history.h"
+#include "models/zookeeper/wire/path.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/first_told.h"
+#include "scenarios/zookeeper/views/znode_history.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -6,11 +6,11 @@
 #include <string>
 #include <string_view>
 
-#include "models/quorum/client/client_facts.h"
-#include "models/quorum/facts.h"
-#include "models/quorum/service/reply_facts.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/service/reply_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/horizon.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "models/quorum/facts.h"
-#include "models/quorum/service/reply_facts.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/service/reply_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 
 namespace logquake::scenario::session_order_test {

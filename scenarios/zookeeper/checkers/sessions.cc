@@ -4,9 +4,9 @@
 #include <set>
 #include <string>
 
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/first_told.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/first_told.h"
+#include "scenarios/zookeeper/views/horizon.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

@@ -2,12 +2,12 @@
 #include <memory>
 #include <string>
 
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "models/quorum/history_facts.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/by_zxid.h"
-#include "scenarios/zookeeper/checkers/horizon.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "models/zookeeper/history_facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/by_zxid.h"
+#include "scenarios/zookeeper/views/horizon.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

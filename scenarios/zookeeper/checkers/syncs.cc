@@ -3,11 +3,11 @@
 #include <memory>
 #include <utility>
 
-#include "models/quorum/client/client_facts.h"
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/engine/scenario/grants.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "harness/scenario/grants.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
 #include "sim/base/format.h"
 

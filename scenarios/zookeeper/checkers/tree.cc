@@ -2,10 +2,10 @@
 #include <memory>
 #include <string>
 
-#include "models/quorum/client/client_facts.h"
-#include "models/quorum/wire/path.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/first_told.h"
+#include "models/zookeeper/client/client_facts.h"
+#include "models/zookeeper/wire/path.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/first_told.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "scenarios/zookeeper/checkers.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/checkers/ensemble_testing.h"
 
 namespace logquake::scenario::tree_test {

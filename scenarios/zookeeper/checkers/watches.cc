@@ -5,9 +5,9 @@
 #include <string>
 #include <utility>
 
-#include "models/quorum/facts.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/client_view.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/client_view.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "models/quorum/tree/request_preparer.h"
-#include "models/quorum/wire/path.h"
-#include "scenarios/zookeeper/checkers.h"
-#include "scenarios/zookeeper/checkers/by_zxid.h"
-#include "scenarios/zookeeper/checkers/client_view.h"
+#include "models/zookeeper/tree/request_preparer.h"
+#include "models/zookeeper/wire/path.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
+#include "scenarios/zookeeper/views/by_zxid.h"
+#include "scenarios/zookeeper/views/client_view.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

@@ -3,9 +3,9 @@
 #include <optional>
 #include <string>
 
-#include "models/quorum/ensemble_facts.h"
-#include "models/quorum/facts.h"
-#include "scenarios/zookeeper/checkers.h"
+#include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/facts.h"
+#include "scenarios/zookeeper/checkers/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

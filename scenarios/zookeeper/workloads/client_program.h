@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "models/quorum/client/recipes/event_bell.h"
-#include "models/quorum/client/zookeeper_client.h"
+#include "models/zookeeper/client/recipes/event_bell.h"
+#include "models/zookeeper/client/zookeeper_client.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {

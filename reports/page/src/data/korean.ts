@@ -3,7 +3,7 @@
 // translated as phrases.ts has it. No particle that depends on the word before it stands behind a field: nobody knows
 // how "broker-3" is read.
 
-import engine from "../../../../scenarios/engine/korean.json";
+import engine from "../../../../harness/korean.json";
 import gossip from "../../../../scenarios/gossip/korean.json";
 import kafka from "../../../../scenarios/kafka/korean.json";
 import services from "../../../../scenarios/services/korean.json";

@@ -2,7 +2,7 @@
 // is one word, {count} a number and {name...} any text. In the translation {name} stands for what was found there,
 // {?name} for its own translation where there is one, and {*name} for that too, but without one the pattern does not fit.
 
-import findings from "../../../../scenarios/lesson/findings.ko.json";
+import findings from "../../../../harness/lesson/findings.ko.json";
 import document from "../document.ko.json";
 import faults from "../faults.ko.json";
 

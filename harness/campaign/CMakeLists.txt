@@ -1,0 +1,38 @@
+add_library(logquake_campaign
+  campaign.cc
+  coverage.cc
+  exam.cc
+  exam_paper.cc
+  exam_report.cc
+  hunt.cc
+  hunt_directory.cc
+  hunt_log.cc
+  hunt_report.cc
+  hunt_schema.cc
+  hunt_text.cc
+  hunted_run.cc
+  merge.cc
+  shard.cc
+  stories.cc)
+add_library(logquake::campaign ALIAS logquake_campaign)
+set_target_properties(logquake_campaign PROPERTIES EXPORT_NAME campaign)
+logquake_public_headers(logquake_campaign)
+target_link_libraries(logquake_campaign
+  PUBLIC logquake::engine
+  PRIVATE logquake::shrink logquake::warnings nlohmann_json::nlohmann_json)
+
+logquake_test(campaign
+  SOURCES
+    coverage_test.cc
+    exam_paper_test.cc
+    exam_test.cc
+    hunt_log_test.cc
+    hunt_test.cc
+    merge_test.cc
+    shard_test.cc
+    ../scenario/trial_kit.cc
+  LIBRARIES logquake::campaign nlohmann_json::nlohmann_json)
+# So that a watchdog can name the functions that never end.
+if(TARGET campaign_test)
+  set_target_properties(campaign_test PROPERTIES ENABLE_EXPORTS ON)
+endif()

@@ -1,0 +1,21 @@
+// A hunt's report, told: hunt.json, a summary for a terminal, and the value that JUnit's XML,
+// Markdown and annotations are made of.
+#pragma once
+
+#include <string>
+
+#include "harness/campaign/hunt_report.h"
+#include "reports/campaign_summary.h"
+
+namespace logquake::scenario {
+
+/// hunt.json. Only `seconds` and `cpu_seconds` differ between hunts with the same runs.
+std::string to_json(const HuntReport& report);
+
+/// A summary for a terminal: what failed and how it comes back, with the verdict in its last lines.
+/// What the runs have covered is one line, or named.
+std::string to_text(const HuntReport& report, bool names_coverage = false);
+
+report::CampaignSummary summary_of(const HuntReport& report);
+
+}  // namespace logquake::scenario

@@ -1,0 +1,84 @@
+#include "harness/campaign/hunted_run.h"
+
+#include <algorithm>
+
+#include "harness/document/json_fields.h"
+
+namespace logquake::scenario {
+
+/// Only what is not zero: most probes are only reached.
+template <class Io>
+static void fields_of(sim::ProbeTally& tally, Io& io) {
+  io.unless_zero("held", tally.held);
+  io.unless_zero("failed", tally.failed);
+  io.unless_zero("least", tally.least);
+  io.unless_zero("most", tally.most);
+}
+
+namespace {
+
+template <class T>
+Result<T> parsed(std::string_view line) {
+  try {
+    return from_json_line<T>(line);
+  } catch (const std::exception& trouble) {
+    return Error{ErrorCode::corrupt, trouble.what()};
+  }
+}
+
+}  // namespace
+
+HuntedRun hunted_run_of(const RunResult& result) {
+  const auto& report = result.report;
+  HuntedRun run{.scenario = report.scenario,
+                .content_hash = report.content_hash,
+                .seed = report.seed,
+                .strategy = report.strategy,
+                .verdict = report.verdict,
+                .failures = failures_of(report),
+                .name = report.name,
+                .command = {},
+                .fingerprint = report.fingerprint,
+                .events = report.events,
+                .simulated = report.simulated,
+                .probes = {},
+                .faults = result.fault_counts,
+                .facts = result.fact_counts,
+                .anomalies = {},
+                .pending = report.pending,
+                .is_idle = report.is_idle,
+                .outcome = report::outcome_of(report),
+                .not_checked = report::not_checked_of(report)};
+  if (report.verdict != report::Verdict::passed) {
+    run.command = report.replay_command;
+    // Verdicts come with a reason; a run without one would not come back from its line.
+    if (run.failures.empty())
+      run.failures.push_back({std::string(name_of(report.verdict)), "", "", ""});
+  }
+  for (const auto& [probe, tally] : result.probes) {
+    if (tally.held + tally.failed > 0) run.probes[probe] = tally;
+  }
+  for (const auto& anomaly : report.anomalies) {
+    auto same = std::find_if(run.anomalies.begin(), run.anomalies.end(), [&](const auto& known) {
+      return known.checker == anomaly.checker && known.clause == anomaly.clause;
+    });
+    if (same == run.anomalies.end()) {
+      same = run.anomalies.insert(same, {anomaly.checker, anomaly.clause, 0});
+    }
+    same->count += anomaly.count;
+  }
+  std::sort(run.anomalies.begin(), run.anomalies.end(), [](const auto& left, const auto& right) {
+    return std::tie(left.checker, left.clause) < std::tie(right.checker, right.clause);
+  });
+  return run;
+}
+
+std::string to_line(const HuntedRun& run) { return json_line(run); }
+
+Result<HuntedRun> parse_hunted_run(std::string_view line) { return parsed<HuntedRun>(line); }
+
+std::string to_line(const RunTiming& timing) { return json_line(timing); }
+
+Result<RunTiming> parse_timing(std::string_view line) { return parsed<RunTiming>(line); }
+
+}  // namespace logquake::scenario

@@ -1,0 +1,59 @@
+#include "harness/cli/hunt_output.h"
+
+#include <cstdio>
+#include <cstdlib>
+
+#include "harness/campaign/hunt_text.h"
+#include "harness/cli/commands.h"
+#include "reports/machine/markdown_summary.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+void annotate_for_github(const HuntReport& report, bool is_json) {
+  const auto summary = summary_of(report);
+  // The runner reads both streams; a program that reads the JSON reads one.
+  print_github_annotations(summary, is_json);
+  const char* page = std::getenv("GITHUB_STEP_SUMMARY");
+  if (page == nullptr || *page == '\0') return;
+  std::FILE* file = std::fopen(page, "ab");
+  const auto text = report::markdown_summary(summary);
+  const bool written =
+      file != nullptr && std::fwrite(text.data(), 1, text.size(), file) == text.size();
+  if ((file != nullptr && std::fclose(file) != 0) || !written) {
+    print_error(format("logquake: warning: GITHUB_STEP_SUMMARY {}: cannot be written\n", page));
+  }
+}
+
+}  // namespace
+
+int tell_hunt(const HuntReport& report, const std::string& directory, const Settings& settings) {
+  const bool is_json = settings.format == "json";
+  print(is_json ? to_json(report)
+                : format("{}/hunt.json\n", directory) + to_text(report, settings.coverage));
+  if (settings.annotations == "github") annotate_for_github(report, is_json);
+  if (report.interrupted) {
+    print_error(format("logquake: go on with `logquake hunt --resume {}`\n", directory));
+  }
+  const int code = exit_code_of(report);
+  // A hunt keeps no run whole: whoever wants to see what broke has to be told how.
+  if (code == 1 && !report.failures.empty() && !settings.shrink && !report.interrupted &&
+      !is_json) {
+    print_error(
+        format("logquake: `logquake replay {0} --out {0}/first-failure` writes a page of "
+               "the first failure\n",
+               directory));
+  }
+  return code;
+}
+
+int hunt_trouble(const Error& error, std::string_view flag) {
+  if (error.code == ErrorCode::io_error || error.code == ErrorCode::no_space) {
+    return harness_trouble(error.message);
+  }
+  return bad_input(
+      format("{}{}", error.code == ErrorCode::already_exists ? flag : "", error.message));
+}
+
+}  // namespace logquake::scenario

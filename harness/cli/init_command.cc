@@ -1,0 +1,59 @@
+#include "harness/cli/init_command.h"
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <filesystem>
+
+#include "harness/cli/commands.h"
+#include "harness/run/replay_command.h"
+#include "reports/plain_text.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+void print_draft_section(std::string_view title, const std::vector<std::string>& lines) {
+  if (lines.empty()) return;
+  print(format("{}\n", title));
+  for (const auto& line : lines)
+    print("  - " + report::wrapped(report::readable(line), columns_to_print() - 4, "    ") + "\n");
+  print("\n");
+}
+
+/// Fails if the name exists, also as a link.
+bool write_new_file(const std::string& path, std::string_view content) {
+  std::FILE* file = std::fopen(path.c_str(), "wbx");
+  if (file == nullptr) return false;
+  const bool written = std::fwrite(content.data(), 1, content.size(), file) == content.size();
+  if (std::fclose(file) == 0 && written) return true;
+  std::remove(path.c_str());
+  return false;
+}
+
+}  // namespace
+
+int init_command(const Settings& settings, const Catalog& catalog) {
+  namespace fs = std::filesystem;
+  if (catalog.drafter() == nullptr)
+    return bad_input("init: this program cannot write scenarios; `logquake init` can");
+  const auto folder = settings.subject.empty() ? "." : settings.subject;
+  const auto path = (fs::path(folder) / "logquake.toml").lexically_normal().string();
+  std::error_code ignored;
+  if (!fs::is_directory(folder, ignored))
+    return bad_input(format("init: {}: expected an existing folder", folder));
+  if (fs::exists(fs::symlink_status(path, ignored)))
+    return bad_input(
+        format("init: {} exists and is not overwritten; rename it to get a new one", path));
+  const auto draft = catalog.drafter()(folder, catalog);
+  if (!write_new_file(path, draft.toml))
+    return harness_trouble(format("{}: cannot be written: {}", path, std::strerror(errno)));
+  print_draft_section("Found", draft.found);
+  print_draft_section("Guessed (check these: the verdict depends on them)", draft.guessed);
+  print_draft_section("Skipped", draft.skipped);
+  print(format("Wrote {}. Next:\n  {} hunt {}\n", path, shell_quoted(catalog.program()),
+               shell_quoted(path)));
+  return 0;
+}
+
+}  // namespace logquake::scenario

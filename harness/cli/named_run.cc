@@ -1,0 +1,287 @@
+#include "harness/cli/named_run.h"
+
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "harness/campaign/hunt_directory.h"
+#include "harness/cli/commands.h"
+#include "harness/document/document.h"
+#include "harness/document/document_secrets.h"
+#include "harness/document/text_files.h"
+#include "harness/inspect/report_reader.h"
+#include "harness/inspect/run_directory.h"
+#include "harness/inspect/stored_files.h"
+#include "harness/process/worker_pool.h"
+#include "harness/run/replay_command.h"
+#include "harness/run/runner.h"
+#include "harness/run/seed_choices.h"
+#include "reports/machine/json_report.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+using Json = nlohmann::json;
+
+void warn(std::string_view text) { print_error(format("logquake: {}\n", text)); }
+
+bool is_directory(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::is_directory(path, ignored);
+}
+
+/// The run's name of a hunt's first failure: the cheapest run that fails so. Failures are grouped
+/// and stand in the order of their seeds.
+Result<std::string> failure_of_hunt(const std::string& folder) {
+  if (is_unfinished_hunt(folder) && !std::filesystem::exists(folder + "/hunt.json")) {
+    return Error{
+        ErrorCode::not_found,
+        format("{}: holds a hunt that has not come to its end; `logquake hunt --resume {}` "
+               "goes on with it",
+               folder, folder)};
+  }
+  const auto path = folder + "/hunt.json";
+  const auto text = read_hunt_file(folder, "hunt.json");
+  if (!text) return text.error();
+  const auto report = Json::parse(*text, nullptr, false);
+  if (!report.is_object() || !report.contains("failures"))
+    return Error{ErrorCode::corrupt, format("{}: expected a hunt's report", path)};
+  for (const auto& failure : report["failures"]) {
+    if (!failure.is_object() || !failure.contains("name") || !failure["name"].is_string()) continue;
+    const auto verdict = failure.value("verdict", "violated");
+    if (verdict != "violated" && verdict != "crashed") continue;
+    const auto cheapest = failure.value("cheapest", Json::object());
+    return cheapest.is_object() && cheapest.contains("name") && cheapest["name"].is_string()
+               ? cheapest["name"].get<std::string>()
+               : failure["name"].get<std::string>();
+  }
+  return Error{ErrorCode::not_found,
+               format("{}: holds a hunt in which nothing failed; `logquake run SCENARIO --seed N` "
+                      "brings back one of its runs",
+                      folder)};
+}
+
+report::Recording recording_of(report::Verdict verdict, std::uint64_t fingerprint) {
+  report::Recording recording;
+  // A process that died has no fingerprint, and an interrupted one no verdict either.
+  if (fingerprint != 0) recording.fingerprint = fingerprint;
+  if (fingerprint != 0 || verdict == report::Verdict::crashed) recording.verdict = verdict;
+  return recording;
+}
+
+void note_changed_scenario(NamedRun& named) {
+  const auto hash = named.scenario.content_hash();
+  if (hash == named.name.content_hash) return;
+  named.recording.has_other_scenario = true;
+  warn(format("the scenario has changed since: its content hash is {}, the run's name has {}",
+              report::hex(hash), report::hex(named.name.content_hash)));
+}
+
+/// The folder of a served session, which the text names by itself or by its journal; or empty.
+std::string session_in(const std::string& text) {
+  namespace fs = std::filesystem;
+  std::error_code ignored;
+  const fs::path path(text);
+  if (path.filename() == journal_file && fs::exists(path, ignored))
+    return path.has_parent_path() ? path.parent_path().string() : ".";
+  return fs::exists(path / journal_file, ignored) && !fs::exists(path / "result.json", ignored)
+             ? text
+             : "";
+}
+
+std::optional<NamedRun> served_run(const std::string& session, const Catalog& catalog) {
+  // Its true name: store/latest is about to mean the replay.
+  std::error_code ignored;
+  const auto folder = std::filesystem::proximate(session, ignored).string();
+  RunName stored;
+  stored.scenario = folder + "/scenario.toml";
+  auto scenario = stored_scenario(folder, "scenario.toml", stored, catalog);
+  if (!scenario) return std::nullopt;
+  if (!scenario->journal) {
+    warn("the scenario beside the journal does not name it");
+    return std::nullopt;
+  }
+  const auto seed = scenario->journal->seed;
+  if (!scenario->journal->fingerprint)
+    warn("the journal ends before its session did: it is played as far as it goes");
+  auto name = name_for(*scenario, seed, strategy_for(*scenario, seed));
+  NamedRun run{std::move(name), std::move(*scenario), std::nullopt};
+  run.served_fingerprint = run.scenario.journal->fingerprint;
+  run.recording.fingerprint = run.served_fingerprint;
+  // A journal that ends early replays less than was judged.
+  if (const auto text = read_stored_file(folder, "verdict.json"); text && run.served_fingerprint) {
+    if (const auto judged = parse_result(*text)) run.recording.verdict = judged->verdict;
+  }
+  return run;
+}
+
+}  // namespace
+
+std::optional<std::uint64_t> NamedRun::expected_fingerprint() const {
+  if (stored) return recording_of(stored->verdict, stored->fingerprint).fingerprint;
+  return served_fingerprint ? served_fingerprint : recording.fingerprint;
+}
+
+bool names_a_run(const std::string& text) {
+  return looks_like_run_name(text) || is_directory(text) || !session_in(text).empty();
+}
+
+std::optional<NamedRun> find_named_run(std::string_view command, const std::string& text,
+                                       const Catalog& catalog) {
+  if (const auto session = session_in(text); !session.empty()) return served_run(session, catalog);
+  std::string token = text;
+  std::optional<StoredRun> stored;
+  if (is_directory(text) && is_hunt(text)) {
+    const auto failure = failure_of_hunt(text);
+    if (!failure) {
+      bad_input(format("{}: {}", command, failure.error().message));
+      return std::nullopt;
+    }
+    auto named = run_of_hunt(text, *failure, catalog);
+    if (named)
+      warn(format("{} holds a hunt; this is its first failure, {}", text, to_string(named->name)));
+    return named;
+  }
+  if (is_directory(text)) {
+    auto read = read_run_directory(text);
+    if (!read) {
+      bad_input(format("{}: {}", command, read.error().message));
+      return std::nullopt;
+    }
+    stored = std::move(*read);
+    token = stored->report.name;
+  } else if (!looks_like_run_name(token)) {
+    bad_input(format("{}: expected a run directory or a run's name (lq1:...), found \"{}\"",
+                     command, token));
+    return std::nullopt;
+  }
+  const auto name = parse_run_name(token);
+  if (!name) {
+    bad_input(name.error().message);
+    return std::nullopt;
+  }
+
+  std::optional<Scenario> scenario;
+  if (stored) {
+    scenario = stored_scenario(text, "scenario.toml", *name, catalog);
+    if (scenario && stored->report.version != version())
+      warn(format("recorded by version {}, this is {}", stored->report.version, version()));
+  } else {
+    Problems problems("logquake");
+    Overrides overrides{.sets = name->sets, .defects = name->defects, .is_recorded = true};
+    scenario = load_scenario(name->scenario, catalog, overrides, problems);
+    if (!scenario || scenario->content_hash() != name->content_hash) {
+      overrides.is_verbatim = true;
+      Problems ignored("logquake");
+      auto verbatim = load_scenario(name->scenario, catalog, overrides, ignored);
+      if (verbatim && verbatim->content_hash() == name->content_hash)
+        scenario = std::move(verbatim);
+    }
+    if (!scenario) print_error(problems.to_text());
+  }
+  if (!scenario) return std::nullopt;
+  NamedRun found{*name, std::move(*scenario), std::nullopt};
+  if (stored) {
+    found.recording = recording_of(stored->report.verdict, stored->report.fingerprint);
+    found.stored = std::move(stored->report);
+    found.stored->threads = found.scenario.kit->threads();
+  }
+  note_changed_scenario(found);
+  return found;
+}
+
+Result<report::RunReport> recorded(const NamedRun& named, Duration patience) {
+  if (named.stored && !named.stored->facts.empty()) return *named.stored;
+  const auto work = [&named] {
+    RunRequest request;
+    request.seed = named.name.seed;
+    request.strategy = named.name.strategy;
+    request.record = true;
+    auto report = run(named.scenario, request).report;
+    note_change(named.recording, report);
+    std::string trace;
+    for (const auto& fact : report.facts) trace += report::trace_line(fact) + "\n";
+    std::string messages;
+    for (const auto& message : report.messages) messages += report::message_line(message) + "\n";
+    const auto result = report::json_report(report);
+    return format("{} {}\n", result.size(), trace.size()) + result + trace + messages;
+  };
+  const auto result = run_in_child(work, patience);
+  if (result.how != WorkResult::How::delivered) {
+    return report_of_dead_run(named.scenario, named.name.seed, named.name.strategy,
+                              result.last_words);
+  }
+  const auto header = result.payload.find('\n');
+  std::istringstream sizes(result.payload.substr(0, header));
+  std::size_t result_size = 0;
+  std::size_t trace_size = 0;
+  sizes >> result_size >> trace_size;
+  const auto rest = std::string_view(result.payload).substr(header + 1);
+  auto report = parse_result(rest.substr(0, result_size));
+  if (!report) return report;
+  if (const auto facts = parse_trace(rest.substr(result_size, trace_size), *report); !facts)
+    return facts.error();
+  if (const auto read = parse_messages(rest.substr(result_size + trace_size), *report); !read)
+    return read.error();
+  report->threads = named.scenario.kit->threads();
+  return report;
+}
+
+std::optional<NamedRun> run_of_hunt(const std::string& directory, const std::string& token,
+                                    const Catalog& catalog) {
+  const auto refuse = [](const std::string& why) {
+    bad_input(why);
+    return std::nullopt;
+  };
+  auto name = parse_run_name(token);
+  if (!name) return refuse(name.error().message);
+  const auto text = read_hunt_file(directory, "hunt.jsonl");
+  if (!text) return refuse(text.error().message);
+  const auto hash = report::hex(name->content_hash);
+  report::Recording recording;
+  const auto log = parse_hunt_log(*text, [&](const HuntedRun& logged) {
+    if (logged.seed == name->seed && logged.content_hash == hash)
+      recording = recording_of(logged.verdict, logged.fingerprint);
+  });
+  if (!log) return refuse(format("{}/{}", directory, log.error().message));
+  const auto place = log->campaign.find(hash);
+  if (!place)
+    return refuse(
+        format("{}/hunt.jsonl: has no scenario with the content hash {}", directory, hash));
+  const auto files = scenario_file_names(log->campaign.scenarios.size());
+  auto scenario = stored_scenario(directory, files[*place], *name, catalog);
+  if (!scenario) return std::nullopt;
+  name->sets = scenario->sets;
+  NamedRun named{std::move(*name), std::move(*scenario), std::nullopt, std::nullopt, recording};
+  note_changed_scenario(named);
+  return named;
+}
+
+std::optional<Scenario> stored_scenario(const std::string& directory, const std::string& file,
+                                        const RunName& name, const Catalog& catalog) {
+  Problems problems("logquake");
+  std::optional<Scenario> scenario;
+  if (auto document = read_stored_document(directory, file, catalog, problems))
+    scenario = read_scenario(std::move(*document), name.scenario, catalog, {}, problems);
+  if (!scenario) {
+    print_error(problems.to_text());
+    return std::nullopt;
+  }
+  const auto secrets = secrets_of(scenario->document, name.sets);
+  for (const auto& assignment : name.sets) scenario->sets.push_back(secrets.hide(assignment));
+  scenario->overridden_defects = name.defects;
+  return scenario;
+}
+
+void note_change(const report::Recording& recording, report::RunReport& replayed) {
+  const bool has_other_fingerprint =
+      !report::was_cut_off(replayed) &&
+      recording.fingerprint.value_or(replayed.fingerprint) != replayed.fingerprint;
+  if (!has_other_fingerprint && recording.verdict.value_or(replayed.verdict) == replayed.verdict)
+    return;
+  replayed.changed_from = recording;
+  warn(report::change_text(replayed));
+}
+
+}  // namespace logquake::scenario

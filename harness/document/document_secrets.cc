@@ -1,0 +1,52 @@
+#include "harness/document/document_secrets.h"
+
+#include <deque>
+#include <string_view>
+
+#include "harness/document/text_files.h"
+#include "reports/secrets/secret_scan.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+struct DocumentTexts {
+  std::vector<std::string_view> texts;
+  std::deque<std::string> assignments;  // some of the texts point here
+
+  void add(std::string_view key, const Value& value) {
+    for (const auto& element : value.elements()) add(key, element);
+    for (const auto& entry : value.entries()) {
+      // A session must read the same live and replayed, and live its journal is still empty.
+      if (entry.key != journal_key) add(entry.key, entry.value);
+    }
+    if (!value.is(Value::Kind::text)) return;
+    if (key == "name" || key == "user" || report::is_secret_name(key)) {
+      texts.push_back(assignments.emplace_back(format("{} = {}", key, canonical_text(value))));
+    } else {
+      texts.push_back(value.text());
+    }
+  }
+};
+
+}  // namespace
+
+report::Secrets secrets_of(const Value& document, const std::vector<std::string>& sets) {
+  DocumentTexts all;
+  all.add({}, document);
+  all.texts.insert(all.texts.end(), sets.begin(), sets.end());
+  return report::Secrets(all.texts);
+}
+
+void hide_secrets(Problems& problems, const report::Secrets& secrets) {
+  problems.reword([&secrets](const std::string& message) {
+    // A password of the wrong type: "database.0.password: expected a text, found 1234".
+    constexpr std::string_view found = "expected a text, found ";
+    const auto at = message.find(found);
+    if (at != std::string::npos && report::is_secret_name(message.substr(0, message.find(':'))))
+      return message.substr(0, at + found.size()) + "a value without quotes";
+    return secrets.hide(message);
+  });
+}
+
+}  // namespace logquake::scenario

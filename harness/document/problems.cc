@@ -1,0 +1,102 @@
+#include "harness/document/problems.h"
+
+#include <algorithm>
+#include <string_view>
+#include <tuple>
+
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+constexpr std::size_t longest_message = 2000;  // chosen: a paragraph; some lists are long
+
+/// A problem is told in one line, however long and many the lines that it quotes are.
+std::string one_line(const std::string& message) {
+  std::string line;
+  for (std::size_t at = 0; at < message.size(); ++at) {
+    if (line.size() >= longest_message) {
+      while (!line.empty() && (static_cast<unsigned char>(message[at]) & 0xC0U) == 0x80U) {
+        --at;  // not within a character
+        line.pop_back();
+      }
+      return line + "…";
+    }
+    if (message[at] != '\n' && message[at] != '\r') {
+      line += message[at];
+      continue;
+    }
+    while (at + 1 < message.size() && (message[at + 1] == ' ' || message[at + 1] == '\n')) ++at;
+    line += ' ';
+  }
+  return line;
+}
+
+std::vector<Problem> by_place(std::vector<Problem> problems, const std::string& own_file) {
+  const auto key = [&own_file](const Problem& problem) {
+    return std::tuple(problem.file != own_file, std::string_view(problem.file), problem.place);
+  };
+  std::stable_sort(
+      problems.begin(), problems.end(),
+      [&key](const Problem& left, const Problem& right) { return key(left) < key(right); });
+  return problems;
+}
+
+}  // namespace
+
+std::string to_string(const Problem& problem) {
+  if (problem.place.line == 0) return format("{}: {}", problem.file, problem.message);
+  return format("{}:{}:{}: {}", problem.file, problem.place.line, problem.place.column,
+                problem.message);
+}
+
+void Problems::add(Place place, const std::string& message) { add_in(file_, place, message); }
+
+void Problems::add_in(const std::string& file, Place place, const std::string& message) {
+  if (problems_.size() == most) {
+    ++left_out_;
+  } else {
+    problems_.push_back({file, place, one_line(message)});
+  }
+}
+
+void Problems::notice(Place place, const std::string& message) { notice_in(file_, place, message); }
+
+void Problems::notice_in(const std::string& file, Place place, const std::string& message) {
+  Problem notice{file, place, one_line(message)};
+  const bool is_known = std::any_of(notices_.begin(), notices_.end(), [&notice](const auto& other) {
+    return other.message == notice.message;
+  });
+  if (!is_known && notices_.size() < most) notices_.push_back(std::move(notice));
+}
+
+std::vector<Problem> Problems::notices() const { return by_place(notices_, file_); }
+
+void Problems::take(const Problems& others, bool they_fail) {
+  for (const auto& problem : others.problems_) {
+    if (they_fail) {
+      add_in(problem.file, problem.place, problem.message);
+    } else {
+      notice_in(problem.file, problem.place, problem.message);
+    }
+  }
+  if (they_fail) left_out_ += others.left_out_;
+  for (const auto& notice : others.notices_) notice_in(notice.file, notice.place, notice.message);
+}
+
+void Problems::reword(const std::function<std::string(const std::string&)>& change) {
+  for (auto& problem : problems_) problem.message = change(problem.message);
+  for (auto& notice : notices_) notice.message = change(notice.message);
+}
+
+std::vector<Problem> Problems::sorted() const { return by_place(problems_, file_); }
+
+std::string Problems::to_text() const {
+  std::string text;
+  for (const auto& problem : sorted()) text += to_string(problem) + "\n";
+  if (left_out_ > 0) text += format("{}: and {} more problems\n", file_, left_out_);
+  return text;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,244 @@
+#include "harness/inspect/report_reader.h"
+
+#include <array>
+#include <charconv>
+#include <nlohmann/json.hpp>
+#include <optional>
+
+#include "harness/document/whole_json.h"
+#include "reports/machine/schema.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+using Json = nlohmann::json;
+
+constexpr std::array<report::Verdict, 5> verdicts{
+    report::Verdict::passed, report::Verdict::violated, report::Verdict::crashed,
+    report::Verdict::unknown, report::Verdict::nondeterministic};
+constexpr std::array<sim::Level, 5> levels{sim::Level::trace, sim::Level::debug, sim::Level::info,
+                                           sim::Level::warn, sim::Level::error};
+
+constexpr std::array<sim::MessageFate, 5> fates{
+    sim::MessageFate::arrived, sim::MessageFate::arrived_late, sim::MessageFate::unexpected,
+    sim::MessageFate::lost, sim::MessageFate::under_way};
+
+template <class T, std::size_t N>
+T named(const std::array<T, N>& all, const std::string& name) {
+  for (const auto value : all) {
+    if (name_of(value) == name) return value;
+  }
+  throw std::out_of_range(format("unknown name \"{}\"", name));
+}
+
+constexpr auto triggers = every(report::StruckFault::Trigger());
+
+Instant instant(const Json& value) { return Instant(Duration(value.get<std::int64_t>())); }
+
+std::vector<sim::EventId> ids(const Json& value) {
+  std::vector<sim::EventId> ids;
+  for (const auto& id : value) ids.emplace_back(id.get<std::int64_t>());
+  return ids;
+}
+
+report::Flow read_flow(const Json& json) {
+  report::Flow flow{json.at("kind"),
+                    json.at("from"),
+                    json.at("to"),
+                    json.at("unit"),
+                    json.at("scopes"),
+                    json.at("total"),
+                    json.at("delivered"),
+                    json.at("duplicated"),
+                    json.at("lost"),
+                    json.at("stale"),
+                    json.at("pending"),
+                    json.at("removed"),
+                    {},
+                    json.at("not_checked")};
+  for (const auto& cause : json.at("causes")) {
+    flow.causes.push_back({named(every(report::Harm()), cause.at("harm")), cause.at("count"),
+                           cause.at("allowed_by"), cause.at("why"), cause.at("upstream"),
+                           ids(cause.at("facts"))});
+  }
+  return flow;
+}
+
+void read_lists(const Json& json, report::RunReport& report) {
+  for (const auto& node : json.at("nodes"))
+    report.nodes.push_back({node.at("name"), node.at("group")});
+  for (const auto& fault : json.at("faults")) {
+    report.faults.push_back({fault.at("sentence"), fault.at("when"), instant(fault.at("at_ns")),
+                             fault.at("node"), sim::EventId(fault.at("fact").get<std::int64_t>())});
+    auto& read = report.faults.back();
+    if (fault.contains("trigger")) read.trigger = named(triggers, fault.at("trigger"));
+    read.where = fault.value("where", read.where);
+  }
+  for (const auto& promise : json.at("promises")) {
+    report.promises.push_back({promise.at("checker"), promise.at("clause"), promise.at("summary")});
+  }
+  for (const auto& violation : json.at("violations")) {
+    report.violations.push_back({violation.at("checker"), violation.at("clause"),
+                                 violation.at("message"), instant(violation.at("at_ns")),
+                                 ids(violation.at("facts")),
+                                 violation.value("detail", std::string())});
+  }
+  for (const auto& anomaly : json.at("anomalies")) {
+    report.anomalies.push_back({anomaly.at("checker"), anomaly.at("clause"), anomaly.at("message"),
+                                anomaly.at("count").get<std::int64_t>(), ids(anomaly.at("facts"))});
+    if (!anomaly.contains("harm")) continue;
+    auto& read = report.anomalies.back();
+    read.harm = named(every(report::Harm()), anomaly.at("harm"));
+    anomaly.at("excuse").get_to(read.excuse);
+    anomaly.at("allowed_by").get_to(read.allowed_by);
+    anomaly.at("scopes").get_to(read.scopes);
+    anomaly.at("internal").get_to(read.is_internal);
+  }
+  json.at("pending").get_to(report.pending);
+  for (const auto& flow : json.value("flows", Json::array()))
+    report.flows.push_back(read_flow(flow));
+  report.refusals = json.value("refusals", report.refusals);
+  if (const auto change = json.find("changed_from"); change != json.end()) {
+    report::Recording then{.has_other_scenario = change->value("other_scenario", false)};
+    if (change->contains("verdict")) then.verdict = named(verdicts, change->at("verdict"));
+    if (change->contains("fingerprint"))
+      then.fingerprint = std::stoull(change->at("fingerprint").get<std::string>(), nullptr, 16);
+    report.changed_from = then;
+  }
+}
+
+report::RunReport read_report(const Json& json) {
+  report::RunReport report;
+  if (json.at("schema_version").get<int>() != report::result_schema_version) {
+    throw std::out_of_range("written by another version");
+  }
+  json.at("logquake").get_to(report.version);
+  report.verdict = named(verdicts, json.at("verdict").get<std::string>());
+  json.at("scenario").get_to(report.scenario);
+  json.at("about").get_to(report.about);
+  json.at("seed").get_to(report.seed);
+  json.at("strategy").get_to(report.strategy);
+  json.at("defects").get_to(report.defects);
+  if (json.contains("settings")) json.at("settings").get_to(report.settings);
+  json.at("name").get_to(report.name);
+  json.at("content_hash").get_to(report.content_hash);
+  json.at("stop").get_to(report.stop);
+  report.doubts = json.value("doubts", report.doubts);
+  const auto fingerprint = json.at("fingerprint").get<std::string>();
+  const auto* end = fingerprint.data() + fingerprint.size();
+  if (std::from_chars(fingerprint.data(), end, report.fingerprint, 16).ptr != end ||
+      fingerprint.size() != 16) {
+    throw std::out_of_range("fingerprint: expected 16 hex digits");
+  }
+  json.at("events").get_to(report.events);
+  json.at("facts").get_to(report.facts_stated);
+  report.simulated = Duration(json.at("simulated_ns").get<std::int64_t>());
+  report.wall = Duration(json.at("wall_ns").get<std::int64_t>());
+  json.at("counts").get_to(report.counts);
+  read_lists(json, report);
+  json.at("reproduce").get_to(report.replay_command);
+  return report;
+}
+
+void add_field(std::string_view name, const nlohmann::ordered_json& value, std::string& line) {
+  if (!line.empty() && line.back() != '(' && line.back() != '[') line += ' ';
+  if (!name.empty()) line += format("{}=", name);
+  if (value.is_object()) {
+    line += '(';
+    for (const auto& [key, each] : value.items()) add_field(key, each, line);
+    line += ')';
+  } else if (value.is_array()) {
+    line += '[';
+    for (const auto& each : value) add_field({}, each, line);
+    line += ']';
+  } else if (value.is_null()) {
+    line += '-';
+  } else {
+    line += value.is_string() ? value.get<std::string>() : value.dump();
+  }
+}
+
+/// The fields as to_line() had them.
+std::string line_of(const nlohmann::ordered_json& fields) {
+  std::string line;
+  for (const auto& [key, value] : fields.items()) add_field(key, value, line);
+  return line;
+}
+
+/// Nothing for an event of the kernel.
+std::optional<sim::RecordedFact> read_fact(std::string_view line) {
+  // Ordered, so that the fields come back in the order of their description.
+  const auto json = nlohmann::ordered_json::parse(line);
+  if (json.contains("event")) return std::nullopt;
+  for (const auto* key : {"id", "cause", "at_ns"}) expect_whole_numbers(json.at(key));
+  sim::RecordedFact fact;
+  fact.id = sim::EventId(json.at("id").get<std::int64_t>());
+  fact.cause = sim::EventId(json.at("cause").get<std::int64_t>());
+  fact.at = Instant(Duration(json.at("at_ns").get<std::int64_t>()));
+  fact.node = json.at("node").get<std::string>();
+  fact.kind = json.at("kind").get<std::string>();
+  fact.level = named(levels, json.at("level").get<std::string>());
+  fact.sentence = json.at("sentence").get<std::string>();
+  fact.subject = json.value("subject", std::string());
+  fact.state = json.value("state", std::string());
+  fact.fields_json = json.at("fields").dump();
+  fact.fields_line = line_of(json.at("fields"));
+  return fact;
+}
+
+sim::RecordedMessage read_message(std::string_view line) {
+  const auto json = Json::parse(line);
+  for (const auto* key : {"id", "sent_ns", "at_ns", "connection"})
+    expect_whole_numbers(json.at(key));
+  return {.id = sim::EventId(json.at("id").get<std::int64_t>()),
+          .sent = instant(json.at("sent_ns")),
+          .at = instant(json.at("at_ns")),
+          .from = json.at("from"),
+          .to = json.at("to"),
+          .name = json.at("name"),
+          .text = json.at("text"),
+          .answers = sim::EventId(json.value("answers", std::int64_t{0})),
+          .fate = named(fates, json.at("fate").get<std::string>()),
+          .connection = json.at("connection").get<std::uint64_t>()};
+}
+
+template <class Read>
+Status for_each_line(std::string_view file, std::string_view lines, Read read) {
+  int number = 0;
+  try {
+    while (!lines.empty()) {
+      ++number;
+      const auto end = std::min(lines.find('\n'), lines.size());
+      if (end > 0) read(lines.substr(0, end));
+      lines.remove_prefix(std::min(end + 1, lines.size()));
+    }
+  } catch (const std::exception& trouble) {
+    return Error{ErrorCode::corrupt, format("{}:{}: {}", file, number, trouble.what())};
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<report::RunReport> parse_result(std::string_view json) {
+  try {
+    return read_report(parse_whole<Json>(json));
+  } catch (const std::exception& trouble) {
+    return Error{ErrorCode::corrupt, format("result.json: {}", trouble.what())};
+  }
+}
+
+Status parse_trace(std::string_view lines, report::RunReport& report) {
+  return for_each_line("trace.jsonl", lines, [&report](std::string_view line) {
+    if (auto fact = read_fact(line)) report.facts.push_back(std::move(*fact));
+  });
+}
+
+Status parse_messages(std::string_view lines, report::RunReport& report) {
+  return for_each_line("messages.jsonl", lines, [&report](std::string_view line) {
+    report.messages.push_back(read_message(line));
+  });
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,140 @@
+#include "harness/lesson/lesson.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "harness/document/table_reader.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// The keys `en` and `ko` of a table.
+Bilingual read_languages(TableReader& table) {
+  Bilingual text{table.text("en"), table.text("ko")};
+  for (const auto key : {"en", "ko"}) {
+    const auto* found = table.table_value().find(key);
+    if (found == nullptr) {
+      table.fail(key, "missing; expected the text in this language");
+    } else if (found->is(Value::Kind::text) &&
+               (found->text().empty() || found->text() == unwritten)) {
+      table.fail(key, "is still to be written");
+    }
+  }
+  auto english = quoted_code(text.english);
+  auto korean = quoted_code(text.korean);
+  std::sort(english.begin(), english.end());  // languages differ in their order of words
+  std::sort(korean.begin(), korean.end());
+  if (english != korean)
+    table.fail("ko", "expected the same settings and commands in backticks as in `en`");
+  return text;
+}
+
+Bilingual read_text(TableReader& lesson, std::string_view key) {
+  if (!lesson.has(key)) lesson.fail(key, "missing; expected { en = \"...\", ko = \"...\" }");
+  auto table = lesson.table(key);
+  return table ? read_languages(*table) : Bilingual();
+}
+
+std::vector<LessonAnswer> read_answers_of(TableReader& lesson) {
+  std::vector<LessonAnswer> answers;
+  for (auto& table : lesson.tables("answers")) {
+    const bool is_right = table.boolean("right", false);
+    answers.push_back({read_languages(table), is_right});
+  }
+  constexpr std::size_t most = 5;  // chosen: nobody weighs more than that
+  const auto right = std::count_if(answers.begin(), answers.end(),
+                                   [](const LessonAnswer& answer) { return answer.is_right; });
+  if (answers.size() < 2 || answers.size() > most || right != 1) {
+    lesson.fail("answers", format("expected two to {} answers, one of them with right = true, "
+                                  "found {}, {} of them right",
+                                  most, answers.size(), right));
+  }
+  return answers;
+}
+
+/// A list that must have something in it.
+std::vector<std::string> read_needed(TableReader& lesson, std::string_view key,
+                                     std::string_view example) {
+  auto texts = lesson.texts(key);
+  if (texts.empty()) lesson.fail(key, format("missing; expected a list such as [\"{}\"]", example));
+  return texts;
+}
+
+std::vector<std::vector<std::string>> read_wrong(TableReader& lesson) {
+  std::vector<std::vector<std::string>> repairs;
+  const auto* list = lesson.value("wrong");
+  if (list == nullptr) return repairs;
+  const auto is_text = [](const Value& value) { return value.is(Value::Kind::text); };
+  for (const auto& repair : list->elements()) {
+    const auto parts = is_text(repair) ? std::vector<Value>{repair} : repair.elements();
+    if (parts.empty() || !std::all_of(parts.begin(), parts.end(), is_text)) {
+      lesson.fail_expected("wrong", "a list of assignments, or of lists of them");
+      return repairs;
+    }
+    repairs.emplace_back();
+    for (const auto& part : parts) repairs.back().push_back(part.text());
+  }
+  return repairs;
+}
+
+std::vector<LessonStation> read_stations(TableReader& lesson,
+                                         const std::vector<std::string>& fact_kinds) {
+  std::vector<LessonStation> stations;
+  for (auto& table : lesson.tables("station")) {
+    LessonStation station;
+    if (!table.has("fact")) table.fail("fact", "missing; expected { fact = \"node.crashed\" }");
+    if (auto fact = table.table("fact")) {
+      station.fact = read_fact_filter(*fact, fact_kinds);
+      station.occurrence = fact->integer("occurrence", 1, 1, 1'000'000'000);
+    }
+    station.say = read_text(table, "say");
+    stations.push_back(std::move(station));
+  }
+  if (stations.empty()) lesson.fail("station", "missing; expected some [[lesson.station]]");
+  return stations;
+}
+
+}  // namespace
+
+char Lesson::right_answer() const {
+  const auto right = std::find_if(answers.begin(), answers.end(),
+                                  [](const LessonAnswer& answer) { return answer.is_right; });
+  return static_cast<char>('a' + (right - answers.begin()));
+}
+
+Lesson read_lesson(const Value& table, const std::vector<std::string>& fact_kinds,
+                   Problems& problems) {
+  Lesson lesson;
+  if (!table.is(Value::Kind::table)) {
+    problems.add(table.place,
+                 format("lesson: expected a table, [lesson], found {}", found_phrase(table)));
+    return lesson;
+  }
+  TableReader reader(table, "lesson", problems);
+  if (!reader.has("number")) reader.fail("number", "missing; expected the lesson's number");
+  lesson.number = reader.integer("number", 1, 1, 9999);
+  lesson.track = read_text(reader, "track");
+  lesson.seed = static_cast<std::uint64_t>(reader.integer("seed", 1, 0));
+  lesson.question = read_text(reader, "question");
+  lesson.answers = read_answers_of(reader);
+  lesson.why = read_text(reader, "why");
+  constexpr int most_sentences = 6;  // chosen: what is read while a picture is open
+  for (const auto language : {Language::english, Language::korean}) {
+    const auto sentences = count_sentences(lesson.why.in(language));
+    if (sentences > most_sentences)
+      reader.fail("why", format("expected at most {} sentences, found {} in \"{}\"", most_sentences,
+                                sentences, code_of(language)));
+  }
+  lesson.task = read_text(reader, "task");
+  lesson.hint = read_text(reader, "hint");
+  lesson.clauses = read_needed(reader, "clauses", "K-INV-1");
+  lesson.may_change = read_needed(reader, "may-change", "workload.0.properties/acks");
+  lesson.solution = read_needed(reader, "solution", "workload.0.properties/acks=all");
+  lesson.wrong = read_wrong(reader);
+  lesson.stations = read_stations(reader, fact_kinds);
+  return lesson;
+}
+
+}  // namespace logquake::scenario

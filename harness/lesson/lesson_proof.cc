@@ -1,0 +1,156 @@
+#include "harness/lesson/lesson_proof.h"
+
+#include <algorithm>
+#include <deque>
+#include <set>
+
+#include "harness/inspect/rule_book.h"
+#include "harness/lesson/lesson_runs.h"
+#include "harness/lesson/lesson_text.h"
+#include "harness/lesson/repair.h"
+#include "harness/scenario/fact_kinds.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// Learners get what stands above [lesson].
+void check_order(const Scenario& scenario, Problems& problems) {
+  const auto line = scenario.lesson->place.line;
+  const auto check = [&](const std::string& key, Place place) {
+    if (place.line > line)
+      problems.add(place, format("{}: stands behind [lesson], which must be the last table: "
+                                 "learners get what is above it",
+                                 key));
+  };
+  for (const auto& entry : scenario.document.entries()) {
+    check(entry.key, entry.place);
+    if (!entry.value.elements().empty()) check(entry.key, entry.value.elements().back().place);
+  }
+}
+
+void check_clauses(const Scenario& scenario, const Lesson& lesson, Problems& problems) {
+  const auto folder = rule_book_folder(scenario.catalog->library_folders());
+  if (!folder) return;
+  for (const auto& clause : lesson.clauses) {
+    if (look_up(*folder, {clause}).empty())
+      problems.add(scenario.lesson->find("clauses")->place,
+                   format("lesson.clauses: the rule book has no {}", clause));
+  }
+}
+
+/// The scenario after some assignments, as a document; empty where one of them leads nowhere.
+std::optional<Value> with_sets(const Value& document, const std::vector<std::string>& sets,
+                               std::string& trouble) {
+  Value changed = document;
+  for (const auto& assignment : sets) {
+    const auto equals = assignment.find('=');
+    trouble = equals == std::string::npos
+                  ? format("{}: expected KEY=VALUE", assignment)
+                  : assign(changed, assignment.substr(0, equals), assignment.substr(equals + 1));
+    if (!trouble.empty()) return std::nullopt;
+  }
+  return changed;
+}
+
+void check_solution(const Scenario& scenario, const Lesson& lesson, Problems& problems) {
+  const auto place = scenario.lesson->find("solution")->place;
+  std::string trouble;
+  const auto mended = with_sets(scenario.document, lesson.solution, trouble);
+  if (!mended) return problems.add(place, format("lesson.solution: {}", trouble));
+  const auto repair = repair_of(scenario.document, *mended, lesson.may_change);
+  for (const auto& each : repair.foreign)
+    problems.add(
+        place, format("lesson.solution: changes {}, which `may-change` does not cover", each.what));
+  if (repair.sets.empty() && repair.foreign.empty())
+    problems.add(place, "lesson.solution: changes nothing");
+}
+
+/// One lesson's runs among all of them.
+struct Trial {
+  enum class Kind : std::uint8_t { start, solution, wrong };
+  Kind kind;
+  std::size_t lesson;
+  std::string what;  // of a wrong repair: its assignments
+};
+
+void judge_trial(const Trial& trial, const ShownRun& shown, const Lesson& lesson,
+                 LessonProof& proof) {
+  const auto verdict = shown.report.verdict;
+  const auto fail = [&proof](std::string why) { proof.failures.push_back(std::move(why)); };
+  const auto found = format("{}: {}", report::name_of(verdict), reason_of(shown.report));
+  const auto seed = shown.report.seed;
+  ++proof.runs;
+  switch (trial.kind) {
+    case Trial::Kind::start: {
+      if (verdict != report::Verdict::violated)
+        fail(format("the start must break its promise with seed {}; it is {}", seed, found));
+      std::set<std::size_t> seen;
+      for (const auto& sighting : shown.sightings) seen.insert(sighting.station);
+      for (std::size_t at = 0; at < lesson.stations.size(); ++at) {
+        if (!seen.contains(at))
+          fail(format("station {} is not in the start's run: {}", at,
+                      to_string(lesson.stations[at].fact)));
+      }
+      break;
+    }
+    case Trial::Kind::solution:
+      if (verdict != report::Verdict::passed)
+        fail(format("the solution must pass with seed {}; it is {}", seed, found));
+      break;
+    case Trial::Kind::wrong:
+      if (verdict == report::Verdict::passed)
+        fail(format("a wrong repair passes with seed {}: {}", seed, trial.what));
+      break;
+  }
+}
+
+}  // namespace
+
+void inspect_lesson(const Scenario& scenario, Problems& problems) {
+  const auto before = problems.size();
+  const auto lesson = read_lesson(*scenario.lesson, fact_kinds_of(*scenario.kit), problems);
+  check_order(scenario, problems);
+  if (problems.size() > before) return;
+  check_clauses(scenario, lesson, problems);
+  check_solution(scenario, lesson, problems);
+}
+
+std::vector<LessonProof> prove_lessons(const std::vector<ShelvedLesson>& lessons,
+                                       std::uint64_t seeds, int jobs, const Catalog& catalog) {
+  std::vector<LessonProof> proofs;
+  std::deque<Scenario> scenarios;  // runs refer to them
+  std::vector<LessonRun> runs;
+  std::vector<Trial> trials;
+  for (std::size_t at = 0; at < lessons.size(); ++at) {
+    const auto& lesson = lessons[at].lesson;
+    proofs.push_back({lessons[at].name, {}, 0});
+    Problems problems(lessons[at].name);
+    const auto add = [&](Trial::Kind kind, const std::vector<std::string>& sets,
+                         std::uint64_t count) {
+      auto scenario = scenario_of(lessons[at], sets, catalog, problems);
+      if (!scenario) return;
+      if (kind == Trial::Kind::start) inspect_lesson(*scenario, problems);
+      scenarios.push_back(std::move(*scenario));
+      for (std::uint64_t more = 0; more < count; ++more) {
+        trials.push_back({kind, at, joined(sets)});
+        runs.push_back({&scenarios.back(), lesson.seed + more,
+                        kind == Trial::Kind::start ? &lesson.stations : nullptr});
+      }
+    };
+    add(Trial::Kind::start, {}, 1);
+    add(Trial::Kind::solution, lesson.solution, seeds);
+    for (const auto& repair : lesson.wrong) add(Trial::Kind::wrong, repair, 1);
+    for (const auto& problem : problems.sorted())
+      proofs.back().failures.push_back(to_string(problem));
+  }
+  const auto shown = run_all(runs, jobs);
+  for (std::size_t at = 0; at < shown.size(); ++at) {
+    const auto& trial = trials[at];
+    judge_trial(trial, shown[at], lessons[trial.lesson].lesson, proofs[trial.lesson]);
+  }
+  return proofs;
+}
+
+}  // namespace logquake::scenario

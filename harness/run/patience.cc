@@ -1,0 +1,80 @@
+#include "harness/run/patience.h"
+
+#include <algorithm>
+
+#include "reports/plain_text.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+Patience::Patience(const Scenario& scenario, const World& world, Instant healed)
+    : world_(world),
+      settle_(scenario.settle),
+      given_(scenario.settle),
+      healed_(healed),
+      timeout_(scenario.has_own_settle ? std::nullopt : scenario.setup->longest_timeout()) {}
+
+void Patience::glance(Instant now) {
+  // A look reads every log, and most runs have converged before the first.
+  if (has_looked_ || now < healed_ + settle_ / 4) return;
+  has_looked_ = true;
+  has_backlog_shrunk();
+}
+
+std::optional<Duration> Patience::more_time(const std::vector<Pending>& pending) {
+  constexpr int most_rounds = 20;  // chosen: a backlog of 20 minutes, by default
+  if (has_backlog_shrunk() && (pending.empty() || first_open(pending) != nullptr)) {
+    is_still_catching_up_ = ++rounds_ > most_rounds;
+    if (is_still_catching_up_) return std::nullopt;
+    given_ += settle_;
+    return settle_;
+  }
+  const auto* open = timeout_ && !stalled_ ? first_open(pending) : nullptr;
+  if (open == nullptr) return std::nullopt;
+  stalled_ = *open;
+  given_ += timeout_->length;
+  return timeout_->length;
+}
+
+void Patience::report_slow_recovery(Instant now, Findings& findings) const {
+  if (!stalled_ || !timeout_) return;
+  findings.breach({stalled_->clause, report::Harm::outage,
+                   format("recovery took {} after healing: {}", report::rounded_text(now - healed_),
+                          stalled_->line)},
+                  {timeout_->excuse, format("{} can make a client wait for {}", timeout_->setting,
+                                            report::rounded_text(timeout_->length))});
+}
+
+bool Patience::has_backlog_shrunk() {
+  bool has_shrunk = false;
+  for (const auto& flow : world_.flows(false)) {
+    if (!flow.not_checked.empty()) continue;
+    auto& least = least_.try_emplace(flow.from + '\n' + flow.to, flow.pending).first->second;
+    has_shrunk = has_shrunk || flow.pending < least;
+    least = std::min(least, flow.pending);
+  }
+  return has_shrunk;
+}
+
+const Pending* Patience::first_open(const std::vector<Pending>& pending) const {
+  const auto hopeless = world_.hopeless();
+  for (const auto& each : pending) {
+    const auto is_final = [&each](const Hopeless& one) {
+      return one.pending == each.line && !one.is_only_late;
+    };
+    if (std::ranges::none_of(hopeless, is_final)) return &each;
+  }
+  return nullptr;
+}
+
+std::string lag_lines(const std::vector<report::Flow>& flows) {
+  std::string lines;
+  for (const auto& flow : flows) {
+    if (flow.pending == 0) continue;
+    lines += format("lag of {} behind {}: {} of {}\n", flow.to, flow.from,
+                    report::grouped(flow.pending), report::counted(flow.total, flow.unit));
+  }
+  return lines;
+}
+
+}  // namespace logquake::scenario

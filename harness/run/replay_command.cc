@@ -1,0 +1,74 @@
+#include "harness/run/replay_command.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "harness/run/seed_choices.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+/// The command is printed as one line, so control characters need the shell's $'...'.
+std::string one_line_word(const std::string& word) {
+  const auto is_control = [](unsigned char c) { return c < ' ' || c == 0x7f; };
+  if (std::ranges::none_of(word, is_control)) return shell_quoted(word);
+  std::string quoted = "$'";
+  for (const char c : word) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (c == '\n') {
+      quoted += "\\n";
+    } else if (is_control(byte)) {
+      quoted += format("\\{:03o}", byte);
+    } else {
+      if (c == '\\' || c == '\'') quoted += '\\';
+      quoted += c;
+    }
+  }
+  return quoted + "'";
+}
+
+}  // namespace
+
+std::string shell_quoted(const std::string& word) {
+  const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           std::string_view("-_./:=+@,").find(c) != std::string_view::npos;
+  });
+  if (plain) return word;
+  std::string quoted = "'";
+  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return quoted + "'";
+}
+
+RunName name_for(const Scenario& scenario, std::uint64_t seed, const sim::Strategy& strategy) {
+  return {.scenario = scenario.asked_for,
+          .content_hash = scenario.content_hash(),
+          .seed = seed,
+          .strategy = strategy,
+          .defects = scenario.overridden_defects,
+          .sets = scenario.sets};
+}
+
+std::string command_for(const Scenario& scenario, std::uint64_t seed,
+                        const sim::Strategy& strategy) {
+  const auto program = scenario.catalog == nullptr ? "logquake" : scenario.catalog->program();
+  auto command =
+      format("{} run {} --seed {}", shell_quoted(program), one_line_word(scenario.asked_for), seed);
+  const auto usual = strategy_for(scenario, seed);
+  if (sim::to_string(usual) != sim::to_string(strategy)) {
+    command += format(" --strategy {}", sim::to_string(strategy));
+  }
+  for (const auto& defect : scenario.overridden_defects)
+    command += format(" --defect {}", shell_quoted(defect));
+  for (const auto& assignment : scenario.sets) {
+    command +=
+        assignment.starts_with(forbid_assignment)
+            ? format(" --forbid {}", shell_quoted(assignment.substr(forbid_assignment.size())))
+            : format(" --set {}", one_line_word(assignment));
+  }
+  return command;
+}
+
+}  // namespace logquake::scenario

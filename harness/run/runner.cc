@@ -1,0 +1,575 @@
+#include "harness/run/runner.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <memory>
+#include <vector>
+
+#include "harness/document/document_secrets.h"
+#include "harness/process/watched_simulation.h"
+#include "harness/run/fact_counter.h"
+#include "harness/run/failure.h"
+#include "harness/run/flow_verdict.h"
+#include "harness/run/missed_steps.h"
+#include "harness/run/patience.h"
+#include "harness/run/report_secrets.h"
+#include "harness/run/stage.h"
+#include "harness/scenario/grants.h"
+#include "harness/scenario/healing.h"
+#include "harness/scenario/run_facts.h"
+#include "reports/plain_text.h"
+#include "sim/base/format.h"
+#include "sim/injector.h"
+#include "sim/network/message_recorder.h"
+#include "sim/trace/kernel_facts.h"
+#include "sim/trace/logging.h"
+#include "sim/trace/recorder.h"
+
+namespace logquake::scenario {
+namespace {
+
+using logquake::to_text;
+
+using RealClock = std::chrono::steady_clock;
+using Reason = sim::Stop::Reason;
+
+// How often the runner looks up from the run: whether the load is done, what is pending. Chosen:
+// small against every length, large against the cost of asking.
+constexpr Duration glance = 100ms;
+// The bound on each step of getting ready without faults. Chosen: a cluster of real machines takes
+// less.
+constexpr Duration preparation = 120s;
+
+sim::Options options_for(const Scenario& scenario, const RunRequest& request,
+                         const sim::Strategy& strategy) {
+  sim::Options options;
+  options.seed = request.seed;
+  options.strategy = strategy;
+  options.stack_fill = request.stack_fill;
+  options.spare_stacks = request.spare_stacks;
+  options.buggify = scenario.buggify;
+  options.buggify_off.insert(scenario.buggify_off.begin(), scenario.buggify_off.end());
+  options.max_events = scenario.max_events.value_or(options.max_events);
+  if (scenario.journal) {
+    // A session lasts as long as people like.
+    options.max_events = scenario.max_events.value_or(std::numeric_limits<std::int64_t>::max());
+    options.start = scenario.journal->clock;
+  }
+  options.unrestricted = scenario.unrestricted;
+  options.network = scenario.network;
+  options.defects.insert(scenario.defects.begin(), scenario.defects.end());
+  return options;
+}
+
+/// When the last step in play that is bound to an instant, or follows such a step, has struck.
+Duration last_strike(const sim::FaultPlan& plan, std::uint64_t seed) {
+  Duration last{};
+  std::map<int, Duration> when;  // by the steps' numbers
+  const auto numbers = sim::numbers_of(plan);
+  for (std::size_t at = 0; at < plan.steps.size(); ++at) {
+    const auto& step = plan.steps[at];
+    if (!sim::is_in_play(step, numbers[at], seed)) continue;
+    if (const auto* instant = std::get_if<sim::AtInstant>(&step.when))
+      when[numbers[at]] = instant->since_start;
+    if (const auto* after = std::get_if<sim::AfterStep>(&step.when)) {
+      const auto before = when.find(after->step);
+      if (before != when.end()) when[numbers[at]] = before->second + after->delay;
+    }
+  }
+  for (const auto& [number, strikes] : when) last = std::max(last, strikes);
+  return last;
+}
+
+/// One run, from an empty simulation to its judgement.
+class OneRun {
+ public:
+  OneRun(const Scenario& scenario, const RunRequest& request, const sim::Strategy& strategy)
+      : scenario_(scenario),
+        host_(request.host),
+        secrets_(secrets_of(scenario.document)),
+        plan_(plan_for(scenario, request.seed)),
+        simulation_(options_for(scenario, request, strategy)) {
+    if (request.events != nullptr) simulation_.trace().keep_events(*request.events);
+    if (request.watch) request.watch(simulation_);
+    if (request.log) log_from(*request.log);
+    if (request.record) record(request);
+    if (request.count_facts) {
+      simulation_.trace().subscribe(
+          [this](const sim::TraceEvent& event) { fact_counter_.add(*event.type); });
+    }
+    for (const auto& step : plan_.steps) fault_counts_[std::string(key_of(step.what))];
+    for (const auto& factory : scenario.checkers)
+      watchers_.push_back({factory.make(), findings_of(factory.name)});
+    simulation_.trace().subscribe([this](const sim::TraceEvent& event) { judge(event); });
+  }
+
+  void run(RunResult& result) {
+    auto& report = result.report;
+    try {
+      run_phases();
+      close_ledger(report);
+    } catch (const CheckFailed& failed) {
+      // Outside all tasks: a checker, or the world between two events.
+      crash(failed.what());
+    } catch (const std::exception& trouble) {
+      crash(format("an exception escaped: {}", trouble.what()));
+    }
+    settle_verdict(report);
+    fill(report);
+    hide_secrets(report, secrets_);
+    result.plan = plan_;
+    result.load_began = load_began_;
+    result.healing_began = healing_began_;
+    result.struck = simulation_.injector().struck();
+    for (auto& struck : result.struck) struck.sentence = secrets_.hide(struck.sentence);
+    result.healings = std::move(healings_);
+    for (const auto& probe : scenario_.kit->probes()) result.probes[std::string(probe.name)] = {};
+    for (const auto& [probe, tally] : simulation_.probes()) result.probes[probe] = tally;
+    result.fault_counts = std::move(fault_counts_);
+    result.fact_counts = fact_counter_.counts();
+  }
+
+ private:
+  struct Watcher {
+    std::unique_ptr<Checker> checker;
+    Findings findings;
+  };
+
+  void log_from(sim::Level least) {
+    sim::log_to(simulation_.trace(), least, [this](std::string_view line) {
+      std::fputs(report::terminal_escaped(secrets_.hide(line)).c_str(), stderr);
+    });
+  }
+
+  void record(const RunRequest& request) {
+    sim::Recorder::Options facts{.least = request.keep, .most_facts = request.most_kept};
+    if (request.on_fact) {
+      facts.tell = [this, tell = request.on_fact](sim::RecordedFact fact) {
+        hide_secrets(fact, secrets_);
+        tell(fact);
+      };
+    }
+    recorder_.emplace(simulation_.trace(), std::move(facts));
+    const auto title_of = [this](const sim::Payload& message) {
+      auto title = scenario_.kit->title_of(message);
+      title.text = secrets_.hide(title.text);
+      return title;
+    };
+    messages_.emplace(simulation_, sim::MessageRecorder::Options{.name = title_of,
+                                                                 .most_messages = request.most_kept,
+                                                                 .tell = request.on_message});
+  }
+
+  Findings findings_of(std::string checker) const {
+    Findings findings(std::move(checker));
+    findings.forbid(scenario_.forbidden);
+    findings.forbid_harms(scenario_.bans);
+    return findings;
+  }
+
+  void judge(const sim::TraceEvent& event) {
+    if (const auto* struck = event.as<sim::FaultStruck>()) note(*struck, event);
+    if (const auto* missed = event.as<sim::FaultMissed>()) misses_.push_back(*missed);
+    if (const auto* healed = event.as<sim::FaultHealed>(); healed && healed->is_everything)
+      healings_.push_back(event.id);
+    if (violated_) return;
+    if (const auto* broken = event.as<sim::ProbeBroken>()) return break_probe(*broken, event);
+    for (auto& watcher : watchers_) {
+      watcher.findings.judge(event.at, event.id);
+      watcher.checker->on_fact(event, watcher.findings);
+      violated_ = violated_ || !watcher.findings.violations().empty();
+    }
+    // It proves the violation, and no story is whole without.
+    if (violated_ && recorder_) recorder_->keep(event);
+  }
+
+  void break_probe(const sim::ProbeBroken& broken, const sim::TraceEvent& event) {
+    Findings findings("probes");
+    findings.judge(event.at, event.id);
+    findings.violation("", format("{} must hold always: {}", broken.probe, broken.about));
+    violated_ = true;
+    own_findings_.push_back(std::move(findings));
+  }
+
+  void note(const sim::FaultStruck& struck, const sim::TraceEvent& event) {
+    using Trigger = report::StruckFault::Trigger;
+    report::StruckFault told{.sentence = struck.what,
+                             .when = "for good, when the others heal",
+                             .at = event.at,
+                             .node = struck.nodes.size() == 1 ? struck.nodes.front() : "",
+                             .fact = event.id,
+                             .trigger = Trigger::healing};
+    if (const auto* step = sim::find_step(plan_, static_cast<int>(struck.step))) {
+      told.when = sim::sentence_of(step->when);
+      told.trigger =
+          std::holds_alternative<sim::AtInstant>(step->when) ? Trigger::instant : Trigger::step;
+      if (const auto* fact = std::get_if<sim::OnFact>(&step->when)) {
+        told.trigger = Trigger::fact;
+        told.where = fact->where;
+      }
+    }
+    faults_.push_back(std::move(told));
+    ++fault_counts_[struck.fault];
+  }
+
+  /// Runs until `done` holds, `limit` is over or nothing can happen any more. False where the run
+  /// has come to its end by itself.
+  template <class Done>
+  bool run_until(Done done, Duration limit) {
+    const auto end = simulation_.now() + limit;
+    while (!done() && simulation_.now() < end) {
+      const auto slice = std::min<Duration>(glance, end - simulation_.now());
+      stop_ = simulation_.run_until([this] { return violated_; }, slice);
+      if (violated_) return false;
+      // Servers that wait for ever are no deadlock by themselves: it depends on what has not come.
+      if (stop_.reason == Reason::idle || stop_.reason == Reason::deadlock) break;
+      if (stop_.is_crash() || stop_.reason == Reason::max_events) return false;
+    }
+    return true;
+  }
+
+  /// After waiting in vain for what must come: a deadlock if nothing can happen any more.
+  bool is_deadlocked() const { return stop_.reason == Reason::deadlock; }
+
+  // Both: false where the run has come to its end by itself.
+  bool run_load() {
+    const auto quiet = simulation_.now() +
+                       std::min(last_strike(plan_, simulation_.options().seed), scenario_.length);
+    return run_until([&] { return simulation_.now() >= quiet && world_->load_done(); },
+                     scenario_.length);
+  }
+
+  bool run_session() {
+    Stage stage(scenario_, simulation_, *world_, plan_, [this](Duration limit) {
+      stop_ = simulation_.run_until([this] { return violated_; }, limit);
+      return !violated_ && (is_deadlocked() || !stop_.is_crash()) &&
+             stop_.reason != Reason::max_events;
+    });
+    if (host_) {
+      host_(stage);
+    } else {
+      stage.play(*scenario_.journal);
+    }
+    was_visited_ = stage.was_visited();
+    if (!stage.cut_short().empty())
+      doubts_.push_back("the session was cut short: " + stage.cut_short());
+    refusals_ = stage.visitors().refusals();
+    return stage.goes_on();
+  }
+
+  void run_phases() {
+    world_ = scenario_.setup->build(simulation_);
+    std::string step;
+    do {
+      step = world_->preparing();
+      if (!run_until([this] { return world_->is_ready(); }, preparation)) return;
+    } while (!world_->is_ready() && world_->preparing() != step);
+    if (!world_->is_ready()) {
+      if (is_deadlocked()) return;
+      // No fault has struck yet, and nothing was asked of it: that proves nothing against it.
+      pending_ = world_->pending();
+      doubts_.push_back(
+          format("not ready for the load within {}: {}", to_text(preparation),
+                 pending_.empty() ? "nobody says what is missing" : line_of(pending_.front())));
+      return;
+    }
+
+    load_began_ = simulation_.now();
+    simulation_.record(PhaseBegan{"load"});
+    simulation_.injector().arm(plan_);
+    world_->start_load();
+    if (!(scenario_.journal ? run_session() : run_load())) return;
+
+    healing_began_ = simulation_.now();
+    const auto healing = simulation_.record(PhaseBegan{"healing"});
+    simulation_.injector().disarm();
+    world_->stop_load();
+    gone_ = heal(simulation_, *world_, healing_for(scenario_.healing, simulation_.options().seed),
+                 healing);
+    world_->healed(gone_);
+    if (!converge()) return;
+    if (!world_->load_done() && pending_.empty()) {
+      pending_.push_back({"the load has not come to its end", {}});
+    }
+    const auto unexplained = explain_pending();
+    if (!unexplained.empty() && is_deadlocked()) return;
+    stop_ = {Reason::condition, {}};
+
+    simulation_.record(PhaseBegan{pending_.empty() ? "judging" : "giving-up"});
+    if (violated_) return;
+    has_settled_ = true;
+    const bool is_whole = pending_.size() == unexplained.size();
+    Ending ending{simulation_.now(), is_whole, pending_lines(), gone_, {}};
+    for (const auto& each : pending_) {
+      const auto is_it = [&each](const Pending& one) { return one.line == each.line; };
+      if (std::none_of(unexplained.begin(), unexplained.end(), is_it))
+        ending.excused.push_back(each.line);
+    }
+    for (auto& watcher : watchers_) {
+      watcher.findings.judge(ending.now, sim::EventId());
+      watcher.checker->at_end(ending, watcher.findings);
+      violated_ = violated_ || !watcher.findings.violations().empty();
+    }
+    if (!violated_ && !unexplained.empty())
+      give_up("not converged after healing", time_given_, unexplained.front());
+    if (!violated_) doubt();
+  }
+
+  /// False where the run has come to its end by itself.
+  bool converge() {
+    Patience patience(scenario_, *world_, simulation_.now());
+    bool is_done = false;
+    const auto look = [&] {
+      patience.glance(simulation_.now());
+      is_done = world_->load_done() && world_->is_settled();
+      return is_done;
+    };
+    for (std::optional wait = scenario_.settle; wait; wait = patience.more_time(pending_)) {
+      if (!run_until(look, *wait)) return false;
+      pending_ = world_->pending();
+      if (is_done || stop_.reason == Reason::idle || is_deadlocked()) break;
+    }
+    time_given_ = patience.time_given();
+    is_still_catching_up_ = patience.is_still_catching_up();
+    if (!pending_.empty()) return true;
+    auto& findings = own_findings_.emplace_back(findings_of(std::string(liveness_checker)));
+    findings.judge(simulation_.now(), sim::EventId());
+    patience.report_slow_recovery(simulation_.now(), findings);
+    violated_ = !findings.violations().empty();
+    return !violated_;
+  }
+
+  void close_ledger(report::RunReport& report) {
+    auto flows = world_->flows(has_settled_ && !is_still_catching_up_);
+    const bool has_ledger = !flows.empty() || !scenario_.bans.internal.empty();
+    // A run that has failed already keeps its first reason.
+    if (has_settled_ && !violated_ && has_ledger) {
+      auto findings = findings_of(std::string(ledger_checker));
+      findings.judge(simulation_.now(), sim::EventId());
+      judge_flows(flows, scenario_.bans, findings);
+      violated_ = !findings.violations().empty();
+      own_findings_.push_back(std::move(findings));
+    }
+    report.flows = std::move(flows);
+  }
+
+  /// What keeps a run that broke nothing from having proved anything.
+  void doubt() {
+    const auto first_drawn = sim::next_number(scenario_.plan);
+    const auto& struck = simulation_.injector().struck();
+    is_idle_ = std::any_of(struck.begin(), struck.end(),
+                           [first_drawn](const auto& fault) { return fault.step >= first_drawn; });
+    is_idle_ = is_idle_ && doubts_.empty();
+    for (auto& why : world_->idle()) doubts_.push_back(std::move(why));
+    if (!world_->has_load() && !was_visited_ && struck.empty()) {
+      doubts_.push_back(format("nothing was asked of it: {}, and no fault struck",
+                               scenario_.journal ? "no client came" : "there is no [[workload]]"));
+    }
+    const auto missed = missed_steps(scenario_.plan, simulation_.options().seed,
+                                     simulation_.injector().struck(), misses_);
+    doubts_.insert(doubts_.end(), missed.begin(), missed.end());
+  }
+
+  /// What is pending and not beyond recovery; tells of the rest as excused anomalies.
+  std::vector<Pending> explain_pending() {
+    auto unexplained = pending_;
+    if (pending_.empty()) return unexplained;
+    auto findings = findings_of(std::string(liveness_checker));
+    findings.judge(simulation_.now(), sim::EventId());
+    for (const auto& each : world_->hopeless()) {
+      const auto explains = [&each](const Pending& one) { return one.line == each.pending; };
+      const auto found = std::ranges::find_if(unexplained, explains);
+      if (found == unexplained.end()) continue;
+      const Pending waiting = *found;
+      std::erase_if(unexplained, explains);
+      if (each.is_only_late) {
+        findings.unknown(format("{}: {}", each.pending, each.why));
+      } else if (each.excuse != nullptr) {
+        findings.breach(
+            {waiting.clause, harm_of_waiting(waiting, *each.excuse), waiting.line, each.scopes},
+            {each.excuse, each.why});
+      } else {
+        findings.anomaly(each.clause, format("{}: {}", each.pending, each.why));
+      }
+    }
+    if (is_still_catching_up_ && !unexplained.empty()) {
+      findings.unknown(format("still catching up {} after healing: {}", to_text(time_given_),
+                              line_of(unexplained.front())));
+      unexplained.clear();
+    }
+    violated_ = violated_ || !findings.violations().empty();
+    if (unexplained.size() < pending_.size()) own_findings_.push_back(std::move(findings));
+    return unexplained;
+  }
+
+  /// Something had to happen within bounded time and did not: a broken promise of liveness.
+  void give_up(std::string_view what, Duration bound, const Pending& missing) {
+    Findings findings{std::string(liveness_checker)};
+    findings.judge(simulation_.now(), sim::EventId());
+    findings.violation(missing.clause,
+                       format("{} within {}: {}", what, to_text(bound), line_of(missing)), {},
+                       lag_lines(world_->flows(true)));
+    violated_ = true;
+    own_findings_.push_back(std::move(findings));
+  }
+
+  std::vector<std::string> pending_lines() const {
+    std::vector<std::string> lines;
+    for (const auto& each : pending_) lines.push_back(line_of(each));
+    return lines;
+  }
+
+  static std::string line_of(const Pending& pending) {
+    return pending.why.empty() ? pending.line : format("{}: {}", pending.line, pending.why);
+  }
+
+  void crash(std::string why) { stop_ = {Reason::failed_check, std::move(why)}; }
+
+  /// Those of the checkers, then the runner's own.
+  std::vector<const Findings*> all_findings() const {
+    std::vector<const Findings*> all;
+    for (const auto& watcher : watchers_) all.push_back(&watcher.findings);
+    for (const auto& own : own_findings_) all.push_back(&own);
+    return all;
+  }
+
+  void settle_verdict(report::RunReport& report) {
+    report.stop = stop_.message.empty() ? std::string(name_of(stop_.reason)) : stop_.message;
+    for (const auto* found : all_findings()) {
+      for (const auto& why : found->unknowns())
+        doubts_.push_back(format("{}: {}", found->checker(), why));
+    }
+    if (stop_.is_crash()) {
+      report.verdict = report::Verdict::crashed;
+      report.stop = format("{}: {}", name_of(stop_.reason), stop_.message);
+    } else if (violated_) {
+      report.verdict = report::Verdict::violated;
+      report.stop = "a promise was broken";
+    } else if (stop_.reason == Reason::max_events) {
+      report.verdict = report::Verdict::unknown;
+      report.stop =
+          format("the run reached its bound of {} events", simulation_.options().max_events);
+    } else if (!doubts_.empty()) {
+      report.verdict = report::Verdict::unknown;
+      report.stop = doubts_.front();
+      for (std::size_t at = 1; at < doubts_.size(); ++at) report.stop += "; " + doubts_[at];
+      report.doubts = std::move(doubts_);
+      report.is_idle = is_idle_;
+    } else {
+      report.verdict = report::Verdict::passed;
+      report.stop = "the load is done and everything has converged";
+    }
+  }
+
+  void fill(report::RunReport& report) {
+    report.fingerprint = simulation_.trace().fingerprint();
+    report.events = simulation_.trace().events();
+    report.facts_stated = simulation_.trace().facts();
+    report.simulated = simulation_.now().time_since_epoch();
+    if (world_) report.counts = world_->counts();
+    report.refusals = std::move(refusals_);
+    for (const auto id : simulation_.nodes()) {
+      report.nodes.push_back({simulation_.node(id).name(), simulation_.node(id).group()});
+    }
+    report.faults = std::move(faults_);
+    for (const auto* found : all_findings()) {
+      report.violations.insert(report.violations.end(), found->violations().begin(),
+                               found->violations().end());
+      report.anomalies.insert(report.anomalies.end(), found->anomalies().begin(),
+                              found->anomalies().end());
+      // What held is told only by those who found nothing wrong.
+      if (!found->violations().empty()) continue;
+      report.promises.insert(report.promises.end(), found->promises().begin(),
+                             found->promises().end());
+    }
+    report.pending = pending_lines();
+    if (!recorder_) return;
+    report.facts = recorder_->take();
+    report.facts_left_out = recorder_->left_out();
+    report.threads = scenario_.kit->threads();
+    report.messages = messages_->take();
+    report.messages_left_out = messages_->left_out();
+    report.whole_since = std::max(recorder_->whole_since(), messages_->whole_since());
+  }
+
+  const Scenario& scenario_;
+  const std::function<void(Stage&)>& host_;
+  report::Secrets secrets_;
+  sim::FaultPlan plan_;
+  std::vector<Watcher> watchers_;
+  std::vector<Findings> own_findings_;  // of liveness and of probes
+  std::vector<report::StruckFault> faults_;
+  std::vector<sim::FaultMissed> misses_;
+  std::vector<sim::EventId> healings_;
+  std::vector<std::string> doubts_;
+  bool is_idle_ = false;  // whatever doubts there are, drawn faults may be their reason
+  std::map<std::string, std::int64_t> fault_counts_;
+  FactCounter fact_counter_;
+  std::vector<Pending> pending_;
+  std::set<std::string> gone_;  // machines that never come back
+  std::optional<Instant> load_began_;
+  std::optional<Instant> healing_began_;
+  Duration time_given_{};              // to converge
+  bool is_still_catching_up_ = false;  // when that was over
+  std::vector<std::string> refusals_;
+  bool was_visited_ = false;  // by a client from outside
+  bool has_settled_ = false;  // the time to converge is over
+  bool violated_ = false;
+  sim::Stop stop_{Reason::condition, {}};
+  sim::Simulation simulation_;
+  WatchedSimulation watched_{simulation_};
+  std::optional<sim::Recorder> recorder_;
+  std::optional<sim::MessageRecorder> messages_;
+  std::unique_ptr<World> world_;  // dies before the simulation
+};
+
+/// What is known of a run before it runs.
+report::RunReport head_of(const Scenario& scenario, std::uint64_t seed,
+                          const sim::Strategy& strategy) {
+  report::RunReport report;
+  report.scenario = scenario.name;
+  report.about = scenario.about;
+  report.seed = seed;
+  report.strategy = sim::to_string(strategy);
+  report.defects = scenario.defects;
+  report.name = to_string(name_for(scenario, seed, strategy));
+  report.content_hash = report::hex(scenario.content_hash());
+  report.version = version();
+  report.replay_command = command_for(scenario, seed, strategy);
+  for (const auto& setting : drawn_settings(scenario.swarm, seed))
+    report.settings.push_back(to_string(setting));
+  return report;
+}
+
+}  // namespace
+
+RunResult run(const Scenario& scenario, const RunRequest& request) {
+  const auto start = RealClock::now();
+  const auto strategy = request.strategy.value_or(strategy_for(scenario, request.seed));
+  RunResult result;
+  result.report = head_of(scenario, request.seed, strategy);
+  if (scenario.swarm.settings.empty()) {
+    OneRun(scenario, request, strategy).run(result);
+  } else if (const auto own = for_seed(scenario, request.seed)) {
+    OneRun(*own, request, strategy).run(result);
+  } else {
+    result.report.verdict = report::Verdict::crashed;
+    result.report.stop = format("the seed's settings do not fit together: {}", own.error().message);
+  }
+  result.report.wall = std::chrono::duration_cast<Duration>(RealClock::now() - start);
+  return result;
+}
+
+report::RunReport report_of_dead_run(const Scenario& scenario, std::uint64_t seed,
+                                     const sim::Strategy& strategy, std::string why) {
+  auto report = head_of(scenario, seed, strategy);
+  report.verdict = report::Verdict::crashed;
+  report.stop = std::move(why);
+  hide_secrets(report, secrets_of(scenario.document));
+  return report;
+}
+
+std::string_view version() { return LOGQUAKE_VERSION; }
+
+}  // namespace logquake::scenario

@@ -1,0 +1,77 @@
+#include "harness/run/stage.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "harness/scenario/fault_words.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+#include "sim/injector.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+
+Stage::Stage(const Scenario& scenario, sim::Simulation& simulation, const World& world,
+             sim::FaultPlan& plan, std::function<bool(Duration)> run_for)
+    : scenario_(scenario),
+      simulation_(simulation),
+      world_(world),
+      plan_(plan),
+      run_for_(std::move(run_for)),
+      began_(simulation.now()),
+      visitors_(std::make_shared<Visitors>(simulation, scenario.setup->doors())) {
+  simulation.trace().subscribe([miss = last_miss_](const sim::TraceEvent& event) {
+    if (event.as<sim::FaultMissed>() != nullptr) *miss = event.sentence();
+  });
+  visitors_->place();
+  run_to(Duration::zero());
+}
+
+Stage::~Stage() {
+  visitors_->listen({});
+  visitors_->end_all();
+}
+
+bool Stage::run_to(Duration instant) {
+  goes_on_ = goes_on_ && run_for_(std::max(Duration::zero(), instant - now()));
+  return goes_on_;
+}
+
+Result<std::string> Stage::enter(const JournalEntry& entry) {
+  Result<std::string> outcome = std::string();
+  if (entry.kind == JournalEntry::Kind::ends) cut_short_ = entry.text;
+  if (!goes_on_ || entry.kind == JournalEntry::Kind::ends) return outcome;
+  if (entry.kind == JournalEntry::Kind::fault) {
+    outcome = strike(entry.text);
+  } else {
+    visitors_->enter(entry);
+  }
+  run_to(now());
+  return outcome;
+}
+
+void Stage::play(const Journal& journal) {
+  for (const auto& entry : journal.entries) {
+    if (!run_to(entry.at)) return;
+    (void)enter(entry);  // a miss is a fact
+  }
+}
+
+Result<std::string> Stage::strike(const std::string& words) {
+  const auto faults = faults_in_words(words, *scenario_.setup, *scenario_.kit);
+  if (!faults) return faults.error();
+  last_miss_->clear();
+  auto& injector = simulation_.injector();
+  const auto before = injector.struck().size();
+  for (const auto& fault : *faults) {
+    plan_.steps.push_back({.when = sim::AtInstant{now()}, .what = fault});
+    injector.strike_now(plan_.steps.back());
+  }
+  if (!last_miss_->empty()) return Error{ErrorCode::not_found, *last_miss_};
+  std::vector<std::string> sentences;
+  for (auto at = before; at < injector.struck().size(); ++at)
+    sentences.push_back(injector.struck()[at].sentence);
+  return joined(sentences, "\n");
+}
+
+}  // namespace logquake::scenario

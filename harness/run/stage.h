@@ -1,0 +1,60 @@
+// A run while its load comes from outside. A journal and the living world act on it through the
+// same two calls, and so the one repeats the other bit for bit.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "harness/scenario/scenario.h"
+#include "harness/serve/endpoint/journal.h"
+#include "harness/serve/endpoint/visitors.h"
+#include "sim/fault.h"
+#include "sim/simulation.h"
+
+namespace logquake::scenario {
+
+class Stage {
+ public:
+  /// All is lent. `run_for` lets time pass, and says whether the run goes on; faults join `plan`.
+  Stage(const Scenario& scenario, sim::Simulation& simulation, const World& world,
+        sim::FaultPlan& plan, std::function<bool(Duration)> run_for);
+  Stage(const Stage&) = delete;
+  Stage& operator=(const Stage&) = delete;
+  ~Stage();  // hangs up on everybody
+
+  /// Since the platform was ready.
+  Duration now() const { return simulation_.now() - began_; }
+  /// Lets all happen that is due up to that instant. In how many steps one gets there changes
+  /// nothing. False once the run has come to its end by itself: a promise is broken.
+  bool run_to(Duration instant);
+  /// Takes the entry now, whatever its instant. Of a fault it returns what struck, in sentences.
+  /// Errors: invalid_argument for words that are no fault, not_found where it finds nobody.
+  Result<std::string> enter(const JournalEntry& entry);
+  void play(const Journal& journal);
+
+  bool goes_on() const { return goes_on_; }
+  bool was_visited() const { return visitors_->were_heard(); }
+  /// Why the session ended before its clients were done; empty where it did not.
+  const std::string& cut_short() const { return cut_short_; }
+  const Scenario& scenario() const { return scenario_; }
+  sim::Simulation& simulation() const { return simulation_; }
+  const World& world() const { return world_; }
+  Visitors& visitors() const { return *visitors_; }
+
+ private:
+  Result<std::string> strike(const std::string& words);
+
+  const Scenario& scenario_;
+  sim::Simulation& simulation_;
+  const World& world_;
+  sim::FaultPlan& plan_;
+  std::function<bool(Duration)> run_for_;
+  Instant began_;
+  std::shared_ptr<Visitors> visitors_;
+  std::shared_ptr<std::string> last_miss_ = std::make_shared<std::string>();
+  bool goes_on_ = true;
+  std::string cut_short_;
+};
+
+}  // namespace logquake::scenario

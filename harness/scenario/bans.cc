@@ -1,0 +1,28 @@
+#include "harness/scenario/bans.h"
+
+#include <algorithm>
+
+namespace logquake::scenario {
+
+bool Ban::matches(const std::vector<std::string>& scopes) const {
+  return scope.empty() || std::ranges::any_of(scopes, [this](const std::string& each) {
+           return each == scope || each.substr(each.find('=') + 1) == scope;
+         });
+}
+
+std::string Ban::text() const {
+  return std::string(name_of(harm)) + (scope.empty() ? "" : ":" + scope);
+}
+
+bool Bans::is_internal(const std::vector<std::string>& scopes) const {
+  return !scopes.empty() &&
+         std::ranges::all_of(scopes, [this](const auto& each) { return internal.contains(each); });
+}
+
+bool Bans::forbid(report::Harm harm, const std::vector<std::string>& scopes) const {
+  return std::ranges::any_of(harms, [&](const Ban& ban) {
+    return ban.harm == harm && ban.matches(scopes) && !(ban.scope.empty() && is_internal(scopes));
+  });
+}
+
+}  // namespace logquake::scenario

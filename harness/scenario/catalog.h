@@ -1,0 +1,76 @@
+// What one binary knows: kits, and folders of library scenarios. Joined explicitly, nothing
+// registers itself.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "harness/scenario/kit.h"
+
+namespace logquake::scenario {
+
+/// A scenario file that can be named without its folder.
+struct LibraryScenario {
+  std::string name;  // the file's name without ".toml"
+  std::string path;
+  std::string about;
+  bool operator==(const LibraryScenario&) const = default;
+};
+
+struct ListedDefect {
+  sim::Defect defect;
+  std::string kit;
+};
+
+/// What `logquake init` makes of a project's folder.
+struct ScenarioDraft {
+  std::string toml;
+  std::vector<std::string> found;
+  std::vector<std::string> guessed;
+  std::vector<std::string> skipped;
+};
+
+///     Catalog catalog;
+///     catalog.add(std::make_unique<KafkaKit>()).add_library("/usr/share/logquake/library");
+class Catalog {
+ public:
+  Catalog& add(std::unique_ptr<Kit> kit);
+  /// A folder of *.toml files; a folder that does not exist is passed over.
+  Catalog& add_library(std::string folder);
+  /// A folder in which scenarios with a [lesson] are looked for; one that does not exist is passed
+  /// over.
+  Catalog& add_lessons(std::string folder);
+  /// How the program was called, for the commands that bring runs back; "logquake" unless told.
+  Catalog& call_program(std::string name);
+  /// Enables `init`. The function only reads the folder.
+  using Drafter = ScenarioDraft (*)(const std::string& folder, const Catalog& catalog);
+  void set_drafter(Drafter drafter) { drafter_ = drafter; }
+  Drafter drafter() const { return drafter_; }
+
+  const std::vector<std::unique_ptr<Kit>>& kits() const { return kits_; }
+  const Kit* find_kit(std::string_view name) const;
+  const std::vector<std::string>& library_folders() const { return folders_; }
+  const std::string& program() const { return program_; }
+
+  /// Sorted by name; of equal names the one of the earlier folder.
+  std::vector<LibraryScenario> library() const;
+  /// Likewise, those with a [lesson].
+  std::vector<LibraryScenario> lessons() const;
+  std::vector<ListedDefect> defects() const;
+  std::vector<sim::Probe> probes() const;
+  std::vector<sim::YieldSite> yield_sites() const;
+  /// Those of the kernel among them.
+  std::vector<sim::BuggifySite> buggify_sites() const;
+
+ private:
+  std::vector<std::unique_ptr<Kit>> kits_;
+  std::vector<std::string> folders_;
+  std::vector<std::string> lesson_folders_;
+  std::string program_ = "logquake";
+  Drafter drafter_ = nullptr;
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,86 @@
+#include "harness/scenario/checker.h"
+
+#include <algorithm>
+
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+void Findings::violation(std::string clause, std::string message, std::vector<sim::EventId> facts,
+                         std::string detail) {
+  if (violations_.size() == most) return;
+  if (fact_ != sim::EventId() && std::find(facts.begin(), facts.end(), fact_) == facts.end())
+    facts.push_back(fact_);
+  violations_.push_back(
+      {checker_, std::move(clause), std::move(message), now_, std::move(facts), std::move(detail)});
+}
+
+void Findings::anomaly(std::string clause, std::string message, std::int64_t count,
+                       std::vector<sim::EventId> facts) {
+  // "K-INV-1 (precondition: ...)" is K-INV-1.
+  if (forbidden_.contains(clause.substr(0, clause.find(' '))))
+    return forbidden_anomaly(std::move(clause), message, count, std::move(facts));
+  add_anomaly({checker_, std::move(clause), std::move(message), count, std::move(facts)});
+}
+
+void Findings::breach(Breach breach, const Grant& grant) {
+  if (!grant || !grant.excuse->harms.contains(breach.harm))
+    return violation(std::move(breach.clause), std::move(breach.message), std::move(breach.facts));
+  std::string clause(grant.excuse->clause);
+  auto message = grant.why.empty() ? breach.message : format("{}: {}", breach.message, grant.why);
+  auto facts = grant.evidence;
+  facts.insert(facts.end(), breach.facts.begin(), breach.facts.end());
+  if (bans_ != nullptr && (bans_->clauses.contains(clause.substr(0, clause.find(' '))) ||
+                           bans_->forbid(breach.harm, breach.scopes)))
+    return forbidden_anomaly(std::move(clause), message, breach.count, std::move(facts));
+  const bool is_internal = bans_ != nullptr && bans_->is_internal(breach.scopes);
+  add_anomaly({.checker = checker_,
+               .clause = std::move(clause),
+               .message = std::move(message),
+               .count = breach.count,
+               .facts = std::move(facts),
+               .harm = breach.harm,
+               .excuse = std::string(grant.excuse->name),
+               .allowed_by = std::string(grant.excuse->allowed_by),
+               .scopes = std::move(breach.scopes),
+               .is_internal = is_internal});
+}
+
+void Findings::add_anomaly(report::Anomaly anomaly) {
+  constexpr std::size_t most_examples = 3;
+  const auto same =
+      std::find_if(anomalies_.begin(), anomalies_.end(), [&](const report::Anomaly& known) {
+        return known.clause == anomaly.clause && known.message == anomaly.message &&
+               known.harm == anomaly.harm;
+      });
+  if (same == anomalies_.end()) {
+    if (anomaly.facts.size() > most_examples) anomaly.facts.resize(most_examples);
+    anomalies_.push_back(std::move(anomaly));
+    return;
+  }
+  same->count += anomaly.count;
+  for (const auto fact : anomaly.facts) {
+    if (same->facts.size() < most_examples) same->facts.push_back(fact);
+  }
+}
+
+void Findings::forbidden_anomaly(std::string clause, const std::string& message, std::int64_t count,
+                                 std::vector<sim::EventId> facts) {
+  auto same = folded_.find({clause, message});
+  if (same == folded_.end()) {
+    if (violations_.size() == most) return;
+    same = folded_.emplace(std::pair(clause, message), Folded{violations_.size()}).first;
+    violation(std::move(clause), {}, std::move(facts));
+  }
+  const auto all = same->second.count += count;
+  violations_[same->second.violation].message = format("forbidden by this scenario: {}{}", message,
+                                                       all > 1 ? format(" ({} times)", all) : "");
+}
+
+void Findings::promise(std::string clause, std::string summary) {
+  promises_.push_back({checker_, std::move(clause), std::move(summary)});
+}
+
+void Findings::unknown(std::string why) { unknowns_.push_back(std::move(why)); }
+
+}  // namespace logquake::scenario

@@ -1,0 +1,63 @@
+#include "harness/scenario/kit_choice.h"
+
+#include <algorithm>
+
+#include "harness/document/suggestion.h"
+#include "harness/scenario/scenario.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+// Without a kit nobody can tell which keys are right, but which are nobody's.
+void report_unknown_keys(TableReader& root, std::vector<std::string> all_keys) {
+  const auto kit_keys = all_keys;
+  const auto common = common_keys();
+  for (const auto& key : common) all_keys.push_back(key.name);
+  bool reported = false;
+  for (const auto& entry : root.table_value().entries()) {
+    const auto is_it = [&entry](const Choice& key) { return key.name == entry.key; };
+    if (std::any_of(common.begin(), common.end(), is_it)) continue;
+    root.problems().add(entry.place,
+                        format("{}: unknown key{}", entry.key, suggestion(entry.key, all_keys, 0)));
+    reported = true;
+  }
+  if (!reported) {
+    root.problems().add({1, 1}, format("nothing to simulate: expected one of the tables {}",
+                                       quoted_list(kit_keys)));
+  }
+}
+
+}  // namespace
+
+const Kit* choose_kit(TableReader& root, const Catalog& catalog) {
+  std::vector<std::string> kit_names;
+  std::vector<std::string> all_keys;
+  for (const auto& kit : catalog.kits()) {
+    kit_names.emplace_back(kit->name());
+    for (const auto& key : kit->keys()) all_keys.push_back(key.name);
+  }
+  if (root.has("kit")) return catalog.find_kit(root.choice("kit", kit_names, ""));
+  const Kit* chosen = nullptr;
+  std::string chosen_by;
+  for (const auto& kit : catalog.kits()) {
+    for (const auto& key : kit->keys()) {
+      if (!root.has(key.name) || chosen == kit.get()) continue;
+      if (chosen != nullptr && chosen->extends() == kit->name()) continue;
+      if (chosen != nullptr && kit->extends() != chosen->name()) {
+        root.fail(key.name,
+                  format("belongs to the kit \"{}\", but \"{}\" belongs to the kit \"{}\"",
+                         kit->name(), chosen_by, chosen->name()));
+        return nullptr;
+      }
+      chosen = kit.get();
+      chosen_by = key.name;
+    }
+  }
+  if (chosen != nullptr) return chosen;
+  if (catalog.kits().size() == 1) return catalog.kits().front().get();
+  report_unknown_keys(root, all_keys);
+  return nullptr;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,226 @@
+#include "harness/scenario/scenario.h"
+
+#include <algorithm>
+#include <array>
+
+#include "harness/document/document.h"
+#include "harness/document/document_secrets.h"
+#include "harness/document/suggestion.h"
+#include "harness/document/text_files.h"
+#include "harness/scenario/scenario_reader.h"
+#include "reports/secrets/secret_scan.h"
+#include "sim/base/format.h"
+#include "sim/base/hash.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// What people have before they have a scenario: a compose file, a connector, a dump.
+bool is_of_a_platform(std::string_view name) {
+  constexpr std::array endings{std::string_view(".yml"), std::string_view(".yaml"),
+                               std::string_view(".json"), std::string_view(".sql"),
+                               std::string_view(".properties")};
+  return std::any_of(endings.begin(), endings.end(),
+                     [name](std::string_view ending) { return name.ends_with(ending); });
+}
+
+/// `--set` and `--defect` become part of the document, so that the run's name and its files hold
+/// them.
+void apply(const Overrides& overrides, Value& document, Problems& problems) {
+  for (const auto& assignment : overrides.sets) {
+    const auto equals = assignment.find('=');
+    if (equals == std::string::npos) {
+      problems.add({}, format("--set {}: expected KEY=VALUE", assignment));
+      continue;
+    }
+    const auto trouble =
+        assign(document, assignment.substr(0, equals), assignment.substr(equals + 1));
+    if (!trouble.empty()) problems.add({}, format("--set {}", trouble));
+  }
+  if (overrides.defects.empty()) return;
+  std::vector<Value> names;
+  if (const auto* own = document.find("defects"); own != nullptr && own->is(Value::Kind::list)) {
+    names = own->elements();
+  }
+  for (const auto& defect : overrides.defects) {
+    auto value = Value::of_text(defect);
+    if (std::find(names.begin(), names.end(), value) == names.end())
+      names.push_back(std::move(value));
+  }
+  document.set("defects", Value::of_list(std::move(names)));
+}
+
+/// The run's name and its `reproduce:` line have stars for the passwords in `--set`, and must still
+/// bring the run back. Stars for a password that the file has too become that password again;
+/// others serve as a password of the same length.
+Overrides with_secrets_restored(Overrides overrides, Scenario& scenario, Problems& problems) {
+  if (overrides.sets.empty()) return overrides;
+  const auto secrets = secrets_of(scenario.document, overrides.sets);
+  for (auto& assignment : overrides.sets) {
+    scenario.sets.push_back(secrets.hide(assignment));
+    assignment = secrets.restore(assignment);
+    if (std::ranges::any_of(report::find_secrets(assignment), report::is_mask,
+                            &report::SecretSpan::value)) {
+      problems.notice({},
+                      "--set has stars for a password: the run uses the stars, so its fingerprint "
+                      "may differ from the original's");
+    }
+  }
+  return overrides;
+}
+
+/// Whether the document comes from a file that somebody writes, or from a run.
+enum class Origin : std::uint8_t { file, recorded_file, memory };
+
+std::optional<Scenario> read(Value document, const std::string& asked_for, const Catalog& catalog,
+                             const Overrides& overrides, Problems& problems, Origin origin) {
+  Scenario scenario;
+  scenario.catalog = &catalog;
+  scenario.asked_for = asked_for;
+  scenario.overridden_defects = overrides.defects;
+  scenario.document = std::move(document);
+  const auto read_files = [&] {
+    if (origin == Origin::memory) return;
+    for (const auto& kit : catalog.kits())
+      read_text_files(scenario.document, file_keys_of(*kit), problems);
+    // A served session is a stored directory: its texts must not lead to other files.
+    const bool is_session = overrides.is_recorded && scenario.document.find(journal_key) != nullptr;
+    if (overrides.is_verbatim || is_session) return;
+    for (const auto& kit : catalog.kits()) kit->import_configuration(scenario.document, problems);
+  };
+  read_files();
+  apply(with_secrets_restored(overrides, scenario, problems), scenario.document, problems);
+  if (!overrides.sets.empty()) read_files();
+  // Texts for learners: a run stays the same whatever they say.
+  if (const auto* lesson = scenario.document.find("lesson")) {
+    scenario.lesson = *lesson;
+    scenario.document.remove("lesson");
+  }
+  const auto rehearsal = origin != Origin::file ? Rehearsal::none
+                         : overrides.is_checked ? Rehearsal::judged
+                                                : Rehearsal::told;
+  if (problems.empty() || overrides.sets.empty())
+    read_sections(scenario, catalog, rehearsal, problems);
+  if (!problems.empty() || !problems.notices().empty())
+    hide_secrets(problems, secrets_of(scenario.document, overrides.sets));
+  if (!problems.empty()) return std::nullopt;
+  scenario.notices = problems.notices();
+  return scenario;
+}
+
+}  // namespace
+
+std::vector<std::string> file_keys_of(const Kit& kit) {
+  auto keys = kit.file_keys();
+  keys.emplace_back(journal_key);
+  return keys;
+}
+
+std::vector<Choice> common_keys() {
+  return {
+      {"name", "what the scenario is called; default: the file's name"},
+      {"about", "one sentence: the promise"},
+      {"length", "how long the load runs under faults, \"180s\"; default 60s"},
+      {"settle", "how long everything may take to converge after healing; default 60s"},
+      {"kit", "the family of models, where the other keys do not tell"},
+      {"strategy",
+       "how ready tasks are scheduled: \"fifo\", \"random\", \"pct:3\"; default: drawn per seed"},
+      {"max-events", "the bound on events of the kernel; a run that reaches it is unknown"},
+      {"network",
+       "[network]: latency_low and latency_high of a message (100us, 400us) and pair_offset: up to "
+       "how much farther apart two machines are for ever"},
+      {"defects", "defects to switch on, see `logquake list defects`"},
+      {"workload", "[[workload]]: load, by type, see `logquake list workloads`"},
+      {"fault", "[[fault]]: one step of the plan, see `logquake list faults`"},
+      {"faults",
+       "[faults]: what each seed draws on top; mix = \"network, crash, disk, clock, "
+       "partition, slowness, refusal\", and where it names them succession, moment, hold, damage, "
+       "bandwidth, deed, absence, client; intensity = "
+       "\"1/4\"; buggify = true lets the code do what is rare, see `logquake list buggify`"},
+      {"healing",
+       "[healing]: who = \"all\", \"quorum\" or \"drawn\": whether all machines come back when the "
+       "load is over, or only some without whose peers all can go on; gone = [...]: these never "
+       "do"},
+      {"swarm",
+       "[swarm]: settings = [{ key = \"cluster.brokers\", among = [3, 5] }]: what each seed draws, "
+       "`from` .. `to` or `among`, each with a `chance` of being in play (1/2)"},
+      {"expect",
+       "[[expect]]: a promise, by checker, see `logquake list checkers`; or forbid = \"loss\": "
+       "what "
+       "settings and faults excuse, see `logquake list bars`, then breaks a promise"},
+      {"probes",
+       "[probes]: what a hunt with --require-probes must reach: require = [...], or all but "
+       "except = [...], see `logquake list probes`"},
+      {"journal", "what real clients sent to `logquake serve`, and when: see docs/serve.md"},
+      {"lesson", "[lesson]: what `logquake lesson` makes of the scenario, see docs/lessons.md"}};
+}
+
+std::uint64_t Scenario::content_hash() const { return hash64(canonical_text(document)); }
+
+std::string Scenario::toml() const { return to_toml(document); }
+
+std::optional<std::string> find_scenario(const std::string& name, const Catalog& catalog,
+                                         std::string& problem) {
+  if (name.find('/') != std::string::npos || name.ends_with(".toml") || name == "." ||
+      name == ".." || is_of_a_platform(name))
+    return name;
+  auto library = catalog.library();
+  for (auto& lesson : catalog.lessons()) library.push_back(std::move(lesson));
+  std::vector<std::string> known;
+  for (const auto& scenario : library) {
+    if (scenario.name == name) return scenario.path;
+    known.push_back(scenario.name);
+  }
+  problem = format("unknown scenario \"{}\"{}", name, suggestion(name, known));
+  return std::nullopt;
+}
+
+std::optional<Scenario> read_scenario(Value document, const std::string& asked_for,
+                                      const Catalog& catalog, const Overrides& overrides,
+                                      Problems& problems) {
+  return read(std::move(document), asked_for, catalog, overrides, problems, Origin::memory);
+}
+
+Result<Scenario> for_seed(const Scenario& scenario, std::uint64_t seed) {
+  Value document = scenario.document;
+  document.remove("swarm");
+  for (const auto& drawn : drawn_settings(scenario.swarm, seed)) {
+    if (const auto trouble = assign(document, drawn.key, drawn.text); !trouble.empty())
+      return Error{ErrorCode::invalid_argument, trouble};
+  }
+  Problems problems(scenario.asked_for);
+  auto own =
+      read_scenario(std::move(document), scenario.asked_for, *scenario.catalog, {}, problems);
+  if (!own) return Error{ErrorCode::invalid_argument, problems.to_text()};
+  own->sets = scenario.sets;
+  own->overridden_defects = scenario.overridden_defects;
+  return std::move(*own);
+}
+
+std::optional<Scenario> load_scenario(const std::string& name, const Catalog& catalog,
+                                      const Overrides& overrides, Problems& problems) {
+  std::string problem;
+  const auto path = find_scenario(name, catalog, problem);
+  if (!path) {
+    problems.add({}, problem);
+    return std::nullopt;
+  }
+  problems.rename(*path);
+  auto text = read_text_file(*path, problems);
+  if (!text) return std::nullopt;
+  auto document = parse_cured(*text, problems);
+  if (!problems.empty())
+    hide_secrets(problems, report::Secrets(std::vector<std::string_view>{*text}));
+  if (!document) {
+    if (is_of_a_platform(name)) {
+      problems.add({},
+                   "this is no scenario: a scenario is a .toml file, which can name files such as "
+                   "this one; `logquake init` writes one");
+    }
+    return std::nullopt;
+  }
+  return read(std::move(*document), name, catalog, overrides, problems,
+              overrides.is_recorded ? Origin::recorded_file : Origin::file);
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,42 @@
+// HTTP at the control port: the live page, its events, and the words of `logquake ctl`.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "harness/serve/control_reply.h"
+#include "harness/serve/listening_port.h"
+
+namespace logquake::scenario {
+
+class ControlServer {
+ public:
+  struct Handlers {
+    std::function<void(const std::string& words, std::function<void(const ControlReply&)>)> obey;
+    std::function<std::string()> state;  // JSON, in one line
+    std::function<std::string()> ready;
+  };
+  /// Unless it is `open_to_all`, it answers only requests that name a host of this machine.
+  ControlServer(Handlers handlers, bool open_to_all)
+      : handlers_(std::move(handlers)), open_to_all_(open_to_all) {}
+  ControlServer(const ControlServer&) = delete;
+  ControlServer& operator=(const ControlServer&) = delete;
+  ~ControlServer();
+
+  void admit(ListeningPort::Socket socket);
+  /// Sends the state to the pages that follow and have read the last one.
+  void tell_pages();
+  /// Whether an answer is still being written.
+  bool is_writing() const;
+
+ private:
+  class Call;
+
+  Handlers handlers_;
+  bool open_to_all_;
+  std::vector<std::weak_ptr<Call>> calls_;
+};
+
+}  // namespace logquake::scenario

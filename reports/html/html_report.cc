@@ -1,0 +1,420 @@
+#include "reports/html/html_report.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "reports/html/html_chain.h"
+#include "reports/html/html_clauses.h"
+#include "reports/html/html_style.h"
+#include "reports/html/html_timeline.h"
+#include "reports/html/page_files.h"
+#include "reports/outcome.h"
+#include "reports/plain_text.h"
+#include "reports/story/story.h"
+#include "reports/story/timeline.h"
+#include "reports/text/flow_table.h"
+#include "sim/base/format.h"
+
+namespace logquake::report {
+namespace {
+
+// Bounds that keep the page quick to open; the run directory's trace.jsonl has everything.
+constexpr std::size_t story_limit = 48;
+constexpr std::size_t subject_limit = 14;
+constexpr std::size_t chain_limit = 24;
+constexpr std::size_t violation_limit = 20;
+constexpr std::size_t row_limit = 200;
+constexpr std::size_t fact_limit = 600;
+constexpr std::size_t fact_limit_of_whole_page = 200;  // its script shows them all
+
+std::string e(std::string_view text) { return html_escaped(text); }
+
+class Page {
+ public:
+  Page(const RunReport& report, const ClauseTexts& clauses, const PageViews& views,
+       const PageOptions& options)
+      : report_(report),
+        clauses_(clauses),
+        options_(options),
+        is_whole_(options.size == PageSize::whole),
+        story_(tell(report, story_limit)),
+        timeline_(lay_out(report, story_, subject_limit, views.ends_with_node)) {
+    if (is_whole_) pack(views);
+  }
+
+  std::string write() && {
+    head();
+    if (options_.lesson) {
+      out_ += lesson_section(*options_.lesson, options_.language, lesson_of_other());
+      picture();
+    }
+    banner();
+    if (options_.other) out_ += comparison_section(report_, *options_.other);
+    if (options_.other && !options_.lesson) picture();
+    violations();
+    flows();
+    if (!options_.other && !options_.lesson) picture();
+    time_line();
+    story();
+    promises();
+    anomalies();
+    list("pending", "Still missing at the end", report_.pending);
+    faults();
+    out_ += scenario_section(report_, options_.scenario);
+    out_ += clauses_section(clauses_);
+    facts();
+    foot();
+    return std::move(out_);
+  }
+
+ private:
+  const PageLesson* lesson_of_other() const {
+    return options_.other && options_.other->lesson ? &*options_.other->lesson : nullptr;
+  }
+
+  void pack(const PageViews& views) {
+    PageHead head{.language = options_.language,
+                  .lesson = options_.lesson ? &*options_.lesson : nullptr};
+    const auto& other = options_.other;
+    if (!other) {
+      data_ = page_data(report_, views, page_budget, head);
+      return;
+    }
+    PageHead other_head{
+        .language = head.language, .lesson = lesson_of_other(), .title = other->title};
+    head.title = other->own_title;
+    if (!other->about.empty()) other_head.settings.push_back(other->about);
+    for (const auto& change : other->changes) {
+      if (!change.own.empty()) head.settings.push_back(told(change.what, change.own));
+      if (!change.other.empty()) other_head.settings.push_back(told(change.what, change.other));
+    }
+    data_ = page_data(report_, views, page_budget / 2, head);
+    other_data_ = page_data(*other->report, other->views, page_budget / 2, other_head);
+  }
+
+  static std::string told(std::string_view setting, std::string_view value) {
+    return format("{} = {}", readable(setting), clipped(readable(value), 60));
+  }
+
+  template <class... Args>
+  void put(FormatText<Args...> text, Args&&... args) {
+    out_ += logquake::format(text, std::forward<Args>(args)...);
+    out_ += '\n';
+  }
+
+  void head() {
+    put(R"(<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:">
+<link rel="icon" href="data:,">
+<title>{}: {}, seed {}</title>
+<style>{}{}</style>
+</head>
+<body>
+<main>)",
+        name_of(report_.verdict), e(report_.scenario), report_.seed, page_style,
+        is_whole_ ? page_style_file() : std::string_view());
+  }
+
+  std::string_view tone() const {
+    if (has_passed_with_harm(report_)) return "tone-warn";
+    if (report_.verdict == Verdict::passed) return "tone-good";
+    return report_.verdict == Verdict::unknown ? "tone-warn" : "tone-bad";
+  }
+
+  void figure(std::string_view name, const std::string& value) {
+    put("<div><dt>{}</dt><dd>{}</dd></div>", e(name), e(value));
+  }
+
+  void banner() {
+    put(R"(<header class="card banner {}">)", tone());
+    put(R"(<div class="verdict">{}</div><h1>{}</h1>)", name_of(report_.verdict),
+        e(report_.scenario));
+    if (has_passed_with_harm(report_)) put("<p><b>{}</b></p>", e(passed_text(outcome_of(report_))));
+    if (report_.changed_from) put(R"(<p id="changed"><b>{}</b></p>)", e(change_text(report_)));
+    if (!report_.about.empty()) put("<p>{}</p>", e(report_.about));
+    if (report_.verdict != Verdict::passed && !report_.stop.empty())
+      put(R"(<p class="soft">Ended: {}</p>)", e(report_.stop));
+    out_ += "<dl class=\"figures\">\n";
+    figure("seed", format("{}", report_.seed));
+    figure("simulated time", rounded_text(report_.simulated));
+    figure("real time", rounded_text(report_.wall));
+    figure("events", grouped(report_.events));
+    if (!was_cut_off(report_)) {
+      figure("machines", format("{}", report_.nodes.size()));
+      figure("faults", format("{}", report_.faults.size()));
+    }
+    figure("strategy", report_.strategy);
+    for (const auto& defect : report_.defects) figure("defect switched on", defect);
+    for (const auto& setting : report_.settings) figure("setting drawn", setting);
+    for (const auto& [what, count] : report_.counts) figure(what, grouped(count));
+    put(R"(<div><dt>fingerprint</dt><dd class="mono">{}</dd></div>)", hex(report_.fingerprint));
+    out_ += "</dl>\n";
+    put(R"(<code class="again" title="brings this run back">{}</code>)", e(report_.replay_command));
+    if (!options_.scenario.empty())
+      out_ += "<p class=\"soft\"><a href=\"#scenario\">Scenario and settings</a></p>\n";
+    out_ += "</header>\n";
+  }
+
+  /// For the script: which row of its data the element tells of.
+  std::string row_mark(sim::EventId fact) const {
+    const auto& rows = data_.facts;
+    const auto at = std::lower_bound(rows.begin(), rows.end(), fact);
+    if (at == rows.end() || *at != fact) return {};
+    return format(R"( data-fact="{}")", at - rows.begin());
+  }
+
+  void section(std::string_view id, std::string_view title) {
+    put(R"(<h2 id="{}">{}</h2>)", id, e(title));
+  }
+
+  void picture() {
+    if (is_whole_) out_ += "<div id=\"picture\"></div>\n";
+  }
+
+  void time_line() {
+    out_ += "<section id=\"timeline\">\n<h2>Time line</h2>\n<div class=\"card wide\">\n";
+    out_ += timeline_svg(timeline_);
+    out_ +=
+        R"(<ul class="legend" aria-hidden="true"><li><i class="k-up"></i>up</li><li><i class="k-paused"></i>paused</li>
+<li><i class="k-down"></i>down</li><li><i class="k-act"></i>facts stated</li><li><i class="k-dot k-event"></i>key fact</li>
+<li><i class="k-dot k-fault"></i>fault</li><li><i class="k-dot k-proof"></i>proof of a violation</li></ul>
+</div>
+</section>
+)";
+  }
+
+  void story() {
+    section("story", "Story");
+    out_ += "<ol class=\"card story\">\n";
+    for (const auto& mark : timeline_.marks) moment(mark);
+    out_ += "</ol>\n";
+  }
+
+  void moment(const Mark& mark) {
+    constexpr std::array<std::string_view, 4> roles{"event", "fault", "proof", "error"};
+    const auto& moment = mark.moment;
+    put(R"(<li id="moment-{0}" class="{1}"{6}><span class="no">{0}</span><span class="when">{2}</span><span class="who">{3}</span><span class="said">{4}{5}</span></li>)",
+        mark.number, roles[static_cast<std::size_t>(moment.role)], seconds_text(moment.at),
+        e(moment.node), e(moment.sentence), more_by(moment.folded, moment.folded_until),
+        row_mark(moment.fact));
+  }
+
+  void violations() {
+    if (report_.violations.empty()) return;
+    section("broken", "What broke, and why");
+    // Of equal ones the first is told: it stands for all.
+    std::vector<std::pair<std::size_t, std::int64_t>> kinds;
+    for (std::size_t index = 0; index < report_.violations.size(); ++index) {
+      const auto& one = report_.violations[index];
+      const auto known = std::find_if(kinds.begin(), kinds.end(), [&](const auto& kind) {
+        const auto& other = report_.violations[kind.first];
+        return one.checker == other.checker && one.clause == other.clause &&
+               one.message == other.message && one.detail == other.detail;
+      });
+      if (known == kinds.end()) {
+        kinds.emplace_back(index, 1);
+      } else {
+        ++known->second;
+      }
+    }
+    const auto shown = std::min(kinds.size(), violation_limit);
+    for (std::size_t kind = 0; kind < shown; ++kind)
+      violation(kinds[kind].first, kinds[kind].second);
+    more(kinds.size(), shown);
+  }
+
+  void violation(std::size_t index, std::int64_t times) {
+    const auto& violation = report_.violations[index];
+    put(R"(<article class="card violation" data-finding="{}">)", index);
+    put("<h3>{}{}</h3>", e(violation.checker), clause_mark(clauses_, violation.clause));
+    put("<p>{}{}</p>", e(violation.message),
+        times == 1 ? std::string()
+                   : format(R"( <span class="soft">({} times; this is the first)</span>)",
+                            grouped(times)));
+    if (!violation.detail.empty()) {
+      put("<pre class=\"drawing\">{}</pre>", html_escaped_lines(violation.detail));
+    }
+    out_ += chain_section(report_, violation, [this](sim::EventId fact) { return row_mark(fact); });
+    out_ += "</article>\n";
+  }
+
+  void more(std::size_t all, std::size_t shown) {
+    if (all > shown) put(R"(<p class="soft">…and {} more in result.json</p>)", all - shown);
+  }
+
+  void item(std::string_view sign_class, std::string_view sign, const std::string& text) {
+    put(R"(<li><span class="sign {}">{}</span>{}</li>)", sign_class, sign, text);
+  }
+
+  bool is_broken(const Promise& promise) const {
+    return std::any_of(report_.violations.begin(), report_.violations.end(),
+                       [&promise](const Violation& violation) {
+                         return violation.checker == promise.checker &&
+                                (promise.clause.empty() || promise.clause == violation.clause);
+                       });
+  }
+
+  void flows() {
+    const auto table = flow_table_html(report_.flows);
+    if (!table.empty()) section("flows", "Data flows");
+    out_ += table;
+    list("not-checked", "Not checked", not_checked_of(report_));
+    list("refusals", "Requests of clients that were refused", report_.refusals);
+  }
+
+  void list(std::string_view id, std::string_view title, const std::vector<std::string>& lines) {
+    if (lines.empty()) return;
+    section(id, title);
+    out_ += "<ul class=\"card plain\">\n";
+    const auto shown = std::min(lines.size(), row_limit);
+    for (std::size_t index = 0; index < shown; ++index) item("odd", "?", e(lines[index]));
+    out_ += "</ul>\n";
+    more(lines.size(), shown);
+  }
+
+  void promises() {
+    if (report_.promises.empty()) return;
+    section("promises", "Promises");
+    out_ += "<ul class=\"card plain\">\n";
+    for (const auto& promise : report_.promises) {
+      const bool broken = is_broken(promise);
+      item(broken ? "no" : "ok", broken ? "✗" : "✓",
+           format("<b>{}</b>{} {}", e(promise.checker), clause_mark(clauses_, promise.clause),
+                  e(promise.summary)));
+    }
+    out_ += "</ul>\n";
+  }
+
+  void anomalies() {
+    if (report_.anomalies.empty()) return;
+    section("anomalies", "Surprising, but allowed");
+    out_ += "<ul class=\"card plain\">\n";
+    const auto shown = std::min(report_.anomalies.size(), row_limit);
+    for (std::size_t index = 0; index < shown; ++index) {
+      const auto& anomaly = report_.anomalies[index];
+      const auto times = anomaly.count > 1 ? format(R"( <span class="soft">({} times)</span>)",
+                                                    grouped(anomaly.count))
+                                           : "";
+      item("odd", "~",
+           format("<b>{}</b>{} {}{}", e(anomaly.checker), clause_mark(clauses_, anomaly.clause),
+                  e(anomaly.message), times));
+    }
+    out_ += "</ul>\n";
+    more(report_.anomalies.size(), shown);
+  }
+
+  void faults() {
+    if (report_.faults.empty()) return;
+    section("faults", "Faults that struck");
+    out_ +=
+        R"(<div class="card wide"><table><thead><tr><th scope="col" class="num">time</th><th scope="col">machine</th><th scope="col">fault</th><th scope="col">when it was to strike</th></tr></thead><tbody>
+)";
+    const auto shown = std::min(report_.faults.size(), row_limit);
+    for (std::size_t index = 0; index < shown; ++index) {
+      const auto& fault = report_.faults[index];
+      put(R"(<tr{}><td class="num">{}</td><td class="name">{}</td><td>{}</td><td>{}</td></tr>)",
+          row_mark(fault.fact), seconds_text(fault.at), e(fault.node), e(fault.sentence),
+          e(fault.when));
+    }
+    out_ += "</tbody></table></div>\n";
+    more(report_.faults.size(), shown);
+  }
+
+  // The ends of the run and all that the story and the causes speak of.
+  std::set<sim::EventId> chosen_facts() const {
+    const auto most = is_whole_ ? fact_limit_of_whole_page : fact_limit;
+    std::set<sim::EventId> chosen;
+    for (const auto& moment : story_) chosen.insert(moment.fact);
+    for (const auto& violation : report_.violations) {
+      if (chosen.size() > most / 2) break;
+      for (const auto id : violation.facts) {
+        for (const auto& link : causes_of(report_, id, chain_limit)) chosen.insert(link.fact->id);
+      }
+    }
+    std::vector<sim::EventId> followed;
+    for (const auto& fact : report_.facts) {
+      if (fact.level >= sim::Level::info) followed.push_back(fact.id);
+    }
+    for (std::size_t index = 0; index < followed.size() && chosen.size() < most; ++index) {
+      chosen.insert(followed[index]);
+      if (chosen.size() < most) chosen.insert(followed[followed.size() - 1 - index]);
+    }
+    return chosen;
+  }
+
+  void facts() {
+    const auto chosen = chosen_facts();
+    section("all-facts", "Facts");
+    put(R"(<details class="card facts"><summary>{} of {} facts: those above and the first and last that a person follows</summary>)",
+        grouped(std::ssize(chosen)), grouped(report_.facts_stated));
+    out_ +=
+        R"(<label><input id="filter" type="search" placeholder="filter: broker-2 leader" aria-label="filter the facts" hidden></label>
+<div class="wide"><table id="facts"><caption>All facts with all fields are in trace.jsonl beside this file.</caption>
+<thead><tr><th scope="col" class="num">fact</th><th scope="col" class="num">cause</th><th scope="col" class="num">time</th><th scope="col">machine</th><th scope="col">kind</th><th scope="col">what</th></tr></thead><tbody>
+)";
+    for (const auto id : chosen) {
+      if (const auto* fact = find_fact(report_, id)) row(*fact);
+    }
+    out_ += "</tbody></table></div></details>\n";
+  }
+
+  void row(const sim::RecordedFact& fact) {
+    put(R"(<tr class="level-{}"><td class="num">{}</td><td class="num">{}</td><td class="num">{}</td><td class="name">{}</td><td><code>{}</code></td><td>{}<br><code class="soft">{}</code></td></tr>)",
+        sim::name_of(fact.level), fact.id,
+        fact.cause == sim::EventId() ? std::string() : format("{}", fact.cause), to_text(fact.at),
+        e(fact.node), e(fact.kind), e(fact.sentence), e(clipped(readable(fact.fields_line), 240)));
+  }
+
+  void foot() {
+    put(R"(<footer>logquake {} · run {} · scenario {}</footer>
+</main>
+<script>{}</script>)",
+        e(report_.version), e(report_.name), e(report_.content_hash), page_script);
+    if (is_whole_) {
+      put(R"(<script type="application/octet-stream" id="run">{}</script>)", data_.block);
+      if (options_.other)
+        put(R"(<script type="application/octet-stream" id="other-run">{}</script>)",
+            other_data_.block);
+      put("<script>{}</script>", page_script_file());
+    }
+    out_ += "</body>\n</html>\n";
+  }
+
+  const RunReport& report_;
+  const ClauseTexts& clauses_;
+  const PageOptions& options_;
+  bool is_whole_;
+  PageData data_;
+  PageData other_data_;
+  std::vector<Moment> story_;
+  Timeline timeline_;
+  std::string out_;
+};
+
+}  // namespace
+
+std::string html_report(const RunReport& report) { return html_page(report, {}); }
+
+std::string html_page(const RunReport& report, const ClauseTexts& clauses) {
+  return html_page(report, clauses, {}, PageSize::small);
+}
+
+std::string html_page(const RunReport& report, const ClauseTexts& clauses, const PageViews& views,
+                      PageSize size) {
+  return html_page(report, clauses, views, PageOptions{.size = size});
+}
+
+std::string html_page(const RunReport& report, const ClauseTexts& clauses, const PageViews& views,
+                      const PageOptions& options) {
+  return Page(report, clauses, views, options).write();
+}
+
+}  // namespace logquake::report

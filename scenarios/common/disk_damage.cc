@@ -1,0 +1,27 @@
+#include "scenarios/common/disk_damage.h"
+
+#include <algorithm>
+#include <array>
+
+#include "models/database/facts.h"
+#include "scenarios/common/named_machines.h"
+
+namespace logquake::scenario {
+
+void DiskDamage::on_fact(const sim::TraceEvent& event) {
+  constexpr std::array<std::string_view, 3> lies{"bit_rot", "lost_write", "misdirected_write"};
+  if (const auto* lost = event.as<sim::NodeLostDisk>()) {
+    lost_.insert(lost->node);
+  } else if (event.as<database::Recovered>() != nullptr) {
+    lost_.erase(std::string(event.node_name));
+  } else if (const auto* fault = event.as<sim::FaultStruck>()) {
+    if (std::find(lies.begin(), lies.end(), fault->fault) != lies.end()) lies_.push_back(*fault);
+  }
+}
+
+bool DiskDamage::has_lied(std::string_view node) const {
+  return std::any_of(lies_.begin(), lies_.end(),
+                     [node](const auto& fault) { return concerns(fault, node); });
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,45 @@
+#include "scenarios/common/outcome.h"
+
+#include <algorithm>
+
+namespace logquake::scenario::ledger {
+
+void count(report::Flow& flow, const Outcome& outcome, std::int64_t count) {
+  using report::Harm;
+  if (count == 0) return;
+  const auto add = [&](std::int64_t& column, Harm harm) {
+    column += count;
+    report::FlowCause cause{harm, count, outcome.allowed_by, outcome.why, outcome.is_upstream};
+    if (outcome.fact != sim::EventId()) cause.facts.push_back(outcome.fact);
+    add_cause(flow, std::move(cause));
+  };
+  switch (outcome.column) {
+    case Column::delivered:
+      flow.delivered += count;
+      return;
+    case Column::duplicated:
+      return add(flow.duplicated, Harm::duplicates);
+    case Column::lost:
+      return add(flow.lost, Harm::loss);
+    case Column::stale:
+      return add(flow.stale, Harm::divergence);
+    case Column::pending:
+      return add(flow.pending, Harm::outage);
+    case Column::removed:
+      return add(flow.removed, Harm::filtering);
+  }
+}
+
+void add_cause(report::Flow& flow, report::FlowCause cause) {
+  const auto same = std::ranges::find_if(flow.causes, [&cause](const report::FlowCause& known) {
+    return known.harm == cause.harm && known.is_upstream == cause.is_upstream &&
+           known.allowed_by == cause.allowed_by && known.why == cause.why;
+  });
+  if (same == flow.causes.end()) {
+    flow.causes.push_back(std::move(cause));
+  } else {
+    same->count += cause.count;
+  }
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,43 @@
+#include "scenarios/common/settings_text.h"
+
+#include "scenarios/common/container_environment.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// Who reads the settings under `key`. Other tables than these have no service of their own.
+Container container_of(const TableReader& table) {
+  return table.path() == "connect" ? Container::worker : Container::broker;
+}
+
+}  // namespace
+
+PlacedText settings_text(TableReader& table, std::string_view key) {
+  return without_variables(table.placed_text(key), container_of(table));
+}
+
+SettingsReport read_settings(TableReader& table, std::string_view key, UnknownSetting unknown,
+                             const std::function<SettingsReport(const PropertiesText&)>& check) {
+  const auto written = table.placed_text(key);
+  const auto placed = without_variables(written, container_of(table));
+  if (placed.text.empty() && !written.text.empty()) {
+    written.add_notice(
+        table.problems(), 0,
+        format("{}.{}: nothing here is a setting: expected variables such as {}", table.path(), key,
+               container_of(table) == Container::worker ? "CONNECT_GROUP_ID" : "KAFKA_BROKER_ID"));
+  }
+  if (written.text.starts_with("services:") ||
+      written.text.find("\nservices:") != std::string::npos) {
+    written.add_notice(
+        table.problems(), 0,
+        format("{}.{}: this compose text is read line by line, without merge keys, variables or "
+               "image rules; run the scenario from its file to have them",
+               table.path(), key));
+  }
+  auto report = check(read_properties(placed.text));
+  tell_settings(report, placed, format("{}.{}", table.path(), key), unknown, table.problems());
+  return report;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,59 @@
+#include <memory>
+#include <vector>
+
+#include "harness/scenario/grants.h"
+#include "scenarios/connect/excuses.h"
+#include "scenarios/connect/views/captured_changes.h"
+#include "scenarios/platform/checkers.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+// What is lacking in the end the world tells: it has waited for it, and knows what is in the way.
+class ChangesAreCaptured : public Checker {
+ public:
+  explicit ChangesAreCaptured(const std::vector<PlannedCapture>& captures) {
+    for (const auto& capture : captures) views_.push_back(shared_changes(capture));
+  }
+
+  void on_fact(const sim::TraceEvent& event, Findings&) override {
+    for (auto& view : views_) view.on_fact(event);
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    for (const auto& view : views_) {
+      const auto& name = view->capture().connector;
+      const auto scopes = view->scopes();
+      if (const auto& excuse = view->excuse())
+        findings.breach(
+            {"C-INV-15", Harm::loss, format("changes may never get to {}", name), scopes, 1},
+            excuse->grant());
+      if (view->lack() || view->captured() == 0) continue;
+      if (const auto count = view->half_told(); count > 0 && ending.healed) {
+        findings.breach({"C-INV-15", Harm::loss,
+                         format("{} stored the offset of a deletion, and ended before Kafka had "
+                                "the tombstone or the new key",
+                                name),
+                         scopes, count},
+                        {&excuses::half_a_change});
+      }
+      findings.promise("C-INV-15",
+                       format("{} has brought {} row changes of the binary log to Kafka", name,
+                              view->captured()));
+    }
+  }
+
+ private:
+  std::vector<sim::SharedView<CapturedChanges>> views_;
+};
+
+}  // namespace
+
+CheckerFactory changes_are_captured(std::vector<PlannedCapture> captures) {
+  return {"changes-are-captured", [captures = std::move(captures)] {
+            return std::make_unique<ChangesAreCaptured>(captures);
+          }};
+}
+
+}  // namespace logquake::scenario

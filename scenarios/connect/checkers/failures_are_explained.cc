@@ -1,0 +1,131 @@
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "harness/scenario/grants.h"
+#include "models/connect/facts.h"
+#include "scenarios/connect/excuses.h"
+#include "scenarios/platform/checkers.h"
+#include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+namespace {
+
+class FailuresAreExplained : public Checker {
+ public:
+  void on_fact(const sim::TraceEvent& event, Findings&) override {
+    if (event.as<sim::FaultStruck>() != nullptr || event.as<sim::Buggified>() != nullptr) {
+      has_struck_ = true;
+    } else if (const auto* task = event.as<connect::TaskFailed>()) {
+      fail(format("task {}-{}", task->connector, task->task), task->reason, event);
+    } else if (const auto* connector = event.as<connect::ConnectorFailed>()) {
+      fail(format("connector {}", connector->connector), connector->reason, event);
+    } else if (const auto* running = event.as<connect::TaskStarted>()) {
+      recover(format("task {}-{}", running->connector, running->task));
+    } else if (const auto* started = event.as<connect::ConnectorStarted>()) {
+      recover(format("connector {}", started->connector));
+    } else if (const auto* removed = event.as<connect::ConnectorRemoved>()) {
+      recover(format("connector {}", removed->connector));
+      find_tasks(removed->connector, event.at);
+    } else if (const auto* committed = event.as<connect::TasksCommitted>()) {
+      if (committed->inconsistent) {
+        without_tasks_.try_emplace(committed->connector, Stall{event.at, event.id});
+      } else {
+        find_tasks(committed->connector, event.at);
+      }
+    }
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    for (const auto& [failure, times] : failures_) {
+      const auto& [who, reason] = failure;
+      const auto now = failed_.find(who);
+      const bool is_now = now != failed_.end() && now->second == reason;
+      const auto again = times.count == 1 ? std::string() : format(" ({} times)", times.count);
+      if (times.is_unexplained) {
+        findings.unknown(format("{} was FAILED from {} on{}, and no fault had struck before: {}",
+                                who, to_text(times.first), again, reason));
+      } else if (is_now) {
+        findings.unknown(format("{} is FAILED since {}{}{}: {}", who, to_text(times.last), again,
+                                ending.healed ? ", although all has healed" : "", reason));
+      } else {
+        findings.breach({"C-TSK-1",
+                         Harm::outage,
+                         format("{} was FAILED until somebody restarted it: {}", who, reason),
+                         {},
+                         times.count,
+                         {times.fact}},
+                        {&excuses::failed_task});
+      }
+    }
+    for (const auto& [connector, stall] : without_tasks_) {
+      findings.unknown(format("connector {} runs without tasks since {}: {}", connector,
+                              to_text(stall.since), no_configurations));
+    }
+    for (const auto& [connector, stall] : stalls_) {
+      findings.breach({"C-TSK-1",
+                       Harm::outage,
+                       format("connector {} ran without tasks until somebody made it anew: {}",
+                              connector, no_configurations),
+                       {},
+                       1,
+                       {stall.fact}},
+                      {&excuses::lost_task_configs});
+    }
+    if (failures_.empty()) findings.promise("C-TSK-1", "no connector and no task was ever FAILED");
+  }
+
+ private:
+  static constexpr std::string_view no_configurations =
+      "its topic commits configurations of tasks that do not stand before, for the commit was "
+      "written twice or compaction took them";
+  struct Stall {
+    Instant since{};
+    sim::EventId fact;
+  };
+  struct Times {
+    std::int64_t count = 0;
+    Instant first{};
+    Instant last{};
+    bool is_unexplained = false;
+    sim::EventId fact;
+  };
+
+  void fail(const std::string& who, const std::string& reason, const sim::TraceEvent& event) {
+    auto& times = failures_[{who, reason}];
+    if (times.count++ == 0) {
+      times.first = event.at;
+      times.fact = event.id;
+      times.is_unexplained = !has_struck_;
+    }
+    times.last = event.at;
+    failed_[who] = reason;
+  }
+  void recover(const std::string& who) { failed_.erase(who); }
+  void find_tasks(const std::string& connector, Instant now) {
+    const auto stall = without_tasks_.find(connector);
+    if (stall == without_tasks_.end()) return;
+    // Where the next commit was read at once nobody had to wait.
+    if (stall->second.since < now) stalls_.emplace_back(connector, stall->second);
+    without_tasks_.erase(stall);
+  }
+
+  bool has_struck_ = false;
+  std::map<std::pair<std::string, std::string>, Times> failures_;  // by whom and why
+  std::map<std::string, std::string> failed_;                      // now, and why
+  std::map<std::string, Stall> without_tasks_;                     // now, by connector
+  std::vector<std::pair<std::string, Stall>> stalls_;              // that are over
+};
+
+}  // namespace
+
+CheckerFactory failures_are_explained() {
+  return {"failures-are-explained", [] { return std::make_unique<FailuresAreExplained>(); }};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,272 @@
+// The excuses of Connect and its connectors. See docs/excuses.md.
+#pragma once
+
+#include <array>
+
+#include "harness/scenario/excuse.h"
+
+namespace logquake::scenario::excuses {
+
+using report::Harm;
+
+// ---- workers ----
+
+inline constexpr Excuse failed_task{
+    .name = "connect.failed-task",
+    .clause = "C-TSK-1",
+    .allowed_by = "a fault that fails a task",
+    .when = "a connector or task failed after a fault, and an operator restarted it",
+    .covers = "the time until that restart",
+    .harms = {Harm::outage}};
+inline constexpr Excuse lost_task_configs{
+    .name = "connect.lost-task-configs",
+    .clause = "C-CFG-6",
+    .allowed_by = "a commit without task configurations",
+    .when = "the config topic commits task configurations that it does not hold",
+    .covers = "that connector, until it is posted again",
+    .harms = {Harm::outage}};
+inline constexpr Excuse source_filter{
+    .name = "connect.source-filter",
+    .clause = "C-SRC-6",
+    .allowed_by = "transforms",
+    .when = "a transformation of a source connector returned no record",
+    .covers = "those records",
+    .harms = {Harm::filtering}};
+inline constexpr Excuse sink_filter{
+    .name = "connect.sink-filter",
+    .clause = "C-SNK-8",
+    .allowed_by = "transforms",
+    .when = "a transformation of a sink connector returned no record",
+    .covers = "those records",
+    .harms = {Harm::filtering}};
+inline constexpr Excuse tolerated_error{
+    .name = "connect.tolerated-error",
+    .clause = "C-ERR-2",
+    .allowed_by = "errors.tolerance=all",
+    .when = "a converter, transformation or put failed for a record",
+    .covers = "those records",
+    .harms = {Harm::loss}};
+inline constexpr Excuse tolerated_send{.name = "connect.tolerated-send",
+                                       .clause = "C-SRC-7",
+                                       .allowed_by = "errors.tolerance=all",
+                                       .when = "Kafka refused a record of a source connector",
+                                       .covers = "those records",
+                                       .harms = {Harm::loss}};
+inline constexpr Excuse lost_dead_letter{.name = "connect.lost-dead-letter",
+                                         .clause = "C-ERR-5",
+                                         .allowed_by = "errors.deadletterqueue.topic.name",
+                                         .when = "a fault struck, or Kafka refused a dead letter",
+                                         .covers = "dead letters that Kafka did not acknowledge",
+                                         .harms = {Harm::loss}};
+inline constexpr Excuse at_least_once{
+    .name = "connect.at-least-once",
+    .clause = "C-INV-61",
+    .allowed_by = "at-least-once delivery into a table without a key",
+    .when =
+        "a fault struck, a task stopped, a send or put was retried, or a row had to be read again",
+    .covers = "records after the task's last stored offset",
+    .harms = {Harm::duplicates}};
+inline constexpr Excuse zombie_sink{
+    .name = "connect.zombie-sink",
+    .clause = "C-JSI-56",
+    .allowed_by = "a restarted sink task",
+    .when = "an old sink task wrote after its successor",
+    .covers = "keys whose last version was overwritten by an older one",
+    .harms = {Harm::staleness}};
+inline constexpr Excuse default_for_null{.name = "connect.default-for-null",
+                                         .clause = "C-CNV-7",
+                                         .allowed_by = "replace.null.with.default=true",
+                                         .when = "a converter wrote a column's default for NULL",
+                                         .covers = "those columns",
+                                         .harms = {Harm::imprecision}};
+inline constexpr Excuse update_only{.name = "jdbc.update-only",
+                                    .clause = "C-JSI-22",
+                                    .allowed_by = "insert.mode=update",
+                                    .when = "the sink only updates",
+                                    .covers = "rows that the target never had",
+                                    .harms = {Harm::loss}};
+inline constexpr Excuse other_unique_key{.name = "jdbc.other-unique-key",
+                                         .clause = "C-JSI-21",
+                                         .allowed_by = "a second unique key in the target",
+                                         .when = "an upsert matched another row by a unique key",
+                                         .covers = "that row",
+                                         .harms = {Harm::loss}};
+inline constexpr Excuse row_per_update{.name = "jdbc.row-per-update",
+                                       .clause = "C-JSI-64",
+                                       .allowed_by = "insert.mode=insert",
+                                       .when = "the target has no key, and a row was updated",
+                                       .covers = "one row for each committed version",
+                                       .harms = {Harm::duplicates}};
+inline constexpr Excuse bulk_mode{.name = "jdbc.bulk-mode",
+                                  .clause = "C-JSO-81",
+                                  .allowed_by = "mode=bulk",
+                                  .when = "the source reads the whole table at each poll",
+                                  .covers = "further copies of that table's rows",
+                                  .harms = {Harm::duplicates}};
+inline constexpr Excuse unseen_update{.name = "jdbc.unseen-update",
+                                      .clause = "C-JSO-70",
+                                      .allowed_by = "mode=incrementing",
+                                      .when = "a row was updated after it was read",
+                                      .covers = "later versions of that row",
+                                      .harms = {Harm::staleness}};
+inline constexpr Excuse unseen_delete{.name = "jdbc.unseen-delete",
+                                      .clause = "C-JSO-71",
+                                      .allowed_by = "a query-based source",
+                                      .when = "a row was deleted at the source",
+                                      .covers = "that row",
+                                      .harms = {Harm::staleness}};
+inline constexpr Excuse late_id{.name = "jdbc.late-id",
+                                .clause = "C-JSO-72",
+                                .allowed_by = "mode=incrementing",
+                                .when = "a row was committed after a query had read a higher id",
+                                .covers = "that row",
+                                .harms = {Harm::loss}};
+inline constexpr Excuse late_timestamp{
+    .name = "jdbc.late-timestamp",
+    .clause = "C-JSO-73",
+    .allowed_by = "timestamp.delay.interval.ms",
+    .when = "a row was committed after a query had read a later timestamp",
+    .covers = "that version of the row",
+    .harms = {Harm::loss, Harm::staleness}};
+inline constexpr Excuse unordered_versions{
+    .name = "jdbc.unordered-versions",
+    .clause = "C-JSO-85",
+    .allowed_by = "records without a key",
+    .when =
+        "versions of a row lie in several partitions, or one was in flight when its worker died",
+    .covers = "rows whose last version was overwritten by an older one",
+    .harms = {Harm::staleness}};
+inline constexpr Excuse floating_point{.name = "jdbc.floating-point",
+                                       .clause = "C-JSO-62",
+                                       .allowed_by = "a floating-point type on the way",
+                                       .when = "a number is carried as a floating-point value",
+                                       .covers = "its digits beyond that precision",
+                                       .harms = {Harm::imprecision}};
+inline constexpr Excuse year_as_date{.name = "jdbc.year-as-date",
+                                     .clause = "C-JSO-63",
+                                     .allowed_by = "a YEAR column",
+                                     .when = "a YEAR is carried as a date",
+                                     .covers = "the first of January of the same year",
+                                     .harms = {Harm::imprecision}};
+inline constexpr Excuse odd_time{.name = "jdbc.odd-time",
+                                 .clause = "C-JSO-64",
+                                 .allowed_by = "a time that Java cannot hold",
+                                 .when = "a value is the zero date, 24:00:00 or a negative TIME",
+                                 .covers = "those values",
+                                 .harms = {Harm::imprecision}};
+inline constexpr Excuse rounded_time{
+    .name = "jdbc.rounded-time",
+    .clause = "C-JSI-63",
+    .allowed_by = "Connect's time types and time zones",
+    .when = "a time has digits below the millisecond, or the connectors have different time zones",
+    .covers = "those digits, and shifts by quarters of an hour",
+    .harms = {Harm::imprecision}};
+inline constexpr Excuse no_socket_timeout{
+    .name = "jdbc.no-socket-timeout",
+    .clause = "C-DB-90",
+    .allowed_by = "no socketTimeout",
+    .when = "the database lost its power, and a task waited until it was cancelled",
+    .covers = "that connector, until its restart",
+    .harms = {Harm::outage}};
+
+// ---- change data capture ----
+
+inline constexpr Excuse lost_position{
+    .name = "cdc.lost-position",
+    .clause = "C-DBZ-54",
+    .allowed_by = "a purged or reset binary log",
+    .when = "the binary log no longer has the connector's position",
+    .covers = "changes that Kafka had not acknowledged from the log by then",
+    .harms = {Harm::loss}};
+inline constexpr Excuse lost_schema_history{
+    .name = "cdc.lost-schema-history",
+    .clause = "K-INV-1",
+    .allowed_by = "a schema history in a file or with acks=1",
+    .when = "after a fault the task failed over its schema history",
+    .covers = "changes that Kafka had not acknowledged from the log by then",
+    .harms = {Harm::loss}};
+inline constexpr Excuse unlogged_change{
+    .name = "cdc.unlogged-change",
+    .clause = "C-DBZ-59 (sql_log_bin=0)",
+    .allowed_by = "sql_log_bin=0",
+    .when = "a session changed data without the binary log",
+    .covers =
+        "the rows that it changed; the tables of that server and of its replicas, from then on",
+    .harms = {Harm::loss, Harm::divergence}};
+inline constexpr Excuse no_row_events{
+    .name = "cdc.no-row-events",
+    .clause = "C-DBZ-59",
+    .allowed_by = "a change without row events",
+    .when = "TRUNCATE, DROP, RENAME, a foreign key's action or sql_log_bin=0 changed rows",
+    .covers = "those rows; every row of a copy that was emptied",
+    .harms = {Harm::loss}};
+inline constexpr Excuse half_a_change{
+    .name = "cdc.half-a-change",
+    .clause = "C-DBZ-93",
+    .allowed_by = "a task that ended within a change",
+    .when = "a task stored the offset of a change before Kafka had all of its records",
+    .covers = "the rows of that transaction",
+    .harms = {Harm::loss}};
+inline constexpr Excuse snapshot_overlap{
+    .name = "cdc.snapshot-overlap",
+    .clause = "C-DBZ-32",
+    .allowed_by = "a snapshot without a lock",
+    .when = "a row was committed after a snapshot's position and before the snapshot read it",
+    .covers = "that version of the row",
+    .harms = {Harm::duplicates}};
+inline constexpr Excuse between_snapshots{.name = "cdc.between-snapshots",
+                                          .clause = "C-INV-17",
+                                          .allowed_by = "a second snapshot",
+                                          .when = "the connector took a second snapshot",
+                                          .covers = "deleted rows",
+                                          .harms = {Harm::staleness}};
+inline constexpr Excuse zombie_source{
+    .name = "cdc.zombie-source",
+    .clause = "C-INV-15",
+    .allowed_by = "a restarted source task",
+    .when = "a task ended with records in flight",
+    .covers = "keys whose last version was overwritten by an older one",
+    .harms = {Harm::staleness}};
+inline constexpr Excuse dropped_delete{
+    .name = "cdc.dropped-delete",
+    .clause = "C-SMT-4",
+    .allowed_by = "ExtractNewRecordState or delete.enabled=false",
+    .when = "the connectors' settings do not carry deletes",
+    .covers = "deleted rows",
+    .harms = {Harm::staleness}};
+
+inline constexpr std::array of_connect{&failed_task,
+                                       &lost_task_configs,
+                                       &source_filter,
+                                       &sink_filter,
+                                       &tolerated_error,
+                                       &tolerated_send,
+                                       &lost_dead_letter,
+                                       &at_least_once,
+                                       &zombie_sink,
+                                       &default_for_null,
+                                       &update_only,
+                                       &other_unique_key,
+                                       &row_per_update,
+                                       &bulk_mode,
+                                       &unseen_update,
+                                       &unseen_delete,
+                                       &late_id,
+                                       &late_timestamp,
+                                       &unordered_versions,
+                                       &floating_point,
+                                       &year_as_date,
+                                       &odd_time,
+                                       &rounded_time,
+                                       &no_socket_timeout,
+                                       &lost_position,
+                                       &lost_schema_history,
+                                       &unlogged_change,
+                                       &no_row_events,
+                                       &half_a_change,
+                                       &snapshot_overlap,
+                                       &between_snapshots,
+                                       &zombie_source,
+                                       &dropped_delete};
+
+}  // namespace logquake::scenario::excuses

@@ -1,0 +1,299 @@
+#include "scenarios/connect/ledger/capture_flow.h"
+
+#include <algorithm>
+
+#include "models/connect/jdbc/jdbc_source_query.h"
+#include "scenarios/connect/ledger/query_answer.h"
+#include "scenarios/connect/views/row_images.h"
+#include "sim/base/setting_values.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::ledger {
+namespace {
+
+/// The last of the changes that a reader of that commit sees; nothing where it sees none.
+std::optional<std::size_t> change_seen(const KeyHistory& row, std::int64_t commit) {
+  const auto next = std::ranges::upper_bound(row.changes, commit, {}, &KeyChange::commit);
+  if (next == row.changes.begin()) return std::nullopt;
+  return static_cast<std::size_t>(next - row.changes.begin()) - 1;
+}
+
+Outcome replaced() {
+  return {Column::removed, "a newer value", "the row changed again before it was read"};
+}
+
+}  // namespace
+
+Capture::Capture(const Connector& source, std::string table, const EndState& end)
+    : source_(&source), table_(std::move(table)), end_(&end) {
+  const auto dot = table_.find('.');
+  const auto bare = table_ == connect::own_query ? std::string() : table_.substr(dot + 1);
+  first_topic_ = source.cdc ? source.cdc->topic_of(table_.substr(0, dot), bare)
+                            : source.placed.value("topic.prefix") + bare;
+  topic_ = source.placed.routed(first_topic_);
+  if (const auto reads = source.tables.find(table_); reads != source.tables.end())
+    reads_ = &reads->second;
+  if (!source.server->engine()) {
+    trouble_ = source.server->name() + " is down";
+  } else if (table_ == connect::own_query) {
+    answer_query();
+  } else if (auto contents = source.server->contents(table_)) {
+    contents_ = std::move(*contents);
+    key_columns_ = source.server->key_columns(table_);
+    if (key_columns_.empty()) trouble_ = table_ + " has no primary key";
+  } else {
+    trouble_ = table_ + " is a view, or was dropped";
+  }
+  // A record prints such a key otherwise than the server does.
+  const auto is_unknown = [this](const auto& read) { return !keys().contains(read.first); };
+  if (trouble_.empty() && !source.cdc && table_ != connect::own_query && reads_ != nullptr &&
+      std::ranges::any_of(reads_->keys, is_unknown))
+    trouble_ = format("the primary key of {} cannot be recognized in its records", table_);
+}
+
+void Capture::answer_query() {
+  key_columns_ = {incrementing_column(*source_)};
+  auto answer = answer_of(*source_->server, source_->placed.database(),
+                          source_->placed.value("query"), key_columns_.front());
+  if (!answer) {
+    trouble_ = answer.error().message;
+    return;
+  }
+  contents_.rows = std::move(*answer);
+  for (const auto& [key, row] : contents_.rows) query_keys_[key].changes.push_back({});
+}
+
+const std::map<std::string, KeyHistory>& Capture::keys() const {
+  return table_ == connect::own_query ? query_keys_ : source_->server->history(table_).keys;
+}
+
+std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
+  const auto& row = keys().at(key);
+  std::vector<std::vector<const RowRead*>> reads(row.changes.size());
+  std::optional<std::size_t> last_queried;
+  bool was_read = false;
+  if (reads_ != nullptr && reads_->keys.contains(key)) {
+    for (const auto* read : reads_->keys.at(key)) {
+      // After a failover the old server's commits have other numbers, and the same order.
+      const auto& known = read->server->history(table_).keys;
+      const auto own = known.find(key);
+      auto seen = change_seen(own == known.end() ? row : own->second, read->commit);
+      // A snapshot without a lock also reads rows that were inserted after its position.
+      if (!seen && source_->cdc && !read->is_streamed) seen = 0;
+      was_read = was_read || read->partition != nullptr;
+      if (read->is_void || !seen || *seen >= reads.size()) continue;
+      reads[*seen].push_back(read);
+      if (!read->is_streamed) last_queried = std::max(last_queried, seen);
+    }
+  }
+  std::vector<Trace> traces;
+  for (std::size_t at = 0; at < reads.size(); ++at) {
+    auto& trace = traces.emplace_back();
+    std::ranges::copy_if(reads[at], std::back_inserter(trace.reads),
+                         [](const RowRead* read) { return read->partition != nullptr; });
+    const auto skipped = std::ranges::find_if(
+        reads[at], [](const RowRead* read) { return read->skipped.has_value(); });
+    const bool is_last = at + 1 == reads.size();
+    if (!trace.reads.empty()) {
+      trace.outcome = outcome_of_reads(row.changes[at], trace.reads);
+    } else if (skipped != reads[at].end()) {
+      trace.outcome = *(*skipped)->skipped;
+    } else if (!source_->cdc) {
+      // What a task that has ended read and never sent is not on its way.
+      const bool is_on_its_way = !reads[at].empty() && !(end_->has_settled && was_read);
+      trace.outcome = !is_last        ? replaced()
+                      : is_on_its_way ? waiting()
+                                      : why_not_polled(key, row, was_read);
+    } else if (last_queried > at && source_->snapshots.size() < 2) {
+      trace.outcome = replaced();
+    } else if (!reads[at].empty() && reads[at].back()->life == source_->lives) {
+      trace.outcome = waiting();
+    } else {
+      trace.outcome = why_not_streamed(row, at, was_read);
+    }
+  }
+  return traces;
+}
+
+Outcome Capture::outcome_of_reads(const KeyChange& change,
+                                  const std::vector<const RowRead*>& reads) const {
+  std::array<int, 2> stored{};  // events and tombstones: a deletion has one of each
+  std::optional<Outcome> other;
+  for (const auto* read : reads) {
+    // Under acks=0 no record is known, and the topic's own flow says what became of it.
+    auto outcome = read->record == no_record
+                       ? Outcome{}
+                       : end_->fates[read->partition->id].outcome(read->record);
+    if (outcome.column == Column::duplicated) return outcome.upstream();
+    if (outcome.has_arrived()) ++stored.at(read->is_tombstone ? 1 : 0);
+    if (!outcome.has_arrived() && (!other || other->column == Column::lost))
+      other = outcome.upstream();
+  }
+  const auto copies = std::max(stored[0], stored[1]);
+  if (copies > change.events) return why_stored_twice(reads);
+  return copies > 0 ? Outcome{} : *other;
+}
+
+Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) const {
+  const auto twice = [&reads](std::string allowed_by, std::string why) {
+    return Outcome{Column::duplicated, std::move(allowed_by), std::move(why), reads.back()->fact};
+  };
+  if (!source_->cdc && source_->setting("mode") == "bulk")
+    return twice("mode=bulk", "every poll reads the whole table");
+  const auto is_queried = [](const RowRead* read) { return !read->is_streamed; };
+  if (source_->cdc &&
+      (std::ranges::any_of(reads, is_queried) || !source_->cdc->signal_table.empty()))
+    return twice("a snapshot",
+                 "a snapshot read rows that were captured already, or were streamed after it");
+  if (table_ == connect::own_query || source_->server->history(table_).was_redefined ||
+      source_->server->last_loss())
+    return twice("mode=" + source_->setting("mode"), "the connector's queries returned them again");
+  if (source_->lives > 1) {
+    return twice("at-least-once source offsets",
+                 "after a restart the connector read again from its last stored offset");
+  }
+  return twice("", "the connector read them again without a restart");
+}
+
+Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
+                                bool was_read) const {
+  const auto& change = row.changes.back();
+  const auto mode = source_->setting("mode");
+  if (change.removes()) {
+    if (!was_read) return replaced();
+    return unseen_delete(change.fact);
+  }
+  if (was_read && mode == "incrementing")
+    return {Column::stale, "mode=incrementing", "no query sees an updated row", change.fact};
+  if (!end_->has_settled || !is_behind_queries(key)) return waiting();
+  return {was_read ? Column::stale : Column::lost, "mode=" + mode,
+          format("they were committed after a query had read past their {}",
+                 mode == "incrementing" ? "ids" : "timestamps, or have none"),
+          change.fact};
+}
+
+bool Capture::is_behind_queries(const std::string& key) const {
+  const auto mode = source_->setting("mode");
+  const auto row = contents_.rows.find(key);
+  if (reads_ == nullptr || reads_->unread > 0 || mode == "bulk" || row == contents_.rows.end())
+    return false;
+  const auto* counter = find_column(row->second, incrementing_column(*source_));
+  const auto id =
+      parse_number<std::int64_t>(counter != nullptr ? counter->value.value_or("") : key);
+  const bool is_below = id && *id <= reads_->reached;
+  if (mode == "incrementing") return is_below;
+  for (const auto& name : list_value(source_->placed.value("timestamp.column.name"))) {
+    const auto* stamp = find_column(row->second, name);
+    if (stamp == nullptr || !stamp->value) continue;
+    // Texts of one column compare as times do.
+    if (*stamp->value != reads_->reached_timestamp)
+      return *stamp->value < reads_->reached_timestamp;
+    return is_below || mode == "timestamp";
+  }
+  return true;
+}
+
+Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool was_read) const {
+  const auto& change = row.changes[at];
+  const auto& settings = *source_->cdc;
+  const auto& server = *source_->server;
+  const bool is_last = at + 1 == row.changes.size();
+  const auto missed = [&](std::string allowed_by, std::string why) {
+    return Outcome{change.removes() || (was_read && is_last) ? Column::stale : Column::lost,
+                   std::move(allowed_by), std::move(why), change.fact};
+  };
+  const auto& snapshots = source_->snapshots;
+  const bool is_initial = !snapshots.empty() && change.commit <= snapshots.front();
+  const auto& mode = settings.snapshot_mode;
+  if (is_initial && (!is_last || (change.removes() && !was_read))) return replaced();
+  if (is_initial && !mode.starts_with("initial") && mode != "always" && mode != "when_needed")
+    return {Column::removed, "snapshot.mode=" + mode, "they are older than the connector"};
+  if (!is_initial && !snapshots.empty() && mode == "initial_only")
+    return {Column::removed, "snapshot.mode=" + mode, "they are newer than the snapshot"};
+  if (change.kind == KeyChange::Kind::truncate)
+    return missed("TRUNCATE or DROP TABLE", "the binary log has no row events for it");
+  constexpr std::array letters{"c", "u", "d"};
+  if (settings.skips(letters.at(static_cast<std::size_t>(change.kind))))
+    return {Column::removed, "skipped.operations", "the connector skips such changes"};
+  if (!is_initial && change.commit > 0 && server.has_binary_log() &&
+      !server.is_logged(table_, change.commit)) {
+    return missed(
+        server.is_replica() ? "log_slave_updates=OFF" : "a foreign key's CASCADE, or sql_log_bin=0",
+        "the binary log has no row events for them");
+  }
+  if (!end_->has_settled || change.commit > source_->reached) return waiting();
+  if (!source_->refusal.empty()) return missed("a purged binary log", source_->refusal);
+  if (source_->has_moved)
+    return missed("a failover", "the connector went on at another place of the new server's log");
+  if (const auto& damage = server.log_damage()) return missed(damage->allowed_by, damage->why);
+  if (snapshots.size() > 1)
+    return missed(mode == "initial" ? "a restart before the snapshot's offset was stored"
+                                    : "snapshot.mode=" + mode,
+                  "they happened between two snapshots");
+  if (source_->was_reconfigured)
+    return missed("a change of the connector's settings", "the connector was already past them");
+  if (source_->lives > 1) {
+    return missed("a restart of the connector",
+                  "its stored offset was past them before Kafka had all their records");
+  }
+  return missed("", "the connector is past them and never produced them");
+}
+
+Outcome Capture::waiting() const {
+  const auto obstacle = end_->obstacle_of(*source_);
+  return pending(obstacle.empty() ? source_->placed.name + " has not produced them yet" : obstacle);
+}
+
+report::Flow Capture::flow(bool is_compared) const {
+  const bool is_query = table_ == connect::own_query;
+  report::Flow flow{.kind = "capture",
+                    .from = is_query ? "query of " + source_->placed.name : "table " + table_,
+                    .to = topic_ ? "topic " + *topic_ : "topics of " + source_->placed.name,
+                    .unit = "committed row change",
+                    .not_checked = trouble_};
+  if (!is_query) flow.scopes.push_back(report::table_scope(table_));
+  if (topic_) flow.scopes.push_back(report::topic_scope(*topic_));
+  if (!trouble_.empty()) return flow;
+  for (const auto& [key, row] : keys()) {
+    flow.total += std::ssize(row.changes);
+    auto traces = traces_of(key);
+    for (auto& trace : traces) {
+      // The copy shows a row's last change, and absorbs duplicates or has them too.
+      const bool is_shown = &trace == &traces.back() || trace.outcome.column != Column::lost;
+      trace.outcome.is_upstream = trace.outcome.is_upstream || (is_compared && is_shown);
+      count(flow, trace.outcome);
+    }
+  }
+  return flow;
+}
+
+std::set<std::string> tables_of(const Connector& source) {
+  std::set<std::string> tables;
+  if (source.server == nullptr) return tables;
+  for (const auto& [table, reads] : source.tables) tables.insert(table);
+  const auto& placed = source.placed;
+  for (const auto& name : source.server->table_names()) {
+    const auto dot = name.find('.');
+    const connect::TableId table{name.substr(0, dot), "", name.substr(dot + 1)};
+    const bool is_selected =
+        source.cdc
+            ? source.cdc->captures(table.database(), table.table)
+            : placed.value("query").empty() && table.database() == placed.database() &&
+                  source.setting("table.types", "table").find("table") != std::string::npos &&
+                  !connect::filter_tables({table}, list_value(placed.value("table.whitelist")),
+                                          list_value(placed.value("table.blacklist")))
+                       .empty();
+    if (is_selected) tables.insert(name);
+  }
+  if (source.cdc) tables.erase(source.cdc->signal_table);
+  if (!source.cdc && !placed.value("query").empty()) tables.emplace(connect::own_query);
+  return tables;
+}
+
+std::vector<Capture> captures_by(const Connector& source, const EndState& end) {
+  std::vector<Capture> captures;
+  for (const auto& table : tables_of(source)) captures.emplace_back(source, table, end);
+  return captures;
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,78 @@
+// From a table to its topic: what a source connector made of each committed row change.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/connect/ledger/connectors.h"
+
+namespace logquake::scenario::ledger {
+
+/// What the flows of connectors are worked out from, when the run is over.
+struct EndState {
+  const std::vector<RecordFates>& fates;  // by partition id
+  bool has_settled = false;
+  std::function<std::string(const Connector&)> obstacle_of;  // why it does not get on; or empty
+};
+
+/// One table that a source reads, or the answer of its `query`.
+class Capture {
+ public:
+  Capture(const Connector& source, std::string table, const EndState& end);
+
+  const Connector& source() const { return *source_; }
+  const std::string& table() const { return table_; }
+  /// Nothing where transformations route each record by its content.
+  const std::optional<std::string>& topic() const { return topic_; }
+  /// The topic before the source's transformations.
+  const std::string& first_topic() const { return first_topic_; }
+  /// Why the rows cannot be followed; empty where they can.
+  const std::string& trouble() const { return trouble_; }
+  const TableContents& contents() const { return contents_; }
+  const std::vector<std::string>& key_columns() const { return key_columns_; }
+  /// Every key that the table has or had.
+  const std::map<std::string, KeyHistory>& keys() const;
+
+  struct Trace {
+    Outcome outcome;
+    std::vector<const RowRead*> reads{};  // that Kafka acknowledged
+  };
+  /// One for each of the key's changes.
+  std::vector<Trace> traces_of(const std::string& key) const;
+  /// `is_compared`: a copy flow reports the end state of every row, and nobody else reads the topic.
+  report::Flow flow(bool is_compared) const;
+
+ private:
+  void answer_query();
+  Outcome outcome_of_reads(const KeyChange& change, const std::vector<const RowRead*>& reads) const;
+  Outcome why_stored_twice(const std::vector<const RowRead*>& reads) const;
+  Outcome why_not_polled(const std::string& key, const KeyHistory& row, bool was_read) const;
+  bool is_behind_queries(const std::string& key) const;
+  Outcome why_not_streamed(const KeyHistory& row, std::size_t change, bool was_read) const;
+  Outcome waiting() const;
+
+  const Connector* source_;
+  std::string table_;
+  const EndState* end_;
+  const TableReads* reads_ = nullptr;
+  std::optional<std::string> topic_;
+  std::string first_topic_;
+  std::string trouble_;
+  TableContents contents_;
+  std::vector<std::string> key_columns_;
+  std::map<std::string, KeyHistory> query_keys_;
+};
+
+inline Outcome unseen_delete(sim::EventId fact) {
+  return {Column::stale, "a JDBC source, which polls", "no query sees a deleted row", fact};
+}
+
+/// The tables that the source's settings select.
+std::set<std::string> tables_of(const Connector& source);
+/// One for each of them.
+std::vector<Capture> captures_by(const Connector& source, const EndState& end);
+
+}  // namespace logquake::scenario::ledger

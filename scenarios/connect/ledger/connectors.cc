@@ -1,0 +1,275 @@
+#include "scenarios/connect/ledger/connectors.h"
+
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/cdc/cdc_offset.h"
+#include "models/connect/data/config_definition.h"
+#include "models/connect/data/json.h"
+#include "models/connect/plugins/connector_validation.h"
+#include "sim/base/ascii.h"
+#include "sim/base/setting_values.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::ledger {
+namespace {
+
+/// A field of a record's value as Connect prints it: "Struct{id=17,name=a}".
+std::optional<std::string_view> field_of(std::string_view value, const std::string& name) {
+  for (auto at = value.find(name); at != std::string_view::npos; at = value.find(name, at + 1)) {
+    const auto rest = value.substr(at + name.size());
+    if (at > 0 && (value[at - 1] == '{' || value[at - 1] == ',') && rest.starts_with('='))
+      return rest.substr(1, rest.find_first_of(",}") - 1);
+  }
+  return std::nullopt;
+}
+
+template <class Skipped>
+Outcome outcome_of_skip(const Skipped& skipped, sim::EventId fact) {
+  if (skipped.error.empty()) {
+    return {Column::removed, "transforms." + skipped.by,
+            format("the transformation {} of {} drops them", skipped.by, skipped.connector), fact};
+  }
+  return {Column::lost, "errors.tolerance=all",
+          format("they fail in {}, and {} goes on without them",
+                 skipped.by.substr(skipped.by.rfind('.') + 1), skipped.connector),
+          fact};
+}
+
+}  // namespace
+
+std::string Connector::setting(const std::string& key, std::string_view otherwise) const {
+  const auto value = lower_case(trimmed_value(placed.value(key)));
+  return value.empty() ? std::string(otherwise) : value;
+}
+
+std::string Connector::group() const {
+  const auto own = placed.value("consumer.override.group.id");
+  return own.empty() ? "connect-" + placed.name : own;
+}
+
+std::string incrementing_column(const Connector& source) {
+  return std::string(trimmed_value(source.placed.value("incrementing.column.name")));
+}
+
+void Connectors::on_fact(const sim::TraceEvent& event) {
+  // Looked up once for each type, because comparing the kind of every fact is slow.
+  auto [handler, is_new] = handlers_.try_emplace(event.type->kind_hash, nullptr);
+  if (is_new) handler->second = handler_of(event);
+  if (handler->second != nullptr) (this->*handler->second)(event);
+}
+
+Connectors::Handler Connectors::handler_of(const sim::TraceEvent& event) {
+  const auto kind = event.kind();
+  if (kind.starts_with("connect.sink-") || kind.starts_with("jdbc-sink.") ||
+      event.as<connect::DeadLetterAnswered>() != nullptr)
+    return &Connectors::on_sink_fact;
+  if (kind.starts_with("connect.") || kind.starts_with("jdbc-") || kind.starts_with("cdc."))
+    return &Connectors::on_source_fact;
+  return event.type->level >= sim::Level::info ? &Connectors::on_other_fact : nullptr;
+}
+
+void Connectors::configure(const connect::ConnectorConfigured& fact) {
+  auto& connector = connectors_[fact.connector];
+  connector.is_removed = false;
+  const auto config = connect::config_as_read(fact.config);
+  if (connector.placed.config == config) return;  // each worker reads it
+  connector.was_reconfigured = !connector.placed.config.empty();
+  connector.placed.name = fact.connector;
+  connector.placed.config = config;
+  connector.cdc.reset();
+  if (connector.placed.is_log_based()) {
+    if (auto settings = connect::CdcSettings::of(fact.config)) connector.cdc = *std::move(settings);
+  }
+  const auto login = connector.placed.login();
+  const auto address = cluster_.resolve_database(login ? login->host_and_port : "");
+  const auto* server = login && address ? databases_.find(address->host) : nullptr;
+  if (connector.server != nullptr && server != connector.server) {
+    connector.has_moved = true;
+    connector.reached = 0;
+  }
+  connector.server = server;
+  if (connector.cdc) {
+    for (auto& topic : own_topics_of(*connector.cdc)) topics_.leave_out(topic);
+  }
+}
+
+void Connectors::on_source_fact(const sim::TraceEvent& event) {
+  const auto of = [this](const auto* fact) {
+    return fact == nullptr ? nullptr : find(fact->connector);
+  };
+  if (const auto* record = event.as<connect::RecordRead>()) {
+    read(*record, event.id);
+  } else if (const auto* produced = event.as<connect::RecordProduced>()) {
+    auto* row = take_open(produced->read);
+    const auto* records = topics_.partition(produced->partition);
+    if (row == nullptr || records == nullptr) return;
+    row_topics_.insert(records->topic);
+    row->partition = records;
+    row->record = records->last_acknowledged;  // the producer has stated it just before
+  } else if (const auto* asked = event.as<connect::QueryStarted>()) {
+    query(*asked);
+  } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>()) {
+    if (auto* row = take_open(skipped->read)) row->skipped = outcome_of_skip(*skipped, event.id);
+  } else if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
+    configure(*configured);
+  } else if (auto* removed = of(event.as<connect::ConnectorRemoved>())) {
+    removed->is_removed = true;
+  } else if (auto* started = of(event.as<connect::TaskStarted>())) {
+    ++started->lives;
+  } else if (auto* interrupted = of(event.as<connect::CaptureInterrupted>())) {
+    ++interrupted->lives;
+  } else if (const auto* status = event.as<connect::StatusWritten>(); of(status) && !status->task) {
+    of(status)->is_at_rest = status->status == "PAUSED" || status->status == "STOPPED";
+  } else if (const auto* taken = event.as<connect::SnapshotTaken>(); of(taken)) {
+    auto& source = *of(taken);
+    if (source.server != nullptr)
+      source.snapshots.push_back(
+          source.server->commit_before({taken->file, taken->position}, taken->gtids));
+  } else if (const auto* began = event.as<connect::StreamingBegan>(); of(began)) {
+    auto& source = *of(began);
+    const bool is_placed = source.server != nullptr && !began->file.empty() && !source.has_moved;
+    source.reached = is_placed ? source.server->commit_before({began->file, began->position}) : 0;
+  }
+}
+
+void Connectors::on_sink_fact(const sim::TraceEvent& event) {
+  const auto visit = [this](const auto& fact, auto each) {
+    if (const auto* sink = find(fact.connector))
+      readers_.visit(sink->group(), fact.partition, each);
+  };
+  using Records = const PartitionRecords&;
+  if (const auto* put = event.as<connect::SinkPutCompleted>()) {
+    auto& skipped = skipped_[{put->connector, put->partition}];
+    visit(*put, [&](TopicReader& reader, Records records) {
+      for (auto offset = put->first; offset <= put->last; ++offset) {
+        if (!skipped.contains(offset)) reader.process(records, offset);
+      }
+    });
+    skipped.erase(skipped.lower_bound(put->first), skipped.upper_bound(put->last));
+  } else if (const auto* begun = event.as<connect::SinkPut>()) {
+    if (auto* sink = find(begun->connector); sink != nullptr && !sink->first_put)
+      sink->first_put = event.at;
+  } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
+    skipped_[{skipped->connector, skipped->partition}].insert(skipped->offset);
+    visit(*skipped, [&](TopicReader& reader, Records records) {
+      reader.drop(records, skipped->offset, outcome_of_skip(*skipped, event.id));
+    });
+  } else if (const auto* letter = event.as<connect::DeadLetterAnswered>()) {
+    if (!letter->error.empty()) return;
+    visit(*letter, [&](TopicReader& reader, Records records) {
+      reader.drop(records, letter->offset,
+                  {Column::removed, "errors.deadletterqueue.topic.name",
+                   format("they are stored in the dead letter queue {}", letter->topic), event.id});
+    });
+  } else if (const auto* retried = event.as<connect::SinkPutRetried>()) {
+    if (auto* sink = find(retried->connector)) sink->has_retried = true;
+  } else if (const auto* other = event.as<connect::OtherRowChanged>()) {
+    if (auto* sink = find(other->connector)) sink->changed_other_rows = true;
+  }
+}
+
+void Connectors::on_other_fact(const sim::TraceEvent& event) {
+  if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
+    for (const auto& [name, sink] : connectors_) {
+      if (sink.placed.is_source() || sink.group() != assigned->group) continue;
+      for (const auto& partition : assigned->partitions) reader_of(sink, partition.topic);
+    }
+  } else if (const auto* asked = event.as<database::LogRequested>()) {
+    for (auto& [name, source] : connectors_) {
+      if (source.cdc && source.cdc->server_id == asked->reader && !asked->refusal.empty())
+        source.refusal = format("the binary log of {} lacks {}", event.node_name, asked->from);
+    }
+  } else if (const auto* recovered = event.as<database::Recovered>()) {
+    const auto last = recovered->last_commit.value();
+    const auto* server = databases_.find(event.node_name);
+    if (server == nullptr || !server->last_loss()) return;
+    for (auto& read : reads_) {
+      if (read.server != server || read.commit <= last) continue;
+      read.commit = last;
+      read.is_void = read.is_streamed;
+    }
+  }
+}
+
+void Connectors::query(const connect::QueryStarted& fact) {
+  auto* source = find(fact.connector);
+  if (source == nullptr || source->server == nullptr) return;
+  auto& table = source->tables[fact.table];
+  table.seen_commit = fact.seen_commit != 0 ? fact.seen_commit : source->server->last_commit();
+  table.reached = fact.reached;
+  if (!fact.reached_timestamp.empty()) table.reached_timestamp = fact.reached_timestamp;
+  table.unread = fact.rows;
+  if (!table.key_columns.empty()) return;
+  table.key_columns = source->server->key_columns(fact.table);
+  if (fact.table == connect::own_query) table.key_columns = {incrementing_column(*source)};
+}
+
+void Connectors::read(const connect::RecordRead& fact, sim::EventId id) {
+  auto* source = find(fact.connector);
+  if (source == nullptr || source->server == nullptr) return;
+  auto* read = source->cdc ? read_from_log(*source, fact) : read_by_query(*source, fact);
+  if (read == nullptr) return;
+  read->server = source->server;
+  read->life = source->lives;
+  read->fact = id;
+  open_.emplace_hint(open_.end(), id, read);
+}
+
+RowRead* Connectors::read_by_query(Connector& source, const connect::RecordRead& fact) {
+  // {"table":"users"}, {"protocol":"1","table":"mydb.users"} or {"query":"query"}.
+  const auto [known, is_new] = table_names_.try_emplace(fact.connector + fact.source_partition);
+  if (is_new) {
+    const auto json = connect::parse_json(fact.source_partition);
+    const auto* named = json ? json->find("table") : nullptr;
+    known->second = named != nullptr && named->text() ? *named->text() : connect::own_query;
+    if (named != nullptr && known->second.find('.') == std::string::npos)
+      known->second = source.placed.database() + "." + known->second;
+  }
+  auto& table = source.tables[known->second];
+  --table.unread;
+  std::string key;
+  for (const auto& column : table.key_columns) {
+    const auto part = field_of(fact.value, column);
+    if (!part) return nullptr;
+    key.append(&column == &table.key_columns.front() ? "" : "-").append(*part);
+  }
+  if (table.key_columns.empty()) return nullptr;
+  return table.keys[key].emplace_back(&reads_.emplace_back(RowRead{.commit = table.seen_commit}));
+}
+
+RowRead* Connectors::read_from_log(Connector& source, const connect::RecordRead& fact) {
+  const auto json = connect::parse_json(fact.source_offset);
+  if (fact.table.empty() || !json) return nullptr;
+  const auto offset = connect::CdcOffset::of(*json);
+  const auto streamed = offset.row > 0 && !offset.is_in_snapshot
+                            ? source.server->commit_at(offset.start)
+                            : std::nullopt;
+  // Of that commit there may be more to come.
+  if (streamed) source.reached = std::max(source.reached, *streamed - 1);
+  auto& read = reads_.emplace_back(RowRead{
+      .commit = streamed ? *streamed : source.server->commit_before(offset.start, offset.gtids),
+      .is_streamed = streamed.has_value(),
+      .is_tombstone = fact.value == "null"});
+  return source.tables[fact.table].keys[fact.key].emplace_back(&read);
+}
+
+RowRead* Connectors::take_open(sim::EventId read) {
+  const auto open = open_.extract(read);
+  return open ? open.mapped() : nullptr;
+}
+
+TopicReader& Connectors::reader_of(const Connector& sink, const std::string& topic) {
+  return readers_.add(
+      {.kind = "sink", .to = "sink " + sink.placed.name, .group = sink.group(), .topic = topic});
+}
+
+Connector* Connectors::find(const std::string& name) {
+  const auto found = connectors_.find(name);
+  return found == connectors_.end() ? nullptr : &found->second;
+}
+
+std::vector<std::string> own_topics_of(const connect::CdcSettings& settings) {
+  return {connect::setting_in(settings.history, "kafka.topic"), settings.prefix,
+          settings.transaction_topic, settings.heartbeat_topic};
+}
+
+}  // namespace logquake::scenario::ledger

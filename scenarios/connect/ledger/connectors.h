@@ -1,0 +1,115 @@
+// The connectors that workers really run, wherever they were posted from, and what they read.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "models/cluster.h"
+#include "models/connect/cdc/cdc_settings.h"
+#include "models/connect/facts.h"
+#include "models/connect/jdbc/jdbc_facts.h"
+#include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/database/ledger/databases.h"
+#include "scenarios/kafka/ledger/readers.h"
+
+namespace logquake::scenario::ledger {
+
+/// One record that a source connector made of a row.
+struct RowRead {
+  const Server* server = nullptr;
+  std::int64_t commit = 0;   // it shows the row as of this commit
+  bool is_streamed = false;  // from the binary log; otherwise from a query or a snapshot
+  bool is_tombstone = false;
+  bool is_void = false;  // the server has lost that commit since
+  std::int64_t life = 0;
+  sim::EventId fact{};
+  const PartitionRecords* partition = nullptr;  // where Kafka acknowledged it
+  RecordNumber record = no_record;
+  std::optional<Outcome> skipped{};
+};
+
+struct TableReads {
+  std::map<std::string, std::vector<RowRead*>> keys;
+  std::vector<std::string> key_columns;  // of a JDBC source
+  std::int64_t seen_commit = 0;          // by its last query
+  std::int64_t reached = -1;             // the largest incrementing value that a query returned
+  std::string reached_timestamp;
+  std::int64_t unread = 0;  // rows of the last answer
+};
+
+struct Connector {
+  PlacedConnector placed;
+  std::optional<connect::CdcSettings> cdc;
+  const Server* server = nullptr;  // that it logs in to; null where that is unknown
+  std::int64_t lives = 0;          // starts of its tasks, and reconnections to the binary log
+  bool was_reconfigured = false;
+  bool has_moved = false;  // to another server
+  bool is_removed = false;
+  bool is_at_rest = false;  // paused or stopped
+
+  // Of a source.
+  std::map<std::string, TableReads> tables;
+  std::vector<std::int64_t> snapshots;  // the last commit that each of them holds
+  std::int64_t reached = 0;             // the commit that it has got to in the binary log
+  std::string refusal;                  // of its request for the binary log
+  // Of a sink.
+  std::optional<Instant> first_put;
+  bool changed_other_rows = false;
+  bool has_retried = false;
+
+  /// The setting's value in lower case, or `otherwise` where it is not set.
+  std::string setting(const std::string& key, std::string_view otherwise = {}) const;
+  std::string group() const;
+};
+
+class Connectors {
+ public:
+  Connectors(const ClusterSettings& cluster, Topics& topics, Readers& readers,
+             const Databases& databases)
+      : cluster_(cluster), topics_(topics), readers_(readers), databases_(databases) {}
+
+  void on_fact(const sim::TraceEvent& event);
+  const std::map<std::string, Connector>& all() const { return connectors_; }
+  TopicReader& reader_of(const Connector& sink, const std::string& topic);
+  /// Whether a row's record is in that topic, so that its records must not be forgotten.
+  bool has_rows_in(const std::string& topic) const { return row_topics_.contains(topic); }
+
+ private:
+  using Handler = void (Connectors::*)(const sim::TraceEvent&);
+
+  static Handler handler_of(const sim::TraceEvent& event);
+  void configure(const connect::ConnectorConfigured& fact);
+  void on_source_fact(const sim::TraceEvent& event);
+  void on_sink_fact(const sim::TraceEvent& event);
+  void on_other_fact(const sim::TraceEvent& event);
+  void read(const connect::RecordRead& fact, sim::EventId id);
+  RowRead* read_by_query(Connector& source, const connect::RecordRead& fact);
+  RowRead* read_from_log(Connector& source, const connect::RecordRead& fact);
+  void query(const connect::QueryStarted& fact);
+  RowRead* take_open(sim::EventId read);
+  Connector* find(const std::string& name);
+
+  Cluster cluster_;
+  Topics& topics_;
+  Readers& readers_;
+  const Databases& databases_;
+  std::map<std::string, Connector> connectors_;
+  std::map<std::uint64_t, Handler> handlers_;  // by the type of a fact
+  std::deque<RowRead> reads_;
+  std::map<sim::EventId, RowRead*> open_;           // that Kafka has not answered
+  std::map<std::string, std::string> table_names_;  // by source partition
+  std::set<std::string> row_topics_;
+  /// Records that a sink went on without, by connector and partition: its put() does not hold them.
+  std::map<std::pair<std::string, std::string>, std::set<std::int64_t>> skipped_;
+};
+
+/// The topics that a log-based connector keeps for itself, such as its schema history.
+std::vector<std::string> own_topics_of(const connect::CdcSettings& settings);
+/// The key of a JDBC source's `query`, or of a table without a primary key; may be empty.
+std::string incrementing_column(const Connector& source);
+
+}  // namespace logquake::scenario::ledger

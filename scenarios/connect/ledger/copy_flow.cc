@@ -1,0 +1,308 @@
+#include "scenarios/connect/ledger/copy_flow.h"
+
+#include <algorithm>
+
+#include "models/database/storage/engine.h"
+#include "scenarios/connect/views/row_images.h"
+#include "sim/base/contains.h"
+#include "sim/base/setting_values.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::ledger {
+namespace {
+
+using database::RowImage;
+
+/// Debezium sends times as numbers or in UTC, and bits as bytes: the copy has another text.
+bool is_comparable_after_cdc(const database::ColumnType& type, const connect::CdcSettings& cdc) {
+  using Kind = database::TypeKind;
+  if (type.kind == Kind::bigint) return !type.is_unsigned;
+  if (type.kind == Kind::decimal) return cdc.decimal_mode != "double";
+  return type.kind < Kind::bigint || type.kind == Kind::date || type.kind == Kind::datetime ||
+         (type.kind >= Kind::character && type.kind <= Kind::longtext);
+}
+
+class Comparison {
+ public:
+  Comparison(const CopyRoute& route, const EndState& end)
+      : route_(route),
+        capture_(route.capture),
+        source_(route.capture.source()),
+        sink_(route.sink),
+        end_(end),
+        columns_{.from = capture_.table(), .to = route.table, .key = "(several)"} {}
+
+  report::Flow flow() && {
+    report::Flow flow{
+        .kind = "copy",
+        .from = capture_.table() == connect::own_query ? "query of " + source_.placed.name
+                                                       : "table " + capture_.table(),
+        .to = "table " + route_.table,
+        .unit = "row",
+        .scopes = {report::table_scope(capture_.table()), report::table_scope(route_.table)},
+        .not_checked = prepare()};
+    if (!flow.not_checked.empty()) return flow;
+    flow.total = std::ssize(capture_.keys());
+    for (const auto& [key, history] : capture_.keys()) count(flow, outcome_of(key, history));
+    return flow;
+  }
+
+ private:
+  /// Why the tables cannot be compared; empty where they can.
+  std::string prepare() {
+    if (!capture_.trouble().empty()) return capture_.trouble();
+    const auto engine = sink_.server == nullptr ? nullptr : sink_.server->engine();
+    if (!engine) return format("the database of {} is down or unknown", sink_.placed.name);
+    const auto dot = route_.table.find('.');
+    if (engine->find_view(route_.table.substr(0, dot), route_.table.substr(dot + 1)) != nullptr)
+      return route_.table + " is a view";
+    if (auto trouble = follow_transformations(); !trouble.empty()) return trouble;
+    target_ = sink_.server->contents(route_.table).value_or(TableContents{});
+    for (const auto& [own_key, row] : target_.rows) {
+      const auto* flag = find_column(row, "__deleted");  // delete.handling.mode=rewrite
+      if (flag != nullptr && (flag->value == "true" || flag->value == "1")) continue;
+      std::string key;
+      for (const auto& name : capture_.key_columns()) {
+        const auto renamed = columns_.renamed.find(name);
+        const auto* column =
+            find_column(row, renamed == columns_.renamed.end() ? name : renamed->second);
+        if (column == nullptr || columns_.reshaped.contains(name))
+          return format("{} does not have the key column {} as its source has it", route_.table,
+                        name);
+        key +=
+            (&name == &capture_.key_columns().front() ? "" : "-") + column->value.value_or("NULL");
+      }
+      copies_[key].push_back({&own_key, &row});
+    }
+    return {};
+  }
+
+  std::string follow_transformations() {
+    bool is_unwrapped = !source_.cdc || sink_.placed.is_cdc_sink();
+    for (const auto* connector : {&source_.placed, &sink_.placed}) {
+      for (const auto& alias : list_value(connector->value("transforms"))) {
+        const auto type = connector->value(format("transforms.{}.type", alias));
+        is_unwrapped = is_unwrapped || type.ends_with("ExtractNewRecordState");
+        if (type.ends_with("EventRouter") || type.ends_with("Flatten$Value"))
+          return format("the transformation {} of {} makes records of another shape", alias,
+                        connector->name);
+      }
+    }
+    if (!is_unwrapped)
+      return "the sink gets Debezium's envelopes: nobody has ExtractNewRecordState";
+    shape(columns_, source_.placed, capture_.first_topic());
+    shape(columns_, sink_.placed, *capture_.topic());
+    for (const auto& column : capture_.contents().schema.columns) {
+      if (!column.default_value.value.is_null()) with_default_.insert(column.name);
+      if (source_.cdc && (!is_comparable_after_cdc(column.type, *source_.cdc) ||
+                          !source_.cdc->columns.passes(capture_.table() + "." + column.name)))
+        columns_.reshaped.insert(column.name);
+    }
+    return columns_.obscured;
+  }
+
+  /// With `excepts_defaults` a NULL counts as equal to anything where its column has a default.
+  bool is_copy(const RowImage& sent, const RowImage& found, bool excepts_defaults = false) const {
+    if (losses_on(columns_, sent, found)) return true;
+    auto compared = sent;
+    std::erase_if(compared, [&](const database::ColumnImage& column) {
+      // A column that was added and is still NULL everywhere has never reached the copy.
+      return !column.value && (find_column(found, column.column) == nullptr ||
+                               (excepts_defaults && with_default_.contains(column.column)));
+    });
+    return losses_on(columns_, compared, found).has_value();
+  }
+
+  struct Copy {
+    const std::string* key;  // in the target
+    const RowImage* row;
+  };
+
+  Outcome outcome_of(const std::string& key, const KeyHistory& history) const {
+    const auto row = capture_.contents().rows.find(key);
+    const auto copies = copies_.find(key);
+    const bool is_live = row != capture_.contents().rows.end();
+    const bool is_there = copies != copies_.end();
+    if (!is_live && !is_there) return {};
+    const auto has_copy = [&](bool excepts_defaults) {
+      return is_live && is_there && std::ranges::any_of(copies->second, [&](const Copy& copy) {
+               return is_copy(row->second, *copy.row, excepts_defaults);
+             });
+    };
+    if (has_copy(false)) return copies->second.size() == 1 ? Outcome{} : why_twice(key, history);
+    if (has_copy(true)) {
+      return {Column::stale, "replace.null.with.default=true",
+              "the converter writes a column's default for its NULL"};
+    }
+    auto outcome = why_different(key, history, is_live);
+    outcome.is_upstream = false;  // earlier flows count records, not rows
+    if (outcome.column == Column::lost || outcome.column == Column::stale)
+      outcome.column = is_there ? Column::stale : Column::lost;
+    return outcome;
+  }
+
+  Outcome at_sink(const RowRead& read) const {
+    if (read.record == no_record) return end_.has_settled ? Outcome{} : pending(not_written());
+    return route_.reader.outcome(end_.fates[read.partition->id], read.record, end_.has_settled);
+  }
+
+  Outcome why_twice(const std::string& key, const KeyHistory& history) const {
+    const auto traces = capture_.traces_of(key);
+    std::int64_t versions = 0;
+    for (const auto& trace : traces) {
+      versions += trace.reads.empty() ? 0 : 1;
+      auto outcome = trace.outcome;
+      for (const auto* read : trace.reads) {
+        if (outcome.column != Column::duplicated) outcome = at_sink(*read);
+      }
+      outcome.is_upstream = false;
+      outcome.why += "; the sink inserts each copy, for the table has no key that stops it";
+      if (outcome.column == Column::duplicated) return outcome;
+    }
+    const auto twice = [](std::string allowed_by, std::string why) {
+      return Outcome{Column::duplicated, std::move(allowed_by), std::move(why)};
+    };
+    const auto mode = "insert.mode=" + sink_.setting("insert.mode", "insert");
+    if (versions > 1 || !history.older.empty() || history.lost_commit)
+      return twice(mode, "each version of a row becomes a row of its own");
+    if (has_other_writers(key))
+      return twice("another writer", route_.table + " has rows of others too");
+    if (source_.lives > 1) {
+      return twice("at-least-once source offsets",
+                   "the source sent them again after a restart, and the sink inserted both");
+    }
+    if (sink_.lives > 1 || sink_.has_retried)
+      return twice(mode, "the sink wrote a batch again whose commit it had not heard of");
+    return twice("", "the sink inserted them twice");
+  }
+
+  Outcome why_different(const std::string& key, const KeyHistory& history, bool is_live) const {
+    const auto traces = capture_.traces_of(key);
+    // The copy has what the source lost afterwards; nothing will take that back.
+    if (history.lost_commit && source_.server->last_loss()) return *source_.server->last_loss();
+    if (traces.empty()) return {Column::stale, "", "the source never had these rows"};
+    const auto& last = traces.back();
+    const auto undeleted = [&](const Outcome& outcome) {
+      if (is_live || outcome.column != Column::removed) return outcome;
+      if (!source_.cdc) return unseen_delete(outcome.fact);
+      return Outcome{Column::stale, outcome.allowed_by,
+                     "deleted rows stay in the copy: " + outcome.why, outcome.fact};
+    };
+    if (!last.outcome.has_arrived()) return undeleted(last.outcome);
+    std::optional<Outcome> unwritten;
+    bool is_written = false;
+    for (const auto* read : last.reads) {
+      auto outcome = at_sink(*read);
+      if (outcome.column == Column::pending) return pending(not_written());
+      is_written = is_written || outcome.has_arrived();
+      if (!outcome.has_arrived() && (!unwritten || outcome.column == Column::lost))
+        unwritten = std::move(outcome);
+    }
+    if (!is_written || (unwritten && unwritten->column == Column::lost))
+      return undeleted(*unwritten);
+    if (!end_.has_settled) return pending(not_written());
+    auto outcome = why_not_applied(key, traces, is_live);
+    outcome.fact = history.changes.back().fact;
+    return outcome;
+  }
+
+  /// The sink has put the row's last record, and the table differs all the same.
+  Outcome why_not_applied(const std::string& key, const std::vector<Capture::Trace>& traces,
+                          bool is_live) const {
+    const auto because = [](std::string allowed_by, std::string why) {
+      return Outcome{Column::lost, std::move(allowed_by), std::move(why)};
+    };
+    const bool is_cdc_sink = sink_.placed.is_cdc_sink();
+    if (!is_live && sink_.setting("delete.enabled") != "true")
+      return because("delete.enabled=false", "the sink deletes no rows");
+    if (sink_.setting("insert.mode") == "update" && !copies_.contains(key))
+      return because("insert.mode=update", "the sink inserts no rows");
+    const std::string fields_key = is_cdc_sink ? "primary.key.fields" : "pk.fields";
+    if (const auto other = other_key(); !other.empty()) {
+      const auto fields = sink_.placed.value(fields_key);
+      return because(
+          fields.empty() ? "the key of " + route_.table : fields_key + "=" + fields,
+          format("{} is keyed by {}, which the source's rows share: they overwrite each other",
+                 route_.table, other));
+    }
+    if (sink_.changed_other_rows)
+      return because("a unique key of " + route_.table,
+                     "an upsert changed another row than its own");
+    if (const auto& loss = sink_.server->last_loss()) return *loss;
+    if (sink_.server->history(route_.table).was_emptied)
+      return because("TRUNCATE or DROP TABLE", route_.table + " was emptied");
+    if (source_.server->history(capture_.table()).was_redefined ||
+        capture_.table() == connect::own_query)
+      return because(source_.cdc ? "ALTER TABLE" : "mode=" + source_.setting("mode"),
+                     "rows changed in a way that the source does not see");
+    if (auto overtaken = why_overtaken(traces)) return *overtaken;
+    if (has_other_writers(key))
+      return because("another writer", "others write " + route_.table + " too");
+    if (!is_live) return because("the handling of deletes", "no tombstone reaches the sink");
+    return because("", "the sink has put their records, and the table does not show them");
+  }
+
+  std::optional<Outcome> why_overtaken(const std::vector<Capture::Trace>& traces) const {
+    std::set<const PartitionRecords*> partitions;
+    bool has_retries = false;
+    for (const auto& trace : traces) {
+      for (const auto* read : trace.reads) {
+        partitions.insert(read->partition);
+        has_retries = has_retries || read->partition->has_retries;
+      }
+    }
+    const auto* allowed_by = traces.size() < 2       ? nullptr
+                             : partitions.size() > 1 ? "records of one row in several partitions"
+                             : has_retries           ? "enable.idempotence=false"
+                             : source_.lives > 1     ? "a restart of the source"
+                             : sink_.lives > 1 || route_.reader.has_repeated()
+                                 ? "a restart of the sink"
+                                 : nullptr;
+    if (allowed_by == nullptr) return std::nullopt;
+    return Outcome{Column::lost, allowed_by, "an older version was written after the newest"};
+  }
+
+  /// The target's primary key, where it leaves out a column of the source's; otherwise empty.
+  std::string other_key() const {
+    const auto own = sink_.server->key_columns(route_.table);
+    const auto is_kept = [&](const std::string& name) {
+      const auto renamed = columns_.renamed.find(name);
+      return contains(own, renamed == columns_.renamed.end() ? name : renamed->second);
+    };
+    return std::ranges::all_of(capture_.key_columns(), is_kept) ? "" : logquake::joined(own);
+  }
+
+  bool has_other_writers(const std::string& key) const {
+    const auto copies = copies_.find(key);
+    if (route_.has_other_writers || copies == copies_.end()) return route_.has_other_writers;
+    const auto& keys = sink_.server->history(route_.table).keys;
+    return std::ranges::any_of(copies->second, [&](const Copy& copy) {
+      const auto own = keys.find(*copy.key);
+      return own != keys.end() && !own->second.changes.empty() &&
+             (!sink_.first_put || own->second.changes.front().at < *sink_.first_put);
+    });
+  }
+
+  std::string not_written() const {
+    const auto obstacle = end_.obstacle_of(sink_);
+    return obstacle.empty() ? sink_.placed.name + " has not written them yet" : obstacle;
+  }
+
+  const CopyRoute& route_;
+  const Capture& capture_;
+  const Connector& source_;
+  const Connector& sink_;
+  const EndState& end_;
+  RowRoute columns_;
+  std::set<std::string> with_default_;
+  TableContents target_;
+  std::map<std::string, std::vector<Copy>> copies_;  // by the source's key
+};
+
+}  // namespace
+
+report::Flow copy_flow(const CopyRoute& route, const EndState& end) {
+  return Comparison(route, end).flow();
+}
+
+}  // namespace logquake::scenario::ledger

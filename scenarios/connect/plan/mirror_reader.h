@@ -1,0 +1,18 @@
+// Log-based connectors in a plan, and the [[expect]] that compares a table with its copy.
+#pragma once
+
+#include <vector>
+
+#include "harness/document/table_reader.h"
+#include "scenarios/connect/plan/mirror.h"
+#include "scenarios/platform/plan/kafka_plan.h"
+
+namespace logquake::scenario {
+
+/// Of the plan's connectors those that read a binary log.
+std::vector<PlannedCapture> captures_of(const KafkaPlan& plan);
+
+/// Reads `from` and `to`, and finds the two connectors between them.
+Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan);
+
+}  // namespace logquake::scenario

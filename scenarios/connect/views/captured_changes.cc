@@ -1,0 +1,250 @@
+#include "scenarios/connect/views/captured_changes.h"
+
+#include <algorithm>
+
+#include "models/connect/cdc/cdc_offset.h"
+#include "models/connect/facts.h"
+#include "models/database/binlog/row_events.h"
+#include "scenarios/connect/excuses.h"
+#include "scenarios/database/excuses.h"
+#include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::uint64_t sequence_of(const std::string& gtid) {
+  return database::parse_gtids(gtid).value().front().sequence;
+}
+
+}  // namespace
+
+std::vector<LoggedChange> logged_changes_of(const database::GroupLogged& group) {
+  using Kind = database::RowsEvent::Kind;
+  std::vector<LoggedChange> changes;
+  std::map<std::uint64_t, database::TableMapEvent> maps;
+  ByteView bytes = group.events ? ByteView(*group.events) : ByteView();
+  while (const auto event = database::take_event(bytes)) {
+    if (const auto* map = event->as<database::TableMapEvent>()) maps[map->table] = *map;
+    const auto* rows = event->as<database::RowsEvent>();
+    if (rows == nullptr) continue;
+    const auto& map = maps.at(rows->table);
+    const auto* letter = rows->kind == Kind::write ? "c" : rows->kind == Kind::update ? "u" : "d";
+    changes.push_back(
+        {map.database, map.name, letter, std::ssize(database::rows_of(*rows, map, {}).value())});
+  }
+  return changes;
+}
+
+sim::SharedView<CapturedChanges> shared_changes(PlannedCapture capture) {
+  auto name = capture.connector;
+  return {std::move(name), CapturedChanges(std::move(capture))};
+}
+
+void CapturedChanges::on_fact(const sim::TraceEvent& event) {
+  history_.on_fact(event);
+  has_struck_ = has_struck_ || event.as<sim::FaultStruck>() != nullptr;
+  if (event.node_name == capture_.server) {
+    on_server_fact(event);
+  } else {
+    on_connector_fact(event);
+    const auto task = std::ranges::find(tasks_, event.node, &Task::worker);
+    if (task != tasks_.end()) on_task_fact(event, *task);
+  }
+}
+
+void CapturedChanges::on_server_fact(const sim::TraceEvent& event) {
+  if (const auto* opened = event.as<database::LogOpened>()) return take_up(*opened);
+  has_unlogged_ = has_unlogged_ || event.as<database::ChangeUnlogged>() != nullptr;
+  const auto* asked = event.as<database::LogRequested>();
+  if (asked != nullptr && asked->reader == capture_.settings.server_id && !asked->refusal.empty() &&
+      !excuse_)
+    excuse_ = Excuse::by(excuses::lost_position,
+                         format("the binary log of {} lacks {}", capture_.server, asked->from));
+  const auto* group = event.as<database::GroupLogged>();
+  if (group == nullptr) return;
+  std::int64_t rows = 0;
+  for (const LoggedChange& change : logged_changes_of(*group)) {
+    if (capture_.settings.captures(change.database, change.table) &&
+        !capture_.settings.skips(change.operation)) {
+      rows += change.rows;
+      scopes_.insert(report::table_scope(format("{}.{}", change.database, change.table)));
+      scopes_.insert(
+          report::topic_scope(capture_.settings.topic_of(change.database, change.table)));
+    }
+  }
+  const database::BinlogPosition position{group->file, group->position};
+  groups_.insert_or_assign(position, Group{group->gtid, rows});
+  if (rows > 0) open_.insert(position);
+}
+
+// Groups behind the log's last are gone.
+void CapturedChanges::take_up(const database::LogOpened& opened) {
+  while (!groups_.empty()) {
+    const auto last = std::prev(groups_.end());
+    if (opened.why == "start" && last->second.gtid == opened.gtid) return;
+    if (opened.why != "start" && life_ > 0) {
+      excuse_ = Excuse::by(excuses::lost_position,
+                           format("the binary log of {} began anew", capture_.server));
+    } else if (last->first <= reached_) {
+      excuse_lost_end();
+    } else {
+      lost_.insert(last->first);
+    }
+    open_.erase(last->first);
+    groups_.erase(last);
+  }
+}
+
+void CapturedChanges::excuse_lost_end() {
+  excuse_ =
+      Excuse::by(excuses::unsynced_commit,
+                 format("{} lost the end of its binary log, which had been read", capture_.server));
+}
+
+void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
+  const auto own = [this](const auto* fact) {
+    return fact != nullptr && fact->connector == capture_.connector;
+  };
+  if (const auto* read = event.as<connect::RecordRead>(); own(read)) {
+    may_overlap_ = may_overlap_ || event.node != tasks_.back().worker;
+    note(read->source_offset, false);
+  } else if (const auto* produced = event.as<connect::RecordProduced>(); own(produced)) {
+    note(produced->source_offset, true);
+  } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>(); own(skipped)) {
+    note(skipped->source_offset, true);
+  } else if (own(event.as<connect::TaskStarted>())) {
+    may_overlap_ = may_overlap_ || task_that_counts().unanswered > 0;
+    std::erase_if(tasks_,
+                  [&](const Task& task) { return task.has_ended || task.worker == event.node; });
+    tasks_.push_back({.worker = event.node});
+    ++life_;
+  } else if (const auto* snapshot = event.as<connect::SnapshotTaken>(); own(snapshot)) {
+    note_snapshot(*snapshot);
+  } else if (const auto* failed = event.as<connect::TaskFailed>(); own(failed)) {
+    // One that its settings keep from ever starting is for failures-are-explained to tell.
+    never_ran_ = life_ == 0 && !has_struck_;
+    const bool lacks_structure = failed->reason.find("history") != std::string::npos ||
+                                 failed->reason.find("schema") != std::string::npos;
+    if (lacks_structure && !excuse_) excuse_ = why_structures_lack();
+  } else if (own(event.as<connect::ConnectorRemoved>())) {
+    for (Task& task : tasks_) task.is_streaming = false;  // by the operator, who posts it again
+  } else if (const auto* status = event.as<connect::StatusWritten>();
+             own(status) && !status->task) {
+    is_at_rest_ = status->status == "PAUSED" || status->status == "STOPPED";
+  }
+}
+
+void CapturedChanges::on_task_fact(const sim::TraceEvent& event, Task& task) {
+  const auto own = [this](const auto* fact) {
+    return fact != nullptr && fact->connector == capture_.connector;
+  };
+  if (own(event.as<connect::RecordRead>())) {
+    ++task.unanswered;
+  } else if (own(event.as<connect::RecordProduced>()) ||
+             own(event.as<connect::SourceRecordSkipped>())) {
+    if (task.unanswered > 0) --task.unanswered;
+  } else if (own(event.as<connect::StreamingBegan>())) {
+    task.is_streaming = true;
+  } else if (own(event.as<connect::CaptureInterrupted>())) {
+    task.is_streaming = false;
+    if (&task == &task_that_counts()) ++life_;
+  } else if (own(event.as<connect::TaskStopped>()) || own(event.as<connect::TaskCancelled>()) ||
+             own(event.as<connect::TaskFailed>()) || event.as<sim::NodeStarted>() != nullptr) {
+    task.has_ended = true;
+  }
+}
+
+// Of two that run at once the group may end the younger: the older then goes on without a start.
+const CapturedChanges::Task& CapturedChanges::task_that_counts() const {
+  const auto running = std::find_if(tasks_.rbegin(), tasks_.rend(),
+                                    [](const Task& task) { return !task.has_ended; });
+  return running != tasks_.rend() ? *running : tasks_.back();
+}
+
+void CapturedChanges::note_snapshot(const connect::SnapshotTaken& snapshot) {
+  const database::BinlogPosition start{snapshot.file, snapshot.position};
+  snapshots_.insert(start);
+  for (const auto& [position, group] : groups_) {
+    if (snapshot.gtids.empty() ? position >= start
+                               : sequence_of(group.gtid) > sequence_of(snapshot.gtids))
+      return;
+    reached_ = std::max(reached_, position);
+    open_.erase(position);
+  }
+}
+
+std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() const {
+  const auto& history = capture_.settings.history;
+  const auto topic = connect::setting_in(history, "kafka.topic");
+  if (const auto* lost = history_->excuse(topic + "-0"))
+    return Excuse{"its schema history is not whole: " + lost->why, lost->clause, lost->entry};
+  if (has_unlogged_)
+    return Excuse::by(excuses::no_row_events, "a session has worked with sql_log_bin=0");
+  if (has_struck_ && (topic.empty() || connect::setting_in(history, "producer.acks") == "1"))
+    return Excuse::by(
+        excuses::lost_schema_history,
+        "its schema history, in a file or written with acks=1, has not survived the faults");
+  return std::nullopt;
+}
+
+void CapturedChanges::note(const std::string& source_offset, bool is_done) {
+  if (source_offset.find(R"("row":)") == std::string::npos) return;  // saves parsing a snapshot's
+  const auto offset = connect::CdcOffset::of(connect::parse_json(source_offset).value());
+  const auto group = groups_.find(offset.start);
+  if (offset.row == 0 || offset.is_in_snapshot) return;
+  if (!excuse_ && lost_.contains(offset.start)) excuse_lost_end();
+  if (group == groups_.end()) return;
+  reached_ = std::max(reached_, offset.start);
+  Records& records = group->second.changes[{offset.event, offset.row}];
+  if (!is_done) {
+    if (std::exchange(records.life, life_) != life_) records.read = 0;
+    ++records.read;
+    return;
+  }
+  if (++records.stored > 1) return;
+  ++captured_;
+  if (++group->second.stored >= group->second.rows) {
+    open_.erase(offset.start);
+    group->second.is_safe = group->second.is_safe || !excuse_;
+  }
+}
+
+bool CapturedChanges::was_captured_in_time(const database::BinlogPosition& transaction) const {
+  const auto group = groups_.find(transaction);
+  return group != groups_.end() && group->second.is_safe;
+}
+
+std::optional<std::string> CapturedChanges::lack() const {
+  const std::string& name = capture_.connector;
+  if (is_at_rest_ || excuse_ || never_ran()) return std::nullopt;
+  const Task& task = task_that_counts();
+  if (task.unanswered > 0) return format("Kafka has yet to acknowledge what {} has read", name);
+  if (capture_.settings.snapshot_mode == "initial_only")
+    return !snapshots_.empty() ? std::nullopt : std::optional(format("{} has no snapshot", name));
+  if (!task.is_streaming)
+    return format("{} does not read the binary log of {}", name, capture_.server);
+  if (open_.empty()) return std::nullopt;
+  const Group& first = groups_.at(*open_.begin());
+  return format("{} has brought {} of the {} row changes of GTID {} to Kafka", name, first.stored,
+                first.rows, first.gtid);
+}
+
+std::int64_t CapturedChanges::Group::half_told() const {
+  return std::ranges::count_if(changes, [](const auto& change) {
+    return change.second.stored > 0 && change.second.stored < change.second.read;
+  });
+}
+
+std::int64_t CapturedChanges::half_told() const {
+  std::int64_t count = 0;
+  for (const auto& [position, group] : groups_) count += group.half_told();
+  return count;
+}
+
+bool CapturedChanges::is_half_told(const database::BinlogPosition& transaction) const {
+  const auto group = groups_.find(transaction);
+  return group != groups_.end() && group->second.half_told() > 0;
+}
+
+}  // namespace logquake::scenario

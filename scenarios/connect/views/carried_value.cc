@@ -1,0 +1,234 @@
+#include "scenarios/connect/views/carried_value.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+
+#include "sim/base/ascii.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario {
+namespace {
+
+// ---- numbers ----
+
+/// A decimal number without its notation: "-012.50", "-12.5" and "-1.25e1" are one.
+struct Number {
+  bool is_negative = false;
+  std::string digits;      // without zeros at either end; empty for zero
+  std::int64_t point = 0;  // the digits are those of 0.DIGITS, times ten to this power
+  bool operator==(const Number&) const = default;
+};
+
+std::optional<Number> number_in(std::string_view text) {
+  Number number;
+  if (!text.empty() && (text.front() == '-' || text.front() == '+')) {
+    number.is_negative = text.front() == '-';
+    text.remove_prefix(1);
+  }
+  bool is_fraction = false;
+  bool has_digit = false;
+  while (!text.empty() && (is_digit(text.front()) || (text.front() == '.' && !is_fraction))) {
+    if (text.front() == '.') {
+      is_fraction = true;
+    } else {
+      has_digit = true;
+      if (text.front() != '0' || !number.digits.empty()) {
+        number.digits += text.front();
+        if (!is_fraction) ++number.point;
+      } else if (is_fraction) {
+        --number.point;
+      }
+    }
+    text.remove_prefix(1);
+  }
+  if (!has_digit) return std::nullopt;
+  if (!text.empty()) {  // an exponent of a few digits, or no number
+    constexpr std::size_t longest = 5;
+    if ((text.front() != 'e' && text.front() != 'E') || text.size() > longest) return std::nullopt;
+    text.remove_prefix(1);
+    const bool is_small = text.starts_with('-');
+    if (text.starts_with('-') || text.starts_with('+')) text.remove_prefix(1);
+    if (text.empty() || !std::all_of(text.begin(), text.end(), is_digit)) return std::nullopt;
+    std::int64_t exponent = 0;
+    for (const char letter : text) exponent = exponent * 10 + (letter - '0');
+    number.point += is_small ? -exponent : exponent;
+  }
+  while (!number.digits.empty() && number.digits.back() == '0') number.digits.pop_back();
+  if (number.digits.empty()) return Number{};
+  return number;
+}
+
+/// The number with the first `digits` digits, rounded.
+Number rounded(Number number, std::size_t digits) {
+  if (number.digits.size() <= digits) return number;
+  const bool is_up = number.digits[digits] >= '5';
+  number.digits.resize(digits);
+  if (is_up) {
+    auto at = number.digits.rbegin();
+    while (at != number.digits.rend() && *at == '9') *at++ = '0';
+    if (at == number.digits.rend()) {
+      number.digits.insert(number.digits.begin(), '1');
+      ++number.point;
+    } else {
+      ++*at;
+    }
+  }
+  while (!number.digits.empty() && number.digits.back() == '0') number.digits.pop_back();
+  return number;
+}
+
+Arrival compare(const Number& sent, const Number& found) {
+  if (sent == found) return {.is_own = true, .limit = {}};
+  // DOUBLE keeps 15 digits for certain. FLOAT keeps 6, and shows it where it is written out as a
+  // DOUBLE: 3.14 is 3.140000104904175 then.
+  const auto fewer = std::min(sent.digits.size(), found.digits.size());
+  const auto more = std::max(sent.digits.size(), found.digits.size());
+  const bool is_double = more > 15 && rounded(sent, 15) == rounded(found, 15);
+  const bool is_float = more > 12 && fewer <= 9 && rounded(sent, 6) == rounded(found, 6);
+  if (!is_double && !is_float) return {};
+  return {true, Limit{"C-JSO-62", "numbers keep the precision of a floating-point type only"}};
+}
+
+// ---- dates and times ----
+
+/// A date-time or time of day as a count of microseconds, with the digits of its fraction.
+struct Moment {
+  std::int64_t micros = 0;
+  std::size_t digits = 0;
+  bool has_date = false;
+};
+
+// "13:05:09.25" in microseconds; nothing for what is no time of day.
+std::optional<Moment> time_in(std::string_view text) {
+  const auto colon = text.find(':');
+  if (colon == std::string_view::npos || colon < 2 || text.size() < colon + 6) return std::nullopt;
+  if (text[colon + 3] != ':') return std::nullopt;
+  std::int64_t parts[3]{};
+  const std::string_view fields[3]{text.substr(0, colon), text.substr(colon + 1, 2),
+                                   text.substr(colon + 4, 2)};
+  for (std::size_t at = 0; at < 3; ++at) {
+    if (!std::all_of(fields[at].begin(), fields[at].end(), is_digit)) return std::nullopt;
+    for (const char letter : fields[at]) parts[at] = parts[at] * 10 + (letter - '0');
+  }
+  Moment moment{.micros = ((parts[0] * 60 + parts[1]) * 60 + parts[2]) * 1'000'000};
+  const auto fraction = text.substr(colon + 6);
+  if (fraction.empty()) return moment;
+  moment.digits = fraction.size() - 1;
+  if (fraction.front() != '.' || moment.digits == 0 || moment.digits > 6 ||
+      !std::all_of(fraction.begin() + 1, fraction.end(), is_digit))
+    return std::nullopt;
+  std::int64_t unit = 100'000;
+  for (const char letter : fraction.substr(1)) {
+    moment.micros += (letter - '0') * unit;
+    unit /= 10;
+  }
+  return moment;
+}
+
+constexpr std::size_t date_size = 10;  // "2024-07-04"
+
+std::optional<std::int64_t> day_in(std::string_view text) {
+  if (text.size() != date_size || text[4] != '-' || text[7] != '-') return std::nullopt;
+  std::int64_t year = 0;
+  std::int64_t month = 0;
+  std::int64_t day = 0;
+  for (std::size_t at = 0; at < date_size; ++at) {
+    if (at == 4 || at == 7) continue;
+    if (!is_digit(text[at])) return std::nullopt;
+    auto& part = at < 4 ? year : at < 7 ? month : day;
+    part = part * 10 + (text[at] - '0');
+  }
+  // Days since 0000-03-01 of the calendar that has always been this one.
+  const auto since_march = (month + 9) % 12;
+  const auto years = year - (month <= 2 ? 1 : 0);
+  return years * 365 + years / 4 - years / 100 + years / 400 + (since_march * 306 + 5) / 10 + day;
+}
+
+std::optional<Moment> moment_in(std::string_view text) {
+  const bool has_date = text.size() > date_size && text[4] == '-' && text[date_size] == ' ';
+  auto moment = time_in(has_date ? text.substr(date_size + 1) : text);
+  if (!moment || !has_date) return moment;
+  const auto day = day_in(text.substr(0, date_size));
+  if (!day) return std::nullopt;
+  moment->has_date = true;
+  moment->micros += *day * 24 * 3600 * 1'000'000;
+  return moment;
+}
+
+bool is_zero_date(std::string_view text) { return text.starts_with("0000-00-00"); }
+
+// Debezium has a date as days since 1970, a date-time as milliseconds or microseconds.
+bool is_counted_from_1970(const std::string& sent, const std::string& found) {
+  const auto count = parse_number<std::int64_t>(found);
+  const auto first_day = *day_in("1970-01-01");
+  if (is_zero_date(sent)) return count == 0 || found.starts_with("1970-01-01");
+  if (const auto day = day_in(sent)) return count == *day - first_day;
+  const auto moment = moment_in(sent);
+  if (!moment || !moment->has_date || !count) return false;
+  const auto micros = moment->micros - first_day * 86'400'000'000;
+  return *count == micros || (moment->digits <= 3 && *count == micros / 1000);
+}
+
+Arrival compare(const Moment& sent, const Moment& found, bool shifts_times) {
+  if (sent.has_date != found.has_date) return {};
+  if (sent.micros == found.micros) return {.is_own = true, .limit = {}};
+  constexpr std::int64_t whole_day = 86'400'000'000;
+  if (!sent.has_date && sent.micros == whole_day && found.micros == 0)
+    return {true, Limit{"C-JSO-64", "the TIME 24:00:00 arrives as 00:00:00"}};
+  constexpr std::int64_t quarter_of_an_hour = 900'000'000;
+  constexpr std::int64_t widest = 26 * 4;  // quarters between the earliest and the latest zone
+  // Connect has milliseconds; the target's column may have fewer digits still.
+  std::int64_t unit = 1'000;
+  for (auto digits = found.digits; digits < 3; ++digits) unit *= 10;
+  const auto kept = sent.micros - sent.micros % unit;
+  const bool is_cut = kept != sent.micros;
+  if (kept == found.micros) {
+    return {true, Limit{"C-JSI-63", unit == 1'000
+                                        ? "times arrive with milliseconds: Connect has no more"
+                                        : "times arrive with as many digits as the column has"}};
+  }
+  const auto shift = found.micros - kept;  // of a time of day it may be round the clock
+  if (shifts_times && shift % quarter_of_an_hour == 0 &&
+      std::abs(shift / quarter_of_an_hour) <= widest) {
+    return {true, Limit{"C-JSI-63", is_cut ? "date-times are shifted by the difference of the time "
+                                             "zones in the settings, and cut to milliseconds"
+                                           : "date-times are shifted by the difference of the time "
+                                             "zones in the settings"}};
+  }
+  return {};
+}
+
+}  // namespace
+
+Arrival arrival_of(const std::optional<std::string>& sent, const std::optional<std::string>& found,
+                   bool shifts_times) {
+  if (sent == found) return {.is_own = true, .limit = {}};
+  if (!sent) return {};
+  if (!found) {
+    if (!is_zero_date(*sent)) return {};
+    return {true, Limit{"C-JSO-64", "the date of zeros arrives as NULL"}};
+  }
+  if (is_counted_from_1970(*sent, *found)) return {.is_own = true, .limit = {}};
+  const auto moment = moment_in(*sent);
+  const auto found_moment = moment_in(*found);
+  if (moment && found_moment) return compare(*moment, *found_moment, shifts_times);
+  if (sent->starts_with("-00:")) {
+    const auto without_sign = time_in(std::string_view(*sent).substr(1));
+    if (without_sign && found_moment && compare(*without_sign, *found_moment, false).is_own)
+      return {true, Limit{"C-JSO-64", "a TIME less than an hour below zero loses its sign"}};
+  }
+  if (const auto day = day_in(*sent); shifts_times && day && day_in(*found) == *day - 1)
+    return {true,
+            Limit{"C-JSI-63",
+                  "dates arrive as the day before: the sink's db.timezone is west of Greenwich"}};
+  // YEAR travels as the first of January.
+  if (sent->size() == 4 && *found == *sent + "-01-01" && number_in(*sent))
+    return {true, Limit{"C-JSO-63", "a YEAR arrives as its first of January"}};
+  const auto number = number_in(*sent);
+  const auto found_number = number_in(*found);
+  if (number && found_number) return compare(*number, *found_number);
+  return {};
+}
+
+}  // namespace logquake::scenario

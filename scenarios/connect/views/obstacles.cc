@@ -1,0 +1,327 @@
+#include "scenarios/connect/views/obstacles.h"
+
+#include <algorithm>
+
+#include "models/broker/group_facts.h"
+#include "models/broker/topic_facts.h"
+#include "models/client/facts.h"
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/jdbc/jdbc_facts.h"
+#include "models/protocol/internal_topics.h"
+#include "sim/base/format.h"
+#include "sim/base/suggestion.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+
+void Obstacles::on_fact(const sim::TraceEvent& event) {
+  if (event.kind().starts_with("connect.") || event.kind().starts_with("jdbc-") ||
+      event.kind().starts_with("cdc.")) {
+    on_connect_fact(event);
+  } else if (event.kind().starts_with("database.")) {
+    if (event.as<database::ConnectionOpened>() != nullptr)
+      databases_.insert(std::string(event.node_name));
+  } else if (event.kind().starts_with("broker.")) {
+    on_broker_fact(event);
+  } else {
+    on_group_fact(event);
+  }
+}
+
+// Whatever a task says, it does not wait.
+void Obstacles::end_silence(const sim::TraceEvent& event) {
+  const auto heard = [&](const std::string& connector) { connectors_[connector].silence.reset(); };
+  if (const auto* query = event.as<connect::QueryStarted>()) {
+    heard(query->connector);
+  } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
+    heard(put->connector);
+  } else if (const auto* retried = event.as<connect::SinkPutRetried>()) {
+    heard(retried->connector);
+  } else if (const auto* unreachable = event.as<connect::DatabaseUnreachable>()) {
+    // A source's table monitor has a connection of its own, and says nothing of the task.
+    if (connectors_[unreachable->connector].type != "source") heard(unreachable->connector);
+  } else if (const auto* failed = event.as<connect::TaskFailed>()) {
+    heard(failed->connector);
+  } else if (const auto* started = event.as<connect::TaskStarted>()) {
+    heard(started->connector);
+  } else if (const auto* cancelled = event.as<connect::TaskCancelled>()) {
+    auto& silence = connectors_[cancelled->connector].silence;
+    if (silence) ended_silences_.push_back(*silence);
+    silence.reset();
+  }
+}
+
+void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
+  end_silence(event);
+  const auto troubled = [&](const std::string& connector, std::string why) {
+    connectors_[connector].trouble = Obstacle{std::move(why), {event.id}};
+  };
+  if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
+    connectors_[configured->connector].type = configured->type;
+  } else if (const auto* committed = event.as<connect::TasksCommitted>()) {
+    auto& lacks_tasks = connectors_[committed->connector].lacks_tasks;
+    lacks_tasks.reset();
+    if (committed->inconsistent) {
+      lacks_tasks = Obstacle{
+          format("connector {} runs without tasks: its topic commits configurations that do not "
+                 "stand before, as where the commit was written twice",
+                 committed->connector),
+          {event.id}};
+    }
+  } else if (const auto* listed = event.as<connect::TablesListed>()) {
+    auto& connector = connectors_[listed->connector];
+    connector.tables = {listed->tables.begin(), listed->tables.end()};
+    if (listed->tables.empty())
+      troubled(listed->connector, format("connector {} finds no table to read", listed->connector));
+  } else if (const auto* query = event.as<connect::QueryStarted>()) {
+    connectors_[query->connector].tables.insert(query->table);
+  } else if (const auto* produced = event.as<connect::RecordProduced>()) {
+    connectors_[produced->connector].trouble.reset();
+  } else if (const auto* assigned = event.as<connect::SinkPartitionsAssigned>()) {
+    for (const auto& partition : assigned->partitions)
+      connectors_[assigned->connector].topics.insert(topic_of(partition));
+  } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
+    connectors_[put->connector].trouble.reset();
+  } else if (const auto* written = event.as<connect::SinkRowsWritten>()) {
+    if (written->without_row == 0) return;
+    connectors_[written->connector].adds_no_rows =
+        Obstacle{format("the sink {} changes only rows that are there already (insert.mode=update)",
+                        written->connector),
+                 {event.id}};
+  } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
+    connectors_[skipped->connector].skips = Obstacle{skipped->sentence(), {event.id}};
+  } else if (const auto* dropped = event.as<connect::SourceRecordSkipped>()) {
+    connectors_[dropped->connector].skips = Obstacle{dropped->sentence(), {event.id}};
+  } else if (const auto* failed = event.as<connect::TaskFailed>()) {
+    troubled(failed->connector,
+             format("task {}-{} is FAILED: {}", failed->connector, failed->task, failed->reason));
+  } else if (const auto* instance = event.as<connect::ConnectorFailed>()) {
+    troubled(instance->connector,
+             format("connector {} is FAILED: {}", instance->connector, instance->reason));
+  } else if (const auto* status = event.as<connect::StatusWritten>()) {
+    if (status->task) return;
+    auto& rest = connectors_[status->connector].rest;
+    rest.reset();
+    if (status->status == "PAUSED" || status->status == "STOPPED") {
+      rest = Obstacle{
+          format("connector {} is {}, as somebody wants it", status->connector, status->status),
+          {event.id}};
+    }
+  } else if (const auto* retried = event.as<connect::SinkPutRetried>()) {
+    troubled(retried->connector, format("task {}-{} tries in vain to put them: {}",
+                                        retried->connector, retried->task, retried->reason));
+  } else if (const auto* unreachable = event.as<connect::DatabaseUnreachable>()) {
+    troubled(unreachable->connector,
+             format("connector {} cannot reach {}: {}", unreachable->connector, unreachable->url,
+                    unreachable->reason));
+  } else if (const auto* interrupted = event.as<connect::CaptureInterrupted>()) {
+    troubled(interrupted->connector, interrupted->sentence());
+  } else if (const auto* stream = event.as<connect::StreamingBegan>()) {
+    connectors_[stream->connector].reads_log = true;
+    connectors_[stream->connector].silence.reset();
+  } else if (const auto* unsent = event.as<connect::SendFailed>()) {
+    troubled(unsent->connector, format("task {}-{} cannot send to topic {}: {}", unsent->connector,
+                                       unsent->task, unsent->topic, unsent->reason));
+  } else if (const auto* worker = event.as<connect::WorkerFailed>()) {
+    worker_ = Obstacle{format("the worker {} cannot start: {}", worker->worker, worker->reason),
+                       {event.id}};
+  } else if (event.as<connect::WorkerStarted>() != nullptr) {
+    worker_.reset();
+  }
+}
+
+void Obstacles::on_broker_fact(const sim::TraceEvent& event) {
+  if (const auto* uncreated = event.as<kafka::TopicRefused>()) {
+    refused_topics_[uncreated->topic] = Obstacle{uncreated->sentence(), {event.id}};
+  } else if (const auto* created = event.as<kafka::TopicCreated>()) {
+    refused_topics_.erase(created->topic);
+  } else if (const auto* refused = event.as<kafka::ProduceRefused>()) {
+    refused_[refused->partition] =
+        Obstacle{format("broker {} refuses records of {}: {}", refused->broker, refused->partition,
+                        refused->error),
+                 {event.id}};
+  } else if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
+    refused_.erase(acknowledged->partition);
+  }
+}
+
+void Obstacles::on_group_fact(const sim::TraceEvent& event) {
+  if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
+    groups_.insert(changed->group);
+    if (changed->to == "Stable") {
+      states_.erase(changed->group);
+    } else {
+      states_[changed->group] =
+          Obstacle{format("it is in the state {} since {}{}{}", changed->to, to_text(event.at),
+                          changed->why.empty() ? "" : ": ", changed->why),
+                   {event.id}};
+    }
+  } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
+    machines_[assigned->group] = event.node_name;
+  } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
+    if (!databases_.contains(dark->node)) return;
+    for (auto& [name, connector] : connectors_) {
+      if (connector.reads_log) continue;  // it misses the server's heartbeats
+      connector.silence =
+          Obstacle{format("connector {} waits for ever for an answer of {}, which lost its power: "
+                          "its connection.url has no socketTimeout (C-DB-90)",
+                          name, dark->node),
+                   {event.id}};
+    }
+  } else if (const auto* started = event.as<sim::NodeStarted>()) {
+    // A worker that was stopped in order is back; a consumer's program ends again of the same.
+    if (started->node.starts_with("connect-")) exits_.erase(started->node);
+  } else if (const auto* exited = event.as<sim::NodeExited>()) {
+    exits_[exited->node] =
+        Obstacle{format("the program on {} ended: {}", exited->node, exited->why), {event.id}};
+  }
+}
+
+std::optional<Obstacle> Obstacles::of_connector(const std::string& type,
+                                                const std::string& served) const {
+  if (worker_) return worker_;
+  const auto serves = [&](const Connector& each) {
+    return each.tables.contains(served) || each.topics.contains(served);
+  };
+  const bool is_known = std::any_of(connectors_.begin(), connectors_.end(),
+                                    [&](const auto& entry) { return serves(entry.second); });
+  for (const auto& [name, connector] : connectors_) {
+    const bool is_asked = is_known ? serves(connector) : connector.type == type;
+    if (is_asked && connector.rest) return connector.rest;
+    if (is_asked && connector.lacks_tasks) return connector.lacks_tasks;
+    if (is_asked && connector.trouble) return connector.trouble;
+    if (is_asked && connector.silence) return connector.silence;
+  }
+  return std::nullopt;
+}
+
+Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const {
+  const auto& route = rows.route();
+  if (const auto* conflict = rows.conflict_of(key)) {
+    return {
+        format("its upsert changed the row {}={} of {} instead, which has the same {}: a unique "
+               "key there, and not only {}, says which row is meant (C-JSI-21)",
+               route.key, conflict->changed, route.to,
+               conflict->shared.empty() ? "values" : conflict->shared, route.key),
+        {conflict->fact}};
+  }
+  const auto& places = rows.source().at(key).places;
+  switch (rows.stage_of(key)) {
+    case RowTracker::Stage::committed: {
+      if (auto known = of_connector("source", std::string(table_read(route)))) return *known;
+      return {"no query of the source connector has returned it"};
+    }
+    case RowTracker::Stage::read: {
+      if (auto known = of_connector("source", std::string(table_read(route)))) return *known;
+      if (auto known = of_topic(rows.topic())) return *known;
+      return {"the source connector has read it, and Kafka has not acknowledged it"};
+    }
+    case RowTracker::Stage::stored: {
+      const auto& place = places.back();
+      if (auto known = of_connector("sink", topic_of(place.partition))) return *known;
+      for (const auto& group : sink_groups()) {
+        if (auto known = of_group(group)) {
+          known->why = format("the sink's group {} does not read it: {}", group, known->why);
+          return *known;
+        }
+      }
+      const auto unread = why_unread(topic_of(place.partition));
+      return {format("it is at offset {} of {}, and {}", place.offset, place.partition,
+                     unread.value_or("no sink has put it")),
+              {place.fact},
+              !unread};
+    }
+    case RowTracker::Stage::written:
+      for (const auto& [name, connector] : connectors_) {
+        if (connector.adds_no_rows && connector.topics.contains(topic_of(places.back().partition)))
+          return *connector.adds_no_rows;
+      }
+      return {format("the sink says that it has put offset {} of {}, and the row is not there",
+                     places.back().offset, places.back().partition),
+              {places.back().fact}};
+  }
+  return {};
+}
+
+std::optional<std::string> Obstacles::why_unread(const std::string& topic) const {
+  std::vector<std::string> read;
+  for (const auto& [name, connector] : connectors_) {
+    if (connector.type == "sink")
+      read.insert(read.end(), connector.topics.begin(), connector.topics.end());
+  }
+  if (read.empty() || std::find(read.begin(), read.end(), topic) != read.end()) return std::nullopt;
+  return format("no sink reads that topic: they read {}", quoted_list(read));
+}
+
+std::optional<Obstacle> Obstacles::of_topic(const std::string& topic) const {
+  if (const auto found = refused_topics_.find(topic); found != refused_topics_.end())
+    return found->second;
+  std::optional<Obstacle> latest;
+  for (const auto& [partition, refusal] : refused_) {
+    if (topic_of(partition) == topic && (!latest || latest->facts < refusal.facts))
+      latest = refusal;
+  }
+  return latest;
+}
+
+std::optional<Obstacle> Obstacles::of_sink(const std::string& topic) const {
+  if (auto known = of_connector("sink", topic)) return known;
+  for (const auto& [name, connector] : connectors_) {
+    if (connector.adds_no_rows && connector.topics.contains(topic)) return connector.adds_no_rows;
+    if (connector.skips && connector.topics.contains(topic)) return connector.skips;
+  }
+  return std::nullopt;
+}
+
+std::optional<Obstacle> Obstacles::of_sources() const {
+  if (auto known = of_connector("source", {})) return known;
+  for (const auto& [name, connector] : connectors_) {
+    if (connector.skips && connector.type == "source") return connector.skips;
+  }
+  return std::nullopt;
+}
+
+std::optional<Obstacle> Obstacles::of_named(const std::string& connector) const {
+  const auto found = connectors_.find(connector);
+  if (worker_ || found == connectors_.end()) return worker_;
+  return found->second.lacks_tasks ? found->second.lacks_tasks : found->second.trouble;
+}
+
+bool Obstacles::lacks_tasks(const std::string& connector) const {
+  const auto found = connectors_.find(connector);
+  return found != connectors_.end() && found->second.lacks_tasks.has_value();
+}
+
+std::vector<std::string> Obstacles::silent_connectors() const {
+  std::vector<std::string> names;
+  for (const auto& [name, connector] : connectors_) {
+    if (connector.silence) names.push_back(name);
+  }
+  return names;
+}
+
+std::vector<std::string> Obstacles::sink_groups() const {
+  std::vector<std::string> groups;
+  for (const auto& [name, connector] : connectors_) {
+    if (connector.type == "sink") groups.push_back("connect-" + name);
+  }
+  return groups;
+}
+
+std::optional<Obstacle> Obstacles::of_group(const std::string& group) const {
+  if (const auto offsets = refused_topics_.find(std::string(kafka::offsets_topic));
+      offsets != refused_topics_.end()) {
+    return Obstacle{"it has no coordinator: " + offsets->second.why, offsets->second.facts};
+  }
+  if (const auto state = states_.find(group); state != states_.end()) return state->second;
+  const auto machine = machines_.find(group);
+  for (const auto& [node, exit] : exits_) {
+    const bool is_its =
+        machine != machines_.end() ? machine->second == node : node.starts_with("consumer-");
+    if (is_its) return exit;
+  }
+  if (!groups_.contains(group)) return Obstacle{"no coordinator has ever heard of it"};
+  return std::nullopt;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,84 @@
+// What stands in the way of rows, records and groups, in the words of whoever said so: collected
+// while a run goes on, so that a verdict can say why something never came.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/connect/views/row_tracker.h"
+#include "sim/trace/fact.h"
+
+namespace logquake::scenario {
+
+struct Obstacle {
+  std::string why;                    // whole, however long
+  std::vector<sim::EventId> facts{};  // that say so
+  bool waits_for_a_sink = false;      // which reads its topic, and has not come to it
+};
+
+class Obstacles {
+ public:
+  void on_fact(const sim::TraceEvent& event);
+
+  /// Why the row, which the tracker misses, has not arrived: what it waits for, followed from table
+  /// to table. Never empty: where no fact names a reason, how far it came.
+  Obstacle of_row(const RowTracker& rows, const std::string& key) const;
+  /// Why a consumer group reads nothing or goes no further; nothing where no fact says.
+  std::optional<Obstacle> of_group(const std::string& group) const;
+  /// Why records do not get into the topic; nothing where no fact says.
+  std::optional<Obstacle> of_topic(const std::string& topic) const;
+  /// Why sinks do not put the topic's records; nothing where no fact says.
+  std::optional<Obstacle> of_sink(const std::string& topic) const;
+  /// Why source connectors read nothing; nothing where no fact says.
+  std::optional<Obstacle> of_sources() const;
+  /// Why the connector of that name does not get on.
+  std::optional<Obstacle> of_named(const std::string& connector) const;
+  /// Whether the last commit of its tasks named some that do not stand before it (C-CFG-6).
+  bool lacks_tasks(const std::string& connector) const;
+  /// Connectors that have not been heard of since a database lost its power: by default a driver
+  /// waits for ever for an answer that is under way then (socketTimeout, C-DB-90).
+  std::vector<std::string> silent_connectors() const;
+  /// Those of them whose tasks did not even stop when they were told to, each with the whole story.
+  const std::vector<Obstacle>& ended_silences() const { return ended_silences_; }
+  /// The consumer groups of the sink connectors.
+  std::vector<std::string> sink_groups() const;
+
+ private:
+  struct Connector {
+    std::string type;  // "source" or "sink"
+    bool reads_log = false;
+    std::set<std::string> tables;     // that it reads
+    std::set<std::string> topics;     // that it reads
+    std::optional<Obstacle> trouble;  // the last, until something succeeds
+    std::optional<Obstacle> rest;     // it was paused or stopped
+    std::optional<Obstacle> lacks_tasks;
+    std::optional<Obstacle> silence;
+    std::optional<Obstacle> adds_no_rows;
+    std::optional<Obstacle> skips;  // the last record that it went on without
+  };
+  void end_silence(const sim::TraceEvent& event);
+  void on_connect_fact(const sim::TraceEvent& event);
+  void on_broker_fact(const sim::TraceEvent& event);
+  void on_group_fact(const sim::TraceEvent& event);
+  /// Why no sink has put a record that is in the topic, as far as their topics tell.
+  std::optional<std::string> why_unread(const std::string& topic) const;
+  /// What troubles the connector of `type` that serves the table or topic; of all of that type
+  /// where none is known to.
+  std::optional<Obstacle> of_connector(const std::string& type, const std::string& served) const;
+
+  std::map<std::string, Connector> connectors_;
+  std::vector<Obstacle> ended_silences_;
+  std::set<std::string> databases_;                 // their machines
+  std::optional<Obstacle> worker_;                  // it cannot start
+  std::map<std::string, Obstacle> refused_topics_;  // that cannot be created
+  std::map<std::string, Obstacle> refused_;         // the last refusal of a produce, by partition
+  std::map<std::string, Obstacle> exits_;           // why its program ended, by machine
+  std::map<std::string, std::string> machines_;     // the last one known of a group
+  std::map<std::string, Obstacle> states_;          // of groups that are not stable
+  std::set<std::string> groups_;                    // that a coordinator has heard of
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,31 @@
+#include "scenarios/connect/views/skip_reasons.h"
+
+#include "scenarios/connect/excuses.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+template <class Skipped>
+CleanHistory::Excuse skip_excuse(const Skipped& skipped, const Excuse& if_dropped) {
+  if (skipped.error.empty())
+    return CleanHistory::Excuse::by(
+        if_dropped,
+        format("the transformation {} of connector {} drops them", skipped.by, skipped.connector));
+  return CleanHistory::Excuse::by(
+      skipped.stage == "KAFKA_PRODUCE" ? excuses::tolerated_send : excuses::tolerated_error,
+      format("they fail in {}, and connector {} goes on without them (errors.tolerance=all)",
+             skipped.by.substr(skipped.by.rfind('.') + 1), skipped.connector));
+}
+
+}  // namespace
+
+CleanHistory::Excuse excuse_for(const connect::SourceRecordSkipped& skipped) {
+  return skip_excuse(skipped, excuses::source_filter);
+}
+
+CleanHistory::Excuse excuse_for(const connect::SinkRecordSkipped& skipped) {
+  return skip_excuse(skipped, excuses::sink_filter);
+}
+
+}  // namespace logquake::scenario

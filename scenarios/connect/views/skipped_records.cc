@@ -1,0 +1,48 @@
+#include "scenarios/connect/views/skipped_records.h"
+
+namespace logquake::scenario {
+
+void SkippedRecords::deliver(const kafka::client::RecordDelivered& fact,
+                             const CleanHistory& history) {
+  if (!fact.group.starts_with("connect-")) return;
+  const auto name = to_string(fact.partition);
+  go_on_at(name, fact.offset, history);
+  reached_[name] = fact.offset + 1;
+  if (const auto* lost = history.excuse(name, fact.offset, fact.leader_epoch)) {
+    partitions_[name].stale.insert_or_assign(fact.offset, *lost);
+  } else if (const auto partition = partitions_.find(name); partition != partitions_.end()) {
+    partition->second.stale.erase(fact.offset);
+    partition->second.fresh = fact.offset;
+  }
+}
+
+void SkippedRecords::place(const kafka::client::PositionSet& fact, const CleanHistory& history) {
+  if (!fact.group.starts_with("connect-") || fact.why != "truncation") return;
+  const auto name = to_string(fact.partition);
+  go_on_at(name, fact.offset, history);
+  partitions_[name].fresh = fact.offset - 1;
+}
+
+// No new epoch tells the consumer of a tear: if the log has grown to its position, it goes on.
+void SkippedRecords::go_on_at(const std::string& name, kafka::Offset position,
+                              const CleanHistory& history) {
+  const auto tear = history.tear(name);
+  if (!tear.excuse || partitions_[name].torn == tear.excuse) return;
+  auto& partition = partitions_[name];
+  partition.torn = tear.excuse;
+  for (auto offset = tear.from; offset < std::min(position, reached_[name]); ++offset)
+    partition.stale.insert_or_assign(offset, *tear.excuse);
+}
+
+std::optional<CleanHistory::Excuse> SkippedRecords::excuse(const std::string& partition,
+                                                           kafka::Offset offset) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end() || found->second.fresh < offset) return std::nullopt;
+  const auto lost = found->second.stale.find(offset);
+  if (lost == found->second.stale.end()) return std::nullopt;
+  return CleanHistory::Excuse{
+      "the sink had fetched other records at their offsets before " + lost->second.why,
+      lost->second.clause, lost->second.entry};
+}
+
+}  // namespace logquake::scenario

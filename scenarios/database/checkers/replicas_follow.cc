@@ -1,0 +1,154 @@
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "harness/scenario/grants.h"
+#include "scenarios/database/excuses.h"
+#include "scenarios/database/views/replica_lag.h"
+#include "scenarios/platform/checkers.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario {
+namespace {
+
+class ReplicasFollow : public Checker {
+ public:
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    lag_.on_fact(event);
+    const auto node = [&event] { return std::string(event.node_name); };
+    if (const auto* summed = event.as<database::TablesSummed>()) {
+      const auto& logged = lag_->servers().at(node()).logged;
+      if (!logged.empty()) sums_[{node(), logged.back()}] = {summed->tables, event.id};
+      compare(findings);
+    } else if (const auto* own = event.as<database::ReplicaSummed>()) {
+      uncompared_[node()] = {own->tables, event.id};
+      compare(findings);
+    } else if (const auto* relayed = event.as<database::GroupRelayed>()) {
+      relayed_.insert(relayed->gtid);
+    } else if (const auto* released = event.as<database::CommitReleased>()) {
+      if (released->acknowledged && !relayed_.contains(released->gtid)) {
+        findings.violation("C-DB-72",
+                           format("{} takes GTID {} for acknowledged, which no replica has", node(),
+                                  released->gtid));
+      }
+    } else if (const auto* switched = event.as<database::SemiSyncSwitched>()) {
+      if (!switched->on) {
+        findings.breach({"C-DB-72",
+                         Harm::divergence,
+                         format("{} goes on without waiting for a replica", node()),
+                         {},
+                         1,
+                         {event.id}},
+                        {&excuses::semi_sync_timeout});
+      }
+    } else if (const auto* late = event.as<database::LogRequestedLate>()) {
+      late_requests_[late->sender] = event.id;
+    } else if (const auto* failed = event.as<database::ReplicaFailed>()) {
+      if (failed->stops) judge_stop(node(), *failed, event.id, findings);
+    } else if (const auto* steered = event.as<database::ReplicaSteered>()) {
+      judge_failover(node(), *steered, event.id, findings);
+    }
+  }
+
+  void at_end(const Ending&, Findings& findings) override {
+    if (comparisons_ == 0 && !is_told_)
+      return findings.unknown("no replica ever stood where its tables could be compared");
+    findings.promise("C-INV-82",
+                     format("{} comparisons of a replica with its primary", comparisons_));
+  }
+
+ private:
+  struct Sums {
+    std::vector<database::TableSum> tables;
+    sim::EventId fact;
+  };
+
+  void compare(Findings& findings) {
+    std::erase_if(uncompared_, [&](const auto& entry) {
+      const auto& [name, own] = entry;
+      const auto& replica = lag_->servers().at(name);
+      const auto primary = sums_.find({replica.primary, replica.summed_at});
+      if (primary == sums_.end()) return false;
+      ++comparisons_;
+      if (primary->second.tables == own.tables || !parted_.insert(name).second) return true;
+      tell(name,
+           format("at GTID {} the tables of {} are not those of {}", replica.summed_at, name,
+                  replica.primary),
+           {primary->second.fact, own.fact}, findings);
+      return true;
+    });
+  }
+
+  void judge_stop(const std::string& name, const database::ReplicaFailed& failed, sim::EventId fact,
+                  Findings& findings) {
+    is_told_ = true;
+    const auto what = format("the {} thread of {} stops: {}", failed.part, name, failed.message);
+    constexpr std::int32_t lock_wait_timeout = 1205;
+    constexpr std::int32_t cannot_read_log = 1236;
+    const auto excused = [&](const Excuse& excuse, std::vector<sim::EventId> facts) {
+      findings.breach({"C-INV-82", Harm::divergence, what, {}, 1, std::move(facts)}, {&excuse});
+    };
+    if (failed.number == lock_wait_timeout) return excused(excuses::lock_wait, {fact});
+    if (failed.number == cannot_read_log) {
+      // MariaDB has one number for all of these: only the server's message tells them apart.
+      if (failed.message.find("Could not find") != std::string::npos)
+        return excused(excuses::purged_binary_log, {fact});
+      const bool is_displaced = failed.message.find("error 4052") != std::string::npos;
+      if (is_displaced && late_requests_.contains(name))
+        return excused(excuses::late_log_request, {late_requests_.extract(name).mapped(), fact});
+    }
+    tell(name, what, {fact}, findings);
+  }
+
+  void judge_failover(const std::string& name, const database::ReplicaSteered& steered,
+                      sim::EventId fact, Findings& findings) {
+    const std::string before = std::exchange(primaries_[name], steered.primary);
+    const auto lost = steered.primary.empty() ? lag_->behind(before, steered.position) : 0;
+    if (lost == 0) return;
+    is_told_ = true;
+    findings.breach(
+        {"C-INV-82",
+         Harm::loss,
+         format("{} leaves {} without the last transactions of its binary log, and will "
+                "give their ids again",
+                name, before),
+         {},
+         lost,
+         {fact}},
+        {&excuses::lagging_failover});
+  }
+
+  void tell(const std::string& replica, const std::string& what, std::vector<sim::EventId> facts,
+            Findings& findings) const {
+    if (const auto excuse = lag_->excuse(replica))
+      return findings.breach({"C-INV-82",
+                              Harm::divergence,
+                              format("{}; {}", what, excuse->why),
+                              {},
+                              1,
+                              std::move(facts)},
+                             {excuse->entry});
+    findings.violation("C-INV-82", what, std::move(facts));
+  }
+
+  sim::SharedView<ReplicaLag> lag_;
+  std::map<std::pair<std::string, std::string>, Sums> sums_;  // by primary and GTID
+  std::map<std::string, Sums> uncompared_;                    // by replica: its last
+  std::map<std::string, std::string> primaries_;
+  std::map<std::string, sim::EventId> late_requests_;  // by replica; each excuses one stop
+  std::set<std::string> relayed_;
+  std::set<std::string> parted_;
+  std::int64_t comparisons_ = 0;
+  bool is_told_ = false;  // why nothing may have been compared
+};
+
+}  // namespace
+
+CheckerFactory replicas_follow() {
+  return {"replicas-follow", [] { return std::make_unique<ReplicasFollow>(); }};
+}
+
+}  // namespace logquake::scenario

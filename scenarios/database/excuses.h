@@ -1,0 +1,92 @@
+// The excuses of databases and their replicas. See docs/excuses.md.
+#pragma once
+
+#include <array>
+
+#include "harness/scenario/excuse.h"
+
+namespace logquake::scenario::excuses {
+
+using report::Harm;
+
+inline constexpr Excuse unsynced_commit{
+    .name = "database.unsynced-commit",
+    .clause = "C-DB-62",
+    .allowed_by = "innodb_flush_log_at_trx_commit or sync_binlog other than 1",
+    .when = "a server that does not sync each commit crashed or lost its power",
+    .covers = "its last commits; the tables of its replicas, from then on",
+    .harms = {Harm::loss, Harm::divergence}};
+inline constexpr Excuse damaged_database_disk{
+    .name = "database.damaged-disk",
+    .clause = "C-DB-62 (precondition: a disk that keeps what was synced)",
+    .allowed_by = "a damaged disk",
+    .when = "a server's disk was lost or damaged",
+    .covers = "the tables of that server and of its replicas, from then on",
+    .harms = {Harm::loss, Harm::divergence}};
+inline constexpr Excuse vanished_client{
+    .name = "database.vanished-client",
+    .clause = "C-DB-91",
+    .allowed_by = "power loss of a client",
+    .when = "a client lost its power while its transaction held locks",
+    .covers = "statements that waited for those locks",
+    .harms = {Harm::outage}};
+inline constexpr Excuse purged_binary_log{
+    .name = "replica.purged-binary-log",
+    .clause = "C-DB-64 (a purged binary log)",
+    .allowed_by = "a purged binary log",
+    .when = "the primary no longer has the replica's position",
+    .covers = "that stop of the I/O thread",
+    .harms = {Harm::divergence}};
+inline constexpr Excuse reset_binary_log{.name = "replica.reset-binary-log",
+                                         .clause = "C-DB-64",
+                                         .allowed_by = "RESET MASTER",
+                                         .when = "the primary began its binary log anew",
+                                         .covers = "the tables of its replicas, from then on",
+                                         .harms = {Harm::divergence}};
+inline constexpr Excuse late_log_request{
+    .name = "replica.late-log-request",
+    .clause = "C-DB-70 (an older request for the log that comes late)",
+    .allowed_by = "a delayed request",
+    .when = "an older request of a replica displaced its newer one",
+    .covers = "one stop of that replica's I/O thread",
+    .harms = {Harm::divergence}};
+inline constexpr Excuse lock_wait{.name = "replica.lock-wait",
+                                  .clause = "C-DB-71 (slave_transaction_retries)",
+                                  .allowed_by = "slave_transaction_retries",
+                                  .when = "the SQL thread gave up waiting for a lock",
+                                  .covers = "that stop of the SQL thread",
+                                  .harms = {Harm::divergence}};
+inline constexpr Excuse edited_replica{
+    .name = "replica.edited",
+    .clause = "C-DB-71",
+    .allowed_by = "an operator's change to a replica",
+    .when = "a replica was written to, skipped a transaction or was given a position by hand",
+    .covers = "the tables of that replica and of its replicas, from then on",
+    .harms = {Harm::divergence}};
+inline constexpr Excuse semi_sync_timeout{.name = "replica.semi-sync-timeout",
+                                          .clause = "C-DB-72 (rpl_semi_sync_master_timeout)",
+                                          .allowed_by = "rpl_semi_sync_master_timeout",
+                                          .when = "no replica acknowledged a commit in time",
+                                          .covers = "the switch to asynchronous replication",
+                                          .harms = {Harm::divergence}};
+inline constexpr Excuse lagging_failover{
+    .name = "replica.lagging-failover",
+    .clause = "C-DB-73 (a failover to a replica that lags)",
+    .allowed_by = "failover to a lagging replica",
+    .when = "a replica was promoted before it had applied everything",
+    .covers = "the transactions that it had not applied",
+    .harms = {Harm::loss}};
+inline constexpr Excuse earlier_data{
+    .name = "replica.earlier-data",
+    .clause = "C-DB-73",
+    .allowed_by = "CHANGE MASTER on a server with data",
+    .when = "a server had data before it followed its primary",
+    .covers = "the tables of that replica and of its replicas, from then on",
+    .harms = {Harm::divergence}};
+
+inline constexpr std::array of_databases{
+    &unsynced_commit,   &damaged_database_disk, &vanished_client, &purged_binary_log,
+    &reset_binary_log,  &late_log_request,      &lock_wait,       &edited_replica,
+    &semi_sync_timeout, &lagging_failover,      &earlier_data};
+
+}  // namespace logquake::scenario::excuses

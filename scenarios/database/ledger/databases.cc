@@ -1,0 +1,267 @@
+#include "scenarios/database/ledger/databases.h"
+
+#include <algorithm>
+
+#include "models/database/replication_facts.h"
+#include "models/database/storage/engine.h"
+#include "scenarios/connect/views/captured_changes.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario::ledger {
+
+namespace {
+
+std::uint64_t gtid_sequence(const std::string& text) {
+  const auto gtids = database::parse_gtids(text);
+  return gtids && !gtids->empty() ? static_cast<std::uint64_t>(gtids->front().sequence) : 0;
+}
+
+}  // namespace
+
+void Server::on_fact(const sim::TraceEvent& event, bool has_disk_faults) {
+  has_disk_faults_ = has_disk_faults_ || has_disk_faults;
+  using Kind = KeyChange::Kind;
+  const auto of = [&event](Kind kind, const auto& fact) {
+    return KeyChange{kind, fact.commit.value(), 1, event.id, event.at};
+  };
+  if (const auto* inserted = event.as<database::RowInserted>()) {
+    change(inserted->table, inserted->key, of(Kind::insert, *inserted), nullptr);
+  } else if (const auto* updated = event.as<database::RowUpdated>()) {
+    const bool moves = updated->key != updated->key_before;
+    change(updated->table, updated->key_before, of(moves ? Kind::erase : Kind::update, *updated),
+           &updated->before);
+    if (moves && keeps_history_) {
+      change(updated->table, updated->key, of(Kind::insert, *updated), nullptr);
+      // Two keys change, and the binary log has one row event.
+      if (updated->commit.value() > last_commit_)
+        --tables_[updated->table].changed[updated->commit.value()];
+    }
+  } else if (const auto* deleted = event.as<database::RowDeleted>()) {
+    change(deleted->table, deleted->key, of(Kind::erase, *deleted), &deleted->row);
+  } else if (const auto* committed = event.as<database::TransactionCommitted>()) {
+    created_.clear();
+    if (committed->commit.value() <= last_commit_) return;  // a recovery states it again
+    last_commit_ = committed->commit.value();
+    rows_[last_commit_] = committed->rows;
+    flow_.total += committed->rows;
+  } else if (const auto* group = event.as<database::GroupLogged>()) {
+    if (group->commit.value() == 0) return;
+    auto& kept = groups_[group->commit.value()] = *group;
+    if (!keeps_history_) kept.events.reset();
+    positions_[{group->file, group->position}] = group->commit.value();
+  } else if (const auto* summed = event.as<database::TablesSummed>()) {
+    sync_binlog_ = summed->sync_binlog;
+  } else if (event.type->level >= sim::Level::info) {
+    on_definition(event);
+  }
+}
+
+void Server::on_definition(const sim::TraceEvent& event) {
+  if (const auto* started = event.as<database::ServerStarted>()) {
+    engine_ = started->engine;
+    flush_log_at_commit_ = started->flush_log_at_commit;
+  } else if (const auto* recovered = event.as<database::Recovered>()) {
+    const auto allowed_by = flush_log_at_commit_ != 1
+                                ? format("innodb_flush_log_at_trx_commit={}", flush_log_at_commit_)
+                            : has_binary_log_ && sync_binlog_ != 1
+                                ? format("sync_binlog={}", sync_binlog_)
+                            : has_disk_faults_ ? "a disk fault"
+                                               : "";
+    lose_commits_after(
+        recovered->last_commit.value(),
+        {Column::lost, allowed_by, name_ + " came back without its last commits", event.id});
+    created_.clear();
+  } else if (const auto* opened = event.as<database::LogOpened>()) {
+    has_binary_log_ = true;
+    if (groups_.empty()) return;
+    if (opened->why != "start") {
+      log_damage_ = {Column::lost, "a reset of the binary log",
+                     format("the binary log of {} started over", name_), event.id};
+      positions_.clear();
+    } else if (sync_binlog_ != 1 || has_disk_faults_) {
+      log_damage_ = {Column::lost,
+                     sync_binlog_ != 1 ? format("sync_binlog={}", sync_binlog_) : "a disk fault",
+                     format("{} lost the end of its binary log in a crash", name_), event.id};
+    }
+  } else if (const auto* steered = event.as<database::ReplicaSteered>()) {
+    is_replica_ = !steered->primary.empty();
+  } else if (const auto* created = event.as<database::TableCreated>()) {
+    created_ = created->table;
+    tables_[created->table].columns = created->columns;
+  } else if (const auto* altered = event.as<database::TableAltered>()) {
+    tables_[altered->table].was_redefined = true;
+    tables_[altered->table].columns = altered->columns;
+  } else if (const auto* emptied = event.as<database::TableEmptied>()) {
+    auto& table = tables_[emptied->table];
+    table.was_emptied = table.was_emptied || !table.keys.empty();
+    for (auto& [key, row] : table.keys) {
+      if (!row.changes.empty() && !row.changes.back().removes())
+        row.changes.push_back({KeyChange::Kind::truncate, last_commit_, 1, event.id, event.at});
+    }
+  }
+}
+
+void Server::change(const std::string& table, const std::string& key, KeyChange change,
+                    const database::RowImage* before) {
+  if (!keeps_history_) return;
+  auto& history = tables_[table];
+  auto& row = history.keys[key];
+  if (before != nullptr) row.older.push_back(*before);
+  if (change.commit <= last_commit_) {
+    // No new commit: ALTER TABLE rewrote the row, a recovery states it again, or RENAME TABLE
+    // brings it along. In the last case a row that had gone with the old table is back.
+    if (table != created_) return;
+    history.was_redefined = true;
+    if (!row.changes.empty() && row.changes.back().kind == KeyChange::Kind::truncate) {
+      row.changes.pop_back();
+    } else {
+      row.changes.push_back(change);
+    }
+    return;
+  }
+  ++history.changed[change.commit];
+  if (!row.changes.empty() && row.changes.back().commit == change.commit) {
+    auto& same = row.changes.back();
+    ++same.events;
+    if (change.kind != KeyChange::Kind::update) same.kind = change.kind;
+  } else {
+    row.changes.push_back(change);
+  }
+}
+
+void Server::lose_disk(sim::EventId fact) {
+  has_disk_faults_ = true;
+  lose_commits_after(0, {Column::lost, "a lost disk", name_ + " lost its disk", fact});
+}
+
+void Server::lose_commits_after(std::int64_t commit, const Outcome& why) {
+  if (commit >= last_commit_) return;
+  last_commit_ = commit;
+  last_loss_ = why;
+  for (auto lost = rows_.upper_bound(commit); lost != rows_.end(); lost = rows_.erase(lost))
+    count(flow_, why, lost->second);
+  groups_.erase(groups_.upper_bound(commit), groups_.end());
+  std::erase_if(positions_, [commit](const auto& each) { return each.second > commit; });
+  for (auto& [name, table] : tables_) {
+    table.changed.erase(table.changed.upper_bound(commit), table.changed.end());
+    for (auto& [key, row] : table.keys) {
+      if (std::erase_if(row.changes, [commit](const auto& each) { return each.commit > commit; }) >
+          0)
+        row.lost_commit = true;
+    }
+  }
+}
+
+std::vector<std::string> Server::table_names() const {
+  std::vector<std::string> names;
+  if (const auto running = engine()) {
+    for (const auto& [name, table] : running->tables()) names.push_back(name);
+  } else {
+    for (const auto& [name, table] : tables_) names.push_back(name);
+  }
+  return names;
+}
+
+std::optional<TableContents> Server::contents(const std::string& table) const {
+  const auto running = engine();
+  if (!running) return std::nullopt;
+  const auto tables = running->tables();
+  const auto found = tables.find(table);
+  if (found == tables.end()) return std::nullopt;
+  return TableContents{found->second->schema(), running->committed_rows(*found->second)};
+}
+
+std::vector<std::string> Server::key_columns(const std::string& table) const {
+  std::vector<std::string> columns;
+  const auto running = engine();
+  if (!running) return columns;
+  const auto tables = running->tables();
+  const auto found = tables.find(table);
+  if (found == tables.end()) return columns;
+  const auto& schema = found->second->schema();
+  if (const auto* key = schema.primary_key()) {
+    for (const auto column : key->columns) columns.push_back(schema.columns[column].name);
+  }
+  return columns;
+}
+
+const TableHistory& Server::history(const std::string& table) const {
+  const auto found = tables_.find(table);
+  return found == tables_.end() ? no_history_ : found->second;
+}
+
+std::optional<std::int64_t> Server::commit_at(const database::BinlogPosition& position) const {
+  const auto found = positions_.find(position);
+  return found == positions_.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::int64_t Server::commit_before(const database::BinlogPosition& position,
+                                   const std::string& gtid) const {
+  auto next = positions_.lower_bound(position);
+  const auto last = gtid_sequence(gtid);
+  while (last > 0 && next != positions_.end() &&
+         gtid_sequence(groups_.at(next->second).gtid) <= last)
+    ++next;
+  return next == positions_.end() ? last_commit_ : next->second - 1;
+}
+
+bool Server::is_logged(const std::string& table, std::int64_t commit) const {
+  const auto group = groups_.find(commit);
+  const auto& changed = history(table).changed;
+  if (group == groups_.end() || !changed.contains(commit)) return false;
+  std::int64_t rows = 0;
+  for (const auto& logged : logged_changes_of(group->second)) {
+    if (logged.database + "." + logged.table == table) rows += logged.rows;
+  }
+  return rows >= changed.at(commit);
+}
+
+std::pair<std::int64_t, std::int64_t> Server::logged_rows(const std::string& gtid) const {
+  const auto applied = gtid_sequence(gtid);
+  std::pair<std::int64_t, std::int64_t> rows;
+  for (const auto& [commit, changed] : rows_) {
+    const auto group = groups_.find(commit);
+    if (group == groups_.end()) continue;
+    rows.first += changed;
+    if (gtid_sequence(group->second.gtid) > applied) rows.second += changed;
+  }
+  return rows;
+}
+
+report::Flow Server::commit_flow() const {
+  auto flow = flow_;
+  flow.kind = "commit";
+  flow.from = "clients";
+  flow.to = name_;
+  flow.unit = "committed row change";
+  for (const auto& name : table_names()) flow.scopes.push_back(report::table_scope(name));
+  const auto running = engine();
+  for (const auto& [commit, rows] : rows_) {
+    if (!running) {
+      count(flow, pending(name_ + " is down"), rows);
+    } else if (commit > running->last_commit().value()) {
+      count(flow, {Column::lost, "", name_ + " does not have these commits"}, rows);
+    } else {
+      count(flow, {}, rows);
+    }
+  }
+  return flow;
+}
+
+void Databases::on_fact(const sim::TraceEvent& event) {
+  if (event.kind().front() == 'd' && event.kind().starts_with("database.")) {
+    if (const auto server = servers_.find(event.node_name); server != servers_.end())
+      server->second.on_fact(event, damage_.has_struck(event.node_name));
+  } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
+    if (const auto server = servers_.find(wiped->node); server != servers_.end())
+      server->second.lose_disk(event.id);
+  }
+  damage_.on_fact(event);
+}
+
+const Server* Databases::find(std::string_view node) const {
+  const auto found = servers_.find(node);
+  return found == servers_.end() ? nullptr : &found->second;
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,131 @@
+// What each database server has committed, and the way to its tables when the run is over.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "models/database/binlog/binary_log.h"
+#include "models/database/facts.h"
+#include "models/database/values/schema.h"
+#include "scenarios/common/disk_damage.h"
+#include "scenarios/common/outcome.h"
+
+namespace logquake::scenario::ledger {
+
+/// What one commit did to one primary key.
+struct KeyChange {
+  enum class Kind : std::uint8_t { insert, update, erase, truncate };
+  Kind kind = Kind::insert;
+  std::int64_t commit = 0;
+  std::int32_t events = 1;  // one transaction may change a row several times
+  sim::EventId fact{};
+  Instant at{};
+
+  bool removes() const { return kind == Kind::erase || kind == Kind::truncate; }
+};
+
+struct KeyHistory {
+  std::vector<KeyChange> changes{};
+  std::vector<database::RowImage> older{};  // the current version is in the table itself
+  bool lost_commit = false;
+};
+
+struct TableHistory {
+  std::vector<std::string> columns{};  // as facts define them: "id int(11)"
+  std::map<std::string, KeyHistory> keys{};
+  std::map<std::int64_t, std::int64_t> changed{};  // rows, by commit
+  bool was_redefined = false;                      // by ALTER TABLE or RENAME TABLE
+  bool was_emptied = false;
+};
+
+/// A table as it is now, read from the server's storage engine.
+struct TableContents {
+  database::TableSchema schema;
+  std::map<std::string, database::RowImage> rows;
+};
+
+class Server {
+ public:
+  /// Without `keeps_history` only commits are counted.
+  Server(std::string name, bool keeps_history)
+      : name_(std::move(name)), keeps_history_(keeps_history) {}
+  void on_fact(const sim::TraceEvent& event, bool has_disk_faults);
+  void lose_disk(sim::EventId fact);
+
+  const std::string& name() const { return name_; }
+  /// Null while the server is down.
+  std::shared_ptr<const database::Engine> engine() const { return engine_.lock(); }
+  std::vector<std::string> table_names() const;
+  std::optional<TableContents> contents(const std::string& table) const;
+  /// The columns of the table's primary key; empty where there is none, or the server is down.
+  std::vector<std::string> key_columns(const std::string& table) const;
+  const TableHistory& history(const std::string& table) const;
+
+  std::int64_t last_commit() const { return last_commit_; }
+  bool has_binary_log() const { return has_binary_log_; }
+  bool is_replica() const { return is_replica_; }
+  /// The commit whose transaction begins at that place of the binary log.
+  std::optional<std::int64_t> commit_at(const database::BinlogPosition& position) const;
+  /// The last commit that lies before that place. A snapshot without a lock reads its GTID after its
+  /// position, and streaming goes on from the GTID: commits up to `gtid` count as before, too.
+  std::int64_t commit_before(const database::BinlogPosition& position,
+                             const std::string& gtid = {}) const;
+  /// Whether the binary log got every row that the commit changed in the table.
+  bool is_logged(const std::string& table, std::int64_t commit) const;
+  /// Rows changed by the logged transactions, and by those of them that come after `gtid`.
+  std::pair<std::int64_t, std::int64_t> logged_rows(const std::string& gtid) const;
+
+  /// Why committed rows are gone; nothing where none is.
+  const std::optional<Outcome>& last_loss() const { return last_loss_; }
+  /// Why the binary log may lack committed transactions; nothing where it cannot.
+  const std::optional<Outcome>& log_damage() const { return log_damage_; }
+  /// From its clients to the server: every committed row change.
+  report::Flow commit_flow() const;
+
+ private:
+  void change(const std::string& table, const std::string& key, KeyChange change,
+              const database::RowImage* before);
+  void lose_commits_after(std::int64_t commit, const Outcome& why);
+  void on_definition(const sim::TraceEvent& event);
+
+  std::string name_;
+  bool keeps_history_;
+  std::weak_ptr<const database::Engine> engine_;
+  std::map<std::string, TableHistory, std::less<>> tables_;
+  TableHistory no_history_;
+  std::string created_;  // the table that the present statement has made or renamed
+  std::int64_t last_commit_ = 0;
+  std::map<std::int64_t, std::int64_t> rows_;  // changed, by commit
+  std::map<std::int64_t, database::GroupLogged> groups_;
+  std::map<database::BinlogPosition, std::int64_t> positions_;
+  std::int32_t flush_log_at_commit_ = 1;
+  std::int64_t sync_binlog_ = 1;
+  bool has_disk_faults_ = false;
+  bool has_binary_log_ = false;
+  bool is_replica_ = false;
+  report::Flow flow_{};
+  std::optional<Outcome> last_loss_;
+  std::optional<Outcome> log_damage_;
+};
+
+class Databases {
+ public:
+  void add(const std::string& node, bool keeps_history) {
+    servers_.try_emplace(node, node, keeps_history);
+  }
+  void on_fact(const sim::TraceEvent& event);
+  /// Null for a machine that is no database server.
+  const Server* find(std::string_view node) const;
+  const std::map<std::string, Server, std::less<>>& servers() const { return servers_; }
+
+ private:
+  std::map<std::string, Server, std::less<>> servers_;
+  DiskDamage damage_;
+};
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,108 @@
+#include "scenarios/database/ledger/replica_flows.h"
+
+#include <algorithm>
+#include <set>
+
+#include "models/database/replication_facts.h"
+
+namespace logquake::scenario::ledger {
+
+void ReplicaFlows::on_fact(const sim::TraceEvent& event) {
+  lag_.on_fact(event);
+  if (const auto* steered = event.as<database::ReplicaSteered>()) {
+    const std::string replica(event.node_name);
+    if (!steered->runs) stops_[replica] = event.id;
+    if (!steered->primary.empty()) {
+      primaries_[replica] = steered->primary;
+    } else if (primaries_.contains(replica)) {
+      promote(replica, steered->position, event.id);
+    }
+  } else if (const auto* failed = event.as<database::ReplicaFailed>()) {
+    if (failed->stops) stops_[std::string(event.node_name)] = event.id;
+  }
+}
+
+// From here on the two servers differ by design, so the flow is closed now.
+void ReplicaFlows::promote(const std::string& replica, const std::string& position,
+                           sim::EventId fact) {
+  const auto* primary = databases_.find(primaries_.extract(replica).mapped());
+  if (primary == nullptr) return;
+  const auto [rows, missing] = primary->logged_rows(position);
+  report::Flow flow{.kind = "replicate",
+                    .from = primary->name(),
+                    .to = replica + " (promoted)",
+                    .unit = "committed row change",
+                    .scopes = primary->commit_flow().scopes,
+                    .total = rows};
+  count(flow, {}, rows - missing);
+  count(flow,
+        {Column::lost, "a failover to a lagging replica",
+         format("{} was promoted before it had applied them", replica), fact},
+        missing);
+  failovers_.push_back(std::move(flow));
+}
+
+bool ReplicaFlows::was_replaced(const std::string& server) const {
+  return std::ranges::count(failovers_, server, &report::Flow::from) > 0;
+}
+
+std::vector<report::Flow> ReplicaFlows::flows(bool has_settled) const {
+  auto flows = failovers_;
+  for (const auto& [name, primary_name] : primaries_) {
+    const auto* primary = databases_.find(primary_name);
+    const auto* replica = databases_.find(name);
+    if (primary != nullptr && replica != nullptr)
+      flows.push_back(compare(*primary, *replica, has_settled));
+  }
+  return flows;
+}
+
+report::Flow ReplicaFlows::compare(const Server& primary, const Server& replica,
+                                   bool has_settled) const {
+  report::Flow flow{
+      .kind = "replicate", .from = primary.name(), .to = replica.name(), .unit = "row"};
+  for (const auto& name : primary.table_names()) flow.scopes.push_back(report::table_scope(name));
+  if (!primary.engine() || !replica.engine()) {
+    flow.not_checked = (primary.engine() ? replica : primary).name() + " is down";
+    return flow;
+  }
+  const auto missing = why_different(replica.name(), has_settled);
+  auto different = missing;
+  if (different.column == Column::lost) different.column = Column::stale;
+  for (const auto& name : primary.table_names()) {
+    const auto table = primary.contents(name).value_or(TableContents{});
+    auto copy = replica.contents(name).value_or(TableContents{}).rows;
+    // Without a primary key each server numbers the rows itself: they are matched by content.
+    std::multiset<std::string> unkeyed;
+    if (table.schema.primary_key() == nullptr) {
+      for (const auto& [key, row] : std::exchange(copy, {})) unkeyed.insert(to_text(row));
+    }
+    for (const auto& [key, row] : table.rows) {
+      const auto own = copy.extract(key);
+      const bool is_equal = own ? own.mapped() == row : !unkeyed.extract(to_text(row)).empty();
+      count(flow, is_equal ? Outcome{} : own ? different : missing);
+    }
+    const auto extra = std::ssize(copy) + std::ssize(unkeyed);
+    count(flow, different, extra);
+    flow.total += std::ssize(table.rows) + extra;
+  }
+  return flow;
+}
+
+Outcome ReplicaFlows::why_different(const std::string& replica, bool has_settled) const {
+  const auto& state = lag_->servers().at(replica);
+  const auto excuse = lag_->excuse(replica);
+  const auto stop = stops_.find(replica);
+  const auto fact = stop == stops_.end() ? sim::EventId() : stop->second;
+  if (!has_settled) return pending(replica + " has not applied them yet");
+  if (!state.runs && state.trouble.empty())
+    return {Column::lost, "STOP SLAVE", "replication was stopped and not started again", fact};
+  if (!state.runs)
+    return {Column::lost, "replication that stopped with an error", state.trouble, fact};
+  if (excuse) return {Column::lost, "a replica that left its primary's history", excuse->why};
+  if (lag_->behind(state.primary, state.position) > 0)
+    return pending(replica + " has not applied them yet");
+  return {Column::lost, "", "the replica has applied every transaction and differs all the same"};
+}
+
+}  // namespace logquake::scenario::ledger

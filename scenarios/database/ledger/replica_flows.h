@@ -1,0 +1,35 @@
+// From a database primary to each of its replicas: their tables at the end, compared row by row.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/database/ledger/databases.h"
+#include "scenarios/database/views/replica_lag.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario::ledger {
+
+class ReplicaFlows {
+ public:
+  explicit ReplicaFlows(const Databases& databases) : databases_(databases) {}
+
+  void on_fact(const sim::TraceEvent& event);
+  std::vector<report::Flow> flows(bool has_settled) const;
+  /// Whether a replica was promoted in the server's place.
+  bool was_replaced(const std::string& server) const;
+
+ private:
+  void promote(const std::string& replica, const std::string& position, sim::EventId fact);
+  report::Flow compare(const Server& primary, const Server& replica, bool has_settled) const;
+  Outcome why_different(const std::string& replica, bool has_settled) const;
+
+  const Databases& databases_;
+  sim::SharedView<ReplicaLag> lag_;
+  std::map<std::string, std::string> primaries_;  // by replica
+  std::map<std::string, sim::EventId> stops_;     // likewise
+  std::vector<report::Flow> failovers_;
+};
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,88 @@
+#include "scenarios/database/plan/replica_reader.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "harness/document/suggestion.h"
+#include "models/database/server/my_cnf.h"
+#include "scenarios/common/settings_text.h"
+#include "scenarios/connect/plan/placed_connector.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+void judge_replica(TableReader& table, const ClusterDatabaseServer& replica,
+                   const std::vector<ClusterDatabaseServer>& servers) {
+  std::vector<std::string> names;
+  for (const auto& other : servers) {
+    names.push_back(other.node);
+    if (other.node == replica.node)
+      return table.fail("server", format("there is a server \"{}\" already", replica.node));
+  }
+  const auto primary = std::ranges::find(servers, replica.primary, &ClusterDatabaseServer::node);
+  if (primary == servers.end()) {
+    return table.fail("of", format("no [[database]] or earlier [[replica]] is on \"{}\"{}",
+                                   replica.primary, suggestion(replica.primary, names)));
+  }
+  const auto settings = server_settings_of(*primary);
+  if (!settings.binlog) table.fail("of", format("{} needs log_bin in its my_cnf", primary->node));
+  if (!primary->primary.empty() && !settings.replication.logs_updates)
+    table.fail("of", format("{} needs log_slave_updates in its my_cnf", primary->node));
+  const auto own = server_settings_of(replica);
+  if (own.character_set != settings.character_set)
+    table.fail("my_cnf", format("expected character_set_server={}, as {} has it, found {}",
+                                settings.character_set, primary->node, own.character_set));
+  for (const auto& other : servers) {
+    const bool is_kin = other.node == replica.primary || !other.primary.empty();
+    if (is_kin && server_settings_of(other).server_id == own.server_id)
+      table.fail("my_cnf", format("{} has server_id={} too", other.node, own.server_id));
+  }
+}
+
+}  // namespace
+
+void read_replicas(TableReader& root, KafkaPlan& plan) {
+  auto& servers = plan.cluster.databases;
+  for (auto& table : root.tables("replica")) {
+    ClusterDatabaseServer replica;
+    replica.server_id = static_cast<std::uint32_t>(servers.size()) + 1;
+    replica.node = table.text("server", format("database-{}", replica.server_id));
+    replica.primary = table.text("of", "database-1");
+    replica.delay = table.duration("delay", Duration{});
+    if (replica.delay % 1s != Duration{})
+      table.fail("delay", format("expected whole seconds, found {}", to_text(replica.delay)));
+    const auto my_cnf = table.placed_text("my_cnf");
+    replica.my_cnf = my_cnf.text;
+    database::ServerSettings settings;
+    tell_settings(database::read_my_cnf(my_cnf.text, settings), my_cnf,
+                  format("{}.my_cnf", table.path()), UnknownSetting::fails, table.problems());
+    judge_replica(table, replica, servers);
+    plan.replica_delay += replica.delay + 2 * database::PrimaryLink{}.connect_retry_seconds * 1s;
+    plan.has_replicas = true;
+    servers.push_back(std::move(replica));
+  }
+}
+
+std::string server_of_connector(const KafkaPlan& plan, const std::string& connector) {
+  const auto& names = plan.operations.names;
+  const auto at = static_cast<std::size_t>(std::ranges::find(names, connector) - names.begin());
+  if (!plan.has_replicas || at == names.size()) return {};
+  const auto login = posted_connector(plan.operations.connectors[at]).login();
+  if (!login) return {};
+  const auto server = Cluster(plan.cluster).resolve_database(login->host_and_port);
+  return server ? server->host : std::string();
+}
+
+RowRoute with_servers(RowRoute route, const KafkaPlan& plan) {
+  if (!plan.has_replicas) return route;
+  for (const auto& body : plan.operations.connectors) {
+    const auto connector = posted_connector(body);
+    if (!route.carriers.empty() && !route.carriers.contains(connector.name)) continue;
+    (connector.is_source() ? route.from_server : route.to_server) =
+        server_of_connector(plan, connector.name);
+  }
+  return route;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,136 @@
+#include "scenarios/database/validate/load_rehearsal.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "harness/document/suggestion.h"
+#include "harness/document/table_reader.h"
+#include "models/database/sql/parser.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+struct Statement {
+  const Value* value = nullptr;  // lent by the document
+  std::string path;              // "workload.0.statement"
+  std::string database;
+  DatabaseTrial::Outcome outcome;
+};
+
+struct Load {
+  DatabaseTrial::Load load;
+  std::vector<Statement> statements;
+  Duration after{};
+};
+
+/// The statements of a [[workload]], but for those whose syntax is wrong: that has been told.
+std::vector<Statement> statements_of(const Value& table, const std::string& path,
+                                     const std::string& database) {
+  std::vector<Statement> statements;
+  const auto add = [&](const Value& statement, std::string_view key) {
+    const bool is_sound = statement.is(Value::Kind::text) &&
+                          database::parse_statement(statement_of(statement.text(), 1)).ok();
+    if (is_sound) statements.push_back({&statement, format("{}.{}", path, key), database, {}});
+  };
+  if (const auto* one = table.find("statement"); one != nullptr) add(*one, "statement");
+  if (const auto* all = table.find("statements"); all != nullptr) {
+    for (const auto& each : all->elements()) add(each, "statements");
+  }
+  return statements;
+}
+
+std::vector<Load> loads_of(const KafkaPlan& plan, const Value& document,
+                           const DatabaseTrial& databases) {
+  std::vector<Load> loads;
+  const auto* workloads = document.find("workload");
+  if (workloads == nullptr) return loads;
+  std::size_t number = 0;
+  for (std::size_t at = 0; at < workloads->elements().size(); ++at) {
+    const auto& table = workloads->elements()[at];
+    const auto* type = table.find("type");
+    if (type == nullptr || type->text() != "sql" || number == plan.sql.size()) continue;
+    const auto& workload = plan.sql[number++];
+    const auto& database = workload.connection.database;
+    if (!databases.has_database(database) || databases.is_broken(database)) continue;
+    // What a replica has and does by then only the run knows.
+    const auto& servers = plan.cluster.databases;
+    const auto server =
+        std::ranges::find(servers, workload.connection.address.host, &ClusterDatabaseServer::node);
+    if (server != servers.end() && !server->primary.empty()) continue;
+    constexpr std::int64_t rounds = 3;  // chosen: what works for one id only shows in the second
+    Load load{.load = {.database = database,
+                       .statements = {},
+                       .rounds = workload.count == 0 ? rounds : std::min(rounds, workload.count)},
+              .statements = statements_of(table, format("workload.{}", at), database),
+              .after = workload.after};
+    for (const auto& statement : load.statements)
+      load.load.statements.push_back(statement.value->text());
+    loads.push_back(std::move(load));
+  }
+  std::stable_sort(loads.begin(), loads.end(),
+                   [](const Load& left, const Load& right) { return left.after < right.after; });
+  return loads;
+}
+
+/// `; did you mean "customer"?` for a table or a column that there is not.
+std::string name_meant(const database::SqlError& error, const std::string& database,
+                       const DatabaseTrial& databases) {
+  const auto tables = databases.tables(database);
+  std::vector<std::string> known;
+  if (error.code == database::SqlErrorCode::table_missing) known = tables;
+  if (error.code == database::SqlErrorCode::unknown_column) {
+    for (const auto& table : tables) {
+      for (auto& column : databases.columns(database, table)) known.push_back(std::move(column));
+    }
+  }
+  const auto open = error.message.find('\'');
+  const auto close = error.message.find('\'', open + 1);
+  if (known.empty() || close == std::string::npos) return {};
+  const auto name = error.message.substr(open + 1, close - open - 1);
+  const auto near = nearest(name.substr(name.rfind('.') + 1), known);
+  return near ? format("; did you mean \"{}\"?", *near) : std::string();
+}
+
+}  // namespace
+
+void rehearse_loads(const KafkaPlan& plan, const Value& document, DatabaseTrial& databases,
+                    const MadeBySink& is_made_by_a_sink, Problems& problems) {
+  std::vector<Statement> refused;
+  for (auto& load : loads_of(plan, document, databases)) {
+    const auto outcomes = databases.run(load.load);
+    for (std::size_t at = 0; at < outcomes.size(); ++at) {
+      auto& statement = load.statements[at];
+      statement.outcome = outcomes[at];
+      if (outcomes[at].failed_round == 0) continue;
+      if (!outcomes[at].ever_succeeded) {
+        refused.push_back(std::move(statement));
+        continue;
+      }
+      placed(*statement.value)
+          .add_notice(problems, outcomes[at].offset,
+                      format("{}: round {} fails: {}", statement.path, outcomes[at].failed_round,
+                             to_string(outcomes[at].error.error())));
+    }
+  }
+  for (const auto& statement : refused) {
+    // What one load makes another may use.
+    const auto& text = statement.value->text();
+    const auto again =
+        databases.run({.database = statement.database, .statements = {text}, .rounds = 1});
+    const auto& error = statement.outcome.error.error();
+    if (again.front().ever_succeeded || is_made_by_a_sink(statement.database, error.code)) continue;
+    const auto message = format("{}: {}{}", statement.path, to_string(error),
+                                name_meant(error, statement.database, databases));
+    // A later round has other values, and may work.
+    if (is_about_definitions(error) || text.find("{n}") == std::string::npos) {
+      placed(*statement.value).add_problem(problems, statement.outcome.offset, message);
+    } else {
+      placed(*statement.value)
+          .add_notice(problems, statement.outcome.offset, message + ", in the first rounds");
+    }
+  }
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,89 @@
+#include "scenarios/database/workloads/sql_workload.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+constexpr Duration reconnect_after = 500ms;  // chosen: an impatient client
+
+/// Whether each statement is committed when it is answered.
+bool commits_each(const std::vector<std::string>& statements) {
+  return std::none_of(statements.begin(), statements.end(), [](std::string text) {
+    std::transform(text.begin(), text.end(), text.begin(), [](char letter) {
+      return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+    });
+    return text.find("transaction") != std::string::npos ||
+           text.find("begin") != std::string::npos || text.find("autocommit") != std::string::npos;
+  });
+}
+
+// Executes one statement, however often the connection is lost meanwhile; whether the server took
+// it.
+bool execute(sim::Node& node, const SqlWorkload& workload, const std::string& statement,
+             Progress& progress, std::optional<database::DatabaseClient>& client) {
+  while (!progress.is_stopped) {
+    if (!client || !client->is_open()) {
+      auto connected = database::DatabaseClient::connect(node, workload.connection);
+      if (!connected) {
+        progress.trouble = to_string(connected.error());
+        node.sleep_for(reconnect_after);
+        continue;
+      }
+      client.emplace(std::move(*connected));
+    }
+    node.set_cause({});  // a statement comes from nothing that was said before
+    const auto result = client->execute(statement);
+    if (result) {
+      const bool has_changed = !result->has_columns() && result->affected_rows > 0;
+      if (has_changed && commits_each(workload.statements))
+        node.record(ChangeAnswered{workload.connection.address.host, result->affected_rows});
+      return true;
+    }
+    progress.trouble = to_string(result.error());
+    if (!result.error().is_connection_loss()) return false;
+    client.reset();
+  }
+  return false;
+}
+
+}  // namespace
+
+std::string statement_of(const std::string& text, std::int64_t number) {
+  std::string statement;
+  for (std::size_t at = 0; at < text.size();) {
+    const auto mark = text.find("{n}", at);
+    statement += text.substr(at, mark - at);
+    if (mark == std::string::npos) break;
+    statement += format("{}", number);
+    at = mark + 3;
+  }
+  return statement;
+}
+
+sim::Program sql_client(SqlWorkload workload, std::shared_ptr<Progress> progress) {
+  return [workload = std::move(workload), progress = std::move(progress)](sim::Node& node) {
+    std::optional<database::DatabaseClient> client;
+    rest(node, *progress, workload.after);
+    for (std::int64_t round = 1;
+         !progress->is_stopped && (workload.count == 0 || round <= workload.count); ++round) {
+      for (const auto& text : workload.statements) {
+        if (workload.think > Duration::zero() && &text != &workload.statements.front())
+          rest(node, *progress, workload.think);
+        const bool executed = execute(node, workload, statement_of(text, round), *progress, client);
+        if (progress->is_stopped && !executed) break;
+        progress->count(text, executed);
+      }
+      rest(node, *progress, workload.every);
+    }
+    client.reset();
+    progress->is_finished = true;
+    for (;;) node.sleep_for(1h);  // a program that returned would be started again
+  };
+}
+
+}  // namespace logquake::scenario

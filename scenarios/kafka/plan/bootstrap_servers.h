@@ -1,0 +1,22 @@
+// Which brokers a text of settings means by `bootstrap.servers`.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "harness/document/problems.h"
+#include "harness/document/table_reader.h"
+#include "models/cluster.h"
+
+namespace logquake::scenario {
+
+/// All brokers where the setting is missing, or names the machines of somewhere else, which is told
+/// after `path`.
+std::vector<sim::Address> bootstrap_servers(const ClusterSettings& cluster,
+                                            const PlacedText& properties, const std::string& path,
+                                            Problems& problems);
+
+/// "broker-1:9092,broker-2:9092"
+std::string addresses_text(const std::vector<sim::Address>& addresses);
+
+}  // namespace logquake::scenario

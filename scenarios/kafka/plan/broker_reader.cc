@@ -1,0 +1,81 @@
+#include "scenarios/kafka/plan/broker_reader.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "models/broker/own_settings.h"
+#include "scenarios/common/settings_text.h"
+#include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/platform/kafka_keys.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario {
+namespace {
+
+void read_own_settings(TableReader& table, const kafka::BrokerConfig& shared, std::string& lines) {
+  const auto report =
+      read_settings(table, "properties", UnknownSetting::fails, kafka::check_broker_settings);
+  if (!report.ok()) return;
+  const auto placed = settings_text(table, "properties");
+  for (const auto& entry : read_properties(placed.text).entries) {
+    const auto fits = kafka::with_own_settings(shared, {{entry.key, entry.value}});
+    if (fits) continue;
+    placed.add_problem(table.problems(), entry.key_place.offset,
+                       format("{}.properties: {}", table.path(), fits.error().message));
+  }
+  lines += placed.text + "\n";
+}
+
+std::vector<std::string> without_rack(const ClusterSettings& cluster) {
+  std::vector<std::string> nodes;
+  for (int number = 1; number <= cluster.brokers; ++number) {
+    const auto own = cluster.own_broker_properties.find(number);
+    if (own == cluster.own_broker_properties.end() ||
+        read_properties(own->second).find("broker.rack") == nullptr)
+      nodes.push_back(broker_node(kafka::BrokerId(number)));
+  }
+  return nodes;
+}
+
+}  // namespace
+
+void read_racks(TableReader& cluster, KafkaPlan& plan) {
+  const auto racks = cluster.integer("racks", 0, 0, most_brokers);
+  for (int number = 1; racks > 0 && number <= plan.cluster.brokers; ++number) {
+    plan.cluster.own_broker_properties[number] =
+        format("broker.rack=rack-{}\n", (number - 1) % racks + 1);
+  }
+}
+
+void read_brokers(TableReader& root, KafkaPlan& plan) {
+  auto& cluster = plan.cluster;
+  auto tables = root.tables("broker");
+  if (tables.empty()) return;
+  if (cluster.brokers == 0) root.fail("broker", "a broker needs a [cluster]");
+  const auto shared =
+      kafka::BrokerConfig::from(read_properties(cluster.broker_properties).values());
+  std::set<int> seen;
+  for (auto& table : tables) {
+    const auto number = static_cast<int>(
+        table.integer("id", std::ssize(seen) + 1, 1, std::max(cluster.brokers, 1)));
+    if (!seen.insert(number).second)
+      table.fail("id", format("broker {} stands here twice", number));
+    if (!table.has("id") && number > cluster.brokers && cluster.brokers > 0)
+      table.fail("id", format("expected no more than {} brokers, as cluster.brokers says",
+                              cluster.brokers));
+    read_own_settings(table, shared ? *shared : kafka::BrokerConfig{},
+                      cluster.own_broker_properties[number]);
+  }
+  const auto homeless = without_rack(cluster);
+  if (shared && shared->rack.empty() && !homeless.empty() &&
+      std::ssize(homeless) < cluster.brokers) {
+    root.fail("broker", format("Not all brokers have rack information for replica rack aware "
+                               "assignment: expected broker.rack also for {}",
+                               joined(homeless)));
+  }
+}
+
+}  // namespace logquake::scenario

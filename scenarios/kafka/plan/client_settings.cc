@@ -1,0 +1,22 @@
+#include "scenarios/kafka/plan/client_settings.h"
+
+#include "scenarios/common/settings_text.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+kafka::Config read_client_settings(TableReader& parameters, const ClusterSettings& cluster,
+                                   const ClientCheck& check, const kafka::Config& given) {
+  const auto report =
+      read_settings(parameters, "properties", UnknownSetting::is_told,
+                    [&](const PropertiesText& properties) { return check(properties, given); });
+  kafka::Config config(report.settings.begin(), report.settings.end());
+  for (const auto& [name, value] : given) config.try_emplace(name, value);
+  config["bootstrap.servers"] = addresses_text(
+      bootstrap_servers(cluster, settings_text(parameters, "properties"),
+                        format("{}.properties", parameters.path()), parameters.problems()));
+  return config;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,23 @@
+// The settings of a load's producers and consumers.
+#pragma once
+
+#include <functional>
+
+#include "harness/document/table_reader.h"
+#include "models/client/config.h"
+#include "models/cluster.h"
+#include "sim/base/properties_text.h"
+#include "sim/base/setting_table.h"
+
+namespace logquake::scenario {
+
+/// Judges settings that a client is given on top of `given`.
+using ClientCheck =
+    std::function<SettingsReport(const PropertiesText& text, const kafka::Config& given)>;
+
+/// Reads the key `properties`; what is missing there is as `given`, and the servers are the
+/// scenario's own.
+kafka::Config read_client_settings(TableReader& parameters, const ClusterSettings& cluster,
+                                   const ClientCheck& check, const kafka::Config& given);
+
+}  // namespace logquake::scenario

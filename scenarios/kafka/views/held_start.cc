@@ -1,0 +1,39 @@
+#include "scenarios/kafka/views/held_start.h"
+
+#include "models/broker/config.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::optional<kafka::BrokerConfig> broker_config_of(const ClusterSettings& cluster) {
+  const auto properties = kafka::parse_properties(cluster.broker_properties);
+  const auto config = kafka::BrokerConfig::from(properties ? *properties : kafka::Properties{});
+  if (!config) return std::nullopt;  // told when the scenario was read
+  return *config;
+}
+
+}  // namespace
+
+std::optional<std::string> hold_on_brokers(const ClusterSettings& cluster) {
+  constexpr Duration soon = 100ms;  // chosen: nobody answers reliably in less
+  const auto config = broker_config_of(cluster);
+  if (!config || config->zookeeper_connection_timeout >= soon) return std::nullopt;
+  return format(
+      "a broker waits for ZooKeeper no longer than {} (zookeeper.connection.timeout.ms, or "
+      "else zookeeper.session.timeout.ms)",
+      to_text(config->zookeeper_connection_timeout));
+}
+
+std::optional<std::string> hold_on_topic(const kafka::NewTopic& topic,
+                                         const ClusterSettings& cluster) {
+  const auto config = broker_config_of(cluster);
+  if (!config) return std::nullopt;
+  const bool is_default = topic.replication <= 0;
+  const int replicas = is_default ? config->default_replication_factor : topic.replication;
+  if (replicas <= cluster.brokers) return std::nullopt;
+  return format("{} asks for {} replicas, and there are {} brokers",
+                is_default ? "default.replication.factor" : "the topic", replicas, cluster.brokers);
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,88 @@
+#include "scenarios/kafka/views/stuck_followers.h"
+
+#include <algorithm>
+
+#include "models/broker/facts.h"
+#include "scenarios/kafka/excuses.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+void StuckFollowers::on_fact(const sim::TraceEvent& event) {
+  if (const auto* failed = event.as<kafka::PartitionFailed>()) {
+    give_up(*failed);
+  } else if (const auto* abandoned = event.as<kafka::IsrChangeAbandoned>()) {
+    give_up(*abandoned);
+  } else if (const auto* elected = event.as<kafka::ControllerElected>()) {
+    if (elected->epoch < controller_epoch_) return;
+    controller_epoch_ = elected->epoch;
+    controller_ = format("broker-{}", elected->broker);
+  } else if (const auto* follows = event.as<kafka::BecameFollower>()) {
+    partitions_[follows->partition].stuck.erase(follows->broker);  // it tries again
+  } else if (const auto* leads = event.as<kafka::BecameLeader>()) {
+    auto& partition = partitions_[leads->partition];
+    partition.stuck.erase(leads->leader);
+    partition.abandoned.reset();
+    auto& from = partition.led_again_from;
+    if (leads->epoch > partition.led_in) partition.written = leads->epoch_start;
+    if (leads->epoch == partition.led_in && leads->epoch_start < partition.written)
+      from = std::min(from.value_or(leads->epoch_start), leads->epoch_start);
+    partition.led_in = std::max(partition.led_in, leads->epoch);
+  } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
+    if (!appended->as_leader) return;
+    auto& partition = partitions_[appended->partition];
+    if (appended->epoch == partition.led_in)
+      partition.written = std::max(partition.written, appended->last_offset + 1);
+  } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
+    auto& start = partitions_[moved->partition].starts[moved->broker];
+    start = std::max(start, moved->log_start);
+  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
+    std::erase_if(partitions_,
+                  [&](const auto& entry) { return topic_of(entry.first) == deleted->topic; });
+  }
+}
+
+void StuckFollowers::give_up(const kafka::PartitionFailed& fact) {
+  auto& partition = partitions_[fact.partition];
+  auto& stuck = partition.stuck[fact.broker];
+  stuck = {fact.sentence(), std::nullopt};
+  if (partition.led_again_from && *partition.led_again_from < fact.log_end) {
+    stuck.excuse = CleanHistory::Excuse::by(
+        excuses::reused_epoch,
+        stuck.said + ": a leader came back in its own epoch and gave offsets out anew");
+  } else if (fact.log_end < partition.starts[fact.leader]) {
+    stuck.excuse = CleanHistory::Excuse::by(
+        excuses::dropped_epochs,
+        stuck.said + ": a restart brought back records whose epochs the leader had dropped");
+  }
+}
+
+void StuckFollowers::give_up(const kafka::IsrChangeAbandoned& fact) {
+  auto& partition = partitions_[fact.partition];
+  if (fact.epoch < partition.led_in) return;
+  partition.abandoned = {fact.sentence(), std::nullopt};
+  // The one in office knows every partition that has a leader.
+  if (fact.controller != controller_)
+    partition.abandoned->excuse = CleanHistory::Excuse::by(
+        excuses::deposed_controller, fact.sentence() + ": it was deposed and had not noticed");
+}
+
+std::string StuckFollowers::why(const std::string& partition) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end()) return {};
+  const auto& known = found->second;
+  if (!known.stuck.empty()) return known.stuck.begin()->second.said;
+  return known.abandoned ? known.abandoned->said : std::string();
+}
+
+std::optional<CleanHistory::Excuse> StuckFollowers::excuse(
+    const std::string& partition, const std::set<kafka::BrokerId>& gone) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end()) return std::nullopt;
+  for (const auto& [broker, stuck] : found->second.stuck) {
+    if (stuck.excuse && !gone.contains(broker)) return stuck.excuse;
+  }
+  return found->second.abandoned ? found->second.abandoned->excuse : std::nullopt;
+}
+
+}  // namespace logquake::scenario

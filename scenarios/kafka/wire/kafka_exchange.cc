@@ -1,0 +1,313 @@
+#include "scenarios/kafka/wire/kafka_exchange.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "models/protocol/admin.h"
+#include "models/protocol/api_versions.h"
+#include "models/protocol/describe_cluster.h"
+#include "models/protocol/fetch.h"
+#include "models/protocol/group_membership.h"
+#include "models/protocol/group_offsets.h"
+#include "models/protocol/init_producer_id.h"
+#include "models/protocol/list_offsets.h"
+#include "models/protocol/produce.h"
+#include "models/protocol/wire/api.h"
+#include "scenarios/kafka/wire/old_records.h"
+#include "sim/base/format.h"
+
+namespace logquake::kafka::door {
+namespace {
+
+using scenario::Advertise;
+using scenario::KafkaExchange;
+using scenario::TopicIds;
+using Answers = std::vector<sim::Payload>;
+
+constexpr std::int16_t fetches_by_id = 13;
+constexpr std::int16_t deletes_by_id = 6;
+
+/// One question, whose answer `mend` changes.
+template <class Request, class Mend>
+KafkaExchange one(Request request, Mend mend) {
+  return {{sim::Payload(std::move(request))}, [mend](const Answers& answers) {
+            auto response = *answers.front().as<typename Request::Response>();
+            mend(response);
+            return sim::Payload(std::move(response));
+          }};
+}
+
+template <class Endpoint>
+void advertise_in(Endpoint& endpoint, const Advertise& advertise) {
+  if (endpoint.host.empty()) return;
+  const auto outside = advertise({endpoint.host, static_cast<std::uint16_t>(endpoint.port)});
+  endpoint.host = outside.host;
+  endpoint.port = outside.port;
+}
+
+KafkaExchange versions(const ApiVersionsRequest& request) {
+  return one(request, [](ApiVersionsResponse& response) {
+    for (auto& range : response.api_keys) {
+      if (const auto* api = wire::api_of(range.api_key)) range = {api->key, 0, api->newest};
+    }
+  });
+}
+
+bool asks_by_id(const MetadataRequest& request) {
+  return request.topics && std::ranges::any_of(*request.topics, [](const auto& topic) {
+           return !topic.topic_id.is_none();
+         });
+}
+
+// K-API-3a
+KafkaExchange metadata(MetadataRequest request, std::int16_t version, const TopicIds& ids,
+                       const Advertise& advertise) {
+  if (version == 0 && request.topics && request.topics->empty()) request.topics.reset();
+  const bool by_id = asks_by_id(request);
+  if (by_id) {
+    std::erase_if(*request.topics, [](const auto& topic) { return topic.topic_id.is_none(); });
+    for (auto& topic : *request.topics) topic = {.name = ids.name_of(topic.topic_id)};
+    request.allow_auto_topic_creation = false;
+  }
+  return one(std::move(request), [&, by_id, version](MetadataResponse& response) {
+    for (auto& broker : response.brokers) advertise_in(broker, advertise);
+    for (auto& topic : response.topics) {
+      if (!by_id || !TopicIds::is_unknown(topic.name)) continue;
+      topic = {.error_code = ErrorCode::unknown_topic_id,
+               .topic_id = ids.id_of(topic.name),
+               .has_no_name = version >= 12};
+    }
+  });
+}
+
+Outcome<KafkaExchange> produce(ProduceRequest request, std::int16_t version) {
+  constexpr std::int16_t knows_batches = 3;
+  constexpr std::int16_t knows_storage_errors = 4;  // K-ERR-2
+  for (auto& topic : request.topic_data) {
+    for (auto& partition : topic.partition_data) {
+      if (version >= knows_batches) break;
+      auto batch = as_batch(partition.records);
+      if (!batch) return Error{ErrorCode::invalid_request, batch.error().message};
+      partition.records = std::move(*batch);
+    }
+  }
+  if (request.acks == 0) return KafkaExchange{{sim::Payload(std::move(request))}};
+  return one(std::move(request), [version](ProduceResponse& response) {
+    for (auto& topic : response.responses) {
+      for (auto& partition : topic.partition_responses) {
+        if (version < knows_storage_errors &&
+            partition.error_code == ErrorCode::kafka_storage_error)
+          partition.error_code = ErrorCode::not_leader_or_follower;
+      }
+    }
+  });
+}
+
+void mend_fetched(FetchTopicResult& topic, std::int16_t version, TopicIds& ids) {
+  constexpr std::int16_t knows_timestamps = 2;
+  constexpr std::int16_t knows_batches = 4;
+  constexpr std::int16_t knows_storage_errors = 6;  // K-ERR-2
+  topic.topic_id = ids.id_of(topic.topic);
+  for (auto& partition : topic.partitions) {
+    auto& error = partition.error_code;
+    if (error != ErrorCode::none) ids.doubt();
+    if (version >= fetches_by_id && TopicIds::is_unknown(topic.topic))
+      error = ErrorCode::unknown_topic_id;
+    if (version < knows_storage_errors && error == ErrorCode::kafka_storage_error)
+      error = ErrorCode::not_leader_or_follower;
+    if (version < knows_batches)
+      partition.records = as_old_messages(partition.records, version < knows_timestamps ? 0 : 1);
+  }
+}
+
+Outcome<KafkaExchange> fetch(FetchRequest request, std::int16_t version, TopicIds& ids) {
+  if (std::max(request.replica_id, request.replica_state.replica_id) >= BrokerId(0))
+    return Error{ErrorCode::invalid_request, "it fetches as a follower, which only brokers may"};
+  request.replica_id = consumer_replica;
+  if (version >= fetches_by_id) {
+    for (auto& topic : request.topics) topic.topic = ids.name_of(std::exchange(topic.topic_id, {}));
+    for (auto& topic : request.forgotten_topics)
+      topic.topic = ids.name_of(std::exchange(topic.topic_id, {}));
+  }
+  return one(std::move(request), [&ids, version](FetchResponse& response) {
+    for (auto& topic : response.responses) mend_fetched(topic, version, ids);
+  });
+}
+
+// K-API-2a
+KafkaExchange offsets(ListOffsetsRequest request, std::int16_t version) {
+  constexpr Timestamp earliest_local = -4;
+  for (auto& topic : request.topics) {
+    for (auto& partition : topic.partitions) {
+      if (partition.timestamp == earliest_local) partition.timestamp = earliest_timestamp;
+    }
+  }
+  return one(std::move(request), [version](ListOffsetsResponse& response) {
+    for (auto& topic : response.topics) {
+      for (auto& partition : topic.partitions) {
+        if (version == 0 && partition.offset != no_offset)
+          partition.old_style_offsets = {partition.offset};
+        if (version < 5 && partition.error_code == ErrorCode::offset_not_available)  // K-REP-24
+          partition.error_code = ErrorCode::leader_not_available;
+      }
+    }
+  });
+}
+
+// K-API-10
+KafkaExchange coordinators(const FindCoordinatorRequest& request, std::int16_t version,
+                           const Advertise& advertise) {
+  if (version < 4)
+    return one(request, [&](FindCoordinatorResponse& found) { advertise_in(found, advertise); });
+  KafkaExchange exchange;
+  for (const auto& key : request.coordinator_keys)
+    exchange.questions.emplace_back(FindCoordinatorRequest{key, request.key_type});
+  exchange.answer = [&advertise, keys = request.coordinator_keys](const Answers& answers) {
+    FindCoordinatorResponse all;
+    for (std::size_t at = 0; at < keys.size(); ++at) {
+      const auto& found = *answers[at].as<FindCoordinatorResponse>();
+      all.coordinators.push_back(
+          {keys[at], found.node_id, found.host, found.port, found.error_code, found.error_message});
+      advertise_in(all.coordinators.back(), advertise);
+    }
+    return sim::Payload(std::move(all));
+  };
+  return exchange;
+}
+
+KafkaExchange any_broker_as_coordinator(const FindCoordinatorRequest& request,
+                                        const Advertise& advertise) {
+  MetadataRequest brokers_only;
+  brokers_only.topics.emplace();
+  return {{sim::Payload(std::move(brokers_only))},
+          [&advertise, keys = request.coordinator_keys](const Answers& answers) {
+            const auto& brokers = answers.front().as<MetadataResponse>()->brokers;
+            FindCoordinatorResponse found{.error_code = ErrorCode::coordinator_not_available};
+            if (!brokers.empty())
+              found = {
+                  .node_id = brokers[0].node_id, .host = brokers[0].host, .port = brokers[0].port};
+            advertise_in(found, advertise);
+            for (const auto& key : keys)
+              found.coordinators.push_back(
+                  {key, found.node_id, found.host, found.port, found.error_code});
+            return sim::Payload(std::move(found));
+          }};
+}
+
+// K-API-9
+KafkaExchange offsets_of_groups(const OffsetFetchRequest& request) {
+  KafkaExchange exchange;
+  for (const auto& group : request.groups) {
+    exchange.questions.emplace_back(
+        OffsetFetchRequest{group.group_id, group.topics, request.require_stable});
+  }
+  exchange.answer = [groups = request.groups](const Answers& answers) {
+    OffsetFetchResponse all;
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+      const auto& found = *answers[at].as<OffsetFetchResponse>();
+      all.groups.push_back({groups[at].group_id, found.topics, found.error_code});
+    }
+    return sim::Payload(std::move(all));
+  };
+  return exchange;
+}
+
+// K-API-13
+KafkaExchange one_leaves(const LeaveGroupRequest& request) {
+  return one(LeaveGroupRequest{request.group_id, {{.member_id = request.member_id}}},
+             [](LeaveGroupResponse& response) {
+               if (response.error_code == ErrorCode::none && !response.members.empty())
+                 response.error_code = response.members.front().error_code;
+             });
+}
+
+// K-API-20
+KafkaExchange deletion(const DeleteTopicsRequest& request, const TopicIds& ids) {
+  DeleteTopicsRequest by_name{.timeout_ms = request.timeout_ms};
+  for (const auto& topic : request.topics)
+    by_name.topic_names.push_back(topic.name ? *topic.name : ids.name_of(topic.topic_id));
+  return one(std::move(by_name), [&ids](DeleteTopicsResponse& response) {
+    for (auto& topic : response.responses) {
+      topic.topic_id = ids.id_of(topic.name);
+      if (!TopicIds::is_unknown(topic.name) || topic.topic_id.is_none()) continue;
+      topic = {.error_code = ErrorCode::unknown_topic_id,
+               .topic_id = topic.topic_id,
+               .has_no_name = true};
+    }
+  });
+}
+
+bool needs_ids(const RequestEnvelope& request, const TopicIds& ids) {
+  if (const auto* asked = request.body.as<FetchRequest>()) {
+    const auto is_new = [&ids](const auto& topic) { return !ids.knows(topic.topic_id); };
+    return request.api_version >= fetches_by_id &&
+           (std::ranges::any_of(asked->topics, is_new) ||
+            std::ranges::any_of(asked->forgotten_topics, is_new));
+  }
+  if (const auto* asked = request.body.as<MetadataRequest>()) return asks_by_id(*asked);
+  const auto* asked = request.body.as<DeleteTopicsRequest>();
+  return asked != nullptr &&
+         std::ranges::any_of(asked->topics, [](const auto& topic) { return !topic.name; });
+}
+
+Outcome<KafkaExchange> exchange(const RequestEnvelope& request, TopicIds& ids,
+                                const Advertise& advertise) {
+  const auto& body = request.body;
+  const auto version = request.api_version;
+  const auto* range = range_of(request.api_key);
+  if (range == nullptr || !range->advertised) {
+    return Error{
+        ErrorCode::invalid_request,
+        format("{} is not among the requests that it was offered", name_of(request.api_key))};
+  }
+  if (const auto* asked = body.as<ProduceRequest>()) return produce(*asked, version);
+  if (const auto* asked = body.as<FetchRequest>()) return fetch(*asked, version, ids);
+  if (const auto* asked = body.as<ApiVersionsRequest>()) return versions(*asked);
+  if (const auto* asked = body.as<MetadataRequest>())
+    return metadata(*asked, version, ids, advertise);
+  if (const auto* asked = body.as<ListOffsetsRequest>()) return offsets(*asked, version);
+  if (const auto* asked = body.as<FindCoordinatorRequest>())
+    return coordinators(*asked, version, advertise);
+  if (const auto* asked = body.as<OffsetFetchRequest>(); asked != nullptr && version >= 8)
+    return offsets_of_groups(*asked);
+  if (const auto* asked = body.as<LeaveGroupRequest>(); asked != nullptr && version < 3)
+    return one_leaves(*asked);
+  if (const auto* asked = body.as<DeleteTopicsRequest>();
+      asked != nullptr && version >= deletes_by_id)
+    return deletion(*asked, ids);
+  if (const auto* asked = body.as<DescribeClusterRequest>()) {
+    return one(*asked, [&advertise](DescribeClusterResponse& response) {
+      for (auto& broker : response.brokers) advertise_in(broker, advertise);
+    });
+  }
+  return KafkaExchange{{body}, [](const Answers& answers) { return answers.front(); }};
+}
+
+}  // namespace
+}  // namespace logquake::kafka::door
+
+namespace logquake::scenario {
+
+bool needs_topic_ids(const kafka::RequestEnvelope& request, const TopicIds& ids) {
+  return kafka::door::needs_ids(request, ids);
+}
+
+kafka::Outcome<KafkaExchange> exchange_for(const kafka::RequestEnvelope& request, TopicIds& ids,
+                                           const Advertise& advertise) {
+  return kafka::door::exchange(request, ids, advertise);
+}
+
+std::optional<KafkaExchange> refuse_librdkafka_transaction(const kafka::RequestEnvelope& request,
+                                                           const Advertise& advertise) {
+  const auto* sought = request.body.as<kafka::FindCoordinatorRequest>();
+  if (sought != nullptr && sought->key_type == kafka::CoordinatorKeyType::transaction)
+    return kafka::door::any_broker_as_coordinator(*sought, advertise);
+  const auto* init = request.body.as<kafka::InitProducerIdRequest>();
+  if (init == nullptr || !init->transactional_id) return std::nullopt;
+  return kafka::door::one(*init, [](kafka::InitProducerIdResponse& response) {
+    constexpr std::int16_t unsupported_feature = -165;  // RD_KAFKA_RESP_ERR__UNSUPPORTED_FEATURE
+    response.error_code = static_cast<kafka::ErrorCode>(unsupported_feature);
+  });
+}
+
+}  // namespace logquake::scenario

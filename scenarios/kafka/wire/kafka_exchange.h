@@ -1,0 +1,35 @@
+// A request in any version that Kafka 3.7.0 takes, as requests in the one form that simulated
+// brokers know; and their answers as the one that the client expects.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "harness/serve/endpoint/door.h"
+#include "models/protocol/envelope.h"
+#include "scenarios/kafka/wire/topic_ids.h"
+
+namespace logquake::scenario {
+
+struct KafkaExchange {
+  std::vector<sim::Payload> questions{};  // bodies, of the request's key
+  /// Of as many answers. Null where none comes: a Produce with acks=0.
+  std::function<sim::Payload(const std::vector<sim::Payload>& answers)> answer{};
+};
+
+/// Whether the request names a topic by an id that must be looked up first.
+bool needs_topic_ids(const kafka::RequestEnvelope& request, const TopicIds& ids);
+
+/// `ids` and `advertise` must outlive the exchange. Errors: INVALID_REQUEST, for what only brokers
+/// may ask each other and for records that are none.
+kafka::Outcome<KafkaExchange> exchange_for(const kafka::RequestEnvelope& request, TopicIds& ids,
+                                           const Advertise& advertise);
+
+/// librdkafka retries UNSUPPORTED_VERSION until the application's timeout, if it has one. It is
+/// therefore given a coordinator, whose InitProducerId answers with librdkafka's own fatal code for
+/// an unsupported feature. Nothing for a request that is not about a transaction.
+std::optional<KafkaExchange> refuse_librdkafka_transaction(const kafka::RequestEnvelope& request,
+                                                           const Advertise& advertise);
+
+}  // namespace logquake::scenario

@@ -1,0 +1,197 @@
+// Kafka's protocol for real clients: frames, and answers in the order of the requests.
+// Source: K-WIRE-1, 7 to 9, K-API-18.
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+#include "models/protocol/api_versions.h"
+#include "models/protocol/group_membership.h"
+#include "models/protocol/produce.h"
+#include "models/protocol/wire/api.h"
+#include "models/protocol/wire/frame.h"
+#include "scenarios/common/interpreters.h"
+#include "scenarios/common/served_facts.h"
+#include "scenarios/kafka/wire/kafka_exchange.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+class KafkaInterpreter : public Interpreter {
+ public:
+  explicit KafkaInterpreter(Advertise advertise) : advertise_(std::move(advertise)) {}
+
+  std::size_t on_bytes(ByteView bytes, Passage& passage) override {
+    if (bytes.size() < prefix || is_full()) return 0;
+    const auto length = kafka::wire::Reader(bytes).int32();
+    const auto size = static_cast<std::size_t>(length);
+    if (length < 0 || size > kafka::wire::longest_frame) {
+      passage.hang_up = format("a request of {} bytes, and socket.request.max.bytes is {}{}",
+                               length, kafka::wire::longest_frame, what_it_speaks(text_of(bytes)));
+      return 0;
+    }
+    if (bytes.size() < prefix + size) return 0;
+    return take_frame(bytes.subspan(prefix, size), passage) ? prefix + size : 0;
+  }
+
+  void on_message(const sim::Payload& message, Passage& passage) override {
+    const auto* response = message.as<kafka::ResponseEnvelope>();
+    if (response == nullptr || open_.empty()) return;
+    open_.front().answers.push_back(response->body);
+    answer_what_is_whole(passage);
+  }
+
+  bool awaits_answer() const override { return !open_.empty(); }
+
+ private:
+  struct Open {
+    kafka::ApiKey key{};
+    std::int16_t version = 0;
+    kafka::CorrelationId correlation{};
+    KafkaExchange exchange{};  // an empty answer is for nobody outside
+    std::vector<sim::Payload> answers{};
+  };
+  static constexpr std::size_t prefix = 4;
+
+  static std::string_view what_it_speaks(std::string_view bytes) {
+    if (bytes.starts_with("\x16\x03")) return "; it speaks TLS, and this listener is PLAINTEXT";
+    if (bytes.starts_with("GET ") || bytes.starts_with("POST")) return "; it speaks HTTP";
+    return {};
+  }
+
+  // A broker reads one request at a time. Those that produce go on ahead, as they would into the
+  // buffer of its socket; their answers are small.
+  bool is_full() const {
+    constexpr std::size_t most_ahead =
+        8;  // chosen: more than max.in.flight.requests.per.connection
+    return open_.size() >= most_ahead ||
+           (!open_.empty() && open_.back().key != kafka::ApiKey::produce);
+  }
+
+  /// False where it is to be offered again.
+  bool take_frame(ByteView frame, Passage& passage) {
+    constexpr std::size_t most_questions = 10'000;  // chosen: groups in one request
+    const auto request = kafka::wire::decode_request(frame);
+    if (!request) {
+      if (!tell_versions(frame, passage)) passage.hang_up = request.error().message;
+      return true;
+    }
+    if (needs_topic_ids(*request, ids_) && !std::exchange(has_asked_for_ids_, true)) {
+      ask({.api_key = kafka::ApiKey::metadata, .client_id = request->client_id, .api_version = 11},
+          {{kafka::MetadataRequest{}},
+           [this](const auto& answers) {
+             ids_.learn(*answers.front().template as<kafka::MetadataResponse>());
+             return sim::Payload();
+           }},
+          passage);
+      return false;
+    }
+    has_asked_for_ids_ = false;
+    client_ = request->client_id;
+    const auto* sought = request->body.as<kafka::FindCoordinatorRequest>();
+    if (sought != nullptr && sought->key_type == kafka::CoordinatorKeyType::transaction)
+      passage.refusals.emplace_back("refused a transactional.id", "transactions are not simulated");
+    if (const auto* hello = request->body.as<kafka::ApiVersionsRequest>()) {
+      const auto& software = hello->client_software_name;
+      is_librdkafka_ =
+          software.starts_with("confluent-kafka") ||
+          (software + hello->client_software_version).find("rdkafka") != std::string::npos;
+    }
+    if (auto refusal =
+            is_librdkafka_ ? refuse_librdkafka_transaction(*request, advertise_) : std::nullopt) {
+      ask(*request, std::move(*refusal), passage);
+      return true;
+    }
+    auto exchange = exchange_for(*request, ids_, advertise_);
+    if (!exchange) {
+      passage.hang_up = exchange.error().message;
+    } else if (exchange->questions.size() > most_questions) {
+      passage.hang_up = format("it asks about more than {} groups at once", most_questions);
+    } else {
+      ask(*request, std::move(*exchange), passage);
+    }
+    return true;
+  }
+
+  /// A client that is too new learns in version 0 how to ask.
+  bool tell_versions(ByteView frame, Passage& passage) {
+    kafka::wire::Reader in(frame);
+    const auto key = static_cast<kafka::ApiKey>(in.int16());
+    const auto version = in.int16();
+    const kafka::CorrelationId correlation(in.int32());
+    if (!in.ok() || key != kafka::ApiKey::api_versions || kafka::wire::api_of(key)->speaks(version))
+      return false;
+    kafka::ApiVersionsResponse response{kafka::ErrorCode::unsupported_version,
+                                        {{key, 0, kafka::wire::api_of(key)->newest}}};
+    ask({.api_key = key, .correlation_id = correlation, .api_version = 0},
+        {{kafka::ApiVersionsRequest{}}, [response](const auto&) { return sim::Payload(response); }},
+        passage);
+    return true;
+  }
+
+  void ask(const kafka::RequestEnvelope& request, KafkaExchange exchange, Passage& passage) {
+    for (auto& question : exchange.questions) {
+      // Another request's answer may be made from metadata.
+      const auto key = question.as<kafka::MetadataRequest>() != nullptr ? kafka::ApiKey::metadata
+                                                                        : request.api_key;
+      const auto* range = kafka::range_of(key);
+      passage.inward.emplace_back(kafka::RequestEnvelope{
+          key, request.correlation_id, request.client_id, std::move(question),
+          std::clamp(request.api_version, range->min, range->max)});
+    }
+    if (!exchange.answer) return;
+    open_.push_back(
+        {request.api_key, request.api_version, request.correlation_id, std::move(exchange)});
+    answer_what_is_whole(passage);
+  }
+
+  void state_acknowledged(const kafka::ProduceResponse& response, Passage& passage) const {
+    for (const auto& topic : response.responses) {
+      for (const auto& each : topic.partition_responses) {
+        if (each.error_code != kafka::ErrorCode::none) {
+          if (!is_retriable(each.error_code))
+            passage.refusals.emplace_back(
+                format("answered a Produce with {}", name_of(each.error_code)),
+                "topic " + topic.name);
+          continue;
+        }
+        passage.state(BatchAcknowledgedOutside{client_, format("{}-{}", topic.name, each.index),
+                                               each.base_offset});
+      }
+    }
+  }
+
+  void answer_what_is_whole(Passage& passage) {
+    for (; !open_.empty(); open_.pop_front()) {
+      const Open& first = open_.front();
+      if (first.answers.size() < first.exchange.questions.size()) return;
+      auto body = first.exchange.answer(first.answers);
+      if (body.empty()) continue;
+      if (const auto* produced = body.as<kafka::ProduceResponse>())
+        state_acknowledged(*produced, passage);
+      const auto bytes = kafka::wire::encode_response_as_far_as_it_fits(
+          {first.correlation, std::move(body)}, first.key, first.version);
+      if (!bytes) {
+        passage.hang_up = bytes.error().message;
+        return;
+      }
+      append_big_endian(passage.outward, bytes->size(), prefix);
+      passage.tell(*bytes);
+    }
+  }
+
+  Advertise advertise_;
+  std::string client_;  // as it calls itself
+  TopicIds ids_;
+  std::deque<Open> open_;
+  bool is_librdkafka_ = false;
+  bool has_asked_for_ids_ = false;  // for the frame that comes next
+};
+
+}  // namespace
+
+std::unique_ptr<Interpreter> kafka_interpreter(Advertise advertise) {
+  return std::make_unique<KafkaInterpreter>(std::move(advertise));
+}
+
+}  // namespace logquake::scenario

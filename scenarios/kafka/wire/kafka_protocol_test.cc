@@ -1,0 +1,128 @@
+#include <gtest/gtest.h>
+
+#include "models/protocol/api_versions.h"
+#include "models/protocol/control.h"
+#include "models/protocol/fetch.h"
+#include "models/protocol/group_membership.h"
+#include "models/protocol/metadata.h"
+#include "models/protocol/wire/frame.h"
+#include "scenarios/common/interpreters.h"
+
+namespace logquake::kafka::kafka_door_test {
+namespace {
+
+using scenario::Passage;
+
+class KafkaDoor : public ::testing::Test {
+ protected:
+  template <class Request>
+  static Bytes frame_of(Request request, std::int16_t version) {
+    const auto body = wire::encode_request(
+                          {Request::api_key, CorrelationId(7), "test", std::move(request), version})
+                          .value();
+    Bytes frame;
+    append_big_endian(frame, body.size(), 4);
+    frame.insert(frame.end(), body.begin(), body.end());
+    return frame;
+  }
+
+  Passage hear(const Bytes& bytes) {
+    Passage passage;
+    door_->on_bytes(bytes, passage);
+    return passage;
+  }
+
+  Passage answer(sim::Payload body) {
+    Passage passage;
+    door_->on_message(ResponseEnvelope{CorrelationId(7), std::move(body)}, passage);
+    return passage;
+  }
+
+  template <class Request>
+  static Request asked(const Passage& passage, std::size_t at = 0) {
+    return *passage.inward.at(at).as<RequestEnvelope>()->body.template as<Request>();
+  }
+
+  template <class Request>
+  static typename Request::Response told(const Passage& passage, std::int16_t version) {
+    const auto response =
+        wire::decode_response(ByteView(passage.outward).subspan(4), Request::api_key, version)
+            .value();
+    return *response.body.template as<typename Request::Response>();
+  }
+
+ private:
+  std::unique_ptr<scenario::Interpreter> door_ =
+      scenario::kafka_interpreter([](const sim::Address& inside) {
+        return sim::Address{"outside-of-" + inside.host, 19092};
+      });
+};
+
+TEST_F(KafkaDoor, TellsAClientThatIsTooNewHowToAsk) {  // K-API-18
+  auto frame = frame_of(ApiVersionsRequest{}, 3);
+  frame[7] = std::byte{99};
+
+  hear(frame);
+  const auto response = told<ApiVersionsRequest>(answer(ApiVersionsResponse{}), 0);
+
+  EXPECT_EQ(response.error_code, ErrorCode::unsupported_version);
+  EXPECT_EQ(response.api_keys, (std::vector<ApiVersionRange>{{ApiKey::api_versions, 0, 3}}));
+}
+
+TEST_F(KafkaDoor, AsksForEachCoordinatorByItselfAndAdvertisesIt) {  // K-API-10
+  const auto questions = hear(frame_of(FindCoordinatorRequest{.coordinator_keys = {"a", "b"}}, 4));
+  const auto first =
+      answer(FindCoordinatorResponse{.node_id = BrokerId(2), .host = "broker-2", .port = 9092});
+  const auto response = told<FindCoordinatorRequest>(
+      answer(FindCoordinatorResponse{.error_code = ErrorCode::coordinator_not_available}), 4);
+
+  EXPECT_EQ(asked<FindCoordinatorRequest>(questions, 1).key, "b");
+  EXPECT_TRUE(first.outward.empty());
+  EXPECT_EQ(response.coordinators,
+            (std::vector<FoundCoordinator>{
+                {"a", BrokerId(2), "outside-of-broker-2", 19092},
+                {.key = "b", .error_code = ErrorCode::coordinator_not_available}}));
+}
+
+TEST_F(KafkaDoor, LooksUpTopicIdsAndNamesTheUnknown) {  // K-API-1i
+  const Uuid known{1, 2};
+  const Uuid unknown{3, 4};
+  const auto frame = frame_of(FetchRequest{.topics = {{.partitions = {{}}, .topic_id = known},
+                                                      {.partitions = {{}}, .topic_id = unknown}}},
+                              16);
+
+  EXPECT_FALSE(asked<MetadataRequest>(hear(frame)).topics);
+  EXPECT_TRUE(
+      answer(MetadataResponse{.topics = {{.name = "orders", .topic_id = known}}}).outward.empty());
+  const auto topics = asked<FetchRequest>(hear(frame)).topics;
+  const FetchPartitionResult missing{.error_code = ErrorCode::unknown_topic_or_partition};
+  const auto response = told<FetchRequest>(
+      answer(FetchResponse{.responses = {{topics[0].topic, {{}}}, {topics[1].topic, {missing}}}}),
+      16);
+
+  EXPECT_EQ(topics[0].topic, "orders");
+  EXPECT_EQ(response.responses[0].topic_id, known);
+  EXPECT_EQ(response.responses[1].topic_id, unknown);
+  EXPECT_EQ(response.responses[1].partitions[0].error_code, ErrorCode::unknown_topic_id);
+}
+
+TEST_F(KafkaDoor, PutsTheErrorOfALoneMemberAtTheTop) {  // K-API-13
+  hear(frame_of(LeaveGroupRequest{.group_id = "g", .member_id = "m"}, 1));
+  const auto passage = answer(LeaveGroupResponse{
+      .members = {{.member_id = "m", .error_code = ErrorCode::unknown_member_id}}});
+
+  EXPECT_EQ(told<LeaveGroupRequest>(passage, 1).error_code, ErrorCode::unknown_member_id);
+}
+
+TEST_F(KafkaDoor, LetsNoClientActAsABroker) {
+  for (const auto& frame : {frame_of(UpdateMetadataRequest{}, 8),
+                            frame_of(FetchRequest{.replica_id = BrokerId(2)}, 12)}) {
+    const auto passage = hear(frame);
+
+    EXPECT_TRUE(passage.inward.empty());
+    EXPECT_TRUE(passage.hang_up);
+  }
+}
+
+}  // namespace
+}  // namespace logquake::kafka::kafka_door_test

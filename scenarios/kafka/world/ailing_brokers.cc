@@ -1,0 +1,49 @@
+#include "scenarios/kafka/world/ailing_brokers.h"
+
+#include "models/broker/storage_facts.h"
+#include "models/cluster.h"
+#include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/platform/workloads/kafka_actions.h"
+#include "sim/base/format.h"
+#include "sim/injector.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+
+void AilingBrokers::on_fact(const sim::TraceEvent& event) {
+  if (const auto* failed = event.as<kafka::LogDirectoryFailed>()) {
+    ailments_[std::string(event.node_name)].line =
+        format("{} of {} is offline", failed->directory, event.node_name);
+  } else if (const auto* differs = event.as<kafka::TopicIdDiffers>()) {
+    auto& ailment = ailments_[std::string(event.node_name)];
+    ailment.line = differs->sentence();
+    ailment.wrong_ids.insert(differs->file);
+  } else if (const auto* started = event.as<sim::NodeStarted>()) {
+    ailments_.erase(started->node);
+  }
+}
+
+std::vector<std::string> AilingBrokers::lines(const std::set<kafka::BrokerId>& gone) const {
+  std::vector<std::string> lines;
+  for (const auto& [node, ailment] : ailments_) {
+    if (!gone.contains(*broker_of_node(node))) lines.push_back(ailment.line);
+  }
+  return lines;
+}
+
+void AilingBrokers::treat(sim::Simulation& simulation, sim::Node& terminal) const {
+  for (const auto& [name, ailment] : ailments_) {
+    if (simulation.state_of(simulation.node(name).id()) != sim::Simulation::NodeState::up) continue;
+    terminal.record(OperatorActed{std::string(stop_broker_action), name, "done"});
+    simulation.after(Duration::zero(), [&simulation, name = name, files = ailment.wrong_ids] {
+      sim::Node& node = simulation.node(name);
+      if (simulation.state_of(node.id()) != sim::Simulation::NodeState::up) return;
+      node.spawn("remove-topic-ids", [&node, files] {
+        for (const auto& file : files) (void)node.disk().remove(file);
+      });
+      (void)simulation.injector().actions().at(std::string(stop_broker_action))(name);
+    });
+  }
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,119 @@
+#include "scenarios/kafka/world/platform.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "models/broker/facts.h"
+#include "models/client/facts.h"
+#include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/platform/world/kafka_world.h"
+#include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+
+Platform::Platform(sim::Simulation& on, const World& world)
+    : simulation(on), world_(world), watch_(listening(std::make_shared<Watch>())) {}
+
+void Platform::Watch::on_fact(const sim::TraceEvent& event) {
+  view.on_fact(event);
+  if (const auto* failed = event.as<kafka::client::OffsetCommitFailed>())
+    given_up.emplace(failed->group, to_string(failed->partition), failed->offset.value());
+  // As the coordinator has it: its answer may be lost. One that was given up may come after later
+  // ones, and then makes nobody read again.
+  if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
+    auto& known = committed[{commit->group, commit->partition}];
+    const auto offset = commit->offset.value();
+    if (offset > known || !given_up.contains({commit->group, commit->partition, offset}))
+      known = offset;
+  }
+  // A commit that failed may appear after a failover (K-INV-62), and only its next reader tells.
+  if (const auto* set = event.as<kafka::client::PositionSet>(); set && set->why == "committed")
+    committed[{set->group, to_string(set->partition)}] = set->offset.value();
+  has_had_faults = has_had_faults || event.as<sim::FaultStruck>() != nullptr;
+}
+
+void Platform::add_node(const std::string& name, sim::Program program) const {
+  simulation.add_node(
+      name, [&world = world_, is_ready = is_ready_, program = std::move(program)](sim::Node& node) {
+        while (!*is_ready && !world.is_ready()) node.sleep_for(100ms);
+        *is_ready = true;
+        program(node);
+      });
+}
+
+std::shared_ptr<Progress> Platform::add_client(
+    const std::string& group, const std::function<void(sim::Node&, Progress&)>& load) {
+  auto progress = std::make_shared<Progress>();
+  simulation.add_node(format("{}-{}", group, ++clients_[group]), [progress, load](sim::Node& node) {
+    if (!progress->is_finished) load(node, *progress);
+    progress->is_finished = true;
+    for (;;) node.sleep_for(1h);  // a program that returned would be started again
+  });
+  return progress;
+}
+
+std::string Platform::behind(const std::string& group, const std::string& topic) const {
+  const auto& partitions = watch_->view.partitions();
+  for (auto at = partitions.lower_bound(topic);
+       at != partitions.end() && at->first.starts_with(topic); ++at) {
+    const auto& [name, state] = *at;
+    if (topic_part(name) != topic) continue;
+    const auto done = std::max({state.log_start.value(), watch_->committed[{group, name}],
+                                watch_->handled[{group, name}]});
+    if (done < state.log_end.value())
+      return format("group {} has committed {} up to {} of {}", group, name, done, state.log_end);
+  }
+  return {};
+}
+
+bool Platform::is_at_rest() const {
+  // A new leader gives out less than was committed until all its followers have fetched.
+  const auto is_readable = [](const auto& each) {
+    return each.second.readable >= each.second.high_watermark;
+  };
+  return world_.load_done() && world_.is_settled() &&
+         std::ranges::all_of(watch_->view.partitions(), is_readable);
+}
+
+ledger::Readers* Platform::readers() const {
+  const auto* kafka = dynamic_cast<const KafkaWorld*>(&world_);
+  return kafka == nullptr ? nullptr : &kafka->ledger().readers();
+}
+
+void Platform::note_offset(const std::string& group, const std::string& partition,
+                           std::int64_t offset) {
+  watch_->handled[{group, partition}] = offset;
+}
+
+bool are_finished(const Loads& loads) {
+  return std::ranges::all_of(loads, [](const auto& load) { return load->is_finished; });
+}
+
+void stop(const Loads& loads) {
+  for (const auto& load : loads) load->is_stopped = true;
+}
+
+std::int64_t sum_done(const Loads& loads) {
+  std::int64_t sum = 0;
+  for (const auto& load : loads) sum += load->done_so_far;
+  return sum;
+}
+
+std::string_view topic_part(std::string_view partition) {
+  return partition.substr(0, partition.rfind('-'));
+}
+
+std::string machine_lost(const sim::TraceEvent& event) {
+  if (const auto* crashed = event.as<sim::NodeCrashed>()) return crashed->node;
+  if (const auto* dark = event.as<sim::NodeLostPower>()) return dark->node;
+  if (const auto* exited = event.as<sim::NodeExited>()) return exited->node;
+  return {};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,83 @@
+// The Kafka platform of a run, as the machines see it that this kit puts on top.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "harness/scenario/kit.h"
+#include "scenarios/common/progress.h"
+#include "scenarios/kafka/views/cluster_view.h"
+#include "sim/simulation.h"
+
+namespace logquake::scenario {
+
+namespace ledger {
+class Readers;
+}
+
+class Platform {
+ public:
+  /// `world` has put brokers and databases on the simulation.
+  Platform(sim::Simulation& on, const World& world);
+
+  /// Adds a machine whose program begins when topics and tables are there.
+  void add_node(const std::string& name, sim::Program program) const;
+  /// Adds "GROUP-n", which does a load and then rests.
+  std::shared_ptr<Progress> add_client(const std::string& group,
+                                       const std::function<void(sim::Node&, Progress&)>& load);
+  template <class Listener>
+  std::shared_ptr<Listener> listening(std::shared_ptr<Listener> listener) const {
+    simulation.trace().subscribe(
+        [listener](const sim::TraceEvent& event) { listener->on_fact(event); });
+    return listener;
+  }
+
+  /// A partition of the topic of which the group has not committed all; empty where there is none.
+  std::string behind(const std::string& group, const std::string& topic) const;
+  /// Makes an offset count as the group's.
+  void note_offset(const std::string& group, const std::string& partition, std::int64_t offset);
+  /// Whether brokers, connectors and their loads have nothing left to do.
+  bool is_at_rest() const;
+  /// Where listeners and applications enter the ledger; null on a world that keeps none.
+  ledger::Readers* readers() const;
+  bool has_had_faults() const { return watch_->has_had_faults; }
+
+  sim::Simulation& simulation;
+
+ private:
+  struct Watch {
+    void on_fact(const sim::TraceEvent& event);
+
+    ClusterView view;
+    // By group and partition.
+    std::map<std::pair<std::string, std::string>, std::int64_t> committed;
+    std::map<std::pair<std::string, std::string>, std::int64_t> handled;
+    std::set<std::tuple<std::string, std::string, std::int64_t>> given_up;
+    bool has_had_faults = false;
+  };
+
+  const World& world_;
+  std::shared_ptr<Watch> watch_;
+  std::shared_ptr<bool> is_ready_ = std::make_shared<bool>(false);
+  std::map<std::string, int> clients_;
+};
+
+using Loads = std::vector<std::shared_ptr<Progress>>;
+bool are_finished(const Loads& loads);
+void stop(const Loads& loads);
+std::int64_t sum_done(const Loads& loads);
+
+/// "orders" of "orders-0".
+std::string_view topic_part(std::string_view partition);
+/// The machine that a fact says is down; empty for any other fact.
+std::string machine_lost(const sim::TraceEvent& event);
+
+}  // namespace logquake::scenario

@@ -1,0 +1,25 @@
+#include "scenarios/platform/fact_kinds.h"
+
+#include <gtest/gtest.h>
+
+#include "harness/scenario/fact_kinds_testing.h"
+
+namespace logquake::scenario {
+namespace {
+
+TEST(KafkaFactKinds, AreAllThatItsModelsDeclare) {
+  auto declared = declared_fact_kinds(
+      {"models/broker", "models/client", "models/connect", "models/database", "models/groups",
+       "models/protocol", "models/zookeeper", "scenarios/platform/wire",
+       "scenarios/platform/workloads/kafka_actions.h", "scenarios/kafka/workloads"});
+  std::erase_if(declared, [](const std::string& kind) { return kind.starts_with("recipe."); });
+
+  EXPECT_EQ(kafka_fact_kinds(), declared);
+}
+
+TEST(KafkaFactKinds, HaveASentenceEach) {
+  EXPECT_EQ(sim::without_sentence(kafka_facts()), std::vector<std::string>());
+}
+
+}  // namespace
+}  // namespace logquake::scenario

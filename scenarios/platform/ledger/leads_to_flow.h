@@ -1,0 +1,33 @@
+// Matches the inputs of a `leads-to` with its outputs, both as they are at the end.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/database/ledger/databases.h"
+#include "scenarios/kafka/ledger/readers.h"
+#include "scenarios/platform/plan/leads_to.h"
+
+namespace logquake::scenario::ledger {
+
+struct LeadsToResult {
+  report::Flow flow;
+  struct Failure {
+    std::string message;
+    std::vector<sim::EventId> facts{};
+  };
+  std::vector<Failure> failures{};
+};
+
+struct LeadsToSources {
+  const std::vector<RecordFates>& fates;
+  const Databases& databases;
+  Readers& readers;
+  Instant now;
+  bool has_settled = false;
+};
+
+LeadsToResult judge(const LeadsTo& leads, const LeadsToSources& sources);
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,396 @@
+#include "scenarios/platform/ledger/ledger.h"
+
+#include <algorithm>
+
+#include "scenarios/connect/ledger/copy_flow.h"
+#include "scenarios/platform/workloads/kafka_actions.h"
+#include "sim/base/properties_text.h"
+#include "sim/injector.h"
+#include "sim/simulation.h"
+
+namespace logquake::scenario::ledger {
+namespace {
+
+/// How a checker, which is given only facts, finds the ledger of its run.
+struct LedgerLink {
+  std::weak_ptr<Ledger> ledger;
+  void on_fact(const sim::TraceEvent& /*event*/) {}
+};
+
+class LeadsToChecker : public Checker {
+ public:
+  explicit LeadsToChecker(bool is_first) : is_first_(is_first) {}
+
+  void on_fact(const sim::TraceEvent& event, Findings& /*findings*/) override {
+    link_.on_fact(event);
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    const auto ledger = link_->ledger.lock();
+    if (!ledger || !is_first_) return;
+    for (const auto& [flow, failures] : ledger->judge_leads_to(ending.pending.empty())) {
+      if (!flow.not_checked.empty()) {
+        findings.unknown(flow.not_checked);
+      } else if (!ending.pending.empty()) {
+        findings.unknown(format("{} cannot be compared with {}: {}", flow.from, flow.to,
+                                ending.pending.front()));
+      } else if (failures.empty()) {
+        findings.promise(
+            "", format("{} {}s of {} compared with {}", flow.total, flow.unit, flow.from, flow.to));
+      }
+      for (const auto& failure : failures) findings.violation("", failure.message, failure.facts);
+    }
+  }
+
+ private:
+  bool is_first_;
+  sim::SharedView<LedgerLink> link_;
+};
+
+bool may_have_leads_to(const KafkaPlan& plan) { return plan.is_served || !plan.leads_to.empty(); }
+
+}  // namespace
+
+std::shared_ptr<Ledger> Ledger::open(sim::Simulation& simulation, const KafkaPlan& plan) {
+  auto ledger = std::make_shared<Ledger>(simulation, plan);
+  const std::weak_ptr alive = ledger;
+  // The trace outlives the world, and with it the plan.
+  simulation.trace().subscribe([alive, &self = *ledger](const sim::TraceEvent& event) {
+    if (!alive.expired()) self.on_fact(event);
+  });
+  if (may_have_leads_to(plan))
+    (void)sim::SharedView<LedgerLink>("", {alive}).fed_by(simulation.trace());
+  simulation.injector().add_action(
+      std::string(leads_to_name), [&self = *ledger](std::string_view words) -> Status {
+        if (!self.plan_.is_served)
+          return Error{ErrorCode::not_found,
+                       "in a scenario, write an [[expect]] with checker = \"leads-to\""};
+        auto leads = parse_leads_to(words, database_names(self.plan_));
+        if (!leads) return leads.error();
+        self.leads_to_.push_back(*std::move(leads));
+        return {};
+      });
+  return ledger;
+}
+
+Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan)
+    : simulation_(simulation),
+      plan_(plan),
+      topics_(internal_topics(plan), may_have_leads_to(plan)),
+      obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())),
+      leads_to_(plan.leads_to) {
+  for (const auto& server : plan.cluster.databases)
+    databases_.add(server.node, plan.cluster.connect_workers > 0 || may_have_leads_to(plan));
+  int member = 0;
+  for (const auto& [workload, members, is_awaited] : plan.consume) {
+    const auto& group = workload.config.at("group.id");
+    const auto* commits_early = workload.commits_after_each_poll ? "a commit before the processing"
+                                                                 : "enable.auto.commit=true";
+    const auto automatic = workload.config.find("enable.auto.commit");
+    const bool commits = workload.commits_after_each_poll || automatic == workload.config.end() ||
+                         automatic->second != "false";
+    for (const auto& topic : workload.topics)
+      readers_.add({"consume", "group " + group, group, topic,
+                    workload.in_background ? commits_early : "", is_awaited && commits});
+    for (const int last = member + members; member < last;) {
+      ++member;
+      if (workload.processing == Duration::zero())
+        readers_.add_instant_consumer(format("consumer-{}", member));
+    }
+  }
+}
+
+void Ledger::on_fact(const sim::TraceEvent& event) {
+  topics_.on_fact(event);
+  readers_.on_fact(event);
+  if (!plan_.cluster.databases.empty()) databases_.on_fact(event);
+  if (plan_.cluster.connect_workers > 0) connectors_.on_fact(event);
+  if (plan_.has_replicas) replicas_.on_fact(event);
+  if (const auto* moved = event.as<kafka::LogStartMoved>()) {
+    if (auto* records = topics_.partition(moved->partition)) retire_old_records(*records);
+  } else if (const auto* acted = event.as<OperatorActed>()) {
+    has_run_sql_ = has_run_sql_ || acted->action == run_sql_action;
+  }
+}
+
+// Keeps the ledger's memory in step with the logs under retention.
+void Ledger::retire_old_records(PartitionRecords& records) {
+  // Chosen: longer than a producer waits for an answer, or a consumer holds a fetched record.
+  constexpr Duration grace = 10min;
+  const auto is_compared = [&records](const LeadsTo& leads) {
+    return leads.from.name == records.topic || leads.to.name == records.topic;
+  };
+  if (connectors_.has_rows_in(records.topic) || std::ranges::any_of(leads_to_, is_compared)) return;
+  const auto start = topics_.history().logs().partitions().at(records.name).lowest_start().value();
+  auto end = records.begin();
+  while (end < records.end() && records[end].offset < start &&
+         records[end].at + grace < simulation_.now())
+    ++end;
+  if (end == records.begin()) return;
+  const RecordFates fates(records, end, topics_.history(), nullptr);
+  count_produced(retired_[records.topic], fates);
+  for (auto& reader : readers_.all()) {
+    if (reader.options().topic == records.topic) reader.retire(fates);
+  }
+  records.retire(end);
+}
+
+bool Ledger::is_in_flight() {
+  const auto now = simulation_.now();
+  for (const auto& records : topics_.partitions()) {
+    for (const auto& [content, send] : records.unstored) {
+      if (now - send.at < time_in_flight) return true;
+    }
+  }
+  if (!plan_.is_served || connectors_.all().empty()) return false;
+  constexpr Duration patience = 30s;  // chosen: six polls of a JDBC source, or a rebalance
+  if (!first_look_) first_look_ = now;
+  if (now - *first_look_ > patience) return false;
+  if (now < next_look_) return true;
+  const auto is_copying = [](const report::Flow& flow) {
+    return flow.pending > 0 && flow.kind != "outside";
+  };
+  if (std::ranges::none_of(flows(true), is_copying)) return false;
+  next_look_ = now + 1s;
+  return true;
+}
+
+std::vector<RecordFates> Ledger::fates_now() const {
+  std::vector<RecordFates> fates;
+  for (const auto& records : topics_.partitions())
+    fates.emplace_back(records, records.end(), topics_.history(), &simulation_);
+  return fates;
+}
+
+std::vector<report::Flow> Ledger::flows(bool has_settled) {
+  const auto fates = fates_now();
+  const EndState end{fates, has_settled,
+                     [this](const Connector& each) { return obstacle_of(each); }};
+  std::vector<report::Flow> all;
+  const auto add = [&all](std::vector<report::Flow> more) {
+    std::ranges::move(more, std::back_inserter(all));
+  };
+  for (const auto& leads : leads_to_)
+    all.push_back(judge(leads, {fates, databases_, readers_, simulation_.now(), has_settled}).flow);
+  std::set<std::string> absorbed;
+  add(connector_flows(end, absorbed));
+  add(idle_connectors());
+  for (const auto& reader : readers_.all()) {
+    if (reader.is_hidden) continue;
+    const auto& options = reader.options();
+    const auto obstacle = options.kind == "sink" ? obstacles_->of_sink(options.topic)
+                                                 : obstacles_->of_group(options.group);
+    auto flow = reader.flow(fates, has_settled, simulation_.now(), obstacle ? obstacle->why : "");
+    all.push_back(std::move(flow));
+  }
+  add(replicas_.flows(has_settled));
+  add(produce_flows(fates, absorbed));
+  if (plan_.is_served) add(real_group_flows(fates));
+  for (const auto& [name, server] : databases_.servers()) {
+    // What a dead primary had, the flow to its promoted replica accounts for.
+    const bool is_gone = !server.engine() && replicas_.was_replaced(name);
+    if (!server.is_replica() && !is_gone) all.push_back(server.commit_flow());
+  }
+  std::erase_if(all, [](const report::Flow& flow) {
+    return flow.total == 0 && flow.adds_up() && flow.not_checked.empty();
+  });
+  return all;
+}
+
+std::vector<LeadsToResult> Ledger::judge_leads_to(bool has_settled) {
+  std::vector<LeadsToResult> results;
+  if (leads_to_.empty()) return results;
+  const auto fates = fates_now();
+  for (const auto& leads : leads_to_)
+    results.push_back(judge(leads, {fates, databases_, readers_, simulation_.now(), has_settled}));
+  return results;
+}
+
+// `absorbed` gets the topics that only compared sinks read: a duplicate there harms nobody unless
+// the copy has it too.
+std::vector<report::Flow> Ledger::connector_flows(const EndState& end,
+                                                  std::set<std::string>& absorbed) {
+  std::vector<report::Flow> flows;
+  std::vector<Capture> captures;
+  for (const auto& [name, connector] : connectors_.all()) {
+    if (connector.placed.is_source()) {
+      std::ranges::move(captures_by(connector, end), std::back_inserter(captures));
+      continue;
+    }
+    for (const auto& records : topics_.partitions()) {
+      if (!connector.placed.reads(records.topic)) continue;
+      auto& reader = connectors_.reader_of(connector, records.topic);
+      reader.is_hidden = false;
+      reader.is_idempotent = connector.setting("insert.mode", "insert") != "insert";
+    }
+  }
+  std::vector<CopyRoute> routes;
+  for (const auto& capture : captures) {
+    for (const auto& [name, sink] : connectors_.all()) {
+      if (sink.placed.is_source() || !capture.topic() || !sink.placed.reads(*capture.topic()))
+        continue;
+      auto table = sink.placed.table_of(*capture.topic());
+      if (!table.empty())
+        routes.push_back(
+            {capture, sink, connectors_.reader_of(sink, *capture.topic()), std::move(table)});
+    }
+  }
+  for (auto& route : routes) {
+    const auto& topic = *route.capture.topic();
+    const bool is_shared =
+        std::ranges::find(plan_.produce, topic, &ProduceWorkload::topic) != plan_.produce.end();
+    route.has_other_writers = is_shared || has_clients(route.table) ||
+                              std::ranges::count(routes, route.table, &CopyRoute::table) > 1;
+    flows.push_back(copy_flow(route, end));
+    if (!flows.back().not_checked.empty() || is_shared) continue;
+    connectors_.reader_of(route.sink, topic).is_hidden = true;
+    absorbed.insert(topic);
+  }
+  for (const auto& reader : readers_.all()) {
+    if (!reader.is_hidden) absorbed.erase(reader.options().topic);
+  }
+  for (const auto& capture : captures)
+    flows.push_back(capture.flow(capture.topic() && absorbed.contains(*capture.topic())));
+  return flows;
+}
+
+std::vector<report::Flow> Ledger::produce_flows(const std::vector<RecordFates>& fates,
+                                                const std::set<std::string>& absorbed) const {
+  auto by_topic = retired_;
+  for (const auto& each : fates) {
+    auto& flow = by_topic[each.records().topic];
+    flow.total += each.records().acknowledged;
+    count_produced(flow, each);
+    for (const auto& [content, send] : each.records().unstored)
+      count(flow, each.outcome(send, simulation_.now()));
+  }
+  std::vector<report::Flow> flows;
+  for (auto& [topic, flow] : by_topic) {
+    flow.kind = "produce";
+    flow.from = "producers";
+    flow.to = "topic " + topic;
+    flow.unit = "acknowledged record";
+    flow.scopes = {report::topic_scope(topic)};
+    for (auto& cause : flow.causes)
+      cause.is_upstream = absorbed.contains(topic) && cause.harm != report::Harm::loss;
+    flows.push_back(std::move(flow));
+  }
+  return flows;
+}
+
+// Of a real consumer the wire shows what it commits, and not what it did with the records.
+std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates>& fates) const {
+  std::vector<report::Flow> flows;
+  for (const auto& [group, offsets] : readers_.other_commits()) {
+    std::set<std::string> topics;
+    for (const auto& [id, offset] : offsets) topics.insert(fates[id].records().topic);
+    for (const auto& topic : topics) {
+      report::Flow flow{.kind = "outside",
+                        .from = "topic " + topic,
+                        .to = format("offsets of group {}", group),
+                        .unit = "acknowledged record",
+                        .scopes = {report::topic_scope(topic), report::group_scope(group)}};
+      auto effects = flow;
+      for (const auto& each : fates) {
+        const auto& records = each.records();
+        if (records.topic != topic) continue;
+        flow.total +=
+            records.acknowledged - records.retired_acknowledged - std::ssize(records.unstored);
+        const auto committed = offsets.contains(records.id) ? offsets.at(records.id) : 0;
+        for (auto number = records.begin(); number < records.end(); ++number) {
+          if (!records[number].is_acknowledged) continue;
+          const auto stored = each.outcome(number);
+          count(flow, stored.column == Column::lost ? stored.upstream()
+                      : records[number].offset < committed
+                          ? Outcome{}
+                          : pending("their offsets are not committed"));
+        }
+      }
+      flows.push_back(std::move(flow));
+      const auto is_followed = [&topic](const LeadsTo& leads) { return leads.from.name == topic; };
+      if (std::ranges::any_of(leads_to_, is_followed)) continue;
+      effects.to = format("what group {} writes", group);
+      effects.not_checked =
+          "the wire does not show what a real consumer does with a record; a `leads-to` says it";
+      flows.push_back(std::move(effects));
+    }
+  }
+  return flows;
+}
+
+std::vector<report::Flow> Ledger::idle_connectors() const {
+  std::vector<report::Flow> flows;
+  for (const auto& [name, connector] : connectors_.all()) {
+    const auto& placed = connector.placed;
+    const auto is_read = [&placed](const PartitionRecords& records) {
+      return records.acknowledged > 0 && placed.reads(records.topic);
+    };
+    if (connector.is_removed) continue;
+    if (!placed.is_source() && std::ranges::none_of(topics_.partitions(), is_read)) {
+      flows.push_back({.kind = "sink",
+                       .from = "topics " + placed.value("topics") + placed.value("topics.regex"),
+                       .to = "sink " + name,
+                       .not_checked = "no such topic has a record"});
+    } else if (placed.is_source() && connector.server != nullptr && tables_of(connector).empty()) {
+      const auto wanted = placed.value("table.include.list") + placed.value("table.whitelist");
+      flows.push_back({.kind = "capture",
+                       .from = "source " + name,
+                       .to = "its topics",
+                       .not_checked = format("the source {} captures no table{}", name,
+                                             wanted.empty() ? "" : ": none matches " + wanted)});
+    }
+  }
+  return flows;
+}
+
+std::string Ledger::obstacle_of(const Connector& connector) const {
+  const auto& name = connector.placed.name;
+  if (connector.is_removed) return format("connector {} was deleted", name);
+  if (connector.is_at_rest) return format("connector {} is paused or stopped", name);
+  if (!connector.refusal.empty()) return connector.refusal;
+  const auto obstacle = obstacles_->of_named(name);
+  return obstacle ? obstacle->why : std::string();
+}
+
+bool Ledger::has_clients(const std::string& table) const {
+  const auto bare = table.substr(table.find('.') + 1);
+  return plan_.is_served || has_run_sql_ ||
+         std::ranges::any_of(plan_.sql, [&](const SqlWorkload& workload) {
+           return table == workload.connection.database + "." + bare;
+         });
+}
+
+std::set<std::string> internal_topics(const KafkaPlan& plan) {
+  std::set<std::string> topics{"__consumer_offsets", "_schemas"};
+  const auto worker = read_properties(plan.cluster.connect_properties).values();
+  for (const auto& [key, usual] :
+       {std::pair("config", "connect-configs"), std::pair("offset", "connect-offsets"),
+        std::pair("status", "connect-status")}) {
+    const auto own = worker.find(format("{}.storage.topic", key));
+    topics.insert(own == worker.end() ? usual : own->second);
+  }
+  for (const auto* bodies : {&plan.operations.connectors, &plan.typed_connectors}) {
+    for (const auto& body : *bodies) {
+      const auto connector = posted_connector(body);
+      const auto cdc = connect::CdcSettings::of(connector.config);
+      if (!connector.is_log_based() || !cdc) continue;
+      for (auto& topic : own_topics_of(*cdc)) topics.insert(std::move(topic));
+    }
+  }
+  return topics;
+}
+
+std::vector<std::string> database_names(const KafkaPlan& plan) {
+  std::vector<std::string> names;
+  for (const auto& server : plan.cluster.databases) {
+    for (const auto& database : server.databases) names.push_back(database.name);
+  }
+  return names;
+}
+
+CheckerFactory leads_to_checker(std::size_t number) {
+  return {std::string(leads_to_name),
+          [number] { return std::make_unique<LeadsToChecker>(number == 0); }};
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,69 @@
+// Accounts for every acknowledged record and committed row of a run: see docs/ledger.md.
+#pragma once
+
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "harness/scenario/checker.h"
+#include "scenarios/connect/ledger/capture_flow.h"
+#include "scenarios/connect/views/obstacles.h"
+#include "scenarios/database/ledger/replica_flows.h"
+#include "scenarios/platform/ledger/leads_to_flow.h"
+#include "scenarios/platform/plan/kafka_plan.h"
+
+namespace logquake::scenario::ledger {
+
+/// It states no facts and draws nothing, so it changes no run.
+class Ledger {
+ public:
+  /// Listens to the simulation's facts. The plan must outlive it.
+  static std::shared_ptr<Ledger> open(sim::Simulation& simulation, const KafkaPlan& plan);
+  Ledger(sim::Simulation& simulation, const KafkaPlan& plan);
+
+  /// For kits that put more readers on the platform.
+  Readers& readers() { return readers_; }
+  /// Whether data is on its way that nobody else waits for: a record sent with acks=0, or the work
+  /// of connectors that real clients have posted. Waits for a limited time.
+  bool is_in_flight();
+  std::vector<report::Flow> flows(bool has_settled);
+  /// Sources without a table and sinks without a record, as flows that are not checked.
+  std::vector<report::Flow> idle_connectors() const;
+  std::vector<LeadsToResult> judge_leads_to(bool has_settled);
+
+ private:
+  void on_fact(const sim::TraceEvent& event);
+  void retire_old_records(PartitionRecords& records);
+  std::vector<RecordFates> fates_now() const;
+  std::vector<report::Flow> connector_flows(const EndState& end, std::set<std::string>& absorbed);
+  std::vector<report::Flow> produce_flows(const std::vector<RecordFates>& fates,
+                                          const std::set<std::string>& absorbed) const;
+  std::vector<report::Flow> real_group_flows(const std::vector<RecordFates>& fates) const;
+  std::string obstacle_of(const Connector& connector) const;
+  bool has_clients(const std::string& table) const;
+
+  sim::Simulation& simulation_;
+  const KafkaPlan& plan_;
+  Topics topics_;
+  Readers readers_{topics_};
+  Databases databases_;
+  Connectors connectors_{plan_.cluster, topics_, readers_, databases_};
+  ReplicaFlows replicas_{databases_};
+  std::shared_ptr<const Obstacles> obstacles_;
+  std::vector<LeadsTo> leads_to_;
+  std::map<std::string, report::Flow> retired_;  // by topic
+  bool has_run_sql_ = false;
+  std::optional<Instant> first_look_;
+  Instant next_look_{};
+};
+
+/// The topics in which Kafka and Connect keep their own state.
+std::set<std::string> internal_topics(const KafkaPlan& plan);
+/// The names of the scenario's databases, by which `leads-to` tells tables from topics.
+std::vector<std::string> database_names(const KafkaPlan& plan);
+/// Of the scenario's `leads-to` with that number. The first judges them all, also those that `ctl`
+/// adds to a served session.
+CheckerFactory leads_to_checker(std::size_t number);
+
+}  // namespace logquake::scenario::ledger

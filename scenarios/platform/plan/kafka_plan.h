@@ -1,0 +1,74 @@
+// What a Kafka scenario says, read: everything that a world is built from.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "models/cluster.h"
+#include "scenarios/connect/views/row_tracker.h"
+#include "scenarios/connect/workloads/command_workload.h"
+#include "scenarios/database/workloads/sql_workload.h"
+#include "scenarios/kafka/workloads/consume_workload.h"
+#include "scenarios/kafka/workloads/produce_workload.h"
+#include "scenarios/platform/checkers.h"
+#include "scenarios/platform/plan/leads_to.h"
+#include "scenarios/platform/workloads/operator.h"
+
+namespace logquake::scenario {
+
+/// A connector that writes records into tables.
+struct CopyingSink {
+  std::string connector;
+  std::map<std::string, std::string> tables;  // by topic: "copy.users" for "users"; may be empty
+};
+
+struct KafkaPlan {
+  ClusterSettings cluster;
+  bool sends_bytes = false;  // messages of Kafka travel as the bytes of its protocol
+  OperatorPlan operations;
+  bool is_administered = false;  // swarms may change topics, too, where they draw deeds
+  std::vector<SqlWorkload> sql;
+  std::vector<ProduceWorkload> produce;
+  struct Group {
+    ConsumeWorkload workload;
+    int members = 1;
+    bool is_awaited = true;  // healed, it must read everything
+  };
+  std::vector<Group> consume;
+  std::vector<RowRoute> routes;            // that must converge
+  std::vector<std::string> folded_topics;  // that sinks must have put whole
+  std::vector<CopyingSink> sinks;
+  std::vector<std::string> uncompared;  // topics whose rows no promise follows to their tables
+  bool awaits_sources = false;          // somebody reads what they bring, and no promise does
+  int most_min_insync = 1;              // the greatest min.insync.replicas of any topic
+  DurabilityProfile durability;         // that of the least durable topic
+  /// Of topics that have one of their own and keep it, and as many replicas.
+  std::map<std::string, int> own_min_insync{};
+  std::vector<CommandWorkload> commands{};  // one for each terminal
+  bool reads_in_the_end = false;            // when all has healed, somebody reads everything
+  bool judges_order = false;                // order-per-key is asked for
+  /// How long a sink with topics.regex may take to hear of a new topic; zero without one.
+  Duration topic_discovery{};
+  /// How long a log-based connector may take to notice that its server is gone, and to begin anew.
+  Duration capture_delay{};
+  /// For how long the work of a lost Connect worker waits for it (C-GRP-12).
+  Duration lost_worker_delay{};
+  std::vector<std::string> typed_connectors{};  // that curl posts
+  std::set<std::string> halted{};               // that curl pauses or stops for good
+  bool has_replicas = false;
+  /// How long replicas may take to notice a lost connection, to connect again and to apply.
+  Duration replica_delay{};
+
+  /// Real clients come in, and may make topics and change settings as they like.
+  bool is_served = false;
+  std::vector<ledger::LeadsTo> leads_to{};
+
+  /// Whether curl keeps that connector from doing what the scenario has set it up for.
+  bool is_taken_over(const std::string& connector) const {
+    return halted.contains(connector) || operations.steered.contains(connector);
+  }
+};
+
+}  // namespace logquake::scenario

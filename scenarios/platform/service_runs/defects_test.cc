@@ -1,0 +1,74 @@
+// Which checker catches which defect of streams, queues, schedulers and services.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <ostream>
+#include <string>
+#include <vector>
+
+#include "scenarios/platform/service_runs/runs_testing.h"
+
+namespace logquake::scenario::runs {
+namespace {
+
+struct Catch {
+  std::string defect;
+  std::string scenario;
+  std::string checker;
+
+  friend void PrintTo(const Catch& each, std::ostream* out) { *out << each.defect; }
+};
+
+const std::vector<Catch> catches{
+    {"streams.processes-nothing", "streams-swarm", "tasks-keep-order"},
+    {"streams.assign-task-twice", "streams-swarm", "groups-go-forward"},
+    {"streams.commit-before-flush", "streams-swarm", "tasks-keep-order"},
+    {"streams.restore-half", "streams-counts", "stores-are-restored"},
+    {"streams.standby-skips-records", "streams-swarm", "stores-are-restored"},
+    {"streams.log-nothing", "streams-counts", "counts-add-up"},
+    {"streams.take-late-records", "streams-swarm", "counts-add-up"},
+    {"streams.keep-final-results", "streams-swarm", "final-results-are-final"},
+    {"streams.join-beyond-bounds", "streams-swarm", "streams-are-joined"},
+    {"streams.forget-unmatched", "streams-swarm", "streams-are-joined"},
+    {"streams.ignore-right-updates", "streams-swarm", "tables-are-joined"},
+    {"streams.time-follows-records", "streams-swarm", "tasks-keep-order"},
+    {"streams.cache-stays-dirty", "streams-swarm", "counts-add-up"},
+    {"queue.stores-nothing", "queue-swarm", "liveness"},
+    {"queue.write-nothing", "queue-swarm", "confirmed-messages-survive"},
+    {"queue.commit-without-majority", "queue-swarm", "confirmed-messages-survive"},
+    {"queue.deliver-twice", "queue-swarm", "deliveries-are-orderly"},
+    {"queue.drop-unacknowledged", "queue-swarm", "deliveries-are-orderly"},
+    {"queue.skip-a-binding", "queue-swarm", "confirmed-messages-survive"},
+    {"queue.newest-first", "queue-swarm", "deliveries-are-orderly"},
+    {"queue.forget-settles", "queue-swarm", "deliveries-are-orderly"},
+    {"lock.take-held-lock", "services-swarm", "one-run-at-a-time"},
+    {"lock.release-at-once", "services-swarm", "one-run-at-a-time"},
+    {"lock.never-expire", "scheduler-shedlock", "liveness"},
+    {"quartz.never-block", "services-swarm", "one-run-at-a-time"},
+    {"listener.calls-no-handler", "services-swarm", "query-holds"},
+    {"listener.commit-first", "services-swarm", "every-service-hears"},
+    {"service.autocommit-all", "services-swarm", "query-holds"},
+    {"outbox.delete-before-sending", "services-swarm", "events-follow-commits"},
+    {"events.replay-skips-one", "services-swarm", "notifications-arrive"},
+};
+
+class ServicesDefects : public ::testing::TestWithParam<Catch> {};
+
+TEST_P(ServicesDefects, AreCaughtInARunThatPassesWithoutThem) {
+  const auto& [defect, scenario, checker] = GetParam();
+
+  for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+    const auto violations = Played(scenario, {.defects = {defect}}, {}, seed).report.violations;
+    if (std::ranges::find(violations, checker, &report::Violation::checker) == violations.end())
+      continue;
+    EXPECT_EQ(Played(scenario, {}, {}, seed).trouble(), "") << "seed " << seed;
+    return;
+  }
+  FAIL() << checker << " has noticed nothing";
+}
+
+INSTANTIATE_TEST_SUITE_P(Each, ServicesDefects, ::testing::ValuesIn(catches));
+
+}  // namespace
+}  // namespace logquake::scenario::runs

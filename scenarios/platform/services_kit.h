@@ -1,0 +1,26 @@
+// The kit of what stands on a Kafka platform and beside it: Kafka Streams, RabbitMQ, schedulers and
+// small services. Its scenarios may say all that those of the kit "kafka" do.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "harness/scenario/kit.h"
+#include "scenarios/services/plan/apps_plan.h"
+#include "scenarios/streams/plan/streams_plan.h"
+#include "sim/trace/fact_list.h"
+
+namespace logquake::scenario {
+
+/// What a program brings in C++, for scenario files to name.
+struct OwnCode {
+  NamedHandlers handlers{};
+  NamedTopologies topologies{};
+};
+
+std::unique_ptr<Kit> services_kit(OwnCode code = {});
+
+/// Those that its own models and loads state.
+std::vector<sim::FactShape> services_facts();
+
+}  // namespace logquake::scenario

@@ -1,0 +1,18 @@
+// What `logquake check` finds out before a run: a scenario's statements, connectors, topics and
+// faults, tried against the initial state.
+#pragma once
+
+#include "harness/document/problems.h"
+#include "harness/document/value.h"
+#include "scenarios/database/plan/database_trial.h"
+#include "scenarios/platform/plan/kafka_plan.h"
+
+namespace logquake::scenario {
+
+/// Tells what would fail or do nothing in every run, with its place in `document`, which `plan` was
+/// read from. `databases` are as their scripts have made them; the load's statements are executed
+/// there. Nothing is simulated.
+void rehearse(const KafkaPlan& plan, const Value& document, DatabaseTrial& databases,
+              Problems& problems);
+
+}  // namespace logquake::scenario

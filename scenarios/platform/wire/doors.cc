@@ -1,0 +1,57 @@
+#include "scenarios/platform/wire/doors.h"
+
+#include "harness/run/replay_command.h"
+#include "models/connect/registry/schema_registry.h"
+#include "scenarios/common/interpreters.h"
+#include "scenarios/zookeeper/wire/zookeeper_door.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+auto http_door_of(const std::string& node, bool takes_any_type) {
+  return [node, takes_any_type](const Advertise& advertise) {
+    // The advertised host is the text of the connection's `opens` entry.
+    const auto policy = advertise ? site_policy_in(advertise({node, 0}).host) : SitePolicy::local;
+    return guarded_http_interpreter(takes_any_type, policy);
+  };
+}
+
+}  // namespace
+
+std::vector<Door> doors_of(const Cluster& cluster) {
+  std::vector<Door> doors;
+  for (const auto& broker : cluster.bootstrap_servers())
+    doors.push_back({broker, "kafka", 9092, kafka_interpreter, "kcat -b {host}:{port} -L"});
+  for (const auto& node : cluster.zookeeper_nodes()) doors.push_back(zookeeper_door({node, 2181}));
+  for (const auto& server : cluster.settings().databases) {
+    const auto database = server.databases.empty() ? "" : server.databases.front().name;
+    doors.push_back(
+        {.inside = {server.node, server.port},
+         .protocol = "database",
+         .usual_port = 3306,
+         .interpreter = [node = server.node](const Advertise&) { return mysql_interpreter(node); },
+         .example = format("mariadb -h {{host}} -P {{port}} -u {}{}{}", shell_quoted(server.user),
+                           server.password.empty() ? "" : " -p" + shell_quoted(server.password),
+                           database.empty() ? "" : " " + shell_quoted(database)),
+         .details = {
+             {"user", server.user}, {"password", server.password}, {"database", database}}});
+  }
+  for (const auto& node : cluster.connect_nodes()) {
+    doors.push_back({{node, cluster.connect_address().port},
+                     "connect",
+                     8083,
+                     http_door_of(node, false),
+                     "curl http://{host}:{port}/connectors"});
+  }
+  if (cluster.settings().has_schema_registry) {
+    doors.push_back({{std::string(connect::registry_node), connect::registry_port},
+                     "registry",
+                     connect::registry_port,
+                     http_door_of(std::string(connect::registry_node), true),
+                     "curl http://{host}:{port}/subjects"});
+  }
+  return doors;
+}
+
+}  // namespace logquake::scenario

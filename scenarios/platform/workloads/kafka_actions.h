@@ -1,0 +1,38 @@
+// What `invoke` may do to the platform, as its operator would: over the network, through the same
+// interfaces.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "harness/scenario/kit.h"
+#include "scenarios/platform/plan/kafka_plan.h"
+#include "sim/base/fields.h"
+
+namespace logquake::scenario {
+
+/// The operator has done, or tried to do, what a plan's `invoke` asked for.
+struct OperatorActed {
+  static constexpr std::string_view kind = "operator.acted";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string action;
+  std::string argument;
+  std::string outcome;  // "done", or why not
+  LOGQUAKE_FIELDS(action, argument, outcome);
+  std::string sentence() const { return format("{} {}: {}", action, argument, outcome); }
+};
+
+inline constexpr std::string_view run_sql_action = "run-sql";
+/// The server that its argument, "database-2: STOP SLAVE", names. Errors: not_found, for another
+/// server than the plan has and for a statement that does not parse.
+Result<const ClusterDatabaseServer*> server_for_sql(const KafkaPlan& plan,
+                                                    const std::string& argument);
+
+/// All of them, for lists and suggestions.
+std::vector<Choice> kafka_actions();
+
+/// Registers them. Each does its work in a task of the operator's node, and states what came of it
+/// as the fact `operator.acted`; the fault itself is missed where the argument names nothing.
+void add_kafka_actions(sim::Simulation& simulation, const KafkaPlan& plan);
+
+}  // namespace logquake::scenario

@@ -1,0 +1,235 @@
+#include "scenarios/platform/workloads/operator.h"
+
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/data/json.h"
+#include "models/connect/worker/rest.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+constexpr Duration look_again = 1s;  // chosen: a person at the keyboard
+constexpr Duration restart_round = 5s;
+constexpr Duration call_patience =
+    90s;  // for one REST call: Connect itself answers within 90 s (C-RST)
+constexpr int most_idle_rounds = 6;  // chosen: a rebalance takes less
+constexpr int server_error = 500;
+constexpr int found = 200;
+constexpr int not_found = 404;
+constexpr int conflict = 409;
+
+class Operator {
+ public:
+  Operator(sim::Node& node, const OperatorPlan& plan, OperatorProgress& progress)
+      : node_(node), plan_(plan), progress_(progress) {}
+
+  void work() {
+    if (plan_.brokers > 0) {
+      wait_for_brokers();
+      for (const auto& topic : plan_.topics) create(topic);
+    }
+    if (progress_.are_replicas_ready) {
+      begin("waits for the replicas");
+      while (!progress_.are_replicas_ready()) node_.sleep_for(look_again);
+    }
+    for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
+      post(plan_.connectors[at], plan_.names[at]);
+    progress_.is_ready = progress_.refused.empty();
+    for (;;) {
+      node_.sleep_for(restart_round);
+      if (progress_.treat_machines) progress_.treat_machines(node_);
+      if (!progress_.restarts_now) continue;
+      for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
+        look_after(plan_.connectors[at], plan_.names[at]);
+      if (progress_.silent_connectors) wake(progress_.silent_connectors());
+      if (progress_.dead_sessions) {
+        for (const auto& session : progress_.dead_sessions()) end(session);
+      }
+    }
+  }
+
+ private:
+  // Runs `ask` with an admin client until it has an answer.
+  template <class Ask>
+  void ask_the_cluster(Ask ask) {
+    for (;;) {
+      auto admin = kafka::Admin::create(node_, plan_.admin);
+      LOGQUAKE_CHECK(admin.ok(), "the operator's own settings are right");
+      if (ask(*admin)) return;
+      node_.sleep_for(look_again);
+    }
+  }
+
+  void begin(std::string task) {
+    progress_.task = std::move(task);
+    progress_.trouble.clear();
+  }
+
+  void wait_for_brokers() {
+    begin(format("waits for {} brokers", plan_.brokers));
+    ask_the_cluster([&](kafka::Admin& admin) {
+      const auto brokers = admin.brokers();
+      progress_.trouble =
+          brokers ? format("there are {}", brokers->size()) : to_string(brokers.error());
+      return brokers && static_cast<int>(brokers->size()) >= plan_.brokers;
+    });
+  }
+
+  void create(const kafka::NewTopic& topic) {
+    begin(format("creates topic {}", topic.name));
+    ask_the_cluster([&](kafka::Admin& admin) {
+      const auto created = admin.create_topic(topic);
+      if (created || created.is(kafka::ErrorCode::topic_already_exists)) return true;
+      progress_.trouble = to_string(created.error());
+      // The latter: the controller has lost its session just then, and a person tries again.
+      if (kafka::is_retriable(created.error().code) ||
+          created.is(kafka::ErrorCode::stale_broker_epoch))
+        return false;
+      progress_.refused = format("create topic {}: {}", topic.name, progress_.trouble);
+      return true;
+    });
+  }
+
+  void post(const std::string& json, const std::string& name) {
+    begin(format("posts connector {}", name));
+    while (!post_once(json, name)) node_.sleep_for(look_again);
+  }
+
+  /// Whether that is the end of it. A POST may have worked although its answer did not come: 409
+  /// then says so.
+  bool post_once(const std::string& json, const std::string& name) {
+    const auto answer =
+        connect::call_rest(node_, plan_.connect,
+                           {.method = "POST", .path = "/connectors", .body = json}, call_patience);
+    if (answer && answer->status < 300) return true;
+    if (answer && answer->status == conflict && look_at(name) == found) return true;
+    progress_.trouble = answer ? format("{} {}", answer->status, answer->body)
+                               : std::string("the worker does not answer");
+    if (!answer || answer->status >= server_error || answer->status == conflict) return false;
+    progress_.refused = format("POST connector {}: {}", name, progress_.trouble);
+    return true;
+  }
+
+  /// The status of the answer; zero where there is none.
+  int look_at(const std::string& name) {
+    const auto answer = connect::call_rest(
+        node_, plan_.connect, {.method = "GET", .path = "/connectors/" + name}, call_patience);
+    return answer ? answer->status : 0;
+  }
+
+  // A configuration is a record in a topic: it goes where power losses took the topic's tail. Its
+  // status is in another topic, and may still say that all is well.
+  void look_after(const std::string& json, const std::string& name) {
+    if (look_at(name) == not_found && !plan_.steered.contains(name)) {
+      (void)post_once(json, name);  // what is in its way may need the rest of the round
+      return;
+    }
+    const auto status = connect::call_rest(
+        node_, plan_.connect, {.method = "GET", .path = "/connectors/" + name + "/status"},
+        call_patience);
+    if (!status || status->status != found) return;
+    const auto says = [&status](std::string_view words) {
+      return status->body.find(words) != std::string::npos;
+    };
+    if (!says("\"FAILED\"")) return look_for_tasks(name, status->body);
+    // The status of a task outlives it.
+    if (lacks_tasks(name)) look_for_tasks(name, status->body);
+    if (says(connect::missing_history) || says(connect::unknown_schema))
+      recover_history(json, name, says(connect::unknown_schema));
+    (void)connect::call_rest(
+        node_, plan_.connect,
+        {.method = "POST",
+         .path = "/connectors/" + name + "/restart?includeTasks=true&onlyFailed=true"},
+        call_patience);
+  }
+
+  // As the connector's own message advises (C-DBZ-30, C-DBZ-57). A history that is wrong has to be
+  // out of the way for that.
+  void recover_history(const std::string& json, const std::string& name, bool is_wrong) {
+    connect::Json config = *connect::parse_json(json).value().find("config");
+    config.set("snapshot.mode", "recovery");
+    for (const char* place :
+         {"schema.history.internal.kafka.topic", "schema.history.internal.file.filename",
+          "database.history.kafka.topic", "database.history.file.filename"}) {
+      const auto* old = config.find(place);
+      if (is_wrong && old != nullptr && old->text() != nullptr)
+        config.set(place, *old->text() + ".recovered");
+    }
+    (void)connect::call_rest(node_, plan_.connect,
+                             {.method = "PUT",
+                              .path = "/connectors/" + name + "/config",
+                              .body = connect::to_json_text(config)},
+                             call_patience);
+  }
+
+  // It says RUNNING, and nothing comes: whoever sees that for a while restarts it with its tasks.
+  void wake(const std::vector<std::string>& silent) {
+    std::map<std::string, int> rounds;
+    for (const auto& name : silent) {
+      rounds[name] = silent_rounds_[name] + 1;
+      if (rounds[name] <= most_idle_rounds) continue;
+      rounds[name] = 0;
+      (void)connect::call_rest(
+          node_, plan_.connect,
+          {.method = "POST", .path = "/connectors/" + name + "/restart?includeTasks=true"},
+          call_patience);
+    }
+    silent_rounds_ = std::move(rounds);
+  }
+
+  void end(const OperatorProgress::DeadSession& session) {
+    auto client = database::DatabaseClient::connect(node_, session.server);
+    if (client) (void)client->execute(format("KILL {}", session.connection));
+  }
+
+  bool lacks_tasks(const std::string& name) const {
+    return progress_.lacks_tasks && progress_.lacks_tasks(name);
+  }
+
+  // A connector that runs without tasks gets none by a restart, for what is stored of them is as it
+  // should be (C-CFG-6, C-CFG-12): it has to go, and is posted again when it has gone.
+  void look_for_tasks(const std::string& name, std::string_view status) {
+    constexpr std::string_view runs = "\"RUNNING\"";
+    const auto tasks = status.find("\"tasks\":");
+    const bool is_told = lacks_tasks(name);
+    const bool has_none = status.find(runs, tasks) == std::string_view::npos || is_told;
+    // Of two workers that both ran it, the one that let go may have had the last word (C-STA-4).
+    const bool is_idle = (status.find(runs) < tasks && has_none) ||
+                         (status.find("\"UNASSIGNED\"") < tasks && is_told);
+    int& rounds = idle_rounds_[name];
+    rounds = is_idle ? rounds + 1 : 0;
+    if (rounds <= most_idle_rounds) return;
+    rounds = 0;
+    (void)connect::call_rest(node_, plan_.connect,
+                             {.method = "DELETE", .path = "/connectors/" + name}, call_patience);
+  }
+
+  sim::Node& node_;
+  const OperatorPlan& plan_;
+  OperatorProgress& progress_;
+  std::map<std::string, int> silent_rounds_;  // by connector: in which nothing was heard of it
+  std::map<std::string, int> idle_rounds_;    // by connector: in which it had no task at work
+};
+
+}  // namespace
+
+database::ConnectionSettings as_operator(const ClusterDatabaseServer& server) {
+  constexpr Duration statement_patience = 30s;  // chosen: a person at the keyboard
+  return {.address = {server.node, server.port},
+          .user = server.user,
+          .password = server.password,
+          .socket_timeout = statement_patience};
+}
+
+sim::Program operator_at_work(OperatorPlan plan, std::shared_ptr<OperatorProgress> progress) {
+  return [plan = std::move(plan), progress = std::move(progress)](sim::Node& node) {
+    Operator(node, plan, *progress).work();
+  };
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,177 @@
+#include "scenarios/platform/world/idle_load.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <set>
+
+#include "harness/document/suggestion.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// What somebody said, behind what he said it about.
+std::string said(const std::string& why) { return why.empty() ? why : ": " + why; }
+
+class IdleParts {
+ public:
+  explicit IdleParts(const LoadAtEnd& load) : load_(load) {
+    for (const auto& [partition, state] : load.view.partitions()) {
+      const auto topic = partition.substr(0, partition.rfind('-'));
+      if (state.high_watermark > kafka::Offset{} && !topic.starts_with("__"))
+        written_.insert(topic);
+      if (state.has_had_records) once_written_.insert(topic);
+    }
+    for (const auto& sink : load.plan.sinks) {
+      for (const auto& [topic, table] : sink.tables) read_.insert(topic);
+    }
+    for (const auto& group : load.plan.consume)
+      read_.insert(group.workload.topics.begin(), group.workload.topics.end());
+  }
+
+  std::vector<std::string> find() && {
+    for (std::size_t at = 0; at < load_.databases.size(); ++at)
+      statements(load_.plan.sql[at], *load_.databases[at]);
+    producers();
+    for (const auto& source : load_.copies.idle_sources())
+      lines_.push_back(
+          format("the source {} has read no row: {}", source.connector, why_idle(source)));
+    groups();
+    for (const auto& sink : load_.plan.sinks) judge(sink);
+    for (const auto& terminal : load_.terminals) {
+      if (terminal->done_so_far == 0)
+        lines_.push_back(format("no command has worked{}", said(terminal->trouble)));
+    }
+    return std::move(lines_);
+  }
+
+ private:
+  /// Of a load of several statements each must work at times.
+  void statements(const SqlWorkload& workload, const Progress& progress) {
+    const auto& database = workload.connection.database;
+    if (progress.parts.empty()) {
+      lines_.push_back(
+          format("no statement on {} was executed{}", database, said(progress.trouble)));
+    }
+    for (const auto& [statement, part] : progress.parts) {
+      if (part.done > 0) continue;
+      lines_.push_back(format("{} of {} statements on {} failed{} ({})", part.failed, part.failed,
+                              database, said(part.trouble), statement));
+    }
+  }
+
+  void producers() {
+    for (std::size_t at = 0; at < load_.producers.size(); ++at) {
+      const auto& topic = load_.plan.produce[at].topic;
+      if (load_.producers[at]->done_so_far > 0) continue;
+      const auto obstacle = load_.obstacles.of_topic(topic);
+      lines_.push_back(format("no record for {} was acknowledged{}", topic,
+                              said(obstacle ? obstacle->why : load_.producers[at]->trouble)));
+    }
+  }
+
+  void groups() {
+    std::size_t member = 0;
+    for (const auto& group : load_.plan.consume) {
+      std::int64_t records = 0;
+      for (int each = 0; each < group.members && member < load_.consumers.size(); ++each)
+        records += load_.consumers[member++]->done_so_far;
+      const auto& name = group.workload.config.at("group.id");
+      const auto& topics = group.workload.topics;
+      if (records > 0) {
+        misnamed("group " + name, topics);
+        continue;
+      }
+      const auto obstacle = load_.obstacles.of_group(name);
+      lines_.push_back(format("group {} has read no record of {}{}", name, joined(topics),
+                              said(obstacle ? obstacle->why : why_empty(topics))));
+    }
+  }
+
+  void judge(const CopyingSink& sink) {
+    std::vector<std::string> topics;
+    for (const auto& [topic, table] : sink.tables) topics.push_back(topic);
+    if (load_.copies.rows_of(sink.connector) == 0) {
+      lines_.push_back(
+          format("the sink {} has written no row{}", sink.connector, said(why_idle(sink, topics))));
+      return;
+    }
+    misnamed("the sink " + sink.connector, topics);
+    for (const auto& [partition, line] : load_.view.sinks_behind(load_.plan.uncompared)) {
+      const auto topic = partition.substr(0, partition.rfind('-'));
+      if (!sink.tables.contains(topic)) continue;
+      const auto obstacle = load_.obstacles.of_sink(topic);
+      lines_.push_back(line + said(obstacle ? obstacle->why : ""));
+    }
+  }
+
+  // An empty topic among others may be meant, as one that the scenario makes itself is, unless
+  // another one waits for a reader.
+  void misnamed(const std::string& reader, const std::vector<std::string>& topics) {
+    for (const auto& topic : topics) {
+      const auto& made = load_.plan.operations.topics;
+      const bool is_made = std::any_of(made.begin(), made.end(),
+                                       [&topic](const auto& each) { return each.name == topic; });
+      const auto meant = meant_by(topic);
+      if (!is_made && meant && !read_.contains(*meant))
+        lines_.push_back(format("{} waits for nothing: {}", reader, why_empty({topic})));
+    }
+  }
+
+  std::string why_idle(const CopyWork::IdleSource& source) const {
+    if (const auto obstacle = load_.obstacles.of_sources()) return obstacle->why;
+    if (source.queries == 0) return "it has not asked for any";
+    if (source.queries == 1) return "its only query came before there was any";
+    return format("{} queries returned none", source.queries);
+  }
+
+  std::string why_idle(const CopyingSink& sink, const std::vector<std::string>& topics) const {
+    if (topics.empty()) return "its topics.regex matches no topic that was foreseen";
+    for (const auto& topic : topics) {
+      if (!written_.contains(topic)) continue;
+      if (const auto obstacle = load_.obstacles.of_sink(topic)) return obstacle->why;
+      if (const auto obstacle = load_.obstacles.of_group("connect-" + sink.connector))
+        return obstacle->why;
+      return format("what is in the topic {} has not reached its database", topic);
+    }
+    return why_empty(topics);
+  }
+
+  /// Nothing where somebody wrote to one of them.
+  std::string why_empty(const std::vector<std::string>& topics) const {
+    for (const auto& topic : topics) {
+      if (const auto meant = meant_by(topic))
+        return format("nobody wrote to the topic \"{}\"; did you mean \"{}\"?", topic, *meant);
+    }
+    const auto is_written = [this](const auto& topic) { return written_.contains(topic); };
+    if (std::any_of(topics.begin(), topics.end(), is_written)) return {};
+    for (const auto& topic : topics) {
+      if (once_written_.contains(topic))
+        return format("Kafka has lost all that was written to the topic {}", topic);
+      if (const auto obstacle = load_.obstacles.of_topic(topic)) return obstacle->why;
+    }
+    const auto source = load_.obstacles.of_sources();
+    return format("nobody wrote to {} {}{}", topics.size() == 1 ? "the topic" : "any of",
+                  joined(topics), said(source ? source->why : ""));
+  }
+
+  /// Of an empty topic: one with records whose name is nearly the same.
+  std::optional<std::string> meant_by(const std::string& topic) const {
+    if (once_written_.contains(topic)) return std::nullopt;
+    return nearest(topic, {written_.begin(), written_.end()});
+  }
+
+  const LoadAtEnd& load_;
+  std::set<std::string> written_;       // topics that have had records
+  std::set<std::string> once_written_;  // also those whose leaders have lost them all
+  std::set<std::string> read_;          // those that somebody asks for
+  std::vector<std::string> lines_;
+};
+
+}  // namespace
+
+std::vector<std::string> idle_parts(const LoadAtEnd& load) { return IdleParts(load).find(); }
+
+}  // namespace logquake::scenario

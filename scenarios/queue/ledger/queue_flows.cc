@@ -1,0 +1,160 @@
+#include "scenarios/queue/ledger/queue_flows.h"
+
+#include <algorithm>
+
+#include "scenarios/services/facts.h"
+#include "sim/base/contains.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::ledger {
+
+void QueueFlows::on_fact(const sim::TraceEvent& event) {
+  if (const auto* moved = moves_.new_move(event)) {
+    move(*moved, event.id);
+  } else if (const auto* published = event.as<queue::MessagePublished>()) {
+    auto& message = messages_.try_emplace(published->body, Message{published->exchange, event.id})
+                        .first->second;
+    ++message.publishes;
+    const auto number =
+        parse_number<std::size_t>(event.node_name.substr(event.node_name.rfind('-') + 1));
+    if (number && *number <= plan_.publishers.size() &&
+        !plan_.publishers[*number - 1].has_confirms) {
+      message.has_confirms = false;
+      message.is_confirmed = true;
+    }
+  } else if (const auto* answered = event.as<queue::PublishAnswered>()) {
+    auto& message = messages_[answered->body];
+    message.is_returned = message.is_returned || answered->answer == "return";
+    message.is_confirmed = message.is_confirmed || answered->answer == "ack";
+  } else if (const auto* missed = event.as<queue::QueueMissed>()) {
+    messages_[missed->body].is_routed = true;
+    auto& copy = queues_[missed->queue][missed->body];
+    copy.left_by = "missed";
+    copy.left = event.id;
+  } else if (const auto* received = event.as<queue::MessageReceived>()) {
+    queues_[received->queue][received->body].was_redelivered |= received->is_redelivered;
+  } else if (const auto* processed = event.as<MessageProcessed>()) {
+    ++queues_[processed->queue][processed->body].processed;
+  } else if (const auto* recovered = event.as<queue::QueueRecovered>()) {
+    recover(*recovered, event.id);
+  }
+}
+
+void QueueFlows::move(const queue::MessageMoved& moved, sim::EventId fact) {
+  auto& copy = queues_[moved.queue][moved.body];
+  auto& message = messages_[moved.body];
+  message.is_routed = true;
+  if (moved.move == "enqueued") {
+    copy.held.insert(moved.serial);
+    bodies_[moved.serial] = moved.body;
+    message.last_enqueued = fact;
+  } else if (is_removal(moved.move) || moved.move == "refused") {
+    if (is_removal(moved.move)) copy.held.erase(moved.serial);
+    copy.left_by = moved.move;
+    copy.left = fact;
+  }
+}
+
+void QueueFlows::recover(const queue::QueueRecovered& recovered, sim::EventId fact) {
+  auto& copies = queues_[recovered.queue];
+  for (auto& [body, copy] : copies) {
+    if (std::exchange(copy.held, {}).empty()) continue;
+    copy.left_by = "recovered";
+    copy.left = fact;
+  }
+  for (const auto serial : recovered.serials) {
+    if (const auto body = bodies_.find(serial); body != bodies_.end())
+      copies[body->second].held.insert(serial);
+  }
+}
+
+std::vector<report::Flow> QueueFlows::flows(bool has_settled) const {
+  std::vector<report::Flow> flows;
+  for (const auto& [queue, copies] : queues_) {
+    report::Flow flow{"queue",
+                      "queue " + queue,
+                      "its consumers",
+                      "confirmed message",
+                      {report::queue_scope(queue)}};
+    for (const auto& [body, copy] : copies) {
+      const auto message = messages_.find(body);
+      // With a nack the publisher has been told that this queue refused it.
+      if (message == messages_.end() || !message->second.is_confirmed) continue;
+      ++flow.total;
+      count(flow, outcome_of(queue, message->second, copy, has_settled));
+    }
+    if (flow.total > 0) flows.push_back(std::move(flow));
+  }
+  std::map<std::string, report::Flow> exchanges;
+  for (const auto& [body, message] : messages_) {
+    if (!message.is_confirmed || message.is_returned) continue;
+    const auto name =
+        message.exchange.empty() ? "the default exchange" : "exchange " + message.exchange;
+    auto& flow =
+        exchanges.try_emplace(name, report::Flow{"route", name, "queues", "confirmed message"})
+            .first->second;
+    ++flow.total;
+    if (message.is_routed) {
+      count(flow, {});
+    } else if (message.has_confirms) {
+      count(flow, {Column::lost, "mandatory=false", "no queue is bound for them", message.fact});
+    } else {
+      count(flow, !has_settled ? pending("they are on their way")
+                               : Outcome{Column::lost, "no publisher confirms", "no queue got them",
+                                         message.fact});
+    }
+  }
+  for (auto& [name, flow] : exchanges) flows.push_back(std::move(flow));
+  return flows;
+}
+
+Outcome QueueFlows::outcome_of(const std::string& queue, const Message& message, const Copy& copy,
+                               bool has_settled) const {
+  if (copy.processed == 1) return {};
+  if (copy.processed > 1) {
+    if (message.publishes > 1)
+      return {Column::duplicated, "a publish without its confirm", "the publisher sent them again",
+              message.fact};
+    if (copy.was_redelivered)
+      return {Column::duplicated, "at-least-once acknowledgements",
+              "they were redelivered after a consumer or a node failed", message.fact};
+    return {Column::duplicated, "dead-lettering or a node's recovery", "the queue got them again",
+            message.fact};
+  }
+  if (!copy.held.empty()) {
+    // A queue that nobody consumes is where its flow ends, as a dead letter queue is.
+    const bool is_consumed =
+        std::ranges::find(plan_.receivers, queue, &ReceiveWorkload::queue) != plan_.receivers.end();
+    return is_consumed ? pending("they wait in the queue") : Outcome{};
+  }
+  return has_settled ? why_gone(queue, message, copy) : pending("they are on their way");
+}
+
+Outcome QueueFlows::why_gone(const std::string& queue, const Message& message,
+                             const Copy& copy) const {
+  const auto lost = [&copy](std::string allowed_by, std::string why) {
+    return Outcome{Column::lost, std::move(allowed_by), std::move(why), copy.left};
+  };
+  const auto& how = copy.left_by;
+  if (how == "missed") return lost("a classic queue", "its node was down when they were published");
+  if (how == "recovered")
+    return lost("a classic queue", "they were transient or not yet synced when its node went down");
+  if (how == "auto_acknowledged")
+    return lost("auto_ack=true", "they were acknowledged on delivery, and never processed");
+  if (how == "purged") return {Column::removed, "a purge", "the queue was purged", copy.left};
+  if (how == "refused") return lost("overflow=reject-publish", "the queue was full");
+  if (how == "acknowledged" || how.empty()) return lost("", "they left the queue unprocessed");
+  const auto& queues = plan_.cluster.definitions.queues;
+  const auto spec = queues.find(queue);
+  if (spec == queues.end() || !spec->second.spec.dead_letter_exchange)
+    return lost("no dead_letter_exchange", format("the queue dropped them ({})", how));
+  const auto& name = *spec->second.spec.dead_letter_exchange;
+  const auto exchange = name.empty() ? std::string("\"\"") : name;
+  if (message.last_enqueued > copy.left)
+    return {Column::removed, "dead_letter_exchange=" + exchange, "they are stored as dead letters",
+            copy.left};
+  return lost("dead_letter_exchange=" + exchange,
+              format("the queue dropped them ({}), and no queue got the dead letters", how));
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,55 @@
+// From an exchange through each queue to its consumers: what happened to every confirmed message.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/common/outcome.h"
+#include "scenarios/queue/checkers/checkers.h"
+#include "scenarios/queue/plan/queue_plan.h"
+
+namespace logquake::scenario::ledger {
+
+/// A message is known by its body: a publisher that sends it again gives it another serial.
+class QueueFlows {
+ public:
+  explicit QueueFlows(const QueuePlan& plan) : plan_(plan) {}
+  void on_fact(const sim::TraceEvent& event);
+  std::vector<report::Flow> flows(bool has_settled) const;
+
+ private:
+  struct Message {
+    std::string exchange;
+    sim::EventId fact{};
+    int publishes = 0;
+    bool is_confirmed = false;  // or published without asking for a confirm
+    bool has_confirms = true;
+    bool is_returned = false;
+    bool is_routed = false;
+    sim::EventId last_enqueued{};
+  };
+  /// Of one message in one queue.
+  struct Copy {
+    std::set<std::int64_t> held;  // serials
+    int processed = 0;
+    bool was_redelivered = false;
+    std::string left_by;  // a move, "missed" or "recovered"
+    sim::EventId left{};
+  };
+
+  void move(const queue::MessageMoved& moved, sim::EventId fact);
+  void recover(const queue::QueueRecovered& recovered, sim::EventId fact);
+  Outcome outcome_of(const std::string& queue, const Message& message, const Copy& copy,
+                     bool has_settled) const;
+  Outcome why_gone(const std::string& queue, const Message& message, const Copy& copy) const;
+
+  const QueuePlan& plan_;
+  MoveFilter moves_;
+  std::map<std::string, Message> messages_;
+  std::map<std::string, std::map<std::string, Copy>> queues_;
+  std::map<std::int64_t, std::string> bodies_;  // by serial
+};
+
+}  // namespace logquake::scenario::ledger

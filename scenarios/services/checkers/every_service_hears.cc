@@ -1,0 +1,211 @@
+// Each service handles every record of the topics that it listens to.
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "harness/scenario/grants.h"
+#include "models/broker/facts.h"
+#include "models/client/facts.h"
+#include "models/services/facts.h"
+#include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/views/kafka_losses.h"
+#include "scenarios/kafka/views/redeliveries.h"
+#include "scenarios/services/checkers/checkers.h"
+#include "scenarios/services/excuses.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario {
+namespace {
+
+class EveryServiceHears : public Checker {
+ public:
+  explicit EveryServiceHears(const AppsPlan* plan) : plan_(*plan) {}
+
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    losses_.on_fact(event);
+    redeliveries_.on_fact(event);
+    if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
+      if (acknowledged->acks == -1 && acknowledged->offset.value() >= 0)
+        records_[to_string(acknowledged->partition)][acknowledged->offset.value()] = {
+            event.id, acknowledged->key_digest};
+    } else if (const auto* handled = event.as<services::RecordHandled>()) {
+      by_service_.emplace(handled->service, handled->partition, handled->offset);
+      by_group_.emplace(handled->group, handled->partition, handled->offset);
+      if (handled->outcome == "skipped")
+        findings.breach(
+            {"S-INV-52",
+             Harm::loss,
+             format("{} gives a record up and goes on: {}", handled->service, handled->why),
+             {report::topic_scope(topic_part(handled->partition)),
+              report::group_scope(handled->group)},
+             1,
+             {event.id}},
+            {&excuses::skipped_record});
+    } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
+      // It fetches these again, as after a failed attempt, unless compaction takes them first.
+      const auto partition = to_string(set->partition);
+      given_.erase(given_.lower_bound({set->group, partition, set->offset.value()}),
+                   given_.upper_bound({set->group, partition, INT64_MAX}));
+      if (set->why == "latest") latest_[{set->group, partition}] = set->offset.value();
+    } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
+      auto& end = committed_[{committed->group, committed->partition}];
+      end = std::max(end, committed->offset.value());
+    } else if (const auto* deleted = event.as<kafka::SegmentDeleted>()) {
+      auto& start = log_starts_[deleted->partition];
+      start = std::max(start, deleted->end_offset.value());
+    } else if (const auto* began = event.as<services::WorkBegan>()) {
+      note(*began, event.id, findings);
+    } else if (const auto* ended = event.as<services::WorkEnded>()) {
+      if (!ended->failure.empty()) taken_.erase({ended->service, ended->what});
+    } else if (const auto* rewound = event.as<services::ListenerRewound>()) {
+      redeliveries_.allow_rewinds(rewound->group);
+      std::erase_if(taken_, [&](const auto& each) { return each.first.first == rewound->service; });
+    } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
+      given_.emplace(delivered->group, to_string(delivered->partition), delivered->offset.value());
+    }
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    if (!ending.pending.empty()) return;
+    for (const auto& service : plan_.services) {
+      for (const auto& listener : service.listeners) {
+        for (const auto& [partition, records] : records_) {
+          if (contains(listener.topics, topic_part(partition)))
+            judge(service, listener, partition, records, findings);
+        }
+      }
+    }
+    for (const auto& service : plan_.services) {
+      for (const auto& listener : service.listeners)
+        doubt_acknowledgements(service, listener, findings);
+    }
+    if (by_service_.empty()) return findings.unknown("no listener has handled a record");
+    findings.promise(
+        "S-INV-52",
+        format("{} records were handled by the services that listen to them", by_service_.size()));
+  }
+
+ private:
+  using Records = std::map<std::int64_t, std::pair<sim::EventId, std::int64_t>>;  // with their keys
+  using Handled = std::set<std::tuple<std::string, std::string, std::int64_t>>;
+
+  void note(const services::WorkBegan& began, sim::EventId fact, Findings& findings) {
+    const auto topic = topic_part(std::string_view(began.what).substr(0, began.what.rfind(" at ")));
+    const auto is_one_group = [topic](const services::Listener& each) {
+      return contains(each.topics, topic) && each.group_on("") == each.group;
+    };
+    if (std::ranges::count_if(plan_.service(began.service)->listeners, is_one_group) != 1) return;
+    const auto [first, is_new] = taken_.try_emplace({began.service, began.what}, fact);
+    if (is_new) return;
+    const auto& group =
+        std::ranges::find_if(plan_.service(began.service)->listeners, is_one_group)->group;
+    const auto at = began.what.rfind(" at ");
+    const kafka::Offset offset(parse_number<std::int64_t>(began.what.substr(at + 4)).value_or(-1));
+    const bool is_committed = redeliveries_.has(group, began.what.substr(0, at), offset);
+    findings.breach(
+        {"S-LSN-1",
+         Harm::duplicates,
+         is_committed ? format("{} takes {} up again, although it has committed that offset",
+                               began.service, began.what)
+                      : format("{} takes a record of {} up again, for its offset is not committed",
+                               began.service, topic),
+         {report::topic_scope(topic), report::group_scope(group)},
+         1,
+         {first->second, fact}},
+        {is_committed ? nullptr : &excuses::redelivered_record});
+  }
+
+  void doubt_acknowledgements(const services::Service& service, const services::Listener& listener,
+                              Findings& findings) {
+    if (listener.ack_mode < services::AckMode::manual) return;
+    const auto group = listener.group_on(service.nodes().front());
+    std::int64_t handled = 0;
+    for (const auto& [of, partition, offset] : by_group_) {
+      if (of != group) continue;
+      if (offset < committed_[{group, partition}]) return;
+      ++handled;
+    }
+    if (handled == 0) return;
+    findings.unknown(
+        format("{} has handled {} records and committed none, so a restart repeats them all: "
+               "ack_mode MANUAL needs an `acknowledge` step",
+               service.name, handled));
+  }
+
+  void judge(const services::Service& service, const services::Listener& listener,
+             const std::string& partition, const Records& records, Findings& findings) {
+    const auto group = listener.group_on(service.nodes().front());
+    const std::vector scopes{report::topic_scope(topic_part(partition)),
+                             report::group_scope(group)};
+    std::map<std::int64_t, std::int64_t> last_of_key;
+    for (const auto& [offset, record] : records) last_of_key[record.second] = offset;
+    for (const auto& [offset, record] : records) {
+      if (by_service_.contains({service.name, partition, offset})) continue;
+      const auto missed =
+          format("{} never hears of a record of {}", service.name, topic_part(partition));
+      if (by_group_.contains({group, partition, offset})) {
+        findings.breach({"S-INV-52",
+                         Harm::loss,
+                         format("{}: another service of the group {} has taken it", missed, group),
+                         scopes,
+                         1,
+                         {record.first}},
+                        {&excuses::shared_group});
+      } else if (offset < latest_[{group, partition}]) {
+        findings.breach({"S-INV-52",
+                         Harm::loss,
+                         missed + ": it begins at the end (auto.offset.reset=latest)",
+                         scopes,
+                         1,
+                         {record.first}},
+                        {&excuses::begins_at_latest});
+      } else if (offset < log_starts_[partition] && !given_.contains({group, partition, offset})) {
+        findings.breach({"S-INV-52",
+                         Harm::loss,
+                         missed + ": retention has deleted it",
+                         scopes,
+                         1,
+                         {record.first}},
+                        {&excuses::retention});
+      } else if (given_.contains({group, partition, offset}) ||
+                 last_of_key[record.second] == offset) {
+        // Else compaction may have taken it, which Kafka's own checkers judge.
+        KafkaLosses::judge(
+            findings,
+            {"S-INV-52",
+             Harm::loss,
+             format("{} has never handled offset {} of {}", service.name, offset, partition),
+             scopes,
+             1,
+             {record.first}},
+            losses_.grant_at(partition, offset));
+      }
+    }
+  }
+
+  const AppsPlan& plan_;
+  KafkaLosses losses_;
+  Redeliveries redeliveries_;
+  std::map<std::string, Records> records_;
+  Handled by_service_;
+  Handled by_group_;
+  Handled given_;
+  std::map<std::pair<std::string, std::string>, sim::EventId> taken_;  // by service and record
+  std::map<std::pair<std::string, std::string>, std::int64_t>
+      latest_;  // where groups have jumped to
+  std::map<std::pair<std::string, std::string>, std::int64_t> committed_;  // by group and partition
+  std::map<std::string, std::int64_t> log_starts_;
+};
+
+}  // namespace
+
+CheckerFactory every_service_hears(const AppsPlan& plan) {
+  return factory_of<EveryServiceHears>("every-service-hears", &plan);
+}
+
+}  // namespace logquake::scenario

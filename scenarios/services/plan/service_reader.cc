@@ -1,0 +1,218 @@
+#include "scenarios/services/plan/service_reader.h"
+
+#include <array>
+#include <set>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "models/services/script.h"
+#include "scenarios/kafka/plan/client_settings.h"
+#include "sim/base/format.h"
+#include "sim/base/suggestion.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// The place in `names` of what the key says; the first where it is missing.
+template <class Enum>
+Enum one_of(TableReader& table, std::string_view key, const std::vector<std::string>& names) {
+  const auto found = std::ranges::find(names, table.choice(key, names, names.front()));
+  return static_cast<Enum>(found == names.end() ? 0 : found - names.begin());
+}
+
+class ServiceReader {
+ public:
+  ServiceReader(const KafkaPlan& kafka, const NamedHandlers& handlers, StatementTrial& trial,
+                AppsPlan& plan)
+      : kafka_(kafka), handlers_(handlers), trial_(trial), plan_(plan) {}
+
+  void read(TableReader& table) {
+    services::Service service{machine_name(table, "name")};
+    service.instances = table.integer("instances", 1, 1, 20);
+    table.know("database");
+    if (table.has("database")) service.database = trial_.database_in(table, "database");
+    if (kafka_.cluster.brokers > 0)
+      service.producer =
+          read_client_settings(table, kafka_.cluster, kafka::check_producer_settings, {});
+    service.relay_every = table.optional_duration("outbox_every", 1ms);
+    service.replay = table.text("replay");
+    for (const auto* key : {"outbox_every", "replay"}) {
+      if (table.has(key) && !table.has("database")) table.fail(key, "needs a `database`");
+    }
+    if (service.database && !service.replay.empty()) {
+      if (std::ranges::count(service.replay, '?') != 2)
+        table.fail_expected("replay", "a query with two ?, for the audience and for the last id");
+      if (const auto refusal = trial_.refusal(service.database->database, service.replay);
+          !refusal.empty())
+        table.fail("replay", refusal);
+    }
+    for (auto& endpoint : table.tables("endpoint")) {
+      const auto path = endpoint.required_text("path");
+      if (endpoint.has("path") && !path.starts_with('/'))
+        endpoint.fail_expected("path", "a path such as \"/orders\"");
+      if (!service.endpoints.emplace(path, read_handler(endpoint, service)).second)
+        endpoint.fail("path", "the service has that path already");
+    }
+    for (auto& listener : table.tables("listener")) read_listener(listener, service);
+    for (auto& job : table.tables("job")) read_job(job, service);
+    plan_.services.push_back(std::move(service));
+  }
+
+  /// When all services are known.
+  void finish(Problems& problems) const {
+    for (const auto& [text, path, step] : calls_) {
+      if (const auto why = missing_endpoint(plan_, step.subject, step.arguments.front());
+          !why.empty())
+        text.add_problem(problems, step.offset, format("{}.do: {}", path, why));
+    }
+  }
+
+ private:
+  services::Handler read_handler(TableReader& table, services::Service& service) {
+    const auto text = table.placed_text("do");
+    const auto name = table.optional_text("handler");
+    if (table.has("do") == name.has_value()) table.fail("do", "expected either `do` or `handler`");
+    if (name) {
+      std::vector<std::string> known;
+      for (const auto& [each, handler] : handlers_) {
+        if (each == *name) return handler;
+        known.push_back(each);
+      }
+      table.fail("handler",
+                 format("this program has no handler \"{}\"{}", *name, suggestion(*name, known)));
+      return {};
+    }
+    auto script = services::Script::parse(text.text);
+    for (const auto& step : script.steps) {
+      if (auto why = lack_of(step, service); !why.empty())
+        script.problems.push_back({step.offset, std::move(why)});
+      if (step.kind == services::ScriptStep::Kind::call)
+        calls_.emplace_back(text, table.path(), step);
+    }
+    for (const auto& [offset, message] : script.problems)
+      text.add_problem(table.problems(), offset, format("{}.do: {}", table.path(), message));
+    return script.handler();
+  }
+
+  /// Gives the service what the step needs, where that takes no decision; else says what it lacks.
+  std::string lack_of(const services::ScriptStep& step, services::Service& service) {
+    using Kind = services::ScriptStep::Kind;
+    plan_.has_push = plan_.has_push || step.kind == Kind::push;
+    const bool sends = step.kind == Kind::send || step.kind == Kind::outbox;
+    if (sends && kafka_.cluster.brokers == 0) return "this step needs a [cluster]";
+    if (step.kind > Kind::rollback && step.kind != Kind::outbox) return {};
+    if (!service.database) return "this step needs the service's `database`";
+    if (step.kind == Kind::outbox && !service.relay_every) service.relay_every = 200ms;
+    return step.kind == Kind::sql ? trial_.refusal(service.database->database, step.subject) : "";
+  }
+
+  void read_listener(TableReader& table, services::Service& service) {
+    services::Listener listener{table.texts("topics"), table.text("group", service.name)};
+    if (listener.topics.empty()) table.fail("topics", "expected the topics that it listens to");
+    if (kafka_.cluster.brokers == 0) table.fail("topics", "a listener needs a [cluster]");
+    listener.handler = read_handler(table, service);
+    listener.ack_mode = one_of<services::AckMode>(
+        table, "ack_mode",
+        {"BATCH", "RECORD", "TIME", "COUNT", "COUNT_TIME", "MANUAL", "MANUAL_IMMEDIATE"});
+    listener.ack_time = table.duration("ack_time", listener.ack_time);
+    listener.ack_count = table.integer("ack_count", listener.ack_count, 1);
+    listener.attempts = table.integer("attempts", listener.attempts, 0);
+    listener.back_off = table.duration("back_off", listener.back_off);
+    listener.has_dead_letters = table.boolean("dead_letters", false);
+    listener.concurrency = table.integer("concurrency", 1, 1, 20);
+    listener.consumer =
+        read_client_settings(table, kafka_.cluster, kafka::check_consumer_settings,
+                             {{"group.id", listener.group}, {"enable.auto.commit", "false"}});
+    listener.group = listener.consumer.at("group.id");
+    service.listeners.push_back(std::move(listener));
+  }
+
+  void read_job(TableReader& table, services::Service& service) {
+    scheduling::Job job{table.required_text("name")};
+    auto& trigger = job.trigger;
+    if (const auto text = table.optional_text("cron")) {
+      const auto cron = scheduling::Cron::parse(*text);
+      if (cron) trigger.cron = *cron;
+      if (!cron) table.fail("cron", cron.error().message);
+    }
+    trigger.fixed_rate = table.duration("fixed_rate", {}, 1ms);
+    trigger.fixed_delay = table.duration("fixed_delay", {}, 1ms);
+    if (std::ranges::count(
+            std::array{table.has("cron"), table.has("fixed_rate"), table.has("fixed_delay")},
+            true) != 1)
+      table.fail("name", "expected one of `cron`, `fixed_rate` and `fixed_delay`");
+    if (auto lock = table.table("shedlock")) job.lock = read_lock(*lock, service);
+    if (auto quartz = table.table("quartz")) {
+      job.quartz.emplace();
+      job.quartz->allows_concurrency = quartz->boolean("concurrent", true);
+      job.quartz->requests_recovery = quartz->boolean("requests_recovery", false);
+      job.quartz->misfire = one_of<scheduling::MisfirePolicy>(*quartz, "misfire",
+                                                              {"fire-now", "do-nothing", "ignore"});
+      if (job.lock || table.has("fixed_delay"))
+        table.fail("quartz", "goes neither with `shedlock` nor with `fixed_delay`");
+    }
+    if ((job.lock || job.quartz) && !service.database)
+      table.fail("name", "its lock needs the service's `database`");
+    if (!jobs_.insert(job.name).second) table.fail("name", "there is a job of that name already");
+    service.jobs.push_back({std::move(job), read_handler(table, service)});
+  }
+
+  scheduling::LockOptions read_lock(TableReader& table, const services::Service& service) {
+    scheduling::LockOptions lock;
+    lock.at_most_for = table.duration("at_most_for", lock.at_most_for, 1ms);
+    lock.at_least_for = table.duration("at_least_for", lock.at_least_for);
+    lock.uses_database_time =
+        table.choice("time", {"application", "database"}, "application") == "database";
+    lock.compares_locked_by = table.boolean("compares_locked_by", false);
+    lock.is_kept_alive = table.boolean("keep_alive", false);
+    lock.locked_by = table.text("locked_by");
+    if (lock.at_least_for > lock.at_most_for)
+      table.fail("at_least_for", "lockAtLeastFor is longer than lockAtMostFor");
+    if (lock.is_kept_alive && lock.at_most_for < 30s)
+      table.fail("keep_alive",
+                 "Can not use KeepAliveLockProvider with lockAtMostFor shorter than 30s");
+    if (!service.database) return lock;
+    const auto refusal = trial_.refusal(
+        service.database->database, "SELECT name, lock_until, locked_at, locked_by FROM shedlock");
+    if (!refusal.empty()) {
+      table.fail("at_most_for",
+                 refusal +
+                     "; expected: create table shedlock(name varchar(64) primary key, lock_until "
+                     "timestamp(3) not null, locked_at timestamp(3) not null, locked_by "
+                     "varchar(255) not null)");
+    }
+    return lock;
+  }
+
+  const KafkaPlan& kafka_;
+  const NamedHandlers& handlers_;
+  StatementTrial& trial_;
+  AppsPlan& plan_;
+  std::vector<std::tuple<PlacedText, std::string, services::ScriptStep>> calls_;
+  std::set<std::string> jobs_;
+};
+
+}  // namespace
+
+std::string missing_endpoint(const AppsPlan& plan, const std::string& service,
+                             const std::string& path) {
+  std::vector<std::string> known;
+  for (const auto& each : plan.services) {
+    if (each.name == service && each.endpoints.contains(path)) return {};
+    for (const auto& [own, handler] : each.endpoints) known.push_back(each.name + own);
+  }
+  return format("no service has the endpoint {}{}{}", service, path,
+                suggestion(service + path, known));
+}
+
+void read_services(TableReader& root, const KafkaPlan& kafka, const NamedHandlers& handlers,
+                   StatementTrial& trial, AppsPlan& plan) {
+  ServiceReader reader(kafka, handlers, trial, plan);
+  for (auto& table : root.tables("service")) reader.read(table);
+  reader.finish(root.problems());
+}
+
+}  // namespace logquake::scenario

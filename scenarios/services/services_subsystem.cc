@@ -1,0 +1,201 @@
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "models/scheduling/facts.h"
+#include "models/services/facts.h"
+#include "models/services/push_service.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "scenarios/services/checkers/checkers.h"
+#include "scenarios/services/plan/apps_plan.h"
+#include "scenarios/services/plan/service_reader.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+class AppsFamily : public Family {
+ public:
+  AppsFamily(TableReader& root, const KafkaPlan& kafka, const NamedHandlers& handlers)
+      : trial_(kafka) {
+    plan_.bootstrap_servers = addresses_text(Cluster(kafka.cluster).bootstrap_servers());
+    read_services(root, kafka, handlers, trial_, plan_);
+    if (auto table = root.table("discovery")) {
+      auto& settings = plan_.discovery.emplace();
+      settings.renew_every = table->duration("renew_every", settings.renew_every, 100ms);
+      settings.lease = table->duration("lease", settings.lease, 100ms);
+      settings.evict_every = table->duration("evict_every", settings.evict_every, 100ms);
+      settings.response_cache = table->duration("response_cache", settings.response_cache, 100ms);
+      settings.fetch_every = table->duration("fetch_every", settings.fetch_every, 100ms);
+    }
+  }
+
+  bool add_workload(const std::string& type, TableReader& parameters) override {
+    if (type == "requests") read_requests(parameters);
+    if (type == "devices") read_devices(parameters);
+    return type == "requests" || type == "devices";
+  }
+
+  bool add_checker(const std::string& name, TableReader& parameters,
+                   std::optional<CheckerFactory>& made) override {
+    if (name == "same-order-for-all") {
+      made = same_order_for_all();
+    } else if (name == "query-holds") {
+      QueryPromise promise{read_query(parameters, "database", "query").name()};
+      promise.says = parameters.text("says");
+      promise.clause = parameters.choice(
+          "clause", {"S-INV-42", "S-INV-44", "S-INV-50", "S-INV-51", "S-INV-53"}, "");
+      promise.gives = parameters.texts("gives");
+      parameters.know("same_as");
+      if (auto other = parameters.table("same_as"))
+        promise.same_as = read_query(*other, "database", "query").name();
+      if (parameters.has("gives") && parameters.has("same_as"))
+        parameters.fail("gives", "expected either `gives` or `same_as`");
+      for (const auto& service : plan_.services) {
+        for (const auto& listener : service.listeners)
+          promise.topics.insert(listener.topics.begin(), listener.topics.end());
+      }
+      made = query_holds(std::move(promise));
+    } else if (name == "events-follow-commits") {
+      const auto rows = read_query(parameters, "database", "query").name();
+      AuditSource events{.topic = parameters.required_text("topic"),
+                         .field = parameters.required_text("field")};
+      if (plan_.bootstrap_servers.empty()) parameters.fail("topic", "needs a [cluster]");
+      made = events_follow_commits(rows, events, parameters.boolean("ordered", false));
+      plan_.audits.push_back(std::move(events));
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  std::vector<CheckerFactory> checkers() const override {
+    std::vector<CheckerFactory> all;
+    const auto any = [this](auto member) {
+      return std::ranges::any_of(
+          plan_.services, [member](const auto& service) { return !(service.*member).empty(); });
+    };
+    if (any(&services::Service::listeners)) all.push_back(every_service_hears(plan_));
+    if (any(&services::Service::jobs)) all.push_back(one_run_at_a_time(plan_));
+    if (!plan_.requests.empty()) all.push_back(requests_are_answered());
+    if (!plan_.devices.empty()) all.push_back(notifications_arrive(plan_));
+    return all;
+  }
+
+  void add_targets(FaultTargets& targets) const override {
+    add_bystanders(targets, "client", plan_.requests.size());
+    add_bystanders(targets, "device", plan_.devices.size());
+    add_bystanders(targets, "push", plan_.has_push ? 1 : 0);
+    if (plan_.discovery)
+      targets.nodes.push_back(
+          {std::string(services::discovery_node), "discovery", {"disk", "damage"}});
+    targets.actions.emplace_back("rewind-listeners");
+    targets.roles.emplace_back("runner-of:");
+    for (const auto& service : plan_.services) {
+      for (const auto& node : service.nodes())
+        targets.nodes.push_back({node, service.name, {"disk", "damage"}});
+      for (const auto fact : {services::WorkBegan::kind, services::TransactionCommitted::kind,
+                              services::EventSent::kind, services::WorkEnded::kind})
+        targets.moments.push_back({std::string(fact), service.name});
+    }
+  }
+
+  // A dead member's session runs out, and so does its lock.
+  Duration further_settle() const override {
+    Duration most = plan_.services.empty() ? Duration() : 2min;
+    for (const auto& service : plan_.services) {
+      for (const auto& [job, handler] : service.jobs) {
+        if (is_awaited(job))
+          most = std::max(most, 2min + 3 * job.trigger.period(0) +
+                                    (job.lock ? 2 * job.lock->at_most_for : Duration()));
+      }
+    }
+    return most;
+  }
+
+  std::unique_ptr<World> build(Platform& platform) const override {
+    return plan_.services.empty() && plan_.audits.empty() ? nullptr : apps_world(plan_, platform);
+  }
+
+ private:
+  AuditSource read_query(TableReader& table, std::string_view database, std::string_view key) {
+    const auto settings = trial_.database_in(table, database);
+    AuditSource source{settings.value_or(database::ConnectionSettings()), table.required_text(key)};
+    if (settings && !source.query.empty()) {
+      if (const auto refusal = trial_.refusal(settings->database, source.query); !refusal.empty())
+        table.fail(key, refusal);
+    }
+    plan_.audits.push_back(source);
+    return source;
+  }
+
+  void read_requests(TableReader& parameters) {
+    RequestsWorkload load{Rhythm::read(parameters)};
+    const auto target = parameters.required_text("to");
+    const auto slash = std::min(target.find('/'), target.size());
+    load.service = target.substr(0, slash);
+    load.request.path = target.substr(slash);
+    if (const auto why = missing_endpoint(plan_, load.service, load.request.path);
+        !why.empty() && parameters.has("to"))
+      parameters.fail("to", why);
+    if (auto fields = parameters.table("fields")) {
+      for (const auto& name : fields->keys()) {
+        const bool is_number = fields->table_value().find(name)->is(Value::Kind::integer);
+        load.request.fields[name] =
+            is_number ? std::to_string(fields->integer(name, 0)) : fields->text(name);
+      }
+    }
+    load.options.timeout = parameters.duration("timeout", load.options.timeout, 1ms);
+    load.options.retries = parameters.integer("retries", 0, 0, 100);
+    load.options.retries_sent = parameters.boolean("retry_sent", false);
+    plan_.requests.push_back(std::move(load));
+  }
+
+  void read_devices(TableReader& parameters) {
+    std::vector<std::string> sources{"push"};
+    for (const auto& service : plan_.services) sources.push_back(service.name);
+    if (!parameters.has("from")) parameters.required_text("from");
+    DeviceWorkload device{.service = parameters.choice("from", sources, "push")};
+    if (device.service == "push") device.service.clear();
+    plan_.has_push = plan_.has_push || device.service.empty();
+    device.open = parameters.duration("open", device.open);
+    device.closed = parameters.duration("closed", device.closed, 1ms);
+    device.is_behind_proxy = parameters.boolean("behind_proxy", false);
+    device.reopens = parameters.boolean("reopens", true);
+    const auto audiences = parameters.texts("audiences");
+    if (audiences.empty())
+      parameters.fail("audiences", "expected one for each device, such as [\"1\", \"2\"]");
+    for (const auto& audience : audiences) {
+      const auto is_same = [&audience](const DeviceWorkload& each) {
+        return each.service.empty() && each.audience == audience;
+      };
+      if (device.service.empty() && std::ranges::any_of(plan_.devices, is_same))
+        parameters.fail(
+            "audiences",
+            format("a push token is one device's, and \"{}\" stands here twice", audience));
+      device.audience = audience;
+      plan_.devices.push_back(device);
+    }
+  }
+
+  StatementTrial trial_;
+  AppsPlan plan_;
+};
+
+}  // namespace
+
+const services::Service* AppsPlan::service(std::string_view name) const {
+  const auto found = std::ranges::find(services, name, &services::Service::name);
+  return found == services.end() ? nullptr : &*found;
+}
+
+std::unique_ptr<Family> apps_family(TableReader& root, const KafkaPlan& kafka,
+                                    const NamedHandlers& handlers) {
+  return std::make_unique<AppsFamily>(root, kafka, handlers);
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,130 @@
+// A store that is restored holds what its changelog does, and all of it.
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "harness/scenario/grants.h"
+#include "models/client/facts.h"
+#include "models/streams/facts.h"
+#include "scenarios/services/excuses.h"
+#include "scenarios/streams/views/task_lives.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+class StoresAreRestored : public Checker {
+ public:
+  explicit StoresAreRestored(const Watched& watched) : lives_(watched) {}
+
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    lives_.on_fact(event);
+    if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
+      if (acknowledged->acks == -1) note(*acknowledged);
+    } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
+      note(*delivered);
+    } else if (const auto* assigned = event.as<streams::TaskAssigned>()) {
+      for (const auto& name : assigned->changelogs) {
+        auto& log = logs_[name];
+        log.application = assigned->application;
+        log.task = lives_.life(assigned->life).task;
+        log.needed[assigned->life] = log.changes.empty() ? 0 : log.changes.rbegin()->first + 1;
+      }
+      in_use_[lives_.life(assigned->life).task] = assigned->changelogs;
+    } else if (const auto* restored = event.as<streams::StoreRestored>()) {
+      judge(*restored, findings);
+    }
+  }
+
+  void at_end(const Ending& /*ending*/, Findings& findings) override {
+    std::set<std::string_view> orphans;
+    for (const auto& [name, log] : logs_) {
+      if (!log.changes.empty() && !log.task.empty() && !contains(in_use_[log.task], name))
+        orphans.insert(topic_part(name));
+    }
+    for (const auto topic : orphans)
+      findings.breach(
+          {"S-INV-4",
+           Harm::loss,
+           format("the topology has changed, and nobody restores the state in {} any more", topic),
+           {report::topic_scope(topic)}},
+          {&excuses::renamed_store});
+    if (restored_ > 0)
+      findings.promise("S-INV-4",
+                       format("{} times a store was what its changelog says", restored_));
+  }
+
+ private:
+  struct Change {
+    std::int64_t key = 0;
+    std::int64_t value = 0;  // zero: a tombstone
+  };
+  struct Changelog {
+    std::string application;
+    std::string task;
+    std::map<std::int64_t, Change> changes;
+    std::map<std::int64_t, std::int64_t> needed;  // by life: its end when that was given its task
+  };
+
+  template <class Fact>
+  void note(const Fact& fact) {
+    if (fact.partition.topic.ends_with("-changelog") && fact.offset.value() >= 0)
+      logs_[to_string(fact.partition)].changes[fact.offset.value()] = {fact.key_digest,
+                                                                       fact.value_digest};
+  }
+
+  static std::int64_t digest_up_to(const Changelog& log, std::int64_t end) {
+    std::map<std::int64_t, std::int64_t> folded;
+    for (auto at = log.changes.begin(); at != log.changes.end() && at->first < end; ++at)
+      folded[at->second.key] = at->second.value;
+    std::uint64_t digest = 1;
+    for (const auto& [key, value] : folded)
+      digest += value == 0 ? 0 : streams::digest_of_entry(key, value);
+    return static_cast<std::int64_t>(digest);
+  }
+
+  void judge(const streams::StoreRestored& restored, Findings& findings) {
+    auto& log = logs_[restored.changelog];
+    if (log.task.empty()) return;
+    const auto* clause = restored.life == 0 ? "S-INV-13" : "S-INV-4";
+    if (restored.to < log.needed[restored.life]) {
+      return KafkaLosses::judge(
+          findings,
+          {clause, Harm::loss,
+           format("task {} begins with {} up to offset {}, and {} was acknowledged before it was "
+                  "assigned",
+                  log.task, restored.changelog, restored.to, log.needed[restored.life] - 1),
+           lives_.scopes_of(log.application)},
+          lives_.losses().grant_in({restored.changelog}));
+    }
+    // A checkpoint passes over what a zombie wrote between the owner's own records.
+    if (restored.digest == 0 || lives_.history(log.task) == TaskLives::History::zombie) return;
+    ++restored_;
+    if (restored.digest == digest_up_to(log, restored.to)) return;
+    KafkaLosses::judge(findings,
+                       {clause, Harm::loss,
+                        format("{} of task {} does not hold what {} does up to offset {}",
+                               restored.life == 0 ? "a standby" : "the store", log.task,
+                               restored.changelog, restored.to),
+                        lives_.scopes_of(log.application)},
+                       lives_.losses().grant_in({restored.changelog}));
+  }
+
+  TaskLives lives_;
+  std::map<std::string, Changelog> logs_;
+  std::map<std::string, std::vector<std::string>> in_use_;  // by task
+  std::int64_t restored_ = 0;
+};
+
+}  // namespace
+
+CheckerFactory stores_are_restored(Watched watched) {
+  return factory_of<StoresAreRestored>("stores-are-restored", std::move(watched));
+}
+
+}  // namespace logquake::scenario

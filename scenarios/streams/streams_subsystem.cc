@@ -1,0 +1,212 @@
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "models/streams/facts.h"
+#include "models/streams/text_dsl/topology_words.h"
+#include "scenarios/common/settings_text.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "scenarios/kafka/plan/client_settings.h"
+#include "scenarios/streams/checkers/checkers.h"
+#include "scenarios/streams/plan/streams_plan.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::function<streams::Topology()> read_topology(TableReader& table, std::string_view key,
+                                                 const NamedTopologies& named) {
+  const auto words = table.placed_text(key);
+  if (const auto found = named.find(words.text); found != named.end()) {
+    const auto checked = found->second().check();
+    if (checked) return found->second;
+    table.fail(key, checked.error().message);
+  } else if (const auto read = streams::topology_in_words(words.text); !read) {
+    words.add_problem(table.problems(), read.error().offset,
+                      format("{}.{}: {}", table.path(), key, read.error().message));
+  } else {
+    return [text = words.text] { return *streams::topology_in_words(text); };
+  }
+  return {};
+}
+
+void read_streams_settings(TableReader& table, const KafkaPlan& kafka,
+                           streams::StreamsConfig& config) {
+  const auto text = settings_text(table, "properties");
+  const auto path = table.path() + ".properties";
+  const auto id = config.application_id;
+  for (const auto& entry : read_properties(text.text).entries) {
+    auto remark = config.set(entry.key, entry.value);
+    if (config.application_id != id)
+      remark = {format("application.id is the name, \"{}\"", config.application_id = id), true};
+    if (remark.text.empty()) continue;
+    const auto message = format("{}: {}", path, remark.text);
+    remark.is_refusal ? text.add_problem(table.problems(), entry.key_place.offset, message)
+                      : text.add_notice(table.problems(), entry.key_place.offset, message);
+  }
+  if (kafka.cluster.brokers == 0) return table.fail("name", "Kafka Streams needs a [cluster]");
+  config.bootstrap_servers =
+      addresses_text(bootstrap_servers(kafka.cluster, text, path, table.problems()));
+  auto consumer = config.consumer;
+  auto producer = config.producer;
+  consumer["bootstrap.servers"] = producer["bootstrap.servers"] = config.bootstrap_servers;
+  consumer["group.id"] = id;
+  if (const auto read = kafka::parse_consumer_config(consumer); !read)
+    table.fail("properties", read.error().message);
+  if (const auto read = kafka::parse_producer_config(producer); !read)
+    table.fail("properties", read.error().message);
+}
+
+/// "orders a:x@10", or "wait 2s".
+std::optional<RecordsWorkload::Line> line_in(std::string_view text) {
+  const auto blank = text.find(' ');
+  if (blank == std::string_view::npos) return std::nullopt;
+  const auto rest = trimmed_value(text.substr(blank));
+  if (const auto wait = parse_duration(rest); wait && text.starts_with("wait "))
+    return RecordsWorkload::Line{.record = {.timestamp = *wait / 1ms}};
+  const auto colon = rest.find(':');
+  const auto at = rest.rfind('@');
+  if (at == std::string_view::npos || colon > at) return std::nullopt;
+  const auto time = whole_number_value(rest.substr(at + 1), 0, std::int64_t{1} << 60U);
+  if (!time) return std::nullopt;
+  const auto data = [](std::string_view part) {
+    return part == "null" ? std::nullopt : streams::Data(part);
+  };
+  return RecordsWorkload::Line{
+      std::string(text.substr(0, blank)),
+      {data(rest.substr(0, colon)), data(rest.substr(colon + 1, at - colon - 1)), *time}};
+}
+
+class StreamsFamily : public Family {
+ public:
+  StreamsFamily(TableReader& root, const KafkaPlan& kafka, const NamedTopologies& named)
+      : kafka_(kafka) {
+    for (auto& table : root.tables("streams")) {
+      StreamsApplication application;
+      auto& config = application.config;
+      config.application_id = machine_name(table, "name");
+      application.instances = table.integer("instances", 1, 1, 20);
+      config.processing = table.duration("processing", config.processing, 1us);
+      const std::vector<std::string> responses{"replace-thread", "shutdown-client",
+                                               "shutdown-application"};
+      const auto response =
+          std::ranges::find(responses, table.choice("on_failure", responses, responses[1]));
+      if (response != responses.end())
+        config.on_failure = static_cast<streams::FailureResponse>(response - responses.begin());
+      read_streams_settings(table, kafka, config);
+      table.know("upgraded");
+      if (table.has("upgraded")) application.upgraded = read_topology(table, "upgraded", named);
+      if (!table.has("topology")) {
+        table.required_text("topology");
+        continue;
+      }
+      application.topology = read_topology(table, "topology", named);
+      if (application.topology) plan_.applications.push_back(std::move(application));
+    }
+  }
+
+  bool add_workload(const std::string& type, TableReader& parameters) override {
+    if (type != "records") return false;
+    RecordsWorkload load{.rhythm = Rhythm::read(parameters)};
+    if (kafka_.cluster.brokers == 0) parameters.fail("type", "this workload needs a [cluster]");
+    load.producer =
+        read_client_settings(parameters, kafka_.cluster, kafka::check_producer_settings, {});
+    load.topics = parameters.texts("topics");
+    load.keys = parameters.integer("keys", load.keys, 1, 1'000'000);
+    load.values = parameters.texts("values");
+    load.late = parameters.duration("late", load.late);
+    const auto lines = parameters.placed_text("lines");
+    for (std::size_t from = 0, end = 0; from < lines.text.size(); from = end + 1) {
+      end = std::min(lines.text.find('\n', from), lines.text.size());
+      const auto text = trimmed_value(std::string_view(lines.text).substr(from, end - from));
+      if (text.empty() || text.starts_with('#')) continue;
+      if (auto line = line_in(text)) {
+        load.lines.push_back(std::move(*line));
+      } else {
+        lines.add_problem(
+            parameters.problems(), from,
+            format(R"({}.lines: expected "TOPIC KEY:VALUE@MILLISECONDS" or "wait 2s", found "{}")",
+                   parameters.path(), text));
+      }
+    }
+    if (!parameters.has("lines") && load.topics.empty())
+      parameters.fail("topics", "expected `topics` or `lines`");
+    for (const auto* key : {"topics", "keys", "values", "late", "count"}) {
+      if (parameters.has("lines") && parameters.has(key))
+        parameters.fail(key, "has no meaning beside `lines`");
+    }
+    plan_.loads.push_back(std::move(load));
+    return true;
+  }
+
+  bool add_checker(const std::string& name, TableReader& parameters,
+                   std::optional<CheckerFactory>& made) override {
+    if (name != "outputs-are") return false;
+    auto topic = parameters.required_text("topic");
+    made = outputs_are(std::move(topic), parameters.texts("records"));
+    return true;
+  }
+
+  std::vector<CheckerFactory> checkers() const override {
+    if (plan_.applications.empty()) return {};
+    const auto watched = watch_applications(plan_);
+    return {tasks_keep_order(watched),   stores_are_restored(watched),
+            counts_add_up(watched),      final_results_are_final(watched),
+            streams_are_joined(watched), tables_are_joined(watched)};
+  }
+
+  void add_targets(FaultTargets& targets) const override {
+    add_bystanders(targets, "feeder", plan_.loads.size());
+    targets.actions.insert(targets.actions.end(), {"stop-streams", "upgrade-streams"});
+    targets.roles.emplace_back("owner-of:");
+    for (const auto& application : plan_.applications) {
+      for (const auto& node : application.nodes()) {
+        targets.nodes.push_back({node, application.id(), {}});
+        targets.deeds.push_back({"stop-streams", node});
+      }
+      for (const auto fact : {streams::TaskStarted::kind, streams::TaskClosed::kind,
+                              streams::RecordTaken::kind, streams::RecordEmitted::kind})
+        targets.moments.push_back({std::string(fact), application.id()});
+    }
+  }
+
+  // A session of the last life runs out, and a commit is due.
+  Duration further_settle() const override {
+    Duration most{};
+    for (const auto& application : plan_.applications)
+      most = std::max<Duration>(most, 90s + 3 * application.config.commit_interval);
+    return most;
+  }
+
+  std::unique_ptr<World> build(Platform& platform) const override {
+    return plan_.applications.empty() && plan_.loads.empty() ? nullptr
+                                                             : streams_world(plan_, platform);
+  }
+
+ private:
+  const KafkaPlan& kafka_;
+  StreamsPlan plan_;
+};
+
+}  // namespace
+
+std::vector<std::string> StreamsApplication::nodes() const {
+  std::vector<std::string> names;
+  for (std::int64_t number = 1; number <= instances; ++number)
+    names.push_back(format("{}-{}", id(), number));
+  return names;
+}
+
+std::unique_ptr<Family> streams_family(TableReader& root, const KafkaPlan& kafka,
+                                       const NamedTopologies& topologies) {
+  return std::make_unique<StreamsFamily>(root, kafka, topologies);
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,266 @@
+// The instances of a run's applications, and who feeds them.
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "models/client/producer.h"
+#include "models/streams/facts.h"
+#include "models/streams/runtime/kafka_streams.h"
+#include "scenarios/services/excuses.h"
+#include "scenarios/services/ledger/reader_flows.h"
+#include "scenarios/streams/plan/streams_plan.h"
+#include "sim/base/format.h"
+#include "sim/injector.h"
+
+namespace logquake::scenario {
+namespace {
+
+void feed(sim::Node& node, const RecordsWorkload& load, Progress& progress) {
+  auto settings = load.producer;
+  settings.try_emplace("client.id", node.name());
+  auto producer = kafka::Producer::create(node, settings);
+  if (!producer) node.exit(producer.error().message);
+  const auto send = [&](const std::string& topic, const streams::Record& record) {
+    const auto bytes = [](const streams::Data& data) {
+      return data ? std::optional(to_bytes(*data)) : std::nullopt;
+    };
+    node.set_cause({});
+    const auto sent =
+        producer
+            ->send({topic, std::nullopt, record.timestamp, bytes(record.key), bytes(record.value)})
+            .wait();
+    if (sent) ++progress.done_so_far;
+    if (!sent) progress.trouble = to_string(sent.error());
+    rest(node, progress, load.rhythm.every);
+  };
+  rest(node, progress, load.rhythm.after);
+  for (const auto& [topic, record] : load.lines) {
+    if (!progress.is_stopped)
+      topic.empty() ? rest(node, progress, record.timestamp * 1ms) : send(topic, record);
+  }
+  auto& random = node.random();
+  for (std::int64_t round = 1; !load.topics.empty() && load.rhythm.goes_on(round, progress);
+       ++round) {
+    streams::Record record{format("k{}", random.between(1, load.keys))};
+    const auto value = for_round(load.values.empty() ? "v{n}" : random.pick(load.values), round);
+    if (value != "null") record.value = value;
+    const auto delay = random.chance({1, 4}) ? random.between(Duration(), load.late) : Duration();
+    record.timestamp = std::max<std::int64_t>(0, unix_milliseconds(node.wall_clock() - delay));
+    send(random.pick(load.topics), record);
+  }
+}
+
+/// The instances as their facts tell them, and what an operator has asked of them.
+struct StreamsInstances {
+  struct One {
+    std::string state = "CREATED";
+    std::string why{};
+    bool is_to_stop = false;
+  };
+
+  void on_fact(const sim::TraceEvent& event) {
+    if (const auto* changed = event.as<streams::StateChanged>()) {
+      all[changed->instance].state = changed->to;
+      all[changed->instance].why = changed->why;
+    } else if (const auto* failed = event.as<streams::ThreadFailed>()) {
+      failures[failed->application] = failed->why;
+    } else if (const auto* started = event.as<streams::TaskStarted>()) {
+      owners[started->application + '/' + started->task] = event.node;
+    } else if (event.as<streams::RecordTaken>() != nullptr) {
+      ++taken[std::string(topic_part(event.node_name))];
+    } else if (const auto lost = all.find(machine_lost(event)); lost != all.end()) {
+      lost->second = {};
+    }
+  }
+
+  std::map<std::string, One> all;
+  std::map<std::string, std::string> failures;  // the last of each application
+  std::map<std::string, std::int64_t> taken;
+  std::map<std::string, sim::NodeId> owners;  // by "counter/0_1"
+  std::set<std::string> upgraded;
+};
+
+class StreamsWorld : public World {
+ public:
+  StreamsWorld(const StreamsPlan& plan, Platform& platform)
+      : plan_(plan),
+        platform_(platform),
+        instances_(platform.listening(std::make_shared<StreamsInstances>())) {
+    for (const auto& application : plan.applications) add(application);
+    if (auto* readers = platform.readers()) {
+      flows_ = platform.listening(std::make_shared<ledger::StreamsFlows>(*readers));
+      for (const auto& [id, versions] : sources_) flows_->set_inputs(id, versions.front());
+    }
+    auto& injector = platform.simulation.injector();
+    injector.add_role("owner-of", [instances = instances_](std::string_view task) {
+      const auto found = instances->owners.find(std::string(task));
+      return found == instances->owners.end() ? std::vector<sim::NodeId>()
+                                              : std::vector{found->second};
+    });
+    injector.add_action("stop-streams", [instances = instances_](std::string_view node) -> Status {
+      const auto found = instances->all.find(std::string(node));
+      if (found == instances->all.end())
+        return Error{ErrorCode::not_found, format("{} is no instance of [[streams]]", node)};
+      found->second.is_to_stop = true;
+      return {};
+    });
+    injector.add_action(
+        "upgrade-streams", [this, &plan, instances = instances_](std::string_view id) -> Status {
+          const auto found = std::ranges::find(plan.applications, id, &StreamsApplication::id);
+          if (found == plan.applications.end() || !found->upgraded)
+            return Error{ErrorCode::not_found,
+                         format("{} is no application with the key `upgraded`", id)};
+          instances->upgraded.emplace(id);
+          if (flows_) flows_->set_inputs(found->id(), sources_.at(found->id()).back());
+          for (const auto& node : found->nodes()) instances->all[node].is_to_stop = true;
+          return {};
+        });
+  }
+
+  bool is_ready() const override {
+    return std::ranges::all_of(instances_->all, [](const auto& each) {
+      return each.second.state == "RUNNING" || each.second.state == "ERROR";
+    });
+  }
+
+  void start_load() override {
+    for (const auto& load : plan_.loads) {
+      loads_.push_back(platform_.add_client(
+          "feeder", [&load](sim::Node& node, Progress& progress) { feed(node, load, progress); }));
+    }
+  }
+  bool load_done() const override { return are_finished(loads_); }
+  void stop_load() override { stop(loads_); }
+  bool has_load() const override { return !plan_.loads.empty(); }
+
+  std::vector<Pending> pending() const override {
+    std::vector<Pending> all;
+    for (const auto& application : plan_.applications) add_pending(application, all);
+    return all;
+  }
+
+  bool is_settled() const override {
+    std::vector<Pending> all;
+    for (const auto& application : plan_.applications) {
+      if (!has_ended(application)) add_pending(application, all);
+    }
+    return all.empty();
+  }
+
+  std::vector<Hopeless> hopeless() const override {
+    std::vector<Hopeless> all;
+    for (const auto& application : plan_.applications) {
+      const auto failure = instances_->failures.find(application.id());
+      const bool fails = failure != instances_->failures.end();
+      if (!has_ended(application) && !fails) continue;
+      std::vector<Pending> lines;
+      add_pending(application, lines);
+      const auto why = fails ? failure->second : instances_->all[application.nodes().front()].why;
+      // Without a fault to explain it that proves nothing.
+      for (const auto& each : lines)
+        all.push_back({each.line,
+                       "S-APP-8",
+                       why,
+                       !platform_.has_had_faults(),
+                       &excuses::failed_thread,
+                       {report::group_scope(application.id())}});
+    }
+    return all;
+  }
+
+  std::vector<std::string> idle() const override {
+    std::vector<std::string> lines;
+    for (const auto& load : loads_) {
+      if (load->done_so_far == 0)
+        lines.push_back("no record of a feeder was acknowledged: " + load->trouble);
+    }
+    for (const auto& application : plan_.applications) {
+      if (instances_->taken[application.id()] == 0)
+        lines.push_back(format("{} has processed no record", application.id()));
+    }
+    return lines;
+  }
+
+  std::map<std::string, std::int64_t> counts() const override {
+    std::map<std::string, std::int64_t> counts{{"records fed", sum_done(loads_)}};
+    for (const auto& [id, taken] : instances_->taken) counts["records processed by " + id] = taken;
+    return counts;
+  }
+
+ private:
+  void add(const StreamsApplication& application) {
+    auto& versions = topologies_[application.id()];
+    versions.push_back(application.topology());
+    if (application.upgraded) versions.push_back(application.upgraded());
+    for (const auto& name : application.nodes()) {
+      instances_->all[name];
+      platform_.add_node(name, [&application, &versions, instances = instances_](sim::Node& node) {
+        auto& own = instances->all[node.name()];
+        own.is_to_stop = false;
+        const bool is_upgraded = instances->upgraded.contains(application.id());
+        streams::KafkaStreams running(node, is_upgraded ? versions.back() : versions.front(),
+                                      application.config);
+        running.start();
+        while (!own.is_to_stop) node.sleep_for(500ms);
+        running.close();
+        node.exit("it was stopped in order");
+      });
+    }
+    for (const auto& topology : versions) {
+      auto& topics = sources_[application.id()].emplace_back();
+      for (const auto& part : topology.sub_topologies()) {
+        for (const auto& topic : part.sources)
+          topics.push_back(
+              topology.internal_topics().contains(topic) ? application.id() + '-' + topic : topic);
+      }
+    }
+  }
+
+  bool has_ended(const StreamsApplication& application) const {
+    return std::ranges::all_of(application.nodes(), [this](const auto& node) {
+      return instances_->all[node].state == "ERROR";
+    });
+  }
+
+  void add_pending(const StreamsApplication& application, std::vector<Pending>& all) const {
+    if (has_ended(application)) {
+      all.push_back(
+          {format("every instance of {} is in the state ERROR", application.id()), "S-APP-8"});
+      return;
+    }
+    for (const auto& node : application.nodes()) {
+      const auto& instance = instances_->all[node];
+      if ((instance.state != "RUNNING" && instance.state != "ERROR") || instance.is_to_stop)
+        all.push_back({format("{} is {}", node, instance.state), "S-INV-1"});
+    }
+    const auto& versions = sources_.at(application.id());
+    for (const auto& topic :
+         instances_->upgraded.contains(application.id()) ? versions.back() : versions.front()) {
+      if (auto line = platform_.behind(application.id(), topic); !line.empty())
+        all.push_back({std::move(line), "S-INV-2"});
+    }
+  }
+
+  const StreamsPlan& plan_;
+  Platform& platform_;
+  std::shared_ptr<StreamsInstances> instances_;
+  std::shared_ptr<ledger::StreamsFlows> flows_;
+  std::map<std::string, std::vector<streams::Topology>> topologies_;
+  std::map<std::string, std::vector<std::vector<std::string>>> sources_;  // of each of them
+  Loads loads_;
+};
+
+}  // namespace
+
+std::unique_ptr<World> streams_world(const StreamsPlan& plan, Platform& platform) {
+  return std::make_unique<StreamsWorld>(plan, platform);
+}
+
+}  // namespace logquake::scenario
