@@ -111,6 +111,16 @@ function(logquake_public_headers target)
   logquake_use_prelude(${target} logquake_prelude)
 endfunction()
 
+# An installed library logquake::NAME: logquake_library(NAME SOURCES ... PUBLIC libraries [PRIVATE libraries]).
+function(logquake_library name)
+  cmake_parse_arguments(LIBRARY "" "" "SOURCES;PUBLIC;PRIVATE" ${ARGN})
+  add_library(logquake_${name} ${LIBRARY_SOURCES})
+  add_library(logquake::${name} ALIAS logquake_${name})
+  set_target_properties(logquake_${name} PROPERTIES EXPORT_NAME ${name})
+  logquake_public_headers(logquake_${name})
+  target_link_libraries(logquake_${name} PUBLIC ${LIBRARY_PUBLIC} PRIVATE ${LIBRARY_PRIVATE} logquake::warnings)
+endfunction()
+
 # Targets made while LOGQUAKE_OURS is on are the project's own.
 define_property(TARGET PROPERTY LOGQUAKE_OURS INITIALIZE_FROM_VARIABLE LOGQUAKE_OURS)
 set(LOGQUAKE_OURS ON)
@@ -120,12 +130,18 @@ logquake_forward_moved_headers(${PROJECT_SOURCE_DIR}/cmake/moved_headers.txt ${P
   ${LOGQUAKE_MOVED_HEADERS})
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/moved_headers.txt)
 
-# One test binary a folder: logquake_test(NAME SOURCES ... LIBRARIES ... [LABEL unit]).
+# The test program NAME_test: logquake_test(NAME SOURCES ... LIBRARIES ... [LABEL unit]). A further call with the same
+# name adds to it: every program costs about ten seconds of compiling before its first test.
 function(logquake_test name)
   if(NOT LOGQUAKE_BUILD_TESTS)
     return()
   endif()
   cmake_parse_arguments(TEST "" "LABEL" "SOURCES;LIBRARIES" ${ARGN})
+  if(TARGET ${name}_test)
+    target_sources(${name}_test PRIVATE ${TEST_SOURCES})
+    target_link_libraries(${name}_test PRIVATE ${TEST_LIBRARIES})
+    return()
+  endif()
   if(NOT TEST_LABEL)
     set(TEST_LABEL unit)
   endif()

@@ -48,6 +48,7 @@ add_library(logquake_engine
   scenario/catalog.cc
   scenario/checker.cc
   scenario/common_checkers.cc
+  scenario/composite_world.cc
   scenario/counts.cc
   scenario/fact_filter.cc
   scenario/fact_kinds.cc

@@ -6,11 +6,11 @@ target_link_libraries(logquake_cluster
   PUBLIC logquake::sim logquake::quorum logquake::broker logquake::client logquake::database logquake::connect
   PRIVATE logquake::warnings)
 
-logquake_test(client_tools
+logquake_test(cluster
   SOURCES client_tools_test.cc clients_and_brokers_test.cc operations_test.cc
   LIBRARIES logquake::cluster logquake::sim_testing)
 
-logquake_test(connect_worker
+logquake_test(cluster
   SOURCES
     connect_worker_group_test.cc
     connect_worker_rest_test.cc
@@ -18,13 +18,13 @@ logquake_test(connect_worker
   LIBRARIES logquake::cluster logquake::sim_testing)
 
 # What the models accept, beside the settings of the real systems.
-logquake_test(settings
+logquake_test(cluster
   SOURCES
     settings_inputs_test.cc
     settings_page.cc
     settings_test.cc
   LIBRARIES logquake::cluster logquake::sim_testing)
 
-logquake_test(applications
+logquake_test(cluster
   SOURCES kafka_streams_test.cc shed_lock_test.cc
   LIBRARIES logquake::cluster logquake::scheduling logquake::sim_testing logquake::streams)

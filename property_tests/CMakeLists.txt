@@ -5,7 +5,7 @@ logquake_test(property
     consumer_groups_test.cc
   LIBRARIES logquake::broker logquake::client logquake::sim_testing)
 
-logquake_test(damage
+logquake_test(property
   SOURCES
     damaged_bytes_test.cc
     damaged_texts_test.cc
@@ -23,7 +23,7 @@ logquake_test(kernel_property
   LIBRARIES logquake::scenario_testing logquake::sim_testing
   LABEL property)
 
-logquake_test(machine_property
+logquake_test(kernel_property
   SOURCES
     clock_test.cc
     disk_overlay_test.cc
@@ -32,7 +32,7 @@ logquake_test(machine_property
   LIBRARIES logquake::scenario_testing logquake::sim_testing
   LABEL property)
 
-logquake_test(network_property
+logquake_test(kernel_property
   SOURCES
     datagram_history.cc
     datagrams_test.cc
@@ -43,7 +43,7 @@ logquake_test(network_property
   LABEL property)
 
 # What watches a run does not change it.
-logquake_test(log_levels
+logquake_test(property
   SOURCES
     log_levels_test.cc
   LIBRARIES logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
@@ -61,7 +61,7 @@ if(LOGQUAKE_BUILD_TESTS)
   target_link_libraries(logquake_gen
     PUBLIC logquake::scenario_testing PRIVATE logquake::connect logquake::database logquake::warnings)
 endif()
-logquake_test(gossip_property
+logquake_test(property
   SOURCES
     fault_plans_test.cc
     gossip_runs_test.cc
@@ -69,21 +69,21 @@ logquake_test(gossip_property
     ../harness/scenario/trial_kit.cc
   LIBRARIES logquake::gen logquake::gossip_kit
   LABEL property)
-logquake_test(kafka_property
+logquake_test(property
   SOURCES
     kafka_runs_test.cc
     main.cc
     pipelines_test.cc
   LIBRARIES logquake::gen logquake::kafka_scenarios
   LABEL property)
-logquake_test(ledger_property
+logquake_test(property
   SOURCES
     gen/careless_pipelines.cc
     ledger_oracle.cc
     ledger_test.cc
   LIBRARIES logquake::scenario_testing logquake::services_kit
   LABEL property)
-logquake_test(reductions_property
+logquake_test(property
   SOURCES
     main.cc
     reductions_test.cc

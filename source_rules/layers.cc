@@ -14,12 +14,21 @@ struct Layer {
 };
 
 // A folder named in `below` stands for itself, not for the layers inside it, unless it ends in
-// "/*".
+// "/*". ENGINE and ALL stand for these lists.
+constexpr std::string_view engine =
+    "harness/document harness/serve/endpoint harness/scenario harness/process harness/run "
+    "harness/inspect reports/* sim sim/base";
+constexpr std::string_view everything = "scenarios/* harness/* models/* reports/* sim/*";
 constexpr auto layers = std::to_array<Layer>({
     {"sim/base", ""},
     {"sim/testing", "sim sim/base"},
     {"sim", "sim/base"},
     {"reports", "sim sim/base"},
+    {"reports/secrets", "sim/base"},
+    {"reports/story", "reports sim sim/base"},
+    {"reports/text", "reports/story reports sim sim/base"},
+    {"reports/machine", "reports sim sim/base"},
+    {"reports/html", "reports/* sim sim/base"},
     {"models/protocol", "sim sim/base"},
     {"models/zookeeper/wire", "sim sim/base"},
     {"models/zookeeper/tree", "models/zookeeper/wire sim sim/base"},
@@ -71,13 +80,16 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/database", "models/database/values sim sim/base"},
     {"models/groups", "models/protocol sim sim/base"},
     {"models/client", "models/groups models/protocol sim sim/base"},
+    {"models/tools", "models/client models/groups models/protocol sim sim/base"},
+    {"models/broker/metadata", "models/broker models/groups models/protocol sim sim/base"},
+    {"models/broker/zookeeper",
+     "models/broker/controller models/broker/metadata models/broker models/groups "
+     "models/zookeeper/* models/protocol sim sim/base"},
     {"models/broker/log", "models/broker models/protocol sim sim/base"},
     {"models/broker/controller",
-     "models/broker models/groups models/zookeeper models/zookeeper/* models/protocol sim "
-     "sim/base"},
+     "models/broker/metadata models/broker models/groups models/protocol sim sim/base"},
     {"models/broker/replication",
-     "models/broker models/broker/controller models/broker/log models/zookeeper models/zookeeper/* "
-     "models/protocol sim sim/base"},
+     "models/broker models/broker/metadata models/broker/log models/protocol sim sim/base"},
     {"models/broker/coordinator",
      "models/broker models/broker/log models/groups models/protocol sim sim/base"},
     {"models/broker/server",
@@ -128,40 +140,50 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/services",
      "models/scheduling models/client models/connect/data models/database/client sim sim/base"},
     {"models", "models/* sim sim/base"},
-    {"harness/document", "reports sim sim/base"},
+    {"harness/document", "reports/* sim sim/base"},
     {"harness/serve/endpoint", "harness/document sim sim/base"},
-    {"harness/scenario", "harness/serve/endpoint harness/document reports sim sim/base"},
-    {"harness/process", "reports sim sim/base"},
+    {"harness/scenario", "harness/serve/endpoint harness/document reports/* sim sim/base"},
+    {"harness/process", "reports/* sim sim/base"},
     {"harness/run",
-     "harness/scenario harness/serve/endpoint harness/document "
-     "harness/process reports sim "
+     "harness/scenario harness/serve/endpoint harness/document harness/process reports/* sim "
      "sim/base"},
-    {"harness/inspect",
-     "harness/run harness/scenario harness/document reports sim "
-     "sim/base"},
-    {"harness/campaign", "harness/shrink harness/* reports sim sim/base"},
-    {"harness/serve", "harness/* reports sim sim/base"},
-    {"harness/lesson", "harness/shrink harness/* reports sim sim/base"},
-    {"harness/linearizability", "harness/* reports sim sim/base"},
-    {"harness/shrink", "harness/* reports sim sim/base"},
-    {"harness/testing", "harness/* harness/shrink reports sim sim/base"},
+    {"harness/inspect", "harness/run harness/scenario harness/document reports/* sim sim/base"},
+    {"harness/campaign", "harness/shrink ENGINE"},
+    {"harness/serve", "ENGINE"},
+    {"harness/lesson", "harness/shrink ENGINE"},
+    {"harness/linearizability", "ENGINE"},
+    {"harness/shrink", "ENGINE"},
+    {"harness/testing", "harness/shrink ENGINE"},
+    {"harness/cli", "harness/* ENGINE"},
+    // Inside each system, `stages` applies as well.
     {"scenarios/config", "harness/document models/* sim/base"},
-    {"harness/cli", "scenarios/* reports sim sim/base"},
-    {"scenarios", "scenarios/* models models/* reports sim sim/base"},
-    {"property_tests", "scenarios/* models models/* reports sim sim/base sim/testing"},
-    {"conformance/released", "scenarios/* models models/* reports sim sim/base sim/testing"},
+    {"scenarios/gossip", "models/gossip/* ENGINE"},
+    {"scenarios/zookeeper", "models/zookeeper/* ENGINE"},
+    {"scenarios/common", "models/* ENGINE"},
+    {"scenarios/database", "scenarios/common models/* ENGINE"},
+    {"scenarios/kafka", "scenarios/zookeeper scenarios/common models/* ENGINE"},
+    {"scenarios/connect", "scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
+    {"scenarios/streams", "scenarios/kafka scenarios/common models/* ENGINE"},
+    {"scenarios/queue", "scenarios/kafka scenarios/common models/* ENGINE"},
+    {"scenarios/services",
+     "scenarios/queue scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
+    {"scenarios/platform",
+     "scenarios/services scenarios/queue scenarios/streams scenarios/connect scenarios/kafka "
+     "scenarios/database scenarios/zookeeper scenarios/config scenarios/common models/* ENGINE"},
+    {"scenarios/init", "scenarios/* models/* harness/cli ENGINE"},
+    {"scenarios/program", "ALL"},
+    {"scenarios/excuse_tests", "ALL"},
+    {"logquake", "ALL"},
+    {"property_tests", "ALL"},
+    {"conformance/released", "ALL"},
     {"conformance/clients", ""},
-    {"conformance/fuzz", "scenarios/* models/* sim sim/base"},
-    {"conformance/streams", "scenarios/services/* models/streams/* sim/base"},
+    {"conformance/fuzz", "scenarios/* models/* ENGINE"},
+    {"conformance/streams", "scenarios/platform models/streams/* sim/base"},
     {"conformance/kafka", "models/* sim sim/base"},
     {"conformance/database", "models/database models/database/* sim sim/base"},
     {"conformance/zookeeper", "models/zookeeper models/zookeeper/* sim sim/base"},
-    {"benchmarks", "scenarios/* models models/* reports sim sim/base sim/testing"},
-    {"examples",
-     "harness/* harness/cli harness/serve harness/linearizability "
-     "harness/shrink "
-     "harness/testing scenarios/services/* scenarios/kafka/* models/services reports sim "
-     "sim/base sim/testing"},
+    {"benchmarks", "ALL"},
+    {"examples", "logquake ALL"},
     {"source_rules", "sim/base"},
 });
 
@@ -178,13 +200,14 @@ const Layer* layer_of(std::string_view path) {
   return best;
 }
 
-bool allows(const Layer& from, const Layer& to, std::string_view included) {
-  if (from.folder == to.folder) return true;
-  for (auto rest = from.below; !rest.empty();) {
+bool allows(std::string_view below, const Layer& to, std::string_view included) {
+  for (auto rest = below; !rest.empty();) {
     const auto end = std::min(rest.find(' '), rest.size());
     auto allowed = rest.substr(0, end);
     rest.remove_prefix(std::min(end + 1, rest.size()));
     if (allowed == to.folder) return true;
+    if (allowed == "ENGINE" && allows(engine, to, included)) return true;
+    if (allowed == "ALL" && allows(everything, to, included)) return true;
     if (allowed.ends_with("/*") && lies_in(included, allowed.substr(0, allowed.size() - 2)))
       return true;
   }
@@ -199,12 +222,32 @@ bool is_test(std::string_view path) {
 
 // The rooms of one model, or of the engine: a test of one may stand on all of them.
 bool are_of_one_house(std::string_view path, std::string_view other) {
-  constexpr std::string_view engine = "harness";
-  if (lies_in(path, engine)) return lies_in(other, engine);
+  // The command line needs some kit to be tested with.
+  if (lies_in(path, "harness/cli") && lies_in(other, "scenarios/gossip")) return true;
+  if (lies_in(path, "scenarios")) return lies_in(other, "scenarios") || lies_in(other, "harness");
+  for (const auto* house : {"harness", "reports"}) {
+    if (lies_in(path, house)) return lies_in(other, house);
+  }
   constexpr std::string_view models = "models/";
   if (!path.starts_with(models)) return false;
   const auto end = path.find('/', models.size());
   return end != std::string_view::npos && other.starts_with(path.substr(0, end + 1));
+}
+
+// The subfolders of a system under scenarios/, lowest first. A file includes only from its own
+// stage or a lower one, in any system: connect/plan/ cannot use kafka/checkers/.
+constexpr auto stages =
+    std::to_array<std::string_view>({"plan", "workloads", "views", "ledger", "checkers", "world"});
+
+// Files at the top of a system compose it, and validate/ and wire/ may use every stage; only the
+// declarations that all stages share are below them.
+std::size_t stage_of(std::string_view path) {
+  if (!lies_in(path, "scenarios") || lies_in(path, "scenarios/common") ||
+      path.ends_with("/excuses.h") || path.ends_with("/facts.h"))
+    return 0;
+  path.remove_prefix(path.find('/', path.find('/') + 1) + 1);
+  const auto* stage = std::find(stages.begin(), stages.end(), path.substr(0, path.find('/')));
+  return static_cast<std::size_t>(stage - stages.begin());
 }
 
 struct Door {
@@ -228,7 +271,7 @@ constexpr std::array<Door, 24> doors{{
      "reports/machine/json_report.cc reports/story/field_values.cc reports/html/page_data.cc "
      "models/connect/data/json.cc "
      "models/broker/zookeeper/zookeeper_schema.cc "
-     "scenarios/",
+     "harness/ scenarios/",
      true},
     {"toml++/", "harness/document/document.cc", false},
     {"yaml.h", "scenarios/config/yaml.cc", false},
@@ -282,10 +325,15 @@ Problems check_layers(const Sources& files) {
       } else if (is_test(file.path) &&
                  (to->folder == "sim/testing" || are_of_one_house(file.path, include.name))) {
         continue;
-      } else if (!allows(*from, *to, include.name)) {
+      } else if (from != to && !allows(from->below, *to, include.name)) {
         problems.push_back({file.path, include.line,
                             format("{} must not include from {} (\"{}\")", from->folder, to->folder,
                                    include.name)});
+      } else if (const auto stage = stage_of(file.path);
+                 lies_in(file.path, "scenarios") && stage < stage_of(include.name)) {
+        problems.push_back({file.path, include.line,
+                            format("{}/ must not include from a later stage (\"{}\")",
+                                   stages.at(stage), include.name)});
       }
     }
   }

@@ -6,7 +6,7 @@ if(LOGQUAKE_BUILD_TESTS)
   add_executable(database_conformance EXCLUDE_FROM_ALL conformance.cc)
   target_link_libraries(database_conformance PRIVATE logquake_database_conformance logquake::warnings)
 
-  logquake_test(database_recordings
+  logquake_test(recordings
     SOURCES recordings_test.cc
     LIBRARIES logquake_database_conformance)
 endif()

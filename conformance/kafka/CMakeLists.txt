@@ -10,13 +10,11 @@ if(LOGQUAKE_BUILD_TESTS)
     simulated_platform.cc
     transcript.cc)
   target_link_libraries(logquake_kafka_conformance PUBLIC logquake::broker PRIVATE logquake::warnings)
-  # The brokers do the work.
-  target_compile_options(logquake_kafka_conformance PRIVATE -O0)
-
+  
   add_executable(kafka_conformance EXCLUDE_FROM_ALL conformance.cc socket_platform.cc)
   target_link_libraries(kafka_conformance PRIVATE logquake_kafka_conformance logquake::warnings)
 
-  logquake_test(kafka_recordings
+  logquake_test(recordings
     SOURCES recordings_test.cc
     LIBRARIES logquake_kafka_conformance
     LABEL scenario)

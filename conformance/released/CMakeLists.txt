@@ -35,7 +35,7 @@ target_compile_definitions(released_names PRIVATE LOGQUAKE_SOURCE_DIR="${PROJECT
 set(LOGQUAKE_OURS ON)
 
 # What it stored, opened by today's commands.
-logquake_test(released
+logquake_test(cli
   SOURCES
     stored_test.cc
     ../../harness/scenario/trial_kit.cc

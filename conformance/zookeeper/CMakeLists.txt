@@ -13,7 +13,7 @@ if(LOGQUAKE_BUILD_TESTS)
   add_executable(zookeeper_conformance EXCLUDE_FROM_ALL conformance.cc socket_link.cc)
   target_link_libraries(zookeeper_conformance PRIVATE logquake_zookeeper_conformance logquake::warnings)
 
-  logquake_test(zookeeper_recordings
+  logquake_test(recordings
     SOURCES recordings_test.cc
     LIBRARIES logquake_zookeeper_conformance)
 endif()

@@ -20,7 +20,7 @@ target_link_libraries(logquake_lesson
   PUBLIC logquake::engine
   PRIVATE logquake::shrink nlohmann_json::nlohmann_json logquake::warnings)
 
-logquake_test(lesson
+logquake_test(campaign
   SOURCES
     bilingual_test.cc
     learner_file_test.cc

@@ -23,7 +23,7 @@ target_link_libraries(logquake_gateway
   PRIVATE nlohmann_json::nlohmann_json logquake::warnings)
 
 # With sockets it is tested by real clients: conformance/clients.
-logquake_test(gateway
+logquake_test(campaign
   SOURCES
     condition_test.cc
     pace_test.cc

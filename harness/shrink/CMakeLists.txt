@@ -17,7 +17,7 @@ target_link_libraries(logquake_shrink
   PUBLIC logquake::engine
   PRIVATE logquake::warnings nlohmann_json::nlohmann_json)
 
-logquake_test(shrink
+logquake_test(campaign
   SOURCES
     document_path_test.cc
     fewer_steps_test.cc

@@ -11,7 +11,7 @@ target_link_libraries(logquake_scenario_testing
   PUBLIC logquake::engine logquake::shrink rapidcheck rapidcheck_gtest GTest::gtest
   PRIVATE logquake::warnings)
 
-logquake_test(property_size
+logquake_test(campaign
   SOURCES
     property_size_test.cc
     property_tally_test.cc

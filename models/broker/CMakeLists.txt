@@ -105,7 +105,7 @@ logquake_test(broker
     protocol_level_test.cc
   LIBRARIES logquake::broker logquake::sim_testing rapidcheck rapidcheck_gtest)
 
-logquake_test(broker_rules
+logquake_test(broker
   SOURCES
     controller/controller_test.cc
     zookeeper/isr_changes_test.cc
@@ -141,7 +141,7 @@ logquake_test(broker_cluster
     server/replication_test.cc
   LIBRARIES logquake::broker logquake::sim_testing)
 
-logquake_test(broker_faults
+logquake_test(broker_cluster
   SOURCES
     server/broker_fault_test.cc
   LIBRARIES logquake::broker logquake::sim_testing

@@ -12,7 +12,7 @@ set_target_properties(logquake_groups PROPERTIES EXPORT_NAME groups)
 logquake_public_headers(logquake_groups)
 target_link_libraries(logquake_groups PUBLIC logquake::protocol PRIVATE logquake::warnings)
 
-logquake_test(groups
+logquake_test(client
   SOURCES
     assignors_test.cc
     group_test.cc

@@ -16,9 +16,7 @@ logquake_public_headers(logquake_queue)
 target_link_libraries(logquake_queue
   PUBLIC logquake::sim
   PRIVATE logquake::warnings)
-# Its runs spend their time in brokers, databases and the kernel: this compiles in half the time.
-target_compile_options(logquake_queue PRIVATE $<$<CONFIG:Release>:-O1>)
 
-logquake_test(queue
+logquake_test(streams
   SOURCES server/server_test.cc
   LIBRARIES logquake::queue logquake::sim_testing)

@@ -10,9 +10,7 @@ logquake_public_headers(logquake_scheduling)
 target_link_libraries(logquake_scheduling
   PUBLIC logquake::database logquake::sim
   PRIVATE logquake::warnings)
-# Its runs spend their time in brokers, databases and the kernel: this compiles in half the time.
-target_compile_options(logquake_scheduling PRIVATE $<$<CONFIG:Release>:-O1>)
 
-logquake_test(scheduling
+logquake_test(streams
   SOURCES cron_test.cc
   LIBRARIES logquake::scheduling)

@@ -16,5 +16,3 @@ logquake_public_headers(logquake_services)
 target_link_libraries(logquake_services
   PUBLIC logquake::client logquake::scheduling
   PRIVATE logquake::connect logquake::warnings)
-# Its runs spend their time in brokers, databases and the kernel: this compiles in half the time.
-target_compile_options(logquake_services PRIVATE $<$<CONFIG:Release>:-O1>)

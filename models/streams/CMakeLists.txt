@@ -39,8 +39,6 @@ logquake_public_headers(logquake_streams)
 target_link_libraries(logquake_streams
   PUBLIC logquake::client logquake::sim
   PRIVATE logquake::connect logquake::warnings)
-# Its runs spend their time in brokers, databases and the kernel: this compiles in half the time.
-target_compile_options(logquake_streams PRIVATE $<$<CONFIG:Release>:-O1>)
 
 logquake_test(streams
   SOURCES dsl/streams_builder_test.cc

@@ -114,7 +114,7 @@ logquake_test(ensemble
   LIBRARIES logquake::quorum logquake::sim_testing)
 
 # The ensemble's rules, each without a node.
-logquake_test(quorum_zab
+logquake_test(quorum
   SOURCES
     zab/election_property_test.cc
     zab/election_stories_test.cc
@@ -123,7 +123,7 @@ logquake_test(quorum_zab
     zab/vote_test.cc
   LIBRARIES logquake::quorum logquake::sim_testing)
 
-logquake_test(zab
+logquake_test(ensemble
   SOURCES
     zab/committed_window_test.cc
     zab/following_test.cc

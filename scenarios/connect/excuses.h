@@ -185,14 +185,6 @@ inline constexpr Excuse lost_schema_history{
     .when = "after a fault the task failed over its schema history",
     .covers = "changes that Kafka had not acknowledged from the log by then",
     .harms = {Harm::loss}};
-inline constexpr Excuse unlogged_change{
-    .name = "cdc.unlogged-change",
-    .clause = "C-DBZ-59 (sql_log_bin=0)",
-    .allowed_by = "sql_log_bin=0",
-    .when = "a session changed data without the binary log",
-    .covers =
-        "the rows that it changed; the tables of that server and of its replicas, from then on",
-    .harms = {Harm::loss, Harm::divergence}};
 inline constexpr Excuse no_row_events{
     .name = "cdc.no-row-events",
     .clause = "C-DBZ-59",
@@ -261,7 +253,7 @@ inline constexpr std::array of_connect{&failed_task,
                                        &no_socket_timeout,
                                        &lost_position,
                                        &lost_schema_history,
-                                       &unlogged_change,
+
                                        &no_row_events,
                                        &half_a_change,
                                        &snapshot_overlap,

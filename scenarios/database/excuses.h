@@ -84,9 +84,18 @@ inline constexpr Excuse earlier_data{
     .covers = "the tables of that replica and of its replicas, from then on",
     .harms = {Harm::divergence}};
 
+inline constexpr Excuse unlogged_change{
+    .name = "cdc.unlogged-change",
+    .clause = "C-DBZ-59 (sql_log_bin=0)",
+    .allowed_by = "sql_log_bin=0",
+    .when = "a session changed data without the binary log",
+    .covers =
+        "the rows that it changed; the tables of that server and of its replicas, from then on",
+    .harms = {Harm::loss, Harm::divergence}};
+
 inline constexpr std::array of_databases{
-    &unsynced_commit,   &damaged_database_disk, &vanished_client, &purged_binary_log,
-    &reset_binary_log,  &late_log_request,      &lock_wait,       &edited_replica,
-    &semi_sync_timeout, &lagging_failover,      &earlier_data};
+    &unlogged_change,   &unsynced_commit,   &damaged_database_disk, &vanished_client,
+    &purged_binary_log, &reset_binary_log,  &late_log_request,      &lock_wait,
+    &edited_replica,    &semi_sync_timeout, &lagging_failover,      &earlier_data};
 
 }  // namespace logquake::scenario::excuses

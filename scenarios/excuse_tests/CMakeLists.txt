@@ -1,4 +1,4 @@
-logquake_test(excuses
+logquake_test(platform
   SOURCES
     connect_cases.cc
     excuses_test.cc

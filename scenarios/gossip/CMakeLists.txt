@@ -4,14 +4,14 @@ set_target_properties(logquake_gossip_kit PROPERTIES EXPORT_NAME gossip_kit)
 logquake_public_headers(logquake_gossip_kit)
 target_link_libraries(logquake_gossip_kit PUBLIC logquake::engine logquake::gossip PRIVATE logquake::warnings)
 
-logquake_test(gossip_defects
+logquake_test(gossip
   SOURCES
     gossip_defects_test.cc
     healing_test.cc
   LIBRARIES logquake::gossip_kit
   LABEL scenario)
 
-logquake_test(gossip_shrink
+logquake_test(gossip
   SOURCES
     gossip_shrink_test.cc
   LIBRARIES logquake::gossip_kit logquake::shrink

@@ -1,232 +1,64 @@
-add_library(logquake_kafka_scenarios
-  ../kafka/workloads/admin_actions.cc
-  ../kafka/plan/bootstrap_servers.cc
-  ../kafka/plan/broker_reader.cc
-  ../kafka/world/ailing_brokers.cc
-  ../kafka/checkers/acked_records_survive.cc
-  ../kafka/checkers/answers_in_time.cc
-  ../connect/views/captured_changes.cc
-  ../connect/views/carried_value.cc
-  ../connect/checkers/cdc/changes_are_captured.cc
-  ../kafka/views/clean_history.cc
-  ../kafka/checkers/committed_offsets_exist.cc
-  ../connect/checkers/connect_offsets.cc
-  ../kafka/checkers/controller_epochs.cc
-  ../kafka/views/controller_writes.cc
-  ../kafka/checkers/controllers_take_turns.cc
-  ../connect/views/copy_work.cc
-  ../common/disk_damage.cc
-  ../kafka/checkers/epochs_match.cc
-  ../kafka/checkers/even_shares.cc
-  ../connect/checkers/failures_are_explained.cc
-  ../kafka/checkers/follower_terms.cc
-  ../kafka/checkers/group_offsets.cc
-  ../kafka/checkers/groups_go_forward.cc
-  ../kafka/views/handovers.cc
-  ../kafka/checkers/history.cc
-  ../database/checkers/ids_are_new.cc
-  ../kafka/checkers/leadership.cc
-  ../kafka/checkers/log_bounds.cc
-  ../connect/checkers/no_silent_drop.cc
-  ../connect/views/obstacles.cc
-  ../connect/checkers/offsets_are_stored.cc
-  ../kafka/checkers/order_per_key.cc
-  ../kafka/checkers/orders_fit_lives.cc
-  ../kafka/checkers/promises_when_made.cc
-  ../kafka/views/redeliveries.cc
-  ../connect/views/rereads.cc
-  ../connect/views/repeat_causes.cc
-  ../kafka/checkers/replaced_members.cc
-  ../kafka/views/replica_ends.cc
-  ../kafka/views/replica_logs.cc
-  ../database/views/replica_lag.cc
-  ../kafka/checkers/replicas_agree.cc
-  ../database/checkers/replicas_follow.cc
-  ../database/views/table_place.cc
-  ../connect/views/row_copies.cc
-  ../connect/views/row_images.cc
-  ../connect/plan/row_route.cc
-  ../connect/views/row_tracker.cc
-  ../connect/views/query_rows.cc
-  ../database/checkers/row_versions.cc
-  ../connect/checkers/rows_converge.cc
-  ../kafka/checkers/sends_end.cc
-  ../kafka/checkers/sequences_go_on.cc
-  ../connect/views/skip_reasons.cc
-  ../connect/views/skipped_records.cc
-  ../kafka/views/stuck_followers.cc
-  ../connect/checkers/table_is_fold.cc
-  ../connect/checkers/cdc/table_is_mirrored.cc
-  ../connect/views/table_rows.cc
-  ../database/checkers/tables_equal_log.cc
-  ../connect/checkers/tasks_run_once.cc
-  ../database/checkers/transactions_survive.cc
-  ../connect/views/unwritten_changes.cc
-  ../database/views/vanished_clients.cc
-  ../connect/views/worker_shares.cc
-  ../kafka/checkers/zookeeper_promises.cc
-  ../kafka/validate/cluster_rehearsal.cc
-  ../kafka/views/cluster_view.cc
-  ../connect/plan/command_reader.cc
-  ../common/container_environment.cc
-  world/dead_ends.cc
-  ../database/plan/database_trial.cc
-  ../database/plan/database_users.cc
-  wire/doors.cc
-  views/platform_sight.cc
-  fact_kinds.cc
-  ../kafka/views/held_groups.cc
-  ../kafka/views/held_start.cc
-  world/idle_load.cc
-  workloads/kafka_actions.cc
-  kafka_checkers.cc
-  kafka_keys.cc
-  kafka_kit.cc
-  validate/kafka_rehearsal.cc
-  kafka_setup.cc
-  kafka_workloads.cc
-  world/kafka_world.cc
-  ../common/key_choices.cc
-  ../database/validate/load_rehearsal.cc
-  ../kafka/world/longest_timeout.cc
-  ../connect/plan/mirror_reader.cc
-  ../connect/world/misled_workers.cc
-  workloads/operator.cc
-  ../connect/plan/placed_connector.cc
-  ../connect/plan/planned_sinks.cc
-  platform_reader.cc
-  ../database/plan/replica_reader.cc
-  ../connect/plan/row_route_reader.cc
-  ../common/settings_text.cc
-  swarm_targets.cc
-  ../connect/validate/topic_forecast.cc
-  ../kafka/views/unheard_settings.cc
-  ../connect/plan/unstated_routes.cc
-  ../kafka/plan/client_settings.cc
-  ../connect/plan/command_load.cc
-  ../connect/workloads/command_workload.cc
-  ../kafka/plan/consume_load.cc
-  ../kafka/workloads/consume_workload.cc
-  ../connect/workloads/curl.cc
-  ../kafka/workloads/final_read.cc
-  ../kafka/plan/produce_load.cc
-  ../kafka/workloads/produce_workload.cc
-  ../database/plan/sql_load.cc
-  ../database/workloads/sql_workload.cc
-  ../connect/ledger/capture_flow.cc
-  ../connect/ledger/connectors.cc
-  ../connect/ledger/copy_flow.cc
-  ../database/ledger/databases.cc
-  plan/leads_to.cc
-  ledger/leads_to_flow.cc
-  ledger/ledger.cc
-  ../common/outcome.cc
-  ../kafka/ledger/partition_records.cc
-  ../connect/ledger/query_answer.cc
-  ../kafka/ledger/readers.cc
-  ../kafka/ledger/record_fates.cc
-  ../database/ledger/replica_flows.cc
-  ../kafka/ledger/topic_reader.cc
-  ../kafka/ledger/topics.cc)
+# Composes the systems into the kits "kafka" and "services".
+logquake_library(kafka_scenarios
+  SOURCES
+    fact_kinds.cc
+    kafka_checkers.cc
+    kafka_keys.cc
+    kafka_kit.cc
+    kafka_setup.cc
+    kafka_workloads.cc
+    ledger/leads_to_flow.cc
+    ledger/ledger.cc
+    plan/leads_to.cc
+    swarm_targets.cc
+    validate/kafka_rehearsal.cc
+    views/platform_sight.cc
+    wire/doors.cc
+    workloads/kafka_actions.cc
+    workloads/operator.cc
+    world/dead_ends.cc
+    world/idle_load.cc
+    world/kafka_world.cc
+  PUBLIC logquake::connect_system
+  PRIVATE logquake::config logquake::interpreters logquake::zookeeper_scenarios)
 logquake_embed(logquake_kafka_scenarios threads.toml kafka_threads_toml)
 logquake_embed(logquake_kafka_scenarios views.toml kafka_views_toml)
-add_library(logquake::kafka_scenarios ALIAS logquake_kafka_scenarios)
-set_target_properties(logquake_kafka_scenarios PROPERTIES EXPORT_NAME kafka_scenarios)
-logquake_public_headers(logquake_kafka_scenarios)
-target_link_libraries(logquake_kafka_scenarios
-  PUBLIC logquake::engine logquake::cluster
-  PRIVATE logquake::config logquake::interpreters logquake::zookeeper_scenarios logquake::warnings)
 
-logquake_test(kafka_scenarios
+logquake_library(services_kit
   SOURCES
-    whole_runs/concrete_library_test.cc
-    whole_runs/inputs_test.cc
-    whole_runs/kafka_scenarios_test.cc
-    whole_runs/settings_test.cc
-  LIBRARIES logquake::kafka_scenarios logquake::zookeeper_scenarios
-  LABEL scenario)
+    services_keys.cc
+    services_kit.cc
+    services_setup.cc
+  PUBLIC logquake::kafka_scenarios logquake::queue_system logquake::services_system logquake::streams_system)
 
-logquake_test(kafka_kit
+logquake_test(platform
   SOURCES
-    ../kafka/workloads/admin_actions_test.cc
-    ../kafka/views/cluster_view_test.cc
-    ../common/container_environment_test.cc
-    whole_runs/dump_files_test.cc
     fact_kinds_test.cc
     kafka_keys_test.cc
     message_titles_test.cc
+    service_runs/defects_test.cc
+    service_runs/leads_to_test.cc
+    service_runs/ledger_runs_test.cc
+    service_runs/library_test.cc
+    service_runs/patience_test.cc
+    service_runs/service_runs_test.cc
+    service_runs/streams_runs_test.cc
     threads_test.cc
-    ../kafka/views/unheard_settings_test.cc
     views_test.cc
-    ../database/workloads/sql_workload_test.cc
-  LIBRARIES logquake::kafka_scenarios)
-
-logquake_test(kafka_defects
-  SOURCES
     whole_runs/broker_defects_test.cc
+    whole_runs/concrete_library_test.cc
     whole_runs/control_defects_test.cc
+    whole_runs/dump_files_test.cc
+    whole_runs/fault_points_test.cc
+    whole_runs/idle_defects_test.cc
+    whole_runs/inputs_test.cc
+    whole_runs/kafka_scenarios_test.cc
     whole_runs/mirrors_test.cc
     whole_runs/named_anomalies_test.cc
     whole_runs/pipeline_defects_test.cc
     whole_runs/replication_defects_test.cc
-  LIBRARIES logquake::kafka_scenarios
-  LABEL scenario)
-
-# Hundreds of whole runs, which sanitizers slow down many times over: as the exam, in one build only.
-logquake_test(kafka_verdicts
-  SOURCES
-    whole_runs/fault_points_test.cc
-    whole_runs/idle_defects_test.cc
     whole_runs/setting_extremes_test.cc
-  LIBRARIES logquake::services_kit logquake::zookeeper_scenarios
-  LABEL exam)
-
-logquake_test(kafka_checkers
-  SOURCES
-    ../kafka/checkers/acked_records_survive_test.cc
-    ../kafka/checkers/answers_in_time_test.cc
-    ../connect/views/carried_value_test.cc
-    ../kafka/views/clean_history_test.cc
-    ../kafka/checkers/committed_offsets_exist_test.cc
-    ../connect/checkers/connect_offsets_test.cc
-    ../kafka/checkers/controller_epochs_test.cc
-    ../kafka/checkers/controllers_take_turns_test.cc
-    ../connect/views/copy_work_test.cc
-    ../kafka/checkers/epochs_match_test.cc
-    ../kafka/checkers/even_shares_test.cc
-    ../connect/checkers/failures_are_explained_test.cc
-    ../kafka/checkers/follower_terms_test.cc
-    ../kafka/checkers/group_offsets_test.cc
-    ../kafka/checkers/groups_go_forward_test.cc
-    ../kafka/views/handovers_test.cc
-    ../kafka/checkers/history_test.cc
-    ../database/checkers/ids_are_new_test.cc
-    ../kafka/views/inherited_shares_test.cc
-    ../kafka/checkers/leadership_test.cc
-    ../kafka/checkers/log_bounds_test.cc
-    ../connect/checkers/no_silent_drop_test.cc
-    ../connect/views/obstacles_test.cc
-    ../connect/checkers/offsets_are_stored_test.cc
-    ../kafka/checkers/order_per_key_test.cc
-    ../kafka/checkers/orders_fit_lives_test.cc
-    ../kafka/checkers/promises_when_made_test.cc
-    ../kafka/checkers/replaced_members_test.cc
-    ../kafka/checkers/replicas_agree_test.cc
-    ../connect/views/row_copies_test.cc
-    ../connect/plan/row_route_test.cc
-    ../database/checkers/row_versions_test.cc
-    ../connect/checkers/rows_converge_test.cc
-    ../kafka/checkers/sends_end_test.cc
-    ../kafka/checkers/sequences_go_on_test.cc
-    ../connect/views/skipped_records_test.cc
-    ../kafka/views/stuck_followers_test.cc
-    ../connect/checkers/table_is_fold_test.cc
-    ../database/checkers/tables_equal_log_test.cc
-    ../database/checkers/transactions_survive_test.cc
-    ../connect/views/unwritten_changes_test.cc
-    ../database/views/vanished_clients_test.cc
-    ../connect/views/worker_shares_test.cc
-    ../kafka/checkers/zookeeper_promises_test.cc
-    ../kafka/ledger/partition_records_test.cc
+    whole_runs/settings_test.cc
     world/kafka_world_test.cc
-  LIBRARIES logquake::kafka_scenarios)
+  LIBRARIES logquake::services_kit logquake::sim_testing logquake::zookeeper_scenarios
+  LABEL scenario)

@@ -1,5 +1,5 @@
-// The checkers that watch a Kafka platform: always, or because its scenario asks for them. One
-// table has them all; see kafka_checkers.cc to add one.
+// The checkers that watch a Kafka platform: always, or because its scenario asks for them. To add
+// one, see checkers/catalog.cc of its system.
 #pragma once
 
 #include <optional>

@@ -39,7 +39,7 @@ namespace {
 
 // The catalogues of all models, one after another.
 template <class T, class... Catalogues>
-std::vector<T> joined(const Catalogues&... catalogues) {
+std::vector<T> concatenated(const Catalogues&... catalogues) {
   std::vector<T> all;
   all.reserve((catalogues.size() + ...));
   (all.insert(all.end(), catalogues.begin(), catalogues.end()), ...);
@@ -66,31 +66,33 @@ class KafkaKit : public Kit {
   std::vector<Choice> checkers() const override { return KafkaSetup::checker_names(); }
   std::vector<Bar> bars() const override { return bars_of(excuses()); }
   std::vector<const Excuse*> excuses() const override {
-    auto all = joined<const Excuse*>(excuses::of_kafka, excuses::of_connect, excuses::of_databases);
+    auto all =
+        concatenated<const Excuse*>(excuses::of_kafka, excuses::of_connect, excuses::of_databases);
     all.insert(all.end(), {&excuses::lost_zookeeper_disk, &excuses::no_force_sync});
     return all;
   }
   std::vector<sim::Defect> defects() const override {
-    return joined<sim::Defect>(zookeeper::quorum_defects, zookeeper::zab_defects,
-                               kafka::log_defects, kafka::replication_defects, kafka::group_defects,
-                               kafka::client_defects, database::database_defects,
-                               connect::connect_defects);
+    return concatenated<sim::Defect>(zookeeper::quorum_defects, zookeeper::zab_defects,
+                                     kafka::log_defects, kafka::replication_defects,
+                                     kafka::group_defects, kafka::client_defects,
+                                     database::database_defects, connect::connect_defects);
   }
   std::vector<sim::Probe> probes() const override {
-    return joined<sim::Probe>(zookeeper::quorum_probes, kafka::log_probes,
-                              kafka::replication_probes, kafka::group_probes, kafka::client_probes,
-                              database::database_probes, connect::connect_probes);
+    return concatenated<sim::Probe>(
+        zookeeper::quorum_probes, kafka::log_probes, kafka::replication_probes, kafka::group_probes,
+        kafka::client_probes, database::database_probes, connect::connect_probes);
   }
   std::vector<std::string> fact_kinds() const override { return kafka_fact_kinds(); }
   report::Threads threads() const override { return kafka_threads(); }
   std::vector<sim::YieldSite> yield_sites() const override {
-    return joined<sim::YieldSite>(zookeeper::quorum_yield_sites, kafka::log_yield_sites,
-                                  kafka::replication_yield_sites, kafka::group_yield_sites,
-                                  database::database_yield_sites, connect::connect_yield_sites);
+    return concatenated<sim::YieldSite>(
+        zookeeper::quorum_yield_sites, kafka::log_yield_sites, kafka::replication_yield_sites,
+        kafka::group_yield_sites, database::database_yield_sites, connect::connect_yield_sites);
   }
   std::vector<sim::BuggifySite> buggify_sites() const override {
-    return joined<sim::BuggifySite>(kafka::protocol_buggify_sites, kafka::replication_buggify_sites,
-                                    kafka::client_buggify_sites);
+    return concatenated<sim::BuggifySite>(kafka::protocol_buggify_sites,
+                                          kafka::replication_buggify_sites,
+                                          kafka::client_buggify_sites);
   }
   std::vector<Choice> roles() const override {
     return {{"leader-of:PARTITION", "the broker that leads the partition, leader-of:orders-0"},

@@ -4,21 +4,23 @@
 #include <utility>
 
 #include "harness/document/text_files.h"
-#include "models/connect/jdbc/jdbc_login.h"
-#include "models/connect/plugins/connector_request.h"
-#include "models/connect/registry/schema_registry.h"
-#include "models/connect/worker/worker_config.h"
-#include "models/database/execution/script.h"
-#include "models/database/sql/parser.h"
+#include "scenarios/common/nodes.h"
+#include "scenarios/connect/checkers/checkers.h"
+#include "scenarios/connect/connect_subsystem.h"
 #include "scenarios/connect/plan/command_reader.h"
+#include "scenarios/connect/plan/connect_reader.h"
 #include "scenarios/connect/plan/planned_sinks.h"
 #include "scenarios/connect/plan/unstated_routes.h"
+#include "scenarios/database/database_subsystem.h"
+#include "scenarios/database/plan/database_reader.h"
 #include "scenarios/database/plan/replica_reader.h"
+#include "scenarios/kafka/checkers/checkers.h"
+#include "scenarios/kafka/kafka_subsystem.h"
 #include "scenarios/kafka/plan/broker_reader.h"
+#include "scenarios/kafka/plan/cluster_reader.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
 #include "scenarios/kafka/world/longest_timeout.h"
 #include "scenarios/platform/ledger/ledger.h"
-#include "scenarios/platform/platform_reader.h"
 #include "scenarios/platform/swarm_targets.h"
 #include "scenarios/platform/validate/kafka_rehearsal.h"
 #include "scenarios/platform/wire/doors.h"
@@ -65,107 +67,102 @@ std::vector<Shrinkable> KafkaSetup::shrinkable() {
 }
 
 KafkaSetup::KafkaSetup(TableReader& root) {
-  read_cluster(root, plan_);
-  plan_.is_served = root.has(journal_key);
-  read_brokers(root, plan_);
-  read_databases(root, plan_, users_, *trial_);
-  read_replicas(root, plan_);
-  read_connect(root, plan_);
-  read_topics(root, plan_);
-  prepare_for(orders_in(root.table_value()), plan_);
-  read_invoked_commands(root.table_value(), plan_, root.problems());
-  read_connectors(root, plan_, users_);
+  subsystems_.push_back(kafka_subsystem(*plan_, *users_));
+  subsystems_.push_back(database_subsystem(*plan_, *users_));
+  subsystems_.push_back(connect_subsystem(*plan_, *users_));
+  // Each reader relies on those before it.
+  read_cluster(root, *plan_);
+  plan_->is_served = root.has(journal_key);
+  read_brokers(root, *plan_);
+  read_databases(root, *plan_, *users_, *trial_);
+  read_replicas(root, *plan_);
+  read_connect(root, *plan_);
+  read_topics(root, *plan_);
+  prepare_for(orders_in(root.table_value()), *plan_);
+  read_invoked_commands(root.table_value(), *plan_, root.problems());
+  read_connectors(root, *plan_, *users_);
 }
 
 void KafkaSetup::add_workload(const std::string& type, TableReader& parameters) {
-  const auto types = scenario::workload_types();
-  const auto found = std::find_if(types.begin(), types.end(),
-                                  [&type](const WorkloadType& each) { return each.name == type; });
-  if (found == types.end()) return;  // that has been told
-  found->read(parameters, plan_, users_);
-  if (found->needs_cluster && plan_.cluster.brokers == 0)
-    parameters.fail("type", "this workload needs a [cluster]");
+  for (const auto& subsystem : subsystems_) {
+    if (subsystem->add_workload(type, parameters)) return;
+  }
+}
+
+Duration KafkaSetup::further_settle() const {
+  Duration sum{};
+  for (const auto& subsystem : subsystems_) sum += subsystem->further_settle();
+  return sum;
 }
 
 std::optional<CheckerFactory> KafkaSetup::checker(const std::string& name,
                                                   TableReader& parameters) {
-  return read_checker(name, parameters, plan_);
+  std::optional<CheckerFactory> made;
+  for (const auto& subsystem : subsystems_) {
+    if (subsystem->add_checker(name, parameters, made)) return made;
+  }
+  return read_checker(name, parameters, *plan_);
 }
 
 std::vector<CheckerFactory> KafkaSetup::checkers() const {
   std::vector<CheckerFactory> factories;
   const auto routes = expected_routes();
   for (const auto& route : routes) factories.push_back(rows_converge_if_any(route));
-  if (plan_.reads_in_the_end && !plan_.judges_order)
-    factories.push_back(order_per_key(plan_.durability));
-  if (plan_.is_served) factories.push_back(ledger::leads_to_checker(0));
-  for (auto& each : standing_checkers(plan_)) factories.push_back(std::move(each));
+  if (plan_->reads_in_the_end && !plan_->judges_order)
+    factories.push_back(order_per_key(plan_->durability));
+  if (plan_->is_served) factories.push_back(ledger::leads_to_checker(0));
+  for (const auto& subsystem : subsystems_) {
+    for (auto& each : subsystem->checkers()) factories.push_back(std::move(each));
+  }
   return factories;
 }
 
-std::optional<Timeout> KafkaSetup::longest_timeout() const { return longest_timeout_of(plan_); }
+std::optional<Timeout> KafkaSetup::longest_timeout() const { return longest_timeout_of(*plan_); }
 
 std::set<std::string> KafkaSetup::internal_scopes() const {
   std::set<std::string> scopes;
-  for (const auto& topic : ledger::internal_topics(plan_))
+  for (const auto& topic : ledger::internal_topics(*plan_))
     scopes.insert(report::topic_scope(topic));
   return scopes;
 }
 
 std::vector<RowRoute> KafkaSetup::expected_routes() const {
-  return plan_.routes.empty() ? unstated_routes(plan_, *trial_) : std::vector<RowRoute>{};
+  return plan_->routes.empty() ? unstated_routes(*plan_, *trial_) : std::vector<RowRoute>{};
 }
 
 void KafkaSetup::finish(Problems& problems) {
-  plan_.cluster.follows_settings |= plan_.is_served;
-  plan_sinks(plan_, *trial_);
-  for (auto& route : expected_routes()) plan_.routes.push_back(std::move(route));
-  for (auto& each : uncompared_tables(plan_)) plan_.uncompared.push_back(std::move(each.topic));
-  const bool has_sources = plan_.sinks.size() < plan_.operations.connectors.size();
-  plan_.awaits_sources =
-      has_sources && plan_.routes.empty() && !(plan_.uncompared.empty() && plan_.consume.empty());
-  for (const auto& problem : Cluster(plan_.cluster).problems()) problems.add({}, problem);
+  plan_->cluster.follows_settings |= plan_->is_served;
+  plan_sinks(*plan_, *trial_);
+  for (auto& route : expected_routes()) plan_->routes.push_back(std::move(route));
+  for (auto& each : uncompared_tables(*plan_)) plan_->uncompared.push_back(std::move(each.topic));
+  const bool has_sources = plan_->sinks.size() < plan_->operations.connectors.size();
+  plan_->awaits_sources = has_sources && plan_->routes.empty() &&
+                          !(plan_->uncompared.empty() && plan_->consume.empty());
+  for (const auto& problem : Cluster(plan_->cluster).problems()) problems.add({}, problem);
 }
 
 void KafkaSetup::rehearse(const Value& document, Problems& problems) const {
-  scenario::rehearse(plan_, document, *trial_, problems);
+  scenario::rehearse(*plan_, document, *trial_, problems);
   trial_ = std::make_unique<DatabaseTrial>();
 }
 
 FaultTargets KafkaSetup::targets() const {
   FaultTargets targets;
-  const Cluster cluster(plan_.cluster);
-  const auto add = [&](const std::string& node, const std::string& group,
-                       std::vector<std::string> spared) {
-    targets.nodes.push_back({node, group, std::move(spared)});
-  };
-  for (const auto& node : cluster.zookeeper_nodes()) add(node, "zookeeper", {});
-  for (const auto& node : cluster.broker_nodes()) add(node, "broker", {});
-  for (const auto& server : plan_.cluster.databases) add(server.node, "database", {});
-  for (const auto& node : cluster.connect_nodes()) add(node, "connect", {});
-  if (plan_.cluster.has_schema_registry)
-    add(std::string(connect::registry_node), "registry", {"disk"});
-  // Clients and the operator stand outside what is tested: a plan may name them, swarms leave them
-  // alone.
-  const std::vector<std::string> all{"network", "crash", "disk", "clock"};
-  add(std::string(operator_node), "operator", all);
-  for (const auto& type : scenario::workload_types()) {
-    const auto clients = type.clients(plan_).size();
-    for (std::size_t number = 1; number <= clients; ++number)
-      add(format("{}-{}", type.client, number), type.client, all);
-  }
-  targets.roles = {"leader-of:",     "controller",       "zk-leader",
-                   "connect-leader", "connect-follower", "worker-of:"};
+  for (const auto& subsystem : subsystems_) subsystem->add_targets(targets);
+  // Clients and the operator are not under test: a scenario may name them, but random faults don't.
+  add_bystanders(targets, "operator", 1);
+  for (const auto& type : scenario::workload_types())
+    add_bystanders(targets, type.client, type.clients(*plan_).size());
   for (const auto& action : kafka_actions()) targets.actions.push_back(action.name);
-  add_swarm_targets(plan_, targets);
+  add_swarm_targets(*plan_, targets);
   return targets;
 }
 
-std::vector<Door> KafkaSetup::doors() const { return doors_of(Cluster(plan_.cluster)); }
+std::vector<Door> KafkaSetup::doors() const { return doors_of(Cluster(plan_->cluster)); }
 
 std::unique_ptr<World> KafkaSetup::build(sim::Simulation& simulation) const {
   trial_ = std::make_unique<DatabaseTrial>();
-  return std::make_unique<KafkaWorld>(simulation, plan_);
+  return std::make_unique<KafkaWorld>(simulation, *plan_);
 }
 
 }  // namespace logquake::scenario

@@ -8,8 +8,9 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
+#include "harness/scenario/subsystem.h"
+#include "scenarios/common/database_users.h"
 #include "scenarios/database/plan/database_trial.h"
-#include "scenarios/database/plan/database_users.h"
 #include "scenarios/platform/kafka_checkers.h"
 #include "scenarios/platform/kafka_keys.h"
 #include "scenarios/platform/kafka_workloads.h"
@@ -24,10 +25,7 @@ class KafkaSetup : public Setup {
   std::optional<CheckerFactory> checker(const std::string& name, TableReader& parameters) override;
   void finish(Problems& problems) override;
   void rehearse(const Value& document, Problems& problems) const override;
-  Duration further_settle() const override {
-    return plan_.topic_discovery + plan_.capture_delay + plan_.lost_worker_delay +
-           plan_.replica_delay;
-  }
+  Duration further_settle() const override;
   std::optional<Timeout> longest_timeout() const override;
   std::vector<CheckerFactory> checkers() const override;
   std::set<std::string> internal_scopes() const override;
@@ -36,7 +34,7 @@ class KafkaSetup : public Setup {
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;
 
   /// For kits that put more machines on the platform.
-  const KafkaPlan& plan() const { return plan_; }
+  const KafkaPlan& plan() const { return *plan_; }
 
   static std::vector<Choice> keys() { return kafka_keys(); }
   static std::vector<std::string> file_keys();
@@ -48,8 +46,10 @@ class KafkaSetup : public Setup {
   /// Where no [[expect]] asks for any: those that follow from the connectors.
   std::vector<RowRoute> expected_routes() const;
 
-  KafkaPlan plan_;
-  DatabaseUsers users_;
+  // On the heap, so that the subsystems' references survive a move.
+  std::unique_ptr<KafkaPlan> plan_ = std::make_unique<KafkaPlan>();
+  std::unique_ptr<DatabaseUsers> users_ = std::make_unique<DatabaseUsers>();
+  std::vector<std::unique_ptr<Subsystem>> subsystems_;
   /// As the scripts have made the databases when they were read, for the rehearsal; a dump takes
   /// room, so it goes as soon as nobody can ask for it.
   mutable std::unique_ptr<DatabaseTrial> trial_ = std::make_unique<DatabaseTrial>();

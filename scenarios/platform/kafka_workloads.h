@@ -6,32 +6,13 @@
 #include <string>
 #include <vector>
 
-#include "harness/document/table_reader.h"
 #include "harness/scenario/choice.h"
-#include "scenarios/common/progress.h"
-#include "scenarios/database/plan/database_users.h"
+#include "scenarios/common/workload_spec.h"
 #include "scenarios/platform/plan/kafka_plan.h"
-#include "sim/node.h"
 
 namespace logquake::scenario {
 
-/// Makes the program of one client, which tells how far it has come.
-using LoadClient = std::function<sim::Program(std::shared_ptr<Progress>)>;
-
-struct WorkloadType {
-  std::string name;   // as `type = "..."` has it: "produce"
-  std::string about;  // one sentence
-  std::vector<KeyChoice> keys;
-  std::string client;  // what its machines are called: "producer" for "producer-1"
-  std::string counts;  // what its clients do, for the report: "records acknowledged"
-  /// Whether the load is over only when they have done what they had to do.
-  bool is_awaited = true;
-  bool needs_cluster = true;
-  /// Adds a [[workload]] to the plan.
-  void (*read)(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users);
-  /// Everybody whom the plan has of this type, in order. The plan must outlive them.
-  std::vector<LoadClient> (*clients)(const KafkaPlan& plan);
-};
+using WorkloadType = WorkloadSpec<KafkaPlan, KafkaPlan>;
 
 /// All types. Their machines begin in this order.
 std::vector<WorkloadType> workload_types();
@@ -39,7 +20,7 @@ std::vector<WorkloadType> workload_types();
 /// The same for lists and suggestions.
 std::vector<Choice> kafka_workloads();
 
-// Each stands in workloads/, beside the program of its clients.
+// Each is defined in the workloads/ folder of its system.
 WorkloadType sql_load();
 WorkloadType produce_load();
 WorkloadType consume_load();

@@ -20,8 +20,10 @@
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/services_keys.h"
 #include "scenarios/platform/services_setup.h"
+#include "scenarios/queue/excuses.h"
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
+#include "scenarios/streams/excuses.h"
 
 namespace logquake::scenario {
 namespace {
@@ -86,6 +88,8 @@ class ServicesKit : public Kit {
   std::vector<const Excuse*> excuses() const override {
     auto all = kafka_->excuses();
     all.insert(all.end(), excuses::of_services.begin(), excuses::of_services.end());
+    all.insert(all.end(), excuses::of_queue.begin(), excuses::of_queue.end());
+    all.insert(all.end(), excuses::of_streams.begin(), excuses::of_streams.end());
     return all;
   }
   std::vector<sim::Defect> defects() const override {

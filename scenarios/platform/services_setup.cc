@@ -10,53 +10,33 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/composite_world.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/kafka_setup.h"
 #include "scenarios/platform/services_keys.h"
 #include "scenarios/platform/world/dead_ends.h"
-#include "scenarios/queue/plan/queue_plan.h"
+#include "scenarios/queue/queue_subsystem.h"
+#include "scenarios/services/services_subsystem.h"
+#include "scenarios/streams/streams_subsystem.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
 
-class ServicesWorld : public World {
+class ServicesWorld : public CompositeWorld {
  public:
   ServicesWorld(sim::Simulation& simulation, const Setup& kafka,
                 const std::vector<std::unique_ptr<Family>>& families)
-      : kafka_(kafka.build(simulation)), platform_(simulation, *kafka_), all_{kafka_.get()} {
+      : kafka_(kafka.build(simulation)), platform_(simulation, *kafka_) {
+    add(*kafka_);
     for (const auto& family : families) {
-      if (auto world = family->build(platform_))
-        all_.push_back(own_.emplace_back(std::move(world)).get());
+      if (auto world = family->build(platform_)) add(*own_.emplace_back(std::move(world)));
     }
   }
 
-  bool is_ready() const override { return each(&World::is_ready); }
-  bool load_done() const override { return each(&World::load_done); }
-  bool is_settled() const override { return each(&World::is_settled); }
-  bool has_load() const override { return std::ranges::any_of(all_, &World::has_load); }
-
-  std::string preparing() const override {
-    const auto late = std::ranges::find_if_not(all_, &World::is_ready);
-    return late == all_.end() ? "" : (*late)->preparing();
-  }
-
-  void start_load() override {
-    for (auto* world : all_) world->start_load();
-  }
-  void stop_load() override {
-    for (auto* world : all_) world->stop_load();
-  }
-  void healed(const std::set<std::string>& gone) override {
-    for (auto* world : all_) world->healed(gone);
-  }
-
-  std::vector<Pending> pending() const override { return gathered(&World::pending); }
-  std::vector<std::string> idle() const override { return gathered(&World::idle); }
-
   // What stands on a platform that can never go on cannot either.
   std::vector<Hopeless> hopeless() const override {
-    auto all = gathered(&World::hopeless);
+    auto all = CompositeWorld::hopeless();
     const auto below = kafka_->hopeless();
     const auto cause = std::ranges::find_if(below, holds_up_applications);
     for (std::size_t at = 0; cause != below.end() && at < own_.size(); ++at) {
@@ -70,36 +50,12 @@ class ServicesWorld : public World {
     return all;
   }
 
-  std::map<std::string, std::int64_t> counts() const override {
-    std::map<std::string, std::int64_t> counts;
-    for (const auto* world : all_) counts.merge(world->counts());
-    return counts;
-  }
-
-  std::vector<report::Flow> flows(bool has_settled) const override {
-    std::vector<report::Flow> all;
-    for (const auto* world : all_)
-      std::ranges::move(world->flows(has_settled), std::back_inserter(all));
-    return all;
-  }
   Sight sight() const override { return kafka_->sight(); }
 
  private:
-  bool each(bool (World::*holds)() const) const { return std::ranges::all_of(all_, holds); }
-
-  template <class Item>
-  std::vector<Item> gathered(std::vector<Item> (World::*items)() const) const {
-    std::vector<Item> all;
-    for (const auto* world : all_) {
-      for (auto& item : (world->*items)()) all.push_back(std::move(item));
-    }
-    return all;
-  }
-
   std::unique_ptr<World> kafka_;
   Platform platform_;
   std::vector<std::unique_ptr<World>> own_;
-  std::vector<World*> all_;
 };
 
 class ServicesSetup : public Setup {

@@ -1,3 +1,5 @@
+#include "scenarios/queue/queue_subsystem.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -10,7 +12,7 @@
 
 #include "models/queue/facts.h"
 #include "scenarios/queue/checkers/checkers.h"
-#include "scenarios/queue/plan/queue_plan.h"
+#include "scenarios/queue/world/queue_world.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
 

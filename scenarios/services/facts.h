@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/queue/facts.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -13,17 +14,6 @@
 #include "sim/trace/fact_list.h"
 
 namespace logquake::scenario {
-
-struct MessageProcessed {
-  static constexpr std::string_view kind = "workload.message-processed";
-  static constexpr sim::Level level = sim::Level::debug;
-  std::string client{};
-  std::string queue{};
-  std::int64_t serial = 0;
-  std::string body{};
-  LOGQUAKE_FIELDS(client, queue, serial, body);
-  std::string sentence() const { return format("{} has processed {}", client, body); }
-};
 
 struct RequestAnswered {
   static constexpr std::string_view kind = "workload.request-answered";

@@ -1,3 +1,5 @@
+#include "scenarios/services/services_subsystem.h"
+
 #include <algorithm>
 #include <memory>
 #include <optional>
@@ -11,8 +13,8 @@
 #include "models/services/push_service.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "scenarios/services/checkers/checkers.h"
-#include "scenarios/services/plan/apps_plan.h"
 #include "scenarios/services/plan/service_reader.h"
+#include "scenarios/services/world/apps_world.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -20,7 +22,7 @@ namespace {
 
 class AppsFamily : public Family {
  public:
-  AppsFamily(TableReader& root, const KafkaPlan& kafka, const NamedHandlers& handlers)
+  AppsFamily(TableReader& root, const ClusterPlan& kafka, const NamedHandlers& handlers)
       : trial_(kafka) {
     plan_.bootstrap_servers = addresses_text(Cluster(kafka.cluster).bootstrap_servers());
     read_services(root, kafka, handlers, trial_, plan_);
@@ -188,12 +190,7 @@ class AppsFamily : public Family {
 
 }  // namespace
 
-const services::Service* AppsPlan::service(std::string_view name) const {
-  const auto found = std::ranges::find(services, name, &services::Service::name);
-  return found == services.end() ? nullptr : &*found;
-}
-
-std::unique_ptr<Family> apps_family(TableReader& root, const KafkaPlan& kafka,
+std::unique_ptr<Family> apps_family(TableReader& root, const ClusterPlan& kafka,
                                     const NamedHandlers& handlers) {
   return std::make_unique<AppsFamily>(root, kafka, handlers);
 }

@@ -1,3 +1,5 @@
+#include "scenarios/streams/streams_subsystem.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <functional>
@@ -14,7 +16,7 @@
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "scenarios/kafka/plan/client_settings.h"
 #include "scenarios/streams/checkers/checkers.h"
-#include "scenarios/streams/plan/streams_plan.h"
+#include "scenarios/streams/world/streams_world.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -37,7 +39,7 @@ std::function<streams::Topology()> read_topology(TableReader& table, std::string
   return {};
 }
 
-void read_streams_settings(TableReader& table, const KafkaPlan& kafka,
+void read_streams_settings(TableReader& table, const ClusterPlan& kafka,
                            streams::StreamsConfig& config) {
   const auto text = settings_text(table, "properties");
   const auto path = table.path() + ".properties";
@@ -86,7 +88,7 @@ std::optional<RecordsWorkload::Line> line_in(std::string_view text) {
 
 class StreamsFamily : public Family {
  public:
-  StreamsFamily(TableReader& root, const KafkaPlan& kafka, const NamedTopologies& named)
+  StreamsFamily(TableReader& root, const ClusterPlan& kafka, const NamedTopologies& named)
       : kafka_(kafka) {
     for (auto& table : root.tables("streams")) {
       StreamsApplication application;
@@ -191,20 +193,13 @@ class StreamsFamily : public Family {
   }
 
  private:
-  const KafkaPlan& kafka_;
+  ClusterPlan kafka_;
   StreamsPlan plan_;
 };
 
 }  // namespace
 
-std::vector<std::string> StreamsApplication::nodes() const {
-  std::vector<std::string> names;
-  for (std::int64_t number = 1; number <= instances; ++number)
-    names.push_back(format("{}-{}", id(), number));
-  return names;
-}
-
-std::unique_ptr<Family> streams_family(TableReader& root, const KafkaPlan& kafka,
+std::unique_ptr<Family> streams_family(TableReader& root, const ClusterPlan& kafka,
                                        const NamedTopologies& topologies) {
   return std::make_unique<StreamsFamily>(root, kafka, topologies);
 }

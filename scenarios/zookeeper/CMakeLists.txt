@@ -47,7 +47,7 @@ set_target_properties(logquake_zookeeper_scenarios PROPERTIES EXPORT_NAME zookee
 logquake_public_headers(logquake_zookeeper_scenarios)
 target_link_libraries(logquake_zookeeper_scenarios PUBLIC logquake::engine logquake::quorum PRIVATE logquake::warnings)
 
-logquake_test(zookeeper_checkers
+logquake_test(zookeeper_scenarios
   SOURCES
     checkers/answers_test.cc
     checkers/asked_for_test.cc

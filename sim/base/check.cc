@@ -10,7 +10,7 @@ namespace {
 // The same text on every machine: the path from the project's root, whatever the build folder was.
 std::string_view from_root(std::string_view file) {
   for (const std::string_view root :
-       {"/sim/", "/models/", "/reports/", "/scenarios/", "/examples/"}) {
+       {"/sim/", "/models/", "/reports/", "/harness/", "/scenarios/", "/examples/"}) {
     if (const auto at = file.rfind(root); at != std::string_view::npos) return file.substr(at + 1);
   }
   return file;

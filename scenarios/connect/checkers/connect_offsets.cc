@@ -11,7 +11,7 @@
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 

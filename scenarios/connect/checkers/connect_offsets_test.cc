@@ -3,7 +3,7 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/connect/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/checkers/checkers.h"
 
 namespace logquake::scenario::connect_offsets_test {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/connect/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::failures_are_explained_test {

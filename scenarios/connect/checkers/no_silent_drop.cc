@@ -8,9 +8,9 @@
 
 #include "harness/scenario/grants.h"
 #include "models/connect/facts.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/skip_reasons.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

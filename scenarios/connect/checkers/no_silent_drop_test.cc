@@ -2,7 +2,7 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/connect/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::no_silent_drop_test {

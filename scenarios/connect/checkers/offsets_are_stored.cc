@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "models/connect/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

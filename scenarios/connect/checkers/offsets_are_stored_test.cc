@@ -2,7 +2,7 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/connect/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/checkers/checkers.h"
 
 namespace logquake::scenario::offsets_are_stored_test {
 namespace {

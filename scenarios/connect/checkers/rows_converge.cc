@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "harness/scenario/grants.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/connect/views/repeat_causes.h"
@@ -16,7 +17,6 @@
 #include "scenarios/database/views/table_place.h"
 #include "scenarios/database/views/vanished_clients.h"
 #include "scenarios/kafka/views/redeliveries.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

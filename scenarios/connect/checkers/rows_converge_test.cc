@@ -4,8 +4,8 @@
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/facts.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/views/row_tracker.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {

@@ -12,11 +12,11 @@
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/connect/views/skip_reasons.h"
 #include "scenarios/kafka/views/clean_history.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

@@ -6,7 +6,7 @@
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::table_is_fold_test {

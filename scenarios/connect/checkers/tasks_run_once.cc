@@ -3,8 +3,8 @@
 #include <string>
 
 #include "models/connect/facts.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/views/worker_shares.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 

@@ -5,9 +5,10 @@
 #include <string_view>
 
 #include "models/tools/tool.h"
+#include "scenarios/connect/plan/curl_reader.h"
 #include "scenarios/connect/plan/placed_connector.h"
-#include "scenarios/connect/workloads/curl.h"
-#include "scenarios/kafka/workloads/admin_actions.h"
+#include "scenarios/kafka/plan/admin_orders.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -52,7 +53,7 @@ std::optional<std::pair<std::string, AdminOrder>> order_of(const TypedCommand& c
 }
 
 /// What it posts is no part of the plan, and what it steers is the typist's affair from then on.
-void prepare_for_curl(const TypedCommand& command, KafkaPlan& plan) {
+void prepare_for_curl(const TypedCommand& command, const ConnectDraft& plan) {
   constexpr std::string_view connectors = "/connectors/";
   const auto call = read_curl(command);
   if (call.problem) return;
@@ -127,7 +128,7 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
   return std::move(read.commands);
 }
 
-void read_invoked_commands(const Value& document, KafkaPlan& plan, Problems& problems) {
+void read_invoked_commands(const Value& document, const ConnectDraft& plan, Problems& problems) {
   const Value* faults = document.find("fault");
   if (faults == nullptr || !faults->is(Value::Kind::list)) return;
   for (const auto& fault : faults->elements()) {
@@ -147,7 +148,7 @@ void read_invoked_commands(const Value& document, KafkaPlan& plan, Problems& pro
   }
 }
 
-void prepare_for(const std::vector<TypedCommand>& commands, KafkaPlan& plan) {
+void prepare_for(const std::vector<TypedCommand>& commands, const ConnectDraft& plan) {
   std::multimap<std::string, AdminOrder> orders;
   for (const auto& command : commands) {
     if (command.tool == "curl") prepare_for_curl(command, plan);

@@ -4,10 +4,17 @@
 #include <string>
 #include <vector>
 
+#include "models/connect/cdc/cdc_settings.h"
 #include "scenarios/connect/plan/row_route.h"
-#include "scenarios/connect/views/captured_changes.h"
 
 namespace logquake::scenario {
+
+/// A log-based connector, and the machine whose log it reads.
+struct PlannedCapture {
+  std::string connector;
+  std::string server;
+  connect::CdcSettings settings;
+};
 
 struct Mirror {
   std::string from;  // "shop.users"

@@ -8,7 +8,6 @@
 #include "models/connect/transforms/transform_chain.h"
 #include "models/connect/transforms/transform_settings.h"
 #include "scenarios/connect/plan/placed_connector.h"
-#include "scenarios/connect/views/query_rows.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -184,6 +183,15 @@ RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors) {
   Shaping shaping(route);
   for (const auto& carrier : carriers) shaping.pass(carrier);
   return route;
+}
+
+bool is_volatile(const std::string& query) {
+  constexpr auto words =
+      std::to_array<std::string_view>({"now(", "sysdate", "curdate", "curtime", "current_",
+                                       "localtime", "utc_", "unix_timestamp()", "rand(", "uuid("});
+  return std::ranges::any_of(words, [text = lower_case(query)](std::string_view word) {
+    return text.find(word) != std::string::npos;
+  });
 }
 
 }  // namespace logquake::scenario

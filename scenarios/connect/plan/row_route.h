@@ -51,4 +51,7 @@ void shape(RowRoute& route, const PlacedConnector& connector, const std::string&
 /// into the other's.
 RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors);
 
+/// Whether the answer may change by itself: the query asks for the time, or for chance.
+bool is_volatile(const std::string& query);
+
 }  // namespace logquake::scenario

@@ -14,26 +14,12 @@
 #include "models/connect/cdc/cdc_settings.h"
 #include "models/database/binlog/binary_log.h"
 #include "models/database/facts.h"
+#include "scenarios/connect/plan/mirror.h"
+#include "scenarios/database/views/logged_changes.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
-
-/// A log-based connector, and the machine whose log it reads.
-struct PlannedCapture {
-  std::string connector;
-  std::string server;
-  connect::CdcSettings settings;
-};
-
-/// How many rows a transaction of the log changes, by database, table and Debezium's letter.
-struct LoggedChange {
-  std::string database;
-  std::string table;
-  std::string operation;
-  std::int64_t rows = 0;
-};
-std::vector<LoggedChange> logged_changes_of(const database::GroupLogged& group);
 
 class CapturedChanges {
  public:

@@ -148,13 +148,4 @@ std::vector<QueryRows::Change> QueryRows::ask() {
   return changes;
 }
 
-bool is_volatile(const std::string& query) {
-  constexpr auto words =
-      std::to_array<std::string_view>({"now(", "sysdate", "curdate", "curtime", "current_",
-                                       "localtime", "utc_", "unix_timestamp()", "rand(", "uuid("});
-  return std::ranges::any_of(words, [text = lower_case(query)](std::string_view word) {
-    return text.find(word) != std::string::npos;
-  });
-}
-
 }  // namespace logquake::scenario

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/database/facts.h"
+#include "scenarios/connect/plan/row_route.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::database {
@@ -51,8 +52,5 @@ class QueryRows {
   std::string altered_;  // a table whose rows have changed without a fact
   std::string trouble_;
 };
-
-/// Whether the answer may change by itself: the query asks for the time, or for chance.
-bool is_volatile(const std::string& query);
 
 }  // namespace logquake::scenario

@@ -7,8 +7,8 @@
 #include "models/broker/facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/views/row_tracker.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

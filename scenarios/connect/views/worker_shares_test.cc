@@ -4,7 +4,7 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/connect/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/checkers/checkers.h"
 
 namespace logquake::scenario {
 namespace {

@@ -28,20 +28,6 @@ std::string CommandRan::sentence() const {
   return exit_code == 0 ? text : format("{}\n(exit code {})", text, exit_code);
 }
 
-std::optional<std::string> servers_named(const ClusterSettings& cluster, const std::string& named) {
-  std::vector<sim::Address> servers;
-  for (const auto& each : list_value(named)) {
-    const auto found = Cluster(cluster).resolve_brokers(each);
-    if (!found) return std::nullopt;
-    for (const auto& address : *found) {
-      if (std::find(servers.begin(), servers.end(), address) == servers.end())
-        servers.push_back(address);
-    }
-  }
-  if (servers.empty()) return std::nullopt;
-  return addresses_text(servers);
-}
-
 void run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
                  const CommandWorkload& at, const std::shared_ptr<Progress>& progress) {
   const auto ends_at = node.now() + at.ctrl_c;

@@ -9,6 +9,9 @@
 #include "models/cluster.h"
 #include "models/tools/typed_commands.h"
 #include "scenarios/common/progress.h"
+#include "scenarios/common/workload_spec.h"
+#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/trace/fact.h"
@@ -26,18 +29,6 @@ struct CommandRan {
   std::string sentence() const;
 };
 
-struct CommandWorkload {
-  std::vector<kafka::tools::TypedCommand> commands;
-  ClusterSettings cluster{};  // whose brokers `--bootstrap-server` names
-  Duration after{};
-  Duration every = 1s;    // from the end of a command to the next one
-  Duration ctrl_c = 10s;  // how long a command runs that would never end by itself
-};
-
-/// The brokers that a command means by "localhost:9092"; nothing where it names machines of
-/// somewhere else.
-std::optional<std::string> servers_named(const ClusterSettings& cluster, const std::string& named);
-
 /// Runs it at the node's terminal and states what came of it. Blocks until it ends, or until
 /// somebody presses Ctrl-C after `ctrl_c`, or because `progress` is stopped.
 void run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
@@ -45,5 +36,7 @@ void run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
 
 /// Goes on with the next command where its machine was down meanwhile.
 sim::Program command_client(CommandWorkload workload, std::shared_ptr<Progress> progress);
+
+WorkloadSpec<ConnectPlan, const ConnectDraft> command_workload_spec();
 
 }  // namespace logquake::scenario

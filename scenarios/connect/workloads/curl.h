@@ -5,22 +5,10 @@
 #include <string>
 
 #include "models/cluster.h"
-#include "models/connect/api/http.h"
 #include "models/tools/tool.h"
+#include "scenarios/connect/plan/curl_reader.h"
 
 namespace logquake::scenario {
-
-struct CurlCall {
-  connect::HttpRequest request;
-  std::string host;
-  bool is_for_registry = false;
-  bool says_json = false;                             // by its Content-Type
-  bool shows_head = false;                            // -i
-  bool fails = false;                                 // -f: a status from 400 on is an exit code
-  std::optional<kafka::tools::ShellProblem> problem;  // why it cannot be run here
-};
-
-CurlCall read_curl(const kafka::tools::TypedCommand& command);
 
 struct CurlAnswer : kafka::tools::ToolAnswer {
   bool is_refused = false;  // by a status from 400 on, whatever the exit code

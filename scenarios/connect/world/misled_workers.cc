@@ -4,7 +4,7 @@
 
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
-#include "scenarios/platform/workloads/kafka_actions.h"
+#include "scenarios/common/operator_plan.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "models/database/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/database/checkers/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -2,7 +2,7 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/database/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/database/checkers/checkers.h"
 
 namespace logquake::scenario::ids_are_new_test {
 namespace {

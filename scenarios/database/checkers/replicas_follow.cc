@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "harness/scenario/grants.h"
+#include "scenarios/database/checkers/checkers.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/views/replica_lag.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {

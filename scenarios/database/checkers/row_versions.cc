@@ -6,7 +6,7 @@
 
 #include "models/database/facts.h"
 #include "scenarios/common/disk_damage.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/database/checkers/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

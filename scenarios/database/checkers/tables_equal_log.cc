@@ -8,9 +8,8 @@
 #include "models/database/execution/log_applier.h"
 #include "models/database/facts.h"
 #include "scenarios/common/disk_damage.h"
-#include "scenarios/connect/excuses.h"
+#include "scenarios/database/checkers/checkers.h"
 #include "scenarios/database/excuses.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

@@ -2,7 +2,7 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/database/execution/script.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/database/checkers/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {

@@ -6,9 +6,9 @@
 #include "models/database/facts.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/common/served_facts.h"
+#include "scenarios/database/checkers/checkers.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/workloads/sql_workload.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

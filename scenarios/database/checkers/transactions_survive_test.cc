@@ -2,8 +2,8 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/database/facts.h"
+#include "scenarios/database/checkers/checkers.h"
 #include "scenarios/database/workloads/sql_workload.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {

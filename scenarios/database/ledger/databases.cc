@@ -4,7 +4,7 @@
 
 #include "models/database/replication_facts.h"
 #include "models/database/storage/engine.h"
-#include "scenarios/connect/views/captured_changes.h"
+#include "scenarios/database/views/logged_changes.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {

@@ -6,7 +6,6 @@
 #include "harness/document/suggestion.h"
 #include "models/database/server/my_cnf.h"
 #include "scenarios/common/settings_text.h"
-#include "scenarios/connect/plan/placed_connector.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -42,7 +41,7 @@ void judge_replica(TableReader& table, const ClusterDatabaseServer& replica,
 
 }  // namespace
 
-void read_replicas(TableReader& root, KafkaPlan& plan) {
+void read_replicas(TableReader& root, const DatabaseDraft& plan) {
   auto& servers = plan.cluster.databases;
   for (auto& table : root.tables("replica")) {
     ClusterDatabaseServer replica;
@@ -62,27 +61,6 @@ void read_replicas(TableReader& root, KafkaPlan& plan) {
     plan.has_replicas = true;
     servers.push_back(std::move(replica));
   }
-}
-
-std::string server_of_connector(const KafkaPlan& plan, const std::string& connector) {
-  const auto& names = plan.operations.names;
-  const auto at = static_cast<std::size_t>(std::ranges::find(names, connector) - names.begin());
-  if (!plan.has_replicas || at == names.size()) return {};
-  const auto login = posted_connector(plan.operations.connectors[at]).login();
-  if (!login) return {};
-  const auto server = Cluster(plan.cluster).resolve_database(login->host_and_port);
-  return server ? server->host : std::string();
-}
-
-RowRoute with_servers(RowRoute route, const KafkaPlan& plan) {
-  if (!plan.has_replicas) return route;
-  for (const auto& body : plan.operations.connectors) {
-    const auto connector = posted_connector(body);
-    if (!route.carriers.empty() && !route.carriers.contains(connector.name)) continue;
-    (connector.is_source() ? route.from_server : route.to_server) =
-        server_of_connector(plan, connector.name);
-  }
-  return route;
 }
 
 }  // namespace logquake::scenario

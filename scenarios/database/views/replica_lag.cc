@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "scenarios/connect/excuses.h"
 #include "scenarios/database/excuses.h"
 #include "sim/trace/kernel_facts.h"
 

@@ -53,18 +53,6 @@ bool execute(sim::Node& node, const SqlWorkload& workload, const std::string& st
 
 }  // namespace
 
-std::string statement_of(const std::string& text, std::int64_t number) {
-  std::string statement;
-  for (std::size_t at = 0; at < text.size();) {
-    const auto mark = text.find("{n}", at);
-    statement += text.substr(at, mark - at);
-    if (mark == std::string::npos) break;
-    statement += format("{}", number);
-    at = mark + 3;
-  }
-  return statement;
-}
-
 sim::Program sql_client(SqlWorkload workload, std::shared_ptr<Progress> progress) {
   return [workload = std::move(workload), progress = std::move(progress)](sim::Node& node) {
     std::optional<database::DatabaseClient> client;

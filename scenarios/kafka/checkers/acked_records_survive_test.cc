@@ -5,7 +5,7 @@
 #include "models/broker/storage_facts.h"
 #include "models/client/facts.h"
 #include "models/zookeeper/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::acked_records_survive_test {

@@ -12,8 +12,8 @@
 #include "models/broker/storage_facts.h"
 #include "models/client/facts.h"
 #include "scenarios/common/named_machines.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

@@ -4,7 +4,7 @@
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::testing::answers_in_time_test {

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "models/broker/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

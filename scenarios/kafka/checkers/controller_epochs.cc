@@ -3,9 +3,9 @@
 #include <optional>
 #include <variant>
 
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/views/controller_writes.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

@@ -5,7 +5,7 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/zookeeper/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario::controller_epochs_test {

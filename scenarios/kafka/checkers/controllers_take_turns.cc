@@ -1,8 +1,8 @@
 #include <memory>
 #include <variant>
 
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/controller_writes.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

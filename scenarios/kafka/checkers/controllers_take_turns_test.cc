@@ -3,7 +3,7 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/zookeeper/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 
 namespace logquake::scenario::controllers_take_turns_test {
 namespace {

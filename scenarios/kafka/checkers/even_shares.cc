@@ -9,8 +9,8 @@
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/groups/assignors.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/replica_logs.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "models/broker/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

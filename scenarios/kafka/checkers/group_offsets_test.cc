@@ -6,8 +6,8 @@
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {

@@ -8,8 +8,8 @@
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/handovers.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -4,7 +4,7 @@
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 
 namespace logquake::scenario::testing::groups_go_forward_test {
 namespace {

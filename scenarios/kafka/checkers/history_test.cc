@@ -6,8 +6,8 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/final_read.h"
-#include "scenarios/platform/checkers.h"
 
 namespace logquake::scenario::history_test {
 namespace {

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "models/broker/facts.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/replica_logs.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

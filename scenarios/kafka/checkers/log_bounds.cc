@@ -1,7 +1,7 @@
 #include <memory>
 
 #include "models/broker/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -5,7 +5,7 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::order_per_key_test {

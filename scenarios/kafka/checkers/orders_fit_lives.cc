@@ -8,8 +8,8 @@
 #include "models/broker/facts.h"
 #include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/zookeeper/facts.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/cluster_view.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

@@ -6,7 +6,7 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/zookeeper/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::orders_fit_lives_test {

@@ -6,10 +6,10 @@
 
 #include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/replica_ends.h"
 #include "scenarios/kafka/views/replica_logs.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

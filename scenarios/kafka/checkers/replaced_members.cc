@@ -8,9 +8,9 @@
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/replica_logs.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 

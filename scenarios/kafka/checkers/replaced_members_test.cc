@@ -5,7 +5,7 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 
 namespace logquake::scenario {
 namespace {

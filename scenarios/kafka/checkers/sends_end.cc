@@ -6,8 +6,8 @@
 
 #include "models/client/facts.h"
 #include "scenarios/common/named_machines.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 #include "sim/fault.h"
 #include "sim/trace/kernel_facts.h"

@@ -2,8 +2,8 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/client/facts.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::testing::sends_end_test {

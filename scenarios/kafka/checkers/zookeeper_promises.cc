@@ -5,7 +5,7 @@
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/facts.h"
 #include "models/zookeeper/service/reply_facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

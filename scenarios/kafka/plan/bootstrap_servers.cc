@@ -38,4 +38,18 @@ std::string addresses_text(const std::vector<sim::Address>& addresses) {
   return text;
 }
 
+std::optional<std::string> servers_named(const ClusterSettings& cluster, const std::string& named) {
+  std::vector<sim::Address> servers;
+  for (const auto& each : list_value(named)) {
+    const auto found = Cluster(cluster).resolve_brokers(each);
+    if (!found) return std::nullopt;
+    for (const auto& address : *found) {
+      if (std::find(servers.begin(), servers.end(), address) == servers.end())
+        servers.push_back(address);
+    }
+  }
+  if (servers.empty()) return std::nullopt;
+  return addresses_text(servers);
+}
+
 }  // namespace logquake::scenario

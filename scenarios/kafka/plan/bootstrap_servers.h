@@ -19,4 +19,8 @@ std::vector<sim::Address> bootstrap_servers(const ClusterSettings& cluster,
 /// "broker-1:9092,broker-2:9092"
 std::string addresses_text(const std::vector<sim::Address>& addresses);
 
+/// The brokers that a command means by "localhost:9092"; nothing where it names machines of
+/// somewhere else.
+std::optional<std::string> servers_named(const ClusterSettings& cluster, const std::string& named);
+
 }  // namespace logquake::scenario

@@ -42,8 +42,8 @@ void fail_setting(const Value& table, Container container, std::string_view sett
   problems.add(place_under(table, key), why);
 }
 
-void rehearse_groups(const KafkaPlan& plan, const kafka::BrokerConfig& config, const Value& cluster,
-                     Problems& problems) {
+void rehearse_groups(const ClusterPlan& plan, const kafka::BrokerConfig& config,
+                     const Value& cluster, Problems& problems) {
   constexpr std::string_view setting = "offsets.topic.replication.factor";
   const int replicas = config.offsets_topic_replication_factor;
   const bool has_sink =
@@ -59,7 +59,7 @@ void rehearse_groups(const KafkaPlan& plan, const kafka::BrokerConfig& config, c
 }
 
 /// A worker makes its three topics before it does anything else.
-void rehearse_worker(const KafkaPlan& plan, const Value& connect, Problems& problems) {
+void rehearse_worker(const ClusterPlan& plan, const Value& connect, Problems& problems) {
   const auto properties = read_properties(plan.cluster.connect_properties);
   for (const auto* store : {"config", "offset", "status"}) {
     const auto setting = format("{}.storage.replication.factor", store);
@@ -76,7 +76,7 @@ void rehearse_worker(const KafkaPlan& plan, const Value& connect, Problems& prob
 
 }  // namespace
 
-void rehearse_topics(const KafkaPlan& plan, const Value& document, Problems& problems) {
+void rehearse_topics(const ClusterPlan& plan, const Value& document, Problems& problems) {
   const auto* cluster = document.find("cluster");
   const auto config =
       kafka::BrokerConfig::from(read_properties(plan.cluster.broker_properties).values());

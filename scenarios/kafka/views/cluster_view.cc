@@ -25,15 +25,6 @@ bool was_before(std::string_view client, std::string_view other) {
 
 }  // namespace
 
-std::string broker_node(kafka::BrokerId broker) { return format("broker-{}", broker); }
-
-std::optional<kafka::BrokerId> broker_of_node(std::string_view node) {
-  constexpr std::string_view prefix = "broker-";
-  if (!node.starts_with(prefix)) return std::nullopt;
-  const auto number = parse_number<kafka::BrokerId::rep>(node.substr(prefix.size()));
-  return number ? std::optional(kafka::BrokerId(*number)) : std::nullopt;
-}
-
 void ClusterView::on_fact(const sim::TraceEvent& event) {
   if (const auto* changed = event.as<zookeeper::ZnodeChanged>()) note_stored_state(*changed);
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {

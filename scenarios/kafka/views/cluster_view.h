@@ -12,6 +12,7 @@
 
 #include "models/broker/facts.h"
 #include "models/zookeeper/facts.h"
+#include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/doomed_topics.h"
 #include "scenarios/kafka/views/unheard_settings.h"
 #include "sim/trace/fact.h"
@@ -131,9 +132,5 @@ class ClusterView {
   std::set<kafka::BrokerId> in_office_;  // as they believe: a paused one may be wrong
   DoomedTopics doomed_;
 };
-
-/// "broker-2", and back from the name of a node.
-std::string broker_node(kafka::BrokerId broker);
-std::optional<kafka::BrokerId> broker_of_node(std::string_view node);
 
 }  // namespace logquake::scenario

@@ -7,7 +7,7 @@
 
 #include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
-#include "scenarios/kafka/world/platform.h"
+#include "scenarios/common/nodes.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

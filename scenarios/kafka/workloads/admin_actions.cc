@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "models/protocol/partition_limit.h"
-#include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/common/nodes.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -15,12 +15,6 @@ namespace {
 template <class Outcome>
 std::string told(const Outcome& outcome) {
   return outcome ? "done" : to_string(outcome.error());
-}
-
-template <class Number>
-std::optional<Number> number_of(const AdminOrder& order, const std::string& word) {
-  const auto found = order.words.find(word);
-  return found == order.words.end() ? std::nullopt : parse_number<Number>(found->second);
 }
 
 std::string expected(std::string_view what, const std::string& found) {
@@ -37,28 +31,6 @@ kafka::ConfigChanges changes_in(const AdminOrder& order) {
 }
 
 }  // namespace
-
-Result<AdminOrder> read_order(std::string_view argument) {
-  AdminOrder order;
-  while (!argument.empty()) {
-    const auto end = std::min(argument.find(' '), argument.size());
-    const auto word = argument.substr(0, end);
-    argument.remove_prefix(std::min(end + 1, argument.size()));
-    if (word.empty()) continue;
-    if (order.subject.empty()) {
-      order.subject = word;
-      continue;
-    }
-    const auto equals = std::min(word.find('='), word.size());
-    const std::string name(word.substr(0, equals));
-    const std::string value(word.substr(std::min(equals + 1, word.size())));
-    if (!order.words.emplace(name, value).second)
-      return Error{ErrorCode::invalid_argument, format("\"{}\" stands there twice", name)};
-  }
-  if (order.subject.empty())
-    return Error{ErrorCode::invalid_argument, "expected what it is about, found nothing"};
-  return order;
-}
 
 std::string create_topic(kafka::Admin& admin, const AdminOrder& order) {
   kafka::NewTopic topic{.name = order.subject};
@@ -145,49 +117,6 @@ std::optional<std::string> slip_in(std::string_view action, const AdminOrder& or
     if (name == "before" && !parse_number<std::int64_t>(value)) return expected("an offset", value);
   }
   return std::nullopt;
-}
-
-std::multimap<std::string, AdminOrder> orders_in(const Value& document) {
-  std::multimap<std::string, AdminOrder> orders;
-  const Value* faults = document.find("fault");
-  if (faults == nullptr || !faults->is(Value::Kind::list)) return orders;
-  for (const auto& fault : faults->elements()) {
-    const Value* invoke = fault.find("invoke");
-    const Value* action = invoke == nullptr ? nullptr : invoke->find("action");
-    const Value* argument = invoke == nullptr ? nullptr : invoke->find("argument");
-    if (action == nullptr || argument == nullptr || !action->is(Value::Kind::text) ||
-        !argument->is(Value::Kind::text))
-      continue;  // that is told elsewhere
-    if (auto order = read_order(argument->text()))
-      orders.emplace(action->text(), std::move(*order));
-  }
-  return orders;
-}
-
-void prepare_for(const std::multimap<std::string, AdminOrder>& orders, KafkaPlan& plan) {
-  auto& durability = plan.durability;
-  for (const auto& [action, order] : orders) {
-    if (action != set_brokers_action) plan.own_min_insync.clear();
-    const auto in_sync = number_of<std::int32_t>(order, "min.insync.replicas");
-    if (in_sync) {
-      durability.min_insync_replicas = std::min(durability.min_insync_replicas, *in_sync);
-      plan.most_min_insync = std::max(plan.most_min_insync, *in_sync);
-    }
-    const auto unclean = order.words.find("unclean.leader.election.enable");
-    if ((unclean != order.words.end() && unclean->second == "true") ||
-        order.words.contains("unclean"))
-      durability.unclean_leader_election = true;
-    if (action == create_topic_action) {
-      const auto replicas = number_of<int>(order, "replicas");
-      durability.replicas = std::min(durability.replicas, replicas.value_or(durability.replicas));
-    } else if (const auto to = order.words.find("to"); to != order.words.end()) {
-      const auto replicas = 1 + std::count(to->second.begin(), to->second.end(), ',');
-      durability.replicas = std::min(durability.replicas, static_cast<int>(replicas));
-    }
-  }
-  plan.cluster.follows_settings = plan.is_administered ||
-                                  orders.contains(std::string(set_topic_action)) ||
-                                  orders.contains(std::string(set_brokers_action));
 }
 
 }  // namespace logquake::scenario

@@ -8,6 +8,8 @@
 #include "models/client/config.h"
 #include "models/protocol/ids.h"
 #include "scenarios/common/progress.h"
+#include "scenarios/common/workload_spec.h"
+#include "scenarios/kafka/plan/cluster_plan.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/trace/fact.h"
@@ -27,20 +29,9 @@ struct RecordProcessed {
   }
 };
 
-struct ConsumeWorkload {
-  kafka::Config config;  // of the consumer: bootstrap servers, group.id ...
-  std::vector<std::string> topics;
-  Duration processing{};                 // of what a poll returned, together
-  bool commits_after_each_poll = false;  // commit_sync() where auto-commit is off
-  /// How long a member stays before it leaves and a new one comes; zero: for ever. Each member of a
-  /// group has its own turn, and one in three vanishes without a word.
-  Duration stay{};
-  /// A thread of its own does the processing, and the consumer polls on meanwhile: what it commits may
-  /// not be done yet.
-  bool in_background = false;
-};
-
 /// Polls until its node dies; counts the records it was given.
 sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> progress);
+
+WorkloadSpec<ClusterPlan, const ClusterDraft> consume_workload_spec();
 
 }  // namespace logquake::scenario

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "models/client/producer.h"
-#include "scenarios/database/workloads/sql_workload.h"
+#include "scenarios/common/rhythm.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

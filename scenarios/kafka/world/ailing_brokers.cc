@@ -2,8 +2,8 @@
 
 #include "models/broker/storage_facts.h"
 #include "models/cluster.h"
+#include "scenarios/common/operator_plan.h"
 #include "scenarios/kafka/views/cluster_view.h"
-#include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"

@@ -10,8 +10,6 @@
 
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
-#include "scenarios/platform/ledger/ledger.h"
-#include "scenarios/platform/world/kafka_world.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -82,38 +80,13 @@ bool Platform::is_at_rest() const {
 }
 
 ledger::Readers* Platform::readers() const {
-  const auto* kafka = dynamic_cast<const KafkaWorld*>(&world_);
-  return kafka == nullptr ? nullptr : &kafka->ledger().readers();
+  const auto* kafka = dynamic_cast<const HasReaders*>(&world_);
+  return kafka == nullptr ? nullptr : &kafka->readers();
 }
 
 void Platform::note_offset(const std::string& group, const std::string& partition,
                            std::int64_t offset) {
   watch_->handled[{group, partition}] = offset;
-}
-
-bool are_finished(const Loads& loads) {
-  return std::ranges::all_of(loads, [](const auto& load) { return load->is_finished; });
-}
-
-void stop(const Loads& loads) {
-  for (const auto& load : loads) load->is_stopped = true;
-}
-
-std::int64_t sum_done(const Loads& loads) {
-  std::int64_t sum = 0;
-  for (const auto& load : loads) sum += load->done_so_far;
-  return sum;
-}
-
-std::string_view topic_part(std::string_view partition) {
-  return partition.substr(0, partition.rfind('-'));
-}
-
-std::string machine_lost(const sim::TraceEvent& event) {
-  if (const auto* crashed = event.as<sim::NodeCrashed>()) return crashed->node;
-  if (const auto* dark = event.as<sim::NodeLostPower>()) return dark->node;
-  if (const auto* exited = event.as<sim::NodeExited>()) return exited->node;
-  return {};
 }
 
 }  // namespace logquake::scenario

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
+#include "scenarios/common/client_nodes.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "sim/simulation.h"
@@ -22,6 +23,13 @@ namespace logquake::scenario {
 namespace ledger {
 class Readers;
 }
+
+/// A world with a ledger, in which applications on top of Kafka register their consumers.
+class HasReaders {
+ public:
+  virtual ~HasReaders() = default;
+  virtual ledger::Readers& readers() const = 0;
+};
 
 class Platform {
  public:
@@ -69,15 +77,5 @@ class Platform {
   std::shared_ptr<bool> is_ready_ = std::make_shared<bool>(false);
   std::map<std::string, int> clients_;
 };
-
-using Loads = std::vector<std::shared_ptr<Progress>>;
-bool are_finished(const Loads& loads);
-void stop(const Loads& loads);
-std::int64_t sum_done(const Loads& loads);
-
-/// "orders" of "orders-0".
-std::string_view topic_part(std::string_view partition);
-/// The machine that a fact says is down; empty for any other fact.
-std::string machine_lost(const sim::TraceEvent& event);
 
 }  // namespace logquake::scenario

@@ -7,22 +7,12 @@
 #include <vector>
 
 #include "models/cluster.h"
-#include "scenarios/connect/views/row_tracker.h"
-#include "scenarios/connect/workloads/command_workload.h"
-#include "scenarios/database/workloads/sql_workload.h"
-#include "scenarios/kafka/workloads/consume_workload.h"
-#include "scenarios/kafka/workloads/produce_workload.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/database/plan/database_plan.h"
+#include "scenarios/kafka/plan/cluster_plan.h"
 #include "scenarios/platform/plan/leads_to.h"
-#include "scenarios/platform/workloads/operator.h"
 
 namespace logquake::scenario {
-
-/// A connector that writes records into tables.
-struct CopyingSink {
-  std::string connector;
-  std::map<std::string, std::string> tables;  // by topic: "copy.users" for "users"; may be empty
-};
 
 struct KafkaPlan {
   ClusterSettings cluster;
@@ -31,11 +21,7 @@ struct KafkaPlan {
   bool is_administered = false;  // swarms may change topics, too, where they draw deeds
   std::vector<SqlWorkload> sql;
   std::vector<ProduceWorkload> produce;
-  struct Group {
-    ConsumeWorkload workload;
-    int members = 1;
-    bool is_awaited = true;  // healed, it must read everything
-  };
+  using Group = ConsumerGroupPlan;
   std::vector<Group> consume;
   std::vector<RowRoute> routes;            // that must converge
   std::vector<std::string> folded_topics;  // that sinks must have put whole
@@ -67,7 +53,7 @@ struct KafkaPlan {
 
   /// Whether curl keeps that connector from doing what the scenario has set it up for.
   bool is_taken_over(const std::string& connector) const {
-    return halted.contains(connector) || operations.steered.contains(connector);
+    return ConnectPlan(*this).is_taken_over(connector);
   }
 };
 

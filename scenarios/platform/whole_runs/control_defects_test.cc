@@ -9,7 +9,7 @@
 #include "models/zookeeper/defects.h"
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/facts.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/fault.h"
 #include "sim/injector.h"
 

@@ -7,7 +7,7 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/replication_probes.h"
 #include "models/broker/server/broker_testing.h"
-#include "scenarios/platform/checkers.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/injector.h"
 
 namespace logquake::scenario::replication_defects_test {

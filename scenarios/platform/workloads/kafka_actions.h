@@ -11,17 +11,6 @@
 
 namespace logquake::scenario {
 
-/// The operator has done, or tried to do, what a plan's `invoke` asked for.
-struct OperatorActed {
-  static constexpr std::string_view kind = "operator.acted";
-  static constexpr sim::Level level = sim::Level::info;
-  std::string action;
-  std::string argument;
-  std::string outcome;  // "done", or why not
-  LOGQUAKE_FIELDS(action, argument, outcome);
-  std::string sentence() const { return format("{} {}: {}", action, argument, outcome); }
-};
-
 inline constexpr std::string_view run_sql_action = "run-sql";
 /// The server that its argument, "database-2: STOP SLAVE", names. Errors: not_found, for another
 /// server than the plan has and for a statement that does not parse.

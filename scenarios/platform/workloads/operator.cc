@@ -218,14 +218,6 @@ class Operator {
 
 }  // namespace
 
-database::ConnectionSettings as_operator(const ClusterDatabaseServer& server) {
-  constexpr Duration statement_patience = 30s;  // chosen: a person at the keyboard
-  return {.address = {server.node, server.port},
-          .user = server.user,
-          .password = server.password,
-          .socket_timeout = statement_patience};
-}
-
 sim::Program operator_at_work(OperatorPlan plan, std::shared_ptr<OperatorProgress> progress) {
   return [plan = std::move(plan), progress = std::move(progress)](sim::Node& node) {
     Operator(node, plan, *progress).work();

@@ -323,10 +323,4 @@ bool holds_up_applications(const Hopeless& dead_end) {
          dead_end.excuse == &excuses::long_fetch_backoff;
 }
 
-std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count) {
-  const auto& route = rows.route();
-  return format("{} waits for {} row{} of {}, the first of them {}={}", route.to, count,
-                count == 1 ? "" : "s", route.from, route.key, first);
-}
-
 }  // namespace logquake::scenario

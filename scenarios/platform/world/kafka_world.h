@@ -1,116 +1,61 @@
-// The platform of one run, with its operator and its workloads.
+// The platform of one run: the worlds of databases, brokers and Connect, and their operator.
 #pragma once
 
-#include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "harness/scenario/kit.h"
-#include "scenarios/common/progress.h"
-#include "scenarios/connect/views/captured_changes.h"
-#include "scenarios/connect/views/copy_work.h"
-#include "scenarios/connect/views/obstacles.h"
-#include "scenarios/connect/views/row_tracker.h"
-#include "scenarios/connect/views/sink_pace.h"
-#include "scenarios/connect/views/worker_shares.h"
-#include "scenarios/connect/world/misled_workers.h"
-#include "scenarios/database/views/replica_lag.h"
-#include "scenarios/database/views/vanished_clients.h"
-#include "scenarios/kafka/views/clean_history.h"
-#include "scenarios/kafka/views/cluster_view.h"
-#include "scenarios/kafka/views/inherited_shares.h"
-#include "scenarios/kafka/views/stuck_followers.h"
-#include "scenarios/kafka/world/ailing_brokers.h"
-#include "scenarios/platform/kafka_workloads.h"
+#include "harness/scenario/composite_world.h"
+#include "scenarios/connect/world/connect_world.h"
+#include "scenarios/database/world/database_world.h"
+#include "scenarios/kafka/world/cluster_world.h"
+#include "scenarios/kafka/world/platform.h"
 #include "scenarios/platform/plan/kafka_plan.h"
 #include "scenarios/platform/views/platform_sight.h"
-#include "scenarios/platform/workloads/operator.h"
-#include "scenarios/platform/world/dead_ends.h"
 
 namespace logquake::scenario {
-
-/// The names of the consumers' nodes, group after group: "consumer-1" ...
-std::vector<std::string> consumer_nodes(const KafkaPlan& plan);
 
 namespace ledger {
 class Ledger;
 }
 
-class KafkaWorld : public World {
+class KafkaWorld : public CompositeWorld, public HasReaders {
  public:
   KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan);
 
   bool is_ready() const override;
   std::string preparing() const override { return operator_->task; }
   void start_load() override;
-  bool load_done() const override;
-  void stop_load() override;
-  std::set<std::string> expendable(sim::Random& random) const override;
+  std::set<std::string> expendable(sim::Random& random) const override {
+    return cluster_.expendable(random);
+  }
   void healed(const std::set<std::string>& gone) override;
   std::vector<Hopeless> hopeless() const override;
   std::vector<std::string> idle() const override;
-  bool has_load() const override;
   std::vector<Pending> pending() const override;
   bool is_settled() const override;
-  std::map<std::string, std::int64_t> counts() const override;
   std::vector<report::Flow> flows(bool has_settled) const override;
-  /// For kits that put more readers on the platform.
-  ledger::Ledger& ledger() const { return *ledger_; }
-  Sight sight() const override { return sight_->tables(*view_); }
+  ledger::Readers& readers() const override;
+  Sight sight() const override { return status_->tables(cluster_.view()); }
 
  private:
-  using Clients = std::vector<std::shared_ptr<Progress>>;
-  struct Load {
-    WorkloadType type;
-    Clients clients;  // as far as they have been started
-  };
-
-  void add_roles();
-  void add_final_reader();
-  /// Whether a fresh consumer can learn where every partition ends.
-  bool can_be_read() const;
-  const Clients& clients(std::string_view type) const;
-  /// Whether all that the load needs is there.
+  /// Whether everything that the workloads need exists.
   bool is_complete() const;
-  /// What never gets ready, by the settings alone.
-  std::optional<Hopeless> never_ready() const;
-  /// Whether a connector has yet to begin, or rows that no promise compares are still on their way.
-  bool is_copying() const;
-  std::vector<Hopeless> endless_rebalances() const;
-  std::vector<Hopeless> rows_of_busy_sinks() const;
-  void pending_rows(std::vector<Pending>& pending) const;
-  std::string why_producers_wait() const;
-  std::vector<GroupBehind> groups_behind(std::size_t most = SIZE_MAX) const;
+  bool have_databases_started() const;
+  /// Adds the last error of a waiting producer or consumer group.
+  void explain(Pending& pending) const;
 
-  sim::Simulation& simulation_;
   const KafkaPlan& plan_;
-  std::shared_ptr<ClusterView> view_;
-  std::vector<std::shared_ptr<const RowTracker>> rows_;
-  std::shared_ptr<const CleanHistory> history_;
-  std::shared_ptr<const Obstacles> obstacles_;
-  std::shared_ptr<const VanishedClients> vanished_clients_;
-  std::shared_ptr<const StuckFollowers> stuck_followers_;
-  std::shared_ptr<const InheritedShares> inherited_shares_;
-  std::shared_ptr<const AilingBrokers> ailing_brokers_;
+  ClusterWorld cluster_;
+  DatabaseWorld databases_;
+  ConnectWorld connect_;
   std::shared_ptr<ledger::Ledger> ledger_;
-  std::shared_ptr<const MisledWorkers> misled_workers_;  // null unless there are several
-  std::shared_ptr<WorkerShares> shares_ = std::make_shared<WorkerShares>();
-  std::vector<std::shared_ptr<const CapturedChanges>> captures_;
-  std::shared_ptr<const ReplicaLag> replicas_;  // null without any
-  std::shared_ptr<PlatformSight> sight_ = std::make_shared<PlatformSight>();
-  std::shared_ptr<SinkPace> sink_pace_ = std::make_shared<SinkPace>();
-  std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
+  std::shared_ptr<PlatformSight> status_ = std::make_shared<PlatformSight>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
-  std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();
-  std::vector<Load> loads_;          // one for each type
-  std::set<kafka::BrokerId> gone_;   // never to come back
-  std::optional<Hopeless> unready_;  // why no load was started
+  std::optional<Hopeless> unready_;  // why no workload was started
   std::shared_ptr<std::string> failed_sql_ = std::make_shared<std::string>();  // of run-sql
-  /// What the last broker said whose program ended by itself.
-  std::shared_ptr<std::string> broker_exit_ = std::make_shared<std::string>();
 };
 
 }  // namespace logquake::scenario

@@ -8,33 +8,14 @@
 #include "harness/scenario/checker.h"
 #include "models/queue/facts.h"
 #include "models/queue/rules/definitions.h"
+#include "scenarios/common/checker_factory.h"
+#include "scenarios/common/nodes.h"
+#include "scenarios/queue/views/message_moves.h"
 
 namespace logquake::scenario {
 
 CheckerFactory confirmed_messages_survive(queue::Definitions definitions);  // S-INV-30, S-INV-33
 CheckerFactory deliveries_are_orderly(queue::Definitions definitions);      // S-INV-31, 32, 34, 35
 CheckerFactory queue_against_log(std::string queue, std::string topic);     // S-INV-36
-
-/// Lets each move of a message pass once, although a new leader may state it again.
-class MoveFilter {
- public:
-  /// Null for any other fact.
-  const queue::MessageMoved* new_move(const sim::TraceEvent& event) {
-    const auto* moved = event.as<queue::MessageMoved>();
-    if (moved == nullptr || moved->index == 0) return moved;
-    if (moved->index < index_ || (moved->index == index_ && moved->term != term_)) return nullptr;
-    index_ = moved->index;
-    term_ = moved->term;
-    return moved;
-  }
-
- private:
-  std::int64_t index_ = 0;
-  std::int64_t term_ = 0;
-};
-
-inline bool is_removal(std::string_view move) {
-  return move != "enqueued" && move != "delivered" && move != "requeued" && move != "refused";
-}
 
 }  // namespace logquake::scenario

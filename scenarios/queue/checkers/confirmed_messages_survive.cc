@@ -7,9 +7,8 @@
 #include <utility>
 
 #include "harness/scenario/grants.h"
-#include "scenarios/kafka/world/family.h"
 #include "scenarios/queue/checkers/checkers.h"
-#include "scenarios/services/excuses.h"
+#include "scenarios/queue/excuses.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 

@@ -8,10 +8,9 @@
 #include <utility>
 
 #include "harness/scenario/grants.h"
-#include "scenarios/kafka/world/family.h"
 #include "scenarios/queue/checkers/checkers.h"
-#include "scenarios/services/excuses.h"
-#include "scenarios/services/facts.h"
+#include "scenarios/queue/excuses.h"
+#include "scenarios/queue/facts.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"

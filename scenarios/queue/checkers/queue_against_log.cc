@@ -8,9 +8,8 @@
 #include <vector>
 
 #include "models/client/facts.h"
-#include "scenarios/kafka/world/family.h"
 #include "scenarios/queue/checkers/checkers.h"
-#include "scenarios/services/facts.h"
+#include "scenarios/queue/facts.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/services/facts.h"
+#include "scenarios/queue/facts.h"
 #include "sim/base/contains.h"
 #include "sim/base/text.h"
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "scenarios/common/outcome.h"
-#include "scenarios/queue/checkers/checkers.h"
 #include "scenarios/queue/plan/queue_plan.h"
+#include "scenarios/queue/views/message_moves.h"
 
 namespace logquake::scenario::ledger {
 

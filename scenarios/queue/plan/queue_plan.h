@@ -8,7 +8,7 @@
 
 #include "models/queue/client/channel.h"
 #include "models/queue/server/server.h"
-#include "scenarios/kafka/world/family.h"
+#include "scenarios/common/rhythm.h"
 
 namespace logquake::scenario {
 
@@ -41,8 +41,5 @@ struct QueuePlan {
   std::vector<PublishWorkload> publishers{};
   std::vector<ReceiveWorkload> receivers{};
 };
-
-std::unique_ptr<Family> queue_family(TableReader& root);
-std::unique_ptr<World> queue_world(const QueuePlan& plan, Platform& platform);
 
 }  // namespace logquake::scenario

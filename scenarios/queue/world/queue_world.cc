@@ -1,4 +1,6 @@
 // The nodes of RabbitMQ in a run, and who publishes and receives.
+#include "scenarios/queue/world/queue_world.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <functional>
@@ -14,140 +16,17 @@
 #include "harness/scenario/grants.h"
 #include "models/queue/facts.h"
 #include "scenarios/queue/checkers/checkers.h"
+#include "scenarios/queue/excuses.h"
+#include "scenarios/queue/facts.h"
 #include "scenarios/queue/ledger/queue_flows.h"
-#include "scenarios/queue/plan/queue_plan.h"
-#include "scenarios/services/excuses.h"
-#include "scenarios/services/facts.h"
+#include "scenarios/queue/views/queue_view.h"
+#include "scenarios/queue/workloads/queue_clients.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/schedule/sync.h"
 
 namespace logquake::scenario {
 namespace {
-
-/// Blocks until one of the client's nodes has let it in.
-queue::Channel open_channel(sim::Node& node, const QueueClient& client, Progress& progress,
-                            const std::function<Status(queue::Channel&)>& prepare) {
-  for (auto turn = node.random().below(client.nodes.size());; ++turn) {
-    auto channel =
-        queue::Channel::open(node, {client.nodes[turn % client.nodes.size()], client.heartbeat});
-    const auto prepared = channel ? prepare(*channel) : channel.error();
-    if (prepared) return std::move(*channel);
-    progress.trouble = prepared.error().message;
-    node.sleep_for(1s);
-  }
-}
-
-class Publisher {
- public:
-  Publisher(sim::Node& node, const PublishWorkload& load, Progress& progress)
-      : node_(node), load_(load), progress_(progress) {}
-
-  void run() {
-    rest(node_, progress_, load_.rhythm.after);
-    for (std::int64_t round = 1; load_.rhythm.goes_on(round, progress_); ++round) {
-      auto message = load_.message;
-      message.routing_key = for_round(message.routing_key, round);
-      message.body = format("m{}.{}", node_.name().substr(node_.name().rfind('-') + 1), round);
-      if (!channel_) connect();
-      node_.set_cause({});
-      publish(std::move(message));
-      listen_for(load_.rhythm.every);
-    }
-    while (!unconfirmed_.empty()) listen_for(100ms);
-  }
-
- private:
-  // What was not confirmed may or may not be there: it is sent again (S-QUE-28).
-  void connect() {
-    channel_.emplace(open_channel(node_, load_.client, progress_, [this](queue::Channel& channel) {
-      return load_.has_confirms ? channel.confirm_select() : Status();
-    }));
-    for (auto& [number, message] : std::exchange(unconfirmed_, {})) publish(std::move(message));
-  }
-
-  void publish(queue::Message message) {
-    const auto number = channel_->publish(message, load_.is_mandatory);
-    if (load_.has_confirms) {
-      unconfirmed_[*number] = std::move(message);
-    } else {
-      ++progress_.done_so_far;
-    }
-  }
-
-  void listen_for(Duration duration) {
-    for (const auto until = node_.now() + duration; node_.now() < until;) {
-      if (progress_.is_stopped && unconfirmed_.empty()) return;
-      const auto frame = channel_->next(std::min<Duration>(until - node_.now(), 1s));
-      if (frame.is(ErrorCode::timed_out)) continue;
-      if (!frame) {
-        connect();
-      } else if (frame->method != queue::Method::returned) {
-        unconfirmed_.erase(frame->number);
-        if (frame->method == queue::Method::ack) ++progress_.done_so_far;
-        if (frame->method == queue::Method::nack) progress_.trouble = "basic.nack";
-      }
-    }
-  }
-
-  sim::Node& node_;
-  const PublishWorkload& load_;
-  Progress& progress_;
-  std::optional<queue::Channel> channel_;
-  std::map<std::int64_t, queue::Message> unconfirmed_;
-};
-
-void receive(sim::Node& node, const ReceiveWorkload& load, Progress& progress) {
-  if (progress.done_so_far == 0) rest(node, progress, load.after);
-  for (;; node.sleep_for(1s)) {
-    auto channel = open_channel(node, load.client, progress, [&load](queue::Channel& opened) {
-      return opened.consume(load.queue, load.consumer);
-    });
-    for (auto frame = channel.next(sim::forever); frame && frame->method == queue::Method::deliver;
-         frame = channel.next(sim::forever)) {
-      node.sleep_for(load.processing);
-      if (node.random().chance(load.rejects)) {
-        (void)channel.nack(frame->number, load.requeues);
-        continue;
-      }
-      node.record(
-          MessageProcessed{node.name(), load.queue, frame->message->serial, frame->message->body});
-      ++progress.done_so_far;
-      if (!load.consumer.is_auto_ack) (void)channel.ack(frame->number);
-    }
-  }
-}
-
-/// The cluster as its facts tell it.
-struct QueueView {
-  void on_fact(const sim::TraceEvent& event) {
-    if (const auto* moved = moves.new_move(event)) {
-      if (moved->move == "enqueued") contents[moved->queue].insert(moved->serial);
-      if (moved->move == "enqueued") ++enqueued;
-      if (is_removal(moved->move)) contents[moved->queue].erase(moved->serial);
-      if (moved->move == "enqueued" || is_removal(moved->move)) last_turnover = event.at;
-      last_change = event.at;
-    } else if (event.as<MessageProcessed>() != nullptr) {
-      last_change = event.at;
-    } else if (const auto* recovered = event.as<queue::QueueRecovered>()) {
-      contents[recovered->queue] = {recovered->serials.begin(), recovered->serials.end()};
-    } else if (const auto* serves = event.as<queue::NodeServes>()) {
-      serving.insert(serves->node);
-    } else if (const auto* elected = event.as<queue::LeaderElected>()) {
-      leader = elected->node;
-    } else {
-      serving.erase(machine_lost(event));
-    }
-  }
-
-  MoveFilter moves;
-  std::map<std::string, std::set<std::int64_t>> contents;
-  std::int64_t enqueued = 0;
-  Instant last_change;
-  Instant last_turnover;  // a message came or left
-  std::set<std::string> serving;
-  std::string leader;
-};
 
 class QueueWorld : public World {
  public:
@@ -176,7 +55,7 @@ class QueueWorld : public World {
     for (const auto& load : plan_.publishers) {
       publishers_.push_back(platform_.add_client(
           "publisher",
-          [&load](sim::Node& node, Progress& progress) { Publisher(node, load, progress).run(); }));
+          [&load](sim::Node& node, Progress& progress) { publish(node, load, progress); }));
     }
   }
   bool load_done() const override { return are_finished(publishers_); }

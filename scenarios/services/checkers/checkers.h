@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "scenarios/common/checker_factory.h"
+#include "scenarios/common/nodes.h"
 #include "scenarios/services/plan/apps_plan.h"
 
 namespace logquake::scenario {

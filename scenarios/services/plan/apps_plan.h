@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "models/services/service.h"
-#include "scenarios/kafka/world/family.h"
+#include "scenarios/common/rhythm.h"
 
 namespace logquake::scenario {
 
@@ -60,9 +60,5 @@ struct AppsPlan {
 
 /// Handlers that a program has written in C++, by the names that `handler` may then give.
 using NamedHandlers = std::map<std::string, services::Handler>;
-
-std::unique_ptr<Family> apps_family(TableReader& root, const KafkaPlan& kafka,
-                                    const NamedHandlers& handlers);
-std::unique_ptr<World> apps_world(const AppsPlan& plan, Platform& platform);
 
 }  // namespace logquake::scenario

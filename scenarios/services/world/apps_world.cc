@@ -1,4 +1,6 @@
 // The services of a run, and when they have come to rest.
+#include "scenarios/services/world/apps_world.h"
+
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -16,8 +18,7 @@
 #include "models/services/push_service.h"
 #include "scenarios/services/checkers/checkers.h"
 #include "scenarios/services/excuses.h"
-#include "scenarios/services/ledger/reader_flows.h"
-#include "scenarios/services/plan/apps_plan.h"
+#include "scenarios/services/ledger/listener_flows.h"
 #include "scenarios/services/workloads/visitors.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"

@@ -9,23 +9,11 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
-#include "scenarios/streams/plan/streams_plan.h"
+#include "scenarios/common/checker_factory.h"
+#include "scenarios/common/nodes.h"
+#include "scenarios/streams/views/watched_applications.h"
 
 namespace logquake::scenario {
-
-struct WatchedOperator {
-  streams::Role role{};
-  bool follows_records = false;  // a record that is processed again comes to it as before
-};
-
-struct WatchedApplication {
-  std::map<std::string, WatchedOperator> operators{};  // by node; none where the topology changes
-  std::set<std::string> topics{};                      // that it rests on, for KafkaLosses
-  bool has_cache = false;
-};
-
-using Watched = std::shared_ptr<const std::map<std::string, WatchedApplication>>;
-Watched watch_applications(const StreamsPlan& plan);
 
 CheckerFactory tasks_keep_order(Watched watched);         // S-INV-1, S-INV-2, S-INV-12
 CheckerFactory stores_are_restored(Watched watched);      // S-INV-4, S-INV-13, S-INV-15

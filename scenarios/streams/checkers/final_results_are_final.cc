@@ -10,7 +10,8 @@
 
 #include "harness/scenario/grants.h"
 #include "models/streams/facts.h"
-#include "scenarios/services/excuses.h"
+#include "scenarios/streams/checkers/checkers.h"
+#include "scenarios/streams/excuses.h"
 #include "scenarios/streams/views/task_lives.h"
 #include "sim/base/format.h"
 

@@ -14,7 +14,8 @@
 #include "models/client/facts.h"
 #include "models/protocol/internal_topics.h"
 #include "models/streams/facts.h"
-#include "scenarios/services/excuses.h"
+#include "scenarios/streams/checkers/checkers.h"
+#include "scenarios/streams/excuses.h"
 #include "scenarios/streams/views/task_lives.h"
 #include "sim/base/format.h"
 

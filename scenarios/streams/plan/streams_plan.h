@@ -10,7 +10,7 @@
 
 #include "models/streams/runtime/config.h"
 #include "models/streams/topology/topology.h"
-#include "scenarios/kafka/world/family.h"
+#include "scenarios/common/rhythm.h"
 
 namespace logquake::scenario {
 
@@ -49,9 +49,5 @@ struct StreamsPlan {
 
 /// Topologies that a program has built in C++, by the names that `topology` may then give.
 using NamedTopologies = std::map<std::string, std::function<streams::Topology()>>;
-
-std::unique_ptr<Family> streams_family(TableReader& root, const KafkaPlan& kafka,
-                                       const NamedTopologies& topologies);
-std::unique_ptr<World> streams_world(const StreamsPlan& plan, Platform& platform);
 
 }  // namespace logquake::scenario

@@ -7,9 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/kafka_losses.h"
 #include "scenarios/kafka/views/redeliveries.h"
-#include "scenarios/streams/checkers/checkers.h"
+#include "scenarios/streams/views/watched_applications.h"
 
 namespace logquake::scenario {
 

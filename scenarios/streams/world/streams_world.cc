@@ -1,4 +1,6 @@
 // The instances of a run's applications, and who feeds them.
+#include "scenarios/streams/world/streams_world.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -10,82 +12,17 @@
 #include <utility>
 #include <vector>
 
-#include "models/client/producer.h"
 #include "models/streams/facts.h"
 #include "models/streams/runtime/kafka_streams.h"
-#include "scenarios/services/excuses.h"
-#include "scenarios/services/ledger/reader_flows.h"
-#include "scenarios/streams/plan/streams_plan.h"
+#include "scenarios/streams/excuses.h"
+#include "scenarios/streams/ledger/streams_flows.h"
+#include "scenarios/streams/views/streams_instances.h"
+#include "scenarios/streams/workloads/records_workload.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 
 namespace logquake::scenario {
 namespace {
-
-void feed(sim::Node& node, const RecordsWorkload& load, Progress& progress) {
-  auto settings = load.producer;
-  settings.try_emplace("client.id", node.name());
-  auto producer = kafka::Producer::create(node, settings);
-  if (!producer) node.exit(producer.error().message);
-  const auto send = [&](const std::string& topic, const streams::Record& record) {
-    const auto bytes = [](const streams::Data& data) {
-      return data ? std::optional(to_bytes(*data)) : std::nullopt;
-    };
-    node.set_cause({});
-    const auto sent =
-        producer
-            ->send({topic, std::nullopt, record.timestamp, bytes(record.key), bytes(record.value)})
-            .wait();
-    if (sent) ++progress.done_so_far;
-    if (!sent) progress.trouble = to_string(sent.error());
-    rest(node, progress, load.rhythm.every);
-  };
-  rest(node, progress, load.rhythm.after);
-  for (const auto& [topic, record] : load.lines) {
-    if (!progress.is_stopped)
-      topic.empty() ? rest(node, progress, record.timestamp * 1ms) : send(topic, record);
-  }
-  auto& random = node.random();
-  for (std::int64_t round = 1; !load.topics.empty() && load.rhythm.goes_on(round, progress);
-       ++round) {
-    streams::Record record{format("k{}", random.between(1, load.keys))};
-    const auto value = for_round(load.values.empty() ? "v{n}" : random.pick(load.values), round);
-    if (value != "null") record.value = value;
-    const auto delay = random.chance({1, 4}) ? random.between(Duration(), load.late) : Duration();
-    record.timestamp = std::max<std::int64_t>(0, unix_milliseconds(node.wall_clock() - delay));
-    send(random.pick(load.topics), record);
-  }
-}
-
-/// The instances as their facts tell them, and what an operator has asked of them.
-struct StreamsInstances {
-  struct One {
-    std::string state = "CREATED";
-    std::string why{};
-    bool is_to_stop = false;
-  };
-
-  void on_fact(const sim::TraceEvent& event) {
-    if (const auto* changed = event.as<streams::StateChanged>()) {
-      all[changed->instance].state = changed->to;
-      all[changed->instance].why = changed->why;
-    } else if (const auto* failed = event.as<streams::ThreadFailed>()) {
-      failures[failed->application] = failed->why;
-    } else if (const auto* started = event.as<streams::TaskStarted>()) {
-      owners[started->application + '/' + started->task] = event.node;
-    } else if (event.as<streams::RecordTaken>() != nullptr) {
-      ++taken[std::string(topic_part(event.node_name))];
-    } else if (const auto lost = all.find(machine_lost(event)); lost != all.end()) {
-      lost->second = {};
-    }
-  }
-
-  std::map<std::string, One> all;
-  std::map<std::string, std::string> failures;  // the last of each application
-  std::map<std::string, std::int64_t> taken;
-  std::map<std::string, sim::NodeId> owners;  // by "counter/0_1"
-  std::set<std::string> upgraded;
-};
 
 class StreamsWorld : public World {
  public:

@@ -7,9 +7,15 @@
 
 #include "models/zookeeper/server_settings.h"
 #include "scenarios/zookeeper/plan/ensemble.h"
-#include "scenarios/zookeeper/workloads/client_program.h"
 
 namespace logquake::scenario {
+
+struct ClientPlan {
+  std::vector<sim::Address> servers;  // that it may connect to
+  Duration session_timeout = 6s;
+  Duration every = 100ms;  // between two steps
+  std::int64_t count = 0;  // steps; zero: until told to stop
+};
 
 /// Some clients that do the same.
 struct ClientsPlan {

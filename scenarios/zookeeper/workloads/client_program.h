@@ -12,6 +12,7 @@
 
 #include "models/zookeeper/client/recipes/event_bell.h"
 #include "models/zookeeper/client/zookeeper_client.h"
+#include "scenarios/zookeeper/plan/zookeeper_plan.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
@@ -30,13 +31,6 @@ struct ClientProgress {
   /// Whether to begin something. Who has achieved nothing when told to stop tries a while longer:
   /// the faults are healed then, and a load that had no chance before shows what it is for.
   bool goes_on(Instant now);
-};
-
-struct ClientPlan {
-  std::vector<sim::Address> servers;  // that it may connect to
-  Duration session_timeout = 6s;
-  Duration every = 100ms;  // between two steps
-  std::int64_t count = 0;  // steps; zero: until told to stop
 };
 
 /// What one step gets to work with.

@@ -2,9 +2,9 @@
 #include <vector>
 
 #include "harness/scenario/grants.h"
+#include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/captured_changes.h"
-#include "scenarios/platform/checkers.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -1,0 +1,38 @@
+# Optimisation levels by how often the code runs. Two thirds of a build at -O3 is the optimiser, and most libraries
+# gain little from it: docs/validation.md has the figures.
+option(LOGQUAKE_OPTIMISE_ALL "Compile every library with the flags of the build type" OFF)
+
+# These run for every event and keep the flags of the build type.
+set(LOGQUAKE_PER_EVENT base sim)
+# These run once for a command, or only in tests.
+set(LOGQUAKE_PER_COMMAND campaign cli config init lesson shrink services_kit
+  scenario_testing gen database_conformance kafka_conformance zookeeper_conformance)
+
+# Call it when all libraries are defined.
+function(logquake_set_optimisation_levels)
+  get_property(libraries GLOBAL PROPERTY LOGQUAKE_INSTALLED_TARGETS)
+  list(TRANSFORM libraries REPLACE "^logquake_" "")
+  list(REMOVE_ITEM libraries sim_testing ${LOGQUAKE_PER_COMMAND})
+  foreach(name IN LISTS libraries LOGQUAKE_PER_COMMAND)
+    if(LOGQUAKE_OPTIMISE_ALL OR NOT TARGET logquake_${name})
+      continue()
+    elseif(name IN_LIST LOGQUAKE_PER_COMMAND)
+      # GCC compiles faster at -Og than at -O0, because it emits a third of the code.
+      target_compile_options(logquake_${name} PRIVATE $<$<CONFIG:Release>:-Og>)
+    elseif(NOT name IN_LIST LOGQUAKE_PER_EVENT)
+      target_compile_options(logquake_${name} PRIVATE $<$<CONFIG:Release>:-O1>)
+    elseif(PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+      target_compile_options(logquake_${name} PRIVATE -O1)
+      set_target_properties(logquake_${name} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+    endif()
+  endforeach()
+endfunction()
+
+# Several libraries contain the same template instances, such as those of std::map. mold keeps the copy that comes
+# first on its command line, so the best optimised libraries go there.
+function(logquake_link_fastest_first program)
+  foreach(name IN LISTS LOGQUAKE_PER_EVENT ITEMS protocol quorum broker client database connect kafka_system
+      connect_system engine reports)
+    target_link_libraries(${program} PRIVATE logquake::${name})
+  endforeach()
+endfunction()

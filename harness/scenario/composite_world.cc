@@ -1,0 +1,60 @@
+#include "harness/scenario/composite_world.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace logquake::scenario {
+namespace {
+
+template <class Item, class... Arguments>
+std::vector<Item> from_all(const std::vector<World*>& parts,
+                           std::vector<Item> (World::*items)(Arguments...) const,
+                           Arguments... arguments) {
+  std::vector<Item> all;
+  for (const auto* part : parts) {
+    for (auto& item : (part->*items)(arguments...)) all.push_back(std::move(item));
+  }
+  return all;
+}
+
+}  // namespace
+
+bool CompositeWorld::is_ready() const { return std::ranges::all_of(parts_, &World::is_ready); }
+bool CompositeWorld::load_done() const { return std::ranges::all_of(parts_, &World::load_done); }
+bool CompositeWorld::is_settled() const { return std::ranges::all_of(parts_, &World::is_settled); }
+bool CompositeWorld::has_load() const { return std::ranges::any_of(parts_, &World::has_load); }
+
+std::string CompositeWorld::preparing() const {
+  const auto late = std::ranges::find_if_not(parts_, &World::is_ready);
+  return late == parts_.end() ? "" : (*late)->preparing();
+}
+
+void CompositeWorld::start_load() {
+  for (auto* part : parts_) part->start_load();
+}
+
+void CompositeWorld::stop_load() {
+  for (auto* part : parts_) part->stop_load();
+}
+
+void CompositeWorld::healed(const std::set<std::string>& gone) {
+  for (auto* part : parts_) part->healed(gone);
+}
+
+std::vector<Hopeless> CompositeWorld::hopeless() const {
+  return from_all(parts_, &World::hopeless);
+}
+std::vector<std::string> CompositeWorld::idle() const { return from_all(parts_, &World::idle); }
+std::vector<Pending> CompositeWorld::pending() const { return from_all(parts_, &World::pending); }
+
+std::vector<report::Flow> CompositeWorld::flows(bool has_settled) const {
+  return from_all(parts_, &World::flows, has_settled);
+}
+
+std::map<std::string, std::int64_t> CompositeWorld::counts() const {
+  std::map<std::string, std::int64_t> counts;
+  for (const auto* part : parts_) counts.merge(part->counts());
+  return counts;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,23 @@
+logquake_library(scenario_common
+  SOURCES
+    client_nodes.cc
+    container_environment.cc
+    database_users.cc
+    disk_damage.cc
+    key_choices.cc
+    nodes.cc
+    outcome.cc
+    rhythm.cc
+    settings_text.cc
+  PUBLIC logquake::engine logquake::cluster)
+
+logquake_test(systems
+  SOURCES
+    container_environment_test.cc
+  LIBRARIES logquake::scenario_common)
+
+# The wire protocols of all systems, which add their wire/ folders to it. It is a separate library so that
+# conformance/fuzz can instrument and link it alone.
+logquake_library(interpreters
+  PUBLIC logquake::sim
+  PRIVATE logquake::database logquake::protocol)

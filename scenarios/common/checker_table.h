@@ -1,0 +1,63 @@
+// A system's checkers as a table: when each runs, and how an [[expect]] configures it.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "harness/document/table_reader.h"
+#include "harness/scenario/checker.h"
+#include "harness/scenario/choice.h"
+
+namespace logquake::scenario {
+
+template <class Plan, class Draft>
+struct CheckerRow {
+  std::string_view name;   // as in `checker = "..."`, and the factory's
+  std::string_view about;  // the rules that it checks, and the invariant in one sentence
+  /// Whether it runs without an [[expect]], and how it is made then; both null if it never does.
+  bool (*applies)(const Plan&) = nullptr;
+  CheckerFactory (*make)(const Plan&) = nullptr;
+  /// The other keys of its [[expect]], and their reader. Without a reader `make` is used.
+  std::vector<KeyChoice> (*keys)() = nullptr;
+  CheckerFactory (*read)(TableReader& parameters, const Draft& plan) = nullptr;
+};
+
+/// Adapts a factory without parameters to CheckerRow::make or CheckerRow::read.
+template <CheckerFactory (*factory)(), class... Ignored>
+CheckerFactory without_arguments(Ignored&...) {
+  return factory();
+}
+
+template <class Plan, class Draft>
+struct CheckerTable {
+  std::span<const CheckerRow<Plan, Draft>> rows;  // findings are reported in this order
+
+  void list(std::vector<Choice>& choices) const {
+    for (const auto& row : rows) {
+      choices.push_back({std::string(row.name), std::string(row.about),
+                         row.keys == nullptr ? std::vector<KeyChoice>{} : row.keys()});
+    }
+  }
+
+  void add_defaults(const Plan& plan, std::vector<CheckerFactory>& factories) const {
+    for (const auto& row : rows) {
+      if (row.applies != nullptr && row.applies(plan)) factories.push_back(row.make(plan));
+    }
+  }
+
+  /// Nothing where the table has no such checker, or the plan nothing for it to check.
+  std::optional<CheckerFactory> read(std::string_view name, TableReader& parameters,
+                                     const Draft& plan) const {
+    for (const auto& row : rows) {
+      if (row.name != name) continue;
+      if (row.read != nullptr) return row.read(parameters, plan);
+      if (row.applies(plan)) return row.make(plan);
+    }
+    return std::nullopt;
+  }
+};
+
+}  // namespace logquake::scenario

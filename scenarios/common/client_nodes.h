@@ -1,0 +1,40 @@
+// The client nodes of one workload type in a run.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "scenarios/common/workload_spec.h"
+#include "sim/simulation.h"
+
+namespace logquake::scenario {
+
+using Loads = std::vector<std::shared_ptr<Progress>>;
+bool are_finished(const Loads& loads);
+void stop(const Loads& loads);
+std::int64_t sum_done(const Loads& loads);
+
+class ClientNodes {
+ public:
+  template <class Plan, class Draft>
+  ClientNodes(const WorkloadSpec<Plan, Draft>& type, const Plan& plan)
+      : prefix_(type.client), unit_(type.counts), programs_(type.clients(plan)) {}
+
+  /// Adds the nodes "producer-1", "producer-2" ...
+  void start(sim::Simulation& simulation);
+  /// One for each node; empty before start().
+  const Loads& progress() const { return progress_; }
+  /// As World::counts().
+  std::map<std::string, std::int64_t> counts() const;
+
+ private:
+  std::string prefix_;
+  std::string unit_;
+  std::vector<LoadClient> programs_;
+  Loads progress_;
+};
+
+}  // namespace logquake::scenario

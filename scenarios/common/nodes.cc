@@ -1,0 +1,46 @@
+#include "scenarios/common/nodes.h"
+
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+
+std::string machine_name(TableReader& table, std::string_view key) {
+  auto name = table.required_text(key);
+  constexpr std::string_view legal =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-";
+  constexpr std::size_t longest = 40;  // chosen: names of topics and tables are made of it
+  if (table.has(key) &&
+      (name.empty() || name.size() > longest || name.find_first_not_of(legal) != std::string::npos))
+    table.fail_expected(key, format("up to {} letters, digits and '-'", longest));
+  return name;
+}
+
+void add_bystanders(FaultTargets& targets, const std::string& group, std::size_t count) {
+  for (std::size_t number = 1; number <= count; ++number)
+    targets.nodes.push_back(
+        {format("{}-{}", group, number), group, {"network", "crash", "disk", "clock"}});
+}
+
+std::string broker_node(kafka::BrokerId broker) { return format("broker-{}", broker); }
+
+std::optional<kafka::BrokerId> broker_of_node(std::string_view node) {
+  constexpr std::string_view prefix = "broker-";
+  if (!node.starts_with(prefix)) return std::nullopt;
+  const auto number = parse_number<kafka::BrokerId::rep>(node.substr(prefix.size()));
+  return number ? std::optional(kafka::BrokerId(*number)) : std::nullopt;
+}
+
+std::string_view topic_part(std::string_view partition) {
+  return partition.substr(0, partition.rfind('-'));
+}
+
+std::string machine_lost(const sim::TraceEvent& event) {
+  if (const auto* crashed = event.as<sim::NodeCrashed>()) return crashed->node;
+  if (const auto* dark = event.as<sim::NodeLostPower>()) return dark->node;
+  if (const auto* exited = event.as<sim::NodeExited>()) return exited->node;
+  return {};
+}
+
+}  // namespace logquake::scenario

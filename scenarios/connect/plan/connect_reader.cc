@@ -1,0 +1,165 @@
+#include "scenarios/connect/plan/connect_reader.h"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+
+#include "models/connect/jdbc/jdbc_login.h"
+#include "models/connect/jdbc/jdbc_settings.h"
+#include "models/connect/plugins/connector_request.h"
+#include "models/connect/plugins/connector_validation.h"
+#include "models/connect/plugins/plugin_registry.h"
+#include "models/connect/worker/worker_config.h"
+#include "scenarios/common/limits.h"
+#include "scenarios/common/settings_text.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::scenario {
+namespace {
+
+// Connectors name the machines of where they come from: "jdbc:mysql://mysql:3306/shop". The
+// database's name tells which is meant.
+void call_server(ClusterSettings& cluster, const PlacedConnector& connector,
+                 const connect::ConnectorLogin& login, Problems& problems) {
+  auto* server = server_of(cluster, login.database);
+  const bool takes_any =
+      server == nullptr && connector.is_log_based() && cluster.databases.size() == 1;
+  if (takes_any) server = &cluster.databases.front();
+  if (server == nullptr || Cluster(cluster).resolve_database(login.host_and_port)) return;
+  server->aliases.push_back(login.host_and_port);
+  connector.tell(problems, connector.is_log_based() ? "database.hostname" : "connection.url",
+                 format("{} is taken for {}, {}", login.host_and_port, server->node,
+                        takes_any ? "the only server"
+                                  : format("which has the database \"{}\"", login.database)));
+}
+
+// What Connect itself would say against a connector that is posted to it.
+void judge(const PlacedConnector& connector, const std::string& usual_name,
+           const ClusterSettings& cluster, Problems& problems) {
+  const auto resolve = [&cluster](std::string_view where) {
+    return Cluster(cluster).resolve_database(where);
+  };
+  const auto& text = connector.text;
+  for (auto problem : connect::check_connector(text.text, resolve, "connect-cluster", usual_name)) {
+    const auto offset = problem.line > 0 ? text.offset_of(problem.line, problem.column) : 0;
+    problem.line = 0;  // it is told where the file has it
+    // Connect lists what it has in the words of Java; what is expected says the same.
+    if (!problem.expected.empty())
+      problem.message.resize(
+          std::min(problem.message.find(", available connectors are: "), problem.message.size()));
+    const auto message = format("{}: {}", connector.path, to_string(problem));
+    if (problem.is_warning) {
+      text.add_notice(problems, offset, message);
+    } else {
+      text.add_problem(problems, offset, message);
+    }
+  }
+}
+
+// Connect creates topics with settings such as topic.creation.default.min.insync.replicas.
+void note_created_topics(const std::map<std::string, std::string>& settings,
+                         const ConnectDraft& plan) {
+  for (const auto& [name, value] : settings) {
+    const auto in_sync =
+        name.ends_with(".min.insync.replicas") ? number_value<int>(value) : std::nullopt;
+    if (!in_sync) continue;
+    plan.durability.min_insync_replicas = std::min(plan.durability.min_insync_replicas, *in_sync);
+    plan.most_min_insync = std::max(plan.most_min_insync, *in_sync);
+  }
+}
+
+}  // namespace
+
+void read_connect(TableReader& root, const ConnectDraft& plan) {
+  auto table = root.table("connect");
+  if (!table) return;
+  plan.cluster.connect_workers = static_cast<int>(table->integer("workers", 1, 1, most_workers));
+  const auto properties = settings_text(*table, "properties");
+  read_settings(*table, "properties", UnknownSetting::is_told, connect::check_worker_settings);
+  const auto servers =
+      bootstrap_servers(plan.cluster, properties, "connect.properties", root.problems());
+  plan.cluster.connect_properties = properties.text;
+  note_created_topics(read_properties(properties.text).values(), plan);
+  if (read_properties(properties.text).find("bootstrap.servers") !=
+      nullptr)  // the last line counts
+    plan.cluster.connect_properties += "\nbootstrap.servers=" + addresses_text(servers) + "\n";
+  plan.cluster.has_schema_registry = names_avro(properties.text);
+  if (table->boolean("standalone", false)) {
+    plan.cluster.standalone_connectors.emplace();
+    if (plan.cluster.connect_workers > 1)
+      table->fail("workers", format("expected 1 beside standalone = true, found {}",
+                                    plan.cluster.connect_workers));
+  }
+  plan.operations.restarts_failed = table->boolean("restarts_failed", true);
+  if (plan.cluster.brokers == 0) root.fail("connect", "Connect needs a [cluster]");
+  plan.operations.connect = Cluster(plan.cluster).connect_address();
+  const auto worker =
+      connect::WorkerConfig::from(Cluster(plan.cluster).worker_settings().properties);
+  if (!worker || plan.cluster.connect_workers == 1) return;
+  plan.lost_worker_delay = worker->is_eager ? Duration{} : worker->longest_rebalance_delay;
+  if (!worker->rest_host.empty()) {
+    const auto* entry = "rest.advertised.host.name";
+    properties.add_notice(root.problems(),
+                          read_properties(properties.text).find(entry)->key_place.offset,
+                          format("connect.properties: {}: all {} workers call themselves {}, so "
+                                 "that none can reach another; without it each has its own name",
+                                 entry, plan.cluster.connect_workers, worker->rest_host));
+  }
+}
+
+void let_in(const PlacedConnector& connector, const ConnectDraft& plan, DatabaseUsers& users,
+            Problems& problems) {
+  const auto login = connector.login();
+  if (!login) return;
+  call_server(plan.cluster, connector, *login, problems);
+  const auto where = Cluster(plan.cluster).resolve_database(login->host_and_port);
+  for (auto& server : plan.cluster.databases) {
+    if (where && server.node == where->host) users.admit(server, login->user, login->password);
+  }
+}
+
+void read_connectors(TableReader& root, const ConnectDraft& plan, DatabaseUsers& users) {
+  for (auto& table : root.tables("connector")) {
+    const auto text = table.placed_text("json");
+    const auto name = table.text("name", format("connector-{}", plan.operations.names.size() + 1));
+    if (!table.has("json")) {
+      table.fail("json", "a connector needs its JSON");
+      continue;
+    }
+    if (text.source != nullptr && text.source->is_missing) continue;
+    if (plan.cluster.connect_workers == 0) root.fail("connector", "a connector needs [connect]");
+    const auto connector = read_connector(text, name, format("{}.json", table.path()));
+    let_in(connector, plan, users, table.problems());
+    note_created_topics(connector.config, plan);
+    plan.cluster.has_schema_registry |= names_avro(connector.body);
+    if (auto& own = plan.cluster.standalone_connectors) own->push_back(connector.body);
+    judge(connector, name, plan.cluster, table.problems());
+    plan.operations.connectors.push_back(connector.body);
+    plan.operations.names.push_back(connector.name);
+  }
+}
+
+std::string server_of_connector(const ConnectPlan& plan, const std::string& connector) {
+  const auto& names = plan.operations.names;
+  const auto at = static_cast<std::size_t>(std::ranges::find(names, connector) - names.begin());
+  if (!plan.has_replicas || at == names.size()) return {};
+  const auto login = posted_connector(plan.operations.connectors[at]).login();
+  if (!login) return {};
+  const auto server = Cluster(plan.cluster).resolve_database(login->host_and_port);
+  return server ? server->host : std::string();
+}
+
+RowRoute with_servers(RowRoute route, const ConnectPlan& plan) {
+  if (!plan.has_replicas) return route;
+  for (const auto& body : plan.operations.connectors) {
+    const auto connector = posted_connector(body);
+    if (!route.carriers.empty() && !route.carriers.contains(connector.name)) continue;
+    (connector.is_source() ? route.from_server : route.to_server) =
+        server_of_connector(plan, connector.name);
+  }
+  return route;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,65 @@
+#include <string>
+#include <utility>
+
+#include "models/tools/tool.h"
+#include "scenarios/common/key_choices.h"
+#include "scenarios/connect/plan/command_reader.h"
+#include "scenarios/connect/plan/connect_reader.h"
+#include "scenarios/connect/workloads/command_workload.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::vector<KeyChoice> command_keys() {
+  const CommandWorkload usual;
+  return {{"run", "a text, or a file's name", std::string(needed_key),
+           "the commands as people type them, such as `kafka-topics.sh --list --bootstrap-server "
+           "localhost:9092`; see [above](#commands-of-the-tutorials)"},
+          duration_key("after", usual.after, "how long after the load begins the first one comes"),
+          duration_key("every", usual.every, "from the end of a command to the next one"),
+          duration_key("ctrl_c", usual.ctrl_c,
+                       "after how long Ctrl-C ends a command that would go on for ever")};
+}
+
+void read_terminal(TableReader& parameters, const ConnectDraft& plan, DatabaseUsers& users) {
+  CommandWorkload workload{.cluster = plan.cluster};
+  parameters.required_text("run");
+  workload.commands = read_commands(parameters.placed_text("run"), parameters.path() + ".run",
+                                    plan.cluster, parameters.problems());
+  workload.after = parameters.duration("after", workload.after);
+  workload.every = parameters.duration("every", workload.every);
+  workload.ctrl_c = parameters.duration("ctrl_c", workload.ctrl_c, 1s);
+  const auto known = plan.typed_connectors.size();
+  prepare_for(workload.commands, plan);
+  for (auto at = known; at < plan.typed_connectors.size(); ++at) {
+    auto connector = posted_connector(plan.typed_connectors[at]);
+    connector.text = parameters.placed_text("run");
+    connector.path = parameters.path() + ".run";
+    let_in(connector, plan, users, parameters.problems());
+  }
+  plan.commands.push_back(std::move(workload));
+}
+
+std::vector<LoadClient> terminals(const ConnectPlan& plan) {
+  std::vector<LoadClient> clients;
+  for (const auto& workload : plan.commands) {
+    clients.emplace_back([&workload](std::shared_ptr<Progress> progress) {
+      return command_client(workload, std::move(progress));
+    });
+  }
+  return clients;
+}
+
+}  // namespace
+
+WorkloadSpec<ConnectPlan, const ConnectDraft> command_workload_spec() {
+  return {.name = "commands",
+          .about = "somebody at a terminal types the commands of Kafka's own tools, and curl",
+          .keys = command_keys(),
+          .client = "terminal",
+          .counts = "commands run",
+          .read = read_terminal,
+          .clients = terminals};
+}
+
+}  // namespace logquake::scenario

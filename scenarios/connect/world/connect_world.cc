@@ -1,0 +1,179 @@
+#include "scenarios/connect/world/connect_world.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "harness/scenario/grants.h"
+#include "scenarios/common/listening.h"
+#include "scenarios/connect/plan/mirror_reader.h"
+#include "scenarios/connect/workloads/command_workload.h"
+#include "sim/base/format.h"
+#include "sim/base/properties_text.h"
+#include "sim/injector.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario {
+
+std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count) {
+  const auto& route = rows.route();
+  return format("{} waits for {} row{} of {}, the first of them {}={}", route.to, count,
+                count == 1 ? "" : "s", route.from, route.key, first);
+}
+
+ConnectWorld::ConnectWorld(sim::Simulation& simulation, const ConnectPlan& plan,
+                           const ClusterWorld& cluster)
+    : simulation_(simulation),
+      plan_(plan),
+      view_(cluster.view()),
+      terminals_(command_workload_spec(), plan),
+      obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())) {
+  if (!plan.operations.connectors.empty()) listening(simulation, copies_);
+  if (!plan.sinks.empty()) listening(simulation, sink_pace_);
+  if (plan.cluster.connect_workers > 0) listening(simulation, assignments_);
+  if (plan.cluster.connect_workers > 1) {
+    const auto named =
+        read_properties(plan.cluster.connect_properties).values()["config.storage.topic"];
+    stale_workers_ = listening(
+        simulation, std::make_shared<MisledWorkers>(named.empty() ? "connect-configs" : named,
+                                                    cluster.permitted_losses()));
+  }
+  for (const auto& route : plan.routes)
+    rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
+  for (const auto& capture : captures_of(plan))
+    captures_.push_back(shared_changes(capture).fed_by(simulation.trace()));
+  add_roles();
+}
+
+void ConnectWorld::add_roles() {
+  auto& injector = simulation_.injector();
+  injector.add_role("connect-leader", [this](std::string_view) {
+    const auto* node = simulation_.find_node(
+        plan_.cluster.connect_workers == 1 ? "connect-1" : assignments_->leader());
+    return node == nullptr ? std::vector<sim::NodeId>{} : std::vector<sim::NodeId>{node->id()};
+  });
+  injector.add_role("connect-follower", [this](std::string_view) {
+    for (const auto& [node, worker] : assignments_->workers()) {
+      if (worker.joined && node != assignments_->leader())
+        return std::vector{simulation_.node(node).id()};
+    }
+    return std::vector<sim::NodeId>{};
+  });
+  injector.add_role("worker-of", [this](std::string_view task) {
+    std::vector<sim::NodeId> nodes;
+    for (const auto& [node, worker] : assignments_->workers()) {
+      if (worker.running.contains(std::string(task))) nodes.push_back(simulation_.node(node).id());
+    }
+    return nodes;
+  });
+}
+
+std::vector<Pending> ConnectWorld::pending() const {
+  std::vector<Pending> pending;
+  if (plan_.cluster.connect_workers > 1) {
+    for (auto& line :
+         assignments_->unsettled(static_cast<std::size_t>(plan_.cluster.connect_workers)))
+      pending.push_back({std::move(line), "C-INV-31"});
+  }
+  for (const auto& rows : rows_) {
+    std::int64_t count = 0;
+    const auto missing = rows->missing(1, count);
+    if (count == 0) continue;
+    pending.push_back({line_of_missing(*rows, missing.front(), count), "C-INV-63",
+                       obstacles_->of_row(*rows, missing.front()).why, std::string(pending_table),
+                       rows->route().from + ">" + rows->route().to});
+  }
+  for (const auto& changes : captures_) {
+    const auto lack = changes->lack();
+    if (!lack) continue;
+    const auto obstacle = obstacles_->of_named(changes->capture().connector);
+    pending.push_back({*lack, "C-INV-15", obstacle ? obstacle->why : std::string(),
+                       std::string(pending_capture), changes->capture().connector});
+  }
+  for (const auto& [partition, line] : view_.sinks_behind(plan_.folded_topics)) {
+    const auto obstacle = obstacles_->of_sink(partition.substr(0, partition.rfind('-')));
+    pending.push_back({line, "C-INV-60", obstacle ? obstacle->why : std::string(),
+                       std::string(pending_sink), partition});
+  }
+  return pending;
+}
+
+// A worker that has read more of the config topic than it has now never agrees with the others
+// (C-GRP-4), where nobody restarts it.
+std::vector<Hopeless> ConnectWorld::endless_rebalances(const World& whole) const {
+  if (!stale_workers_ || plan_.operations.restarts_failed || !assignments_->is_in_storm())
+    return {};
+  const auto* lost = stale_workers_->loss();
+  if (lost == nullptr) return {};
+  std::vector<Hopeless> all;
+  for (const Pending& each : whole.pending()) {
+    all.push_back(dead_end(each, *lost->entry,
+                           "the workers rebalance for ever, for their config topic has lost what "
+                           "one of them has read: " +
+                               lost->why));
+  }
+  return all;
+}
+
+// A sink that still comes to new records is slow, and not stuck.
+std::vector<Hopeless> ConnectWorld::rows_of_busy_sinks(const World& whole) const {
+  constexpr Duration lately = 5s;  // chosen: many polls
+  std::vector<Hopeless> late;
+  std::set<std::string> unput;  // subjects
+  for (const auto& rows : rows_) {
+    std::int64_t count = 0;
+    const auto missing = rows->missing(1, count);
+    if (count > 0 && obstacles_->of_row(*rows, missing.front()).waits_for_a_sink)
+      unput.insert(rows->route().from + ">" + rows->route().to);
+  }
+  for (const Pending& each : whole.pending()) {
+    const bool waits_for_a_sink = each.kind == pending_sink || unput.contains(each.subject);
+    if (waits_for_a_sink && sink_pace_->has_advanced_since(simulation_.now() - lately))
+      late.push_back(
+          {each.line, {}, "a sink is still catching up: `settle` has to be longer", true});
+  }
+  return late;
+}
+
+std::optional<std::vector<Hopeless>> ConnectWorld::delayed_rebalance(const World& whole) const {
+  constexpr Duration round = 30s;  // chosen: to join, to start, and to catch up
+  if (const auto ends = assignments_->delay_ends(); ends && simulation_.now() < *ends + round) {
+    std::vector<Hopeless> all;
+    for (const Pending& each : whole.pending()) {
+      all.push_back({each.line,
+                     {},
+                     format("the work of a lost worker waits until {} "
+                            "(scheduled.rebalance.max.delay.ms): `settle` has to be longer",
+                            to_text(*ends)),
+                     true});
+    }
+    return all;
+  }
+  return std::nullopt;
+}
+
+// None of this is demanded, but a run that ends before anything was copied shows nothing.
+bool ConnectWorld::is_copying() const {
+  const auto is_idle = [this](const CopyingSink& sink) {
+    return copies_->rows_of(sink.connector) == 0;
+  };
+  return !copies_->idle_sources().empty() || copies_->has_open_letters() ||
+         std::any_of(plan_.sinks.begin(), plan_.sinks.end(), is_idle) ||
+         (plan_.awaits_sources && copies_->is_reading()) ||
+         !view_.sinks_behind(plan_.uncompared).empty();
+}
+
+bool ConnectWorld::lacks_rows() const {
+  return std::ranges::any_of(rows_, [](const auto& rows) { return rows->lacks_rows(); });
+}
+
+std::vector<std::string> ConnectWorld::silent_connectors() const {
+  if (view_.sinks_behind(plan_.folded_topics).empty() && !lacks_rows()) return {};
+  return obstacles_->silent_connectors();
+}
+
+void ConnectWorld::repair(sim::Node& terminal) const {
+  if (stale_workers_) stale_workers_->treat(simulation_, terminal);
+}
+
+}  // namespace logquake::scenario

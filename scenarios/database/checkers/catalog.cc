@@ -1,0 +1,61 @@
+#include "scenarios/database/checkers/catalog.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "models/database/server/server.h"
+#include "scenarios/common/database_users.h"
+#include "scenarios/common/key_choices.h"
+#include "scenarios/database/checkers/checkers.h"
+#include "scenarios/database/views/table_place.h"
+
+namespace logquake::scenario {
+namespace {
+
+bool has_databases(const DatabasePlan& plan) { return !plan.cluster.databases.empty(); }
+bool has_replicas(const DatabasePlan& plan) { return plan.has_replicas; }
+bool has_binary_logs(const DatabasePlan& plan) {
+  return std::ranges::any_of(plan.cluster.databases, [](const auto& server) {
+    return server_settings_of(server).binlog.has_value();
+  });
+}
+
+constexpr auto checker_rows = std::to_array<CheckerRow<DatabasePlan, DatabaseDraft>>({
+    {"committed-transactions-survive", "C-DB-62: a durable commit is there after a recovery",
+     has_databases, without_arguments<committed_transactions_survive>},
+    {"rows-follow-their-versions",
+     "C-INV-80, 81: each change of a row begins where the last committed one ended", has_databases,
+     without_arguments<rows_follow_their_versions>},
+    {"tables-equal-their-log",
+     "C-INV-80: a server's tables are what a replay of its binary log makes", has_binary_logs,
+     without_arguments<tables_equal_their_log>},
+    {"replicas-follow",
+     "C-INV-82, C-DB-72: a replica has its primary's tables, and what it has acknowledged",
+     has_replicas, without_arguments<replicas_follow>},
+    {.name = "ids-are-new",
+     .about = "C-DB-15: a table never has an id again that an earlier row had",
+     .keys = table_key,
+     .read =
+         [](TableReader& parameters, const DatabaseDraft& plan) {
+           const auto table = parameters.required_text("table");
+           return on_primary(ids_are_new(table), table, plan);
+         }},
+});
+
+}  // namespace
+
+CheckerTable<DatabasePlan, DatabaseDraft> database_checker_table() { return {checker_rows}; }
+
+std::vector<KeyChoice> table_key() {
+  return {text_key("table", needed_key, "the table, `database.table`")};
+}
+
+CheckerFactory on_primary(CheckerFactory checker, const std::string& table,
+                          const DatabaseDraft& plan) {
+  const auto* server = server_of(plan.cluster, table.substr(0, table.find('.')));
+  if (!plan.has_replicas || server == nullptr) return checker;
+  return on_server(std::move(checker), table, server->node);
+}
+
+}  // namespace logquake::scenario

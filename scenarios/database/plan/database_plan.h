@@ -1,0 +1,44 @@
+// What a scenario says about database servers, their replicas and SQL workloads.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "models/cluster.h"
+#include "models/database/client/database_client.h"
+#include "scenarios/common/plan_access.h"
+
+namespace logquake::scenario {
+
+struct SqlWorkload {
+  /// Waits for an answer a little longer than the server lets a statement wait for a lock
+  /// (innodb_lock_wait_timeout, 50 s), not for ever: a server that loses its power says nothing.
+  database::ConnectionSettings connection{.socket_timeout = 60s};
+  std::vector<std::string>
+      statements;    // executed in turn; "{n}" is the number of the round, from 1
+  Duration after{};  // how long after the load begins
+  Duration every = 100ms;
+  std::int64_t count = 0;  // of rounds; zero: until told to stop
+  Duration think{};        // between the statements of a round: transactions stay open so long
+};
+
+/// See plan_access.h; KafkaPlan documents the fields.
+template <template <class> class Ref>
+struct DatabaseFields {
+  template <class Whole, class = decltype(std::declval<Whole>().sql)>
+  DatabaseFields(Whole&& whole)  // NOLINT(bugprone-forwarding-reference-overload): it also copies
+      : cluster(whole.cluster),
+        sql(whole.sql),
+        has_replicas(whole.has_replicas),
+        replica_delay(whole.replica_delay) {}
+
+  Ref<ClusterSettings> cluster;
+  Ref<std::vector<SqlWorkload>> sql;
+  Ref<bool> has_replicas;
+  Ref<Duration> replica_delay;
+};
+using DatabasePlan = DatabaseFields<ReadOnly>;
+using DatabaseDraft = DatabaseFields<Writable>;
+
+}  // namespace logquake::scenario

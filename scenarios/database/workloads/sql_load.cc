@@ -1,0 +1,141 @@
+#include <algorithm>
+#include <utility>
+
+#include "harness/document/suggestion.h"
+#include "models/database/execution/script.h"
+#include "models/database/sql/parser.h"
+#include "scenarios/common/key_choices.h"
+#include "scenarios/common/limits.h"
+#include "scenarios/database/workloads/sql_workload.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::vector<KeyChoice> sql_keys() {
+  const SqlWorkload usual;
+  return {
+      text_key("database", needed_key, "the `[[database]]` in which the statements are executed"),
+      text_key("server", "the database's", "a `[[replica]]` to execute them on instead"),
+      text_key("statement", needed_key,
+               "the SQL of each round; `{n}` is the round's number, from 1"),
+      {"statements", "a list of texts", "", "several instead, executed one after another"},
+      number_key("count", 0, most_rounds, "0", "how many rounds; 0: until the length is over"),
+      duration_key("every", usual.every, "from the beginning of one round to that of the next"),
+      duration_key("after", usual.after, "how long after the load begins the first round comes"),
+      duration_key("think", usual.think,
+                   "between the statements of a round, so that transactions stay open"),
+      duration_key("socket_timeout", usual.connection.socket_timeout,
+                   "how long an answer is awaited: a server that lost its power gives none"),
+      text_key("user", "root", "who logs in"),
+      text_key("password", "the user's", "as the connectors and the database's SQL have it")};
+}
+
+// A statement must at least parse.
+void check_syntax(const PlacedText& statement, const std::string& path, Problems& problems) {
+  const auto parsed = database::parse_statement(statement_of(statement.text, 1));
+  if (parsed) return;
+  const auto& error = parsed.error();
+  const bool is_several = database::split_script(statement.text).size() > 1;
+  const auto offset = error.line > 0 ? statement.offset_of(error.line, error.column) : 0;
+  const auto rest =
+      std::string_view(statement.text).substr(std::min(offset, statement.text.size()));
+  const bool is_for_a_program = rest.starts_with('?') || rest.starts_with('%');
+  statement.add_problem(
+      problems, offset,
+      format("{}: {}{}", path, to_string(error),
+             is_several ? "; of several statements write a list: statements = [\"...\", \"...\"]"
+             : is_for_a_program ? "; write the value itself, or {n} for the round's number"
+                                : ""));
+}
+
+// `statement = "..."` or `statements = ["...", "..."]`.
+std::vector<std::string> statements_in(TableReader& parameters) {
+  std::vector<std::string> statements;
+  const auto path = [&parameters](std::string_view key) {
+    return format("{}.{}", parameters.path(), key);
+  };
+  if (const auto* list = parameters.value("statements"); list != nullptr) {
+    for (const auto& element : list->elements()) {
+      if (!element.is(Value::Kind::text)) continue;
+      statements.push_back(element.text());
+      check_syntax(placed(element), path("statements"), parameters.problems());
+    }
+    if (!list->is(Value::Kind::list) || statements.size() != list->elements().size() ||
+        statements.empty()) {
+      parameters.fail_expected("statements", "a list of SQL statements");
+    }
+    return statements;
+  }
+  statements.push_back(parameters.required_text("statement"));
+  if (!statements.front().empty())
+    check_syntax(parameters.placed_text("statement"), path("statement"), parameters.problems());
+  return statements;
+}
+
+void read_sql(TableReader& parameters, const DatabaseDraft& plan, DatabaseUsers& users) {
+  SqlWorkload workload;
+  auto& connection = workload.connection;
+  connection.database = parameters.required_text("database");
+  const ClusterDatabaseServer nobody;
+  auto* server = server_of(plan.cluster, connection.database);
+  if (const auto replica = parameters.optional_text("server"); replica && server != nullptr) {
+    auto& servers = plan.cluster.databases;
+    const auto found = std::ranges::find(servers, *replica, &ClusterDatabaseServer::node);
+    if (found != servers.end() && (&*found == server || !found->primary.empty())) {
+      server = &*found;
+    } else {
+      parameters.fail("server", format("expected {} or the `server` of a [[replica]], found \"{}\"",
+                                       server->node, *replica));
+    }
+  }
+  if (server != nullptr) {
+    connection.address = {server->node, server->port};
+  } else if (parameters.has("database")) {
+    std::vector<std::string> names;
+    for (const auto& each : plan.cluster.databases) {
+      for (const auto& database : each.databases) names.push_back(database.name);
+    }
+    parameters.fail("database",
+                    format("there is no [[database]] named \"{}\"{}", connection.database,
+                           suggestion(connection.database, names)));
+  }
+  connection.user = parameters.text("user", server == nullptr ? nobody.user : server->user);
+  const auto password = parameters.optional_text("password");
+  if (server != nullptr && password) users.admit(*server, connection.user, *password);
+  const auto known =
+      server == nullptr ? std::nullopt : users.password(server->node, connection.user);
+  connection.password = password.value_or(known.value_or(nobody.password));
+  workload.after = parameters.duration("after", workload.after);
+  workload.every = parameters.duration("every", workload.every, 1us);
+  workload.count = parameters.integer("count", 0, 0, most_rounds);
+  workload.think = parameters.duration("think", workload.think);
+  connection.socket_timeout = parameters.duration("socket_timeout", connection.socket_timeout, 1ms);
+  workload.statements = statements_in(parameters);
+  plan.sql.push_back(std::move(workload));
+}
+
+std::vector<LoadClient> sql_clients(const DatabasePlan& plan) {
+  std::vector<LoadClient> clients;
+  for (const auto& workload : plan.sql) {
+    clients.emplace_back([&workload](std::shared_ptr<Progress> progress) {
+      return sql_client(workload, std::move(progress));
+    });
+  }
+  return clients;
+}
+
+}  // namespace
+
+WorkloadSpec<DatabasePlan, const DatabaseDraft> sql_workload_spec() {
+  return {.name = "sql",
+          .about = "a client of a database executes statements, one round `every` so often",
+          .keys = sql_keys(),
+          .client = "sql",
+          .counts = "SQL statements executed",
+          .needs_cluster = false,
+          .read = read_sql,
+          .clients = sql_clients};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,46 @@
+#include "scenarios/database/world/database_world.h"
+
+#include <set>
+#include <utility>
+
+#include "scenarios/database/workloads/sql_workload.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario {
+
+DatabaseWorld::DatabaseWorld(sim::Simulation& simulation, const DatabasePlan& plan)
+    : simulation_(simulation),
+      plan_(plan),
+      clients_(sql_workload_spec(), plan),
+      vanished_clients_(sim::SharedView<VanishedClients>().fed_by(simulation.trace())) {
+  if (plan.has_replicas) replicas_ = sim::SharedView<ReplicaLag>().fed_by(simulation.trace());
+}
+
+std::vector<Pending> DatabaseWorld::pending() const {
+  if (!replicas_) return {};
+  std::vector<Pending> pending;
+  for (auto& [line, why] : replicas_->lagging())
+    pending.push_back({std::move(line), "C-INV-82", std::move(why)});
+  return pending;
+}
+
+bool DatabaseWorld::are_replicas_ready() const {
+  std::set<std::string> delayed;  // their schema would arrive after the start-up timeout
+  for (const auto& server : plan_.cluster.databases) {
+    if (server.delay >= 1min) delayed.insert(server.node);
+  }
+  return replicas_->lagging(delayed).empty();
+}
+
+std::vector<OperatorProgress::DeadSession> DatabaseWorld::dead_sessions() const {
+  std::vector<OperatorProgress::DeadSession> sessions;
+  for (const auto& client : vanished_clients_->present()) {
+    for (const auto& server : plan_.cluster.databases) {
+      if (server.node == client.server)
+        sessions.push_back({as_operator(server), client.connection});
+    }
+  }
+  return sessions;
+}
+
+}  // namespace logquake::scenario

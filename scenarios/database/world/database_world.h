@@ -1,0 +1,44 @@
+// The database servers of one run and their SQL clients.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "harness/scenario/kit.h"
+#include "scenarios/common/client_nodes.h"
+#include "scenarios/common/operator_plan.h"
+#include "scenarios/database/plan/database_plan.h"
+#include "scenarios/database/views/replica_lag.h"
+#include "scenarios/database/views/vanished_clients.h"
+
+namespace logquake::scenario {
+
+class DatabaseWorld : public World {
+ public:
+  DatabaseWorld(sim::Simulation& simulation, const DatabasePlan& plan);
+
+  void start_load() override { clients_.start(simulation_); }
+  bool load_done() const override { return are_finished(clients()); }
+  void stop_load() override { stop(clients()); }
+  bool has_load() const override { return !plan_.sql.empty(); }
+  std::vector<Pending> pending() const override;
+  std::map<std::string, std::int64_t> counts() const override { return clients_.counts(); }
+
+  const Loads& clients() const { return clients_.progress(); }
+  /// Whether the replicas have their primaries' initial data. Only for a plan with replicas.
+  bool are_replicas_ready() const;
+  /// Sessions whose clients are gone, which the operator kills.
+  std::vector<OperatorProgress::DeadSession> dead_sessions() const;
+
+ private:
+  sim::Simulation& simulation_;
+  DatabasePlan plan_;
+  ClientNodes clients_;
+  std::shared_ptr<const VanishedClients> vanished_clients_;
+  std::shared_ptr<const ReplicaLag> replicas_;  // null without any
+};
+
+}  // namespace logquake::scenario

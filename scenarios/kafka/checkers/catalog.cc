@@ -1,0 +1,206 @@
+#include "scenarios/kafka/checkers/catalog.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "models/broker/config.h"
+#include "models/client/config.h"
+#include "scenarios/common/key_choices.h"
+#include "scenarios/kafka/checkers/checkers.h"
+
+namespace logquake::scenario {
+namespace {
+
+bool has_brokers(const ClusterPlan& plan) { return plan.cluster.brokers > 0; }
+bool has_only_simulated_clients(const ClusterPlan& plan) {
+  return has_brokers(plan) && !plan.is_served;
+}
+
+template <CheckerFactory (*factory)(DurabilityProfile)>
+CheckerFactory by_durability(const ClusterPlan& plan) {
+  return factory(plan.durability);
+}
+
+std::vector<KeyChoice> answer_keys() {
+  const AnswerTimes times;
+  return {
+      duration_key("to_producers", times.to_producers,
+                   "from the moment a batch is committed to the answer under `acks=all`"),
+      duration_key("in_peace", times.in_peace,
+                   "while no fault has struck: from the append to any answer, and to its delivery"),
+      duration_key("rebalances", times.rebalances,
+                   "likewise: from a member's coming or going to the new assignment")};
+}
+
+CheckerFactory read_answers(TableReader& parameters, const ClusterDraft&) {
+  AnswerTimes times;
+  times.to_producers = parameters.duration("to_producers", times.to_producers, 1ms);
+  times.in_peace = parameters.duration("in_peace", times.in_peace, 1ms);
+  times.rebalances = parameters.duration("rebalances", times.rebalances, 1ms);
+  return answers_come_in_time(times);
+}
+
+kafka::BrokerConfig brokers_of(const ClusterPlan& plan) {
+  const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
+  const auto broker = kafka::BrokerConfig::from(properties ? *properties : kafka::Properties{});
+  return broker ? *broker : kafka::BrokerConfig{};
+}
+
+CheckerFactory read_sequences(TableReader&, const ClusterDraft& plan) {
+  // Brokers count from the records' timestamps, and the clocks of producers may be behind.
+  return sequences_go_on(brokers_of(plan).producer_id_expiration / 2);
+}
+
+CheckerFactory watch_group_offsets(const ClusterPlan& plan) {
+  // One broker may have its own retention, and their clocks are not quite the same.
+  const bool are_alike = std::ranges::none_of(
+      plan.cluster.own_broker_properties,
+      [](const auto& own) { return own.second.find("offsets.retention") != std::string::npos; });
+  return group_offsets_are_kept_for(are_alike ? brokers_of(plan).offsets_retention / 2
+                                              : Duration{});
+}
+
+CheckerFactory read_shares(TableReader&, const ClusterDraft& plan) {
+  std::map<std::string, std::optional<EvenGroup>> alike;
+  for (const auto& each : plan.consume) {
+    const auto config = kafka::parse_consumer_config(each.workload.config);
+    if (!config) continue;
+    const EvenGroup group{config->group_id, config->assignors.front(), each.workload.topics};
+    auto& known = alike.try_emplace(group.group, group).first->second;
+    if (known && (known->assignor != group.assignor || known->topics != group.topics))
+      known.reset();
+  }
+  std::vector<EvenGroup> groups;
+  for (const auto& [name, group] : alike) {
+    if (group) groups.push_back(*group);
+  }
+  return shares_are_even(std::move(groups));
+}
+
+CheckerFactory read_replacements(TableReader& parameters, const ClusterDraft& plan) {
+  const auto is_static = [](const ConsumerGroupPlan& group) {
+    return group.workload.config.contains("group.instance.id");
+  };
+  if (std::none_of(plan.consume.begin(), plan.consume.end(), is_static)) {
+    parameters.fail("checker",
+                    "\"replaced-members-stay-gone\" needs a consumer with a group.instance.id");
+  }
+  return replaced_members_stay_gone();
+}
+
+CheckerFactory read_offsets_exist(TableReader& parameters, const ClusterDraft& plan) {
+  if (!has_brokers(plan))
+    parameters.fail("checker", "\"committed-offsets-exist\" needs a [cluster]");
+  return committed_offsets_exist();
+}
+
+constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft>>({
+    {"acked-records-survive", "K-INV-1: what was acknowledged is in every later leader's log",
+     has_brokers, by_durability<acked_records_survive>},
+    {"replicas-agree", "K-INV-2, 10, 11, 17: the replicas' logs are one log", has_brokers,
+     without_arguments<replicas_agree>},
+    {"one-leader-per-epoch", "K-INV-12: one broker appends under one leader epoch", has_brokers,
+     without_arguments<one_leader_per_epoch>},
+    {"high-watermark-never-falls", "K-INV-7: within one leader epoch", has_brokers,
+     without_arguments<high_watermark_never_falls>},
+    {"in-sync-means-caught-up", "K-INV-15, 16: nobody joins the ISR who lags", has_brokers,
+     without_arguments<in_sync_means_caught_up>},
+    // A broker stores any offset that it is sent, and a real client may commit one on purpose.
+    {"committed-offsets-exist", "K-INV-63: no group commits beyond the end of a log",
+     has_only_simulated_clients, without_arguments<committed_offsets_exist>, nullptr,
+     read_offsets_exist},
+    {"controllers-take-turns", "K-INV-14: one controller at a time writes partition states",
+     has_brokers, without_arguments<controllers_take_turns>},
+    {"controller-epochs-have-one-owner",
+     "Z-INV-27: what controllers write is grouped by epoch, and each epoch is one broker's",
+     has_brokers, without_arguments<controller_epochs_have_one_owner>},
+    {"followers-copy-their-term", "K-REP-11: no follower copies what a later term has written",
+     has_brokers, without_arguments<followers_copy_their_term>},
+    {"log-start-within-watermark", "K-INV-8: no log begins beyond its high watermark", has_brokers,
+     without_arguments<log_start_within_watermark>},
+    {"promises-hold-when-made",
+     "K-REP-26, K-INV-4, 5, 6, 8, 16, 20: what is acknowledged, committed or in sync is so at that "
+     "moment, by the logs of all who matter",
+     has_brokers,
+     [](const ClusterPlan& plan) {
+       if (plan.is_served) return promises_hold_when_made(DurabilityProfile{}, {});
+       return promises_hold_when_made(plan.durability, plan.own_min_insync);
+     }},
+    {"roles-never-go-back", "K-INV-9, 13: no role of an earlier epoch, no log that begins lower",
+     has_brokers, without_arguments<roles_and_starts_never_go_back>},
+    {"groups-go-forward",
+     "K-INV-60, 61, 63, 65, 70: generations and commits rise, and are of what was delivered",
+     has_brokers, without_arguments<groups_go_forward>},
+    {"every-send-ends",
+     "K-PRD-13: an application hears of each record it has sent within delivery.timeout.ms",
+     has_brokers, [](const ClusterPlan& plan) { return every_send_ends(plan.produce); }},
+    {"group-offsets-are-kept",
+     "K-INV-62, 64: offsets are stored for current generations only, and none expires in a "
+     "rebalance or too soon",
+     has_brokers, watch_group_offsets},
+    {.name = "commits-survive",
+     .about = "K-INV-62: a member begins no lower than its group has committed",
+     .applies = has_brokers,
+     .make = [](const ClusterPlan&) { return commits_survive(false); },
+     .read = [](TableReader&, const ClusterDraft&) { return commits_survive(true); }},
+    {"zookeeper-writes-survive", "Z-INV-6: a write that was acknowledged is there after a recovery",
+     has_brokers, without_arguments<acknowledged_writes_survive>},
+    {"zookeeper-events-come-first",
+     "Z-INV-19: who watches what it writes hears of it before the reply", has_brokers,
+     without_arguments<events_before_replies>},
+    {"zookeeper-sessions-end-right",
+     "Z-INV-12, 13, Z-SE-13: sessions end after their timeout, with their ephemerals, and for no "
+     "stranger",
+     has_brokers, without_arguments<sessions_end_right>},
+    {.name = "answers-come-in-time",
+     .about = "K-REP-26, K-API-1e: whom a leader could answer it answers, and in time",
+     .keys = answer_keys,
+     .read = read_answers},
+    {.name = "commits-follow-processing",
+     .about = "K-INV-65: a group commits only what it has processed",
+     .read = without_arguments<commits_follow_processing>},
+    {.name = "orders-fit-lives",
+     .about = "K-CTL-9: no broker obeys what was ordered in its earlier life",
+     .read = without_arguments<orders_fit_lives>},
+    {.name = "epochs-match",
+     .about =
+         "K-INV-3: the same offset and leader epoch mean the same record, and the same before it",
+     .read = without_arguments<epochs_match>},
+    {.name = "sequences-go-on",
+     .about = "K-INV-19, 42: a leader takes the sequence that comes next by its log, and no other",
+     .read = read_sequences},
+    {.name = "shares-are-even",
+     .about = "K-INV-68: of members that read alike none has two partitions more than another",
+     .read = read_shares},
+    {.name = "replaced-members-stay-gone",
+     .about = "K-INV-64: a static member that has been replaced is never a member again",
+     .read = read_replacements},
+    {.name = "order-per-key",
+     .about = "K-INV-18, 40, 41: read once, in the order of sending, unchanged",
+     .read =
+         [](TableReader&, const ClusterDraft& plan) {
+           plan.judges_order = true;
+           return order_per_key(plan.durability);
+         }},
+    {.name = "history",
+     .about =
+         "K-ANO-1, 3, 4, 7, 11, 14, K-INV-43, 66, 69: what clients saw fits what a fresh consumer "
+         "reads in the end",
+     .read =
+         [](TableReader& parameters, const ClusterDraft& plan) {
+           plan.reads_in_the_end = plan.cluster.brokers > 0;
+           if (!plan.reads_in_the_end) parameters.fail("checker", "\"history\" needs a [cluster]");
+           return client_history();
+         }},
+});
+
+}  // namespace
+
+CheckerTable<ClusterPlan, ClusterDraft> kafka_checker_table() { return {checker_rows}; }
+
+}  // namespace logquake::scenario

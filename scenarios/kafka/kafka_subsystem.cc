@@ -1,0 +1,36 @@
+#include "scenarios/kafka/kafka_subsystem.h"
+
+#include <vector>
+
+#include "scenarios/common/table_subsystem.h"
+#include "scenarios/kafka/checkers/catalog.h"
+#include "scenarios/kafka/workloads/consume_workload.h"
+#include "scenarios/kafka/workloads/produce_workload.h"
+
+namespace logquake::scenario {
+namespace {
+
+class KafkaSubsystem : public TableSubsystem<ClusterPlan, ClusterDraft> {
+ public:
+  using TableSubsystem::TableSubsystem;
+
+  void add_targets(FaultTargets& targets) const override {
+    const Cluster cluster(plan().cluster);
+    for (const auto& node : cluster.zookeeper_nodes())
+      targets.nodes.push_back({node, "zookeeper", {}});
+    for (const auto& node : cluster.broker_nodes()) targets.nodes.push_back({node, "broker", {}});
+    targets.roles.insert(targets.roles.end(), {"leader-of:", "controller", "zk-leader"});
+  }
+
+  Duration further_settle() const override { return {}; }
+};
+
+}  // namespace
+
+std::unique_ptr<Subsystem> kafka_subsystem(const ClusterDraft& plan, DatabaseUsers& users) {
+  return std::make_unique<KafkaSubsystem>(
+      plan, users, std::vector{produce_workload_spec(), consume_workload_spec()},
+      kafka_checker_table());
+}
+
+}  // namespace logquake::scenario

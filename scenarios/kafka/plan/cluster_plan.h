@@ -1,0 +1,100 @@
+// What a scenario says about brokers, topics, producers and consumer groups.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "models/client/config.h"
+#include "models/cluster.h"
+#include "scenarios/common/operator_plan.h"
+#include "scenarios/common/plan_access.h"
+
+namespace logquake::scenario {
+
+/// What the cluster's settings promise.
+struct DurabilityProfile {
+  int replicas = 1;
+  int min_insync_replicas = 1;
+  bool unclean_leader_election = false;
+  /// Profile SAFE (kafka.md 8.0): replication factor 3, min.insync.replicas 2, no unclean election.
+  bool is_safe() const {
+    return replicas >= 3 && min_insync_replicas >= 2 && !unclean_leader_election;
+  }
+};
+
+struct ProduceWorkload {
+  kafka::Config config;  // of the producer, bootstrap servers included
+  std::string topic;
+  Duration after{};
+  Duration every = 10ms;
+  std::int64_t count = 0;  // zero: until told to stop
+  std::int64_t keys = 10;  // "key-1" .. "key-N" in turn; zero: records without a key
+  /// Instead of values of its own: what each round sends, all under `key`; {n} is the round's
+  /// number, and "null" a tombstone.
+  std::vector<std::string> values{};
+  std::string key{};
+  std::int64_t value_bytes = 0;  // at least so many: values are padded
+  /// After so many rounds the application rests for `pause`, so that nothing of its own wakes what
+  /// was forgotten; zero: never.
+  std::int64_t burst = 0;
+  Duration pause = 3s;
+  /// Then it closes its producer, whatever is under way, and goes on with a new one; zero: never.
+  Duration life{};
+};
+
+struct ConsumeWorkload {
+  kafka::Config config;  // of the consumer: bootstrap servers, group.id ...
+  std::vector<std::string> topics;
+  Duration processing{};                 // of what a poll returned, together
+  bool commits_after_each_poll = false;  // commit_sync() where auto-commit is off
+  /// How long a member stays before it leaves and a new one comes; zero: for ever. Each member of a
+  /// group has its own turn, and one in three vanishes without a word.
+  Duration stay{};
+  /// A thread of its own does the processing, and the consumer polls on meanwhile: what it commits may
+  /// not be done yet.
+  bool in_background = false;
+};
+
+struct ConsumerGroupPlan {
+  ConsumeWorkload workload;
+  int members = 1;
+  bool is_awaited = true;  // healed, it must read everything
+};
+
+/// See plan_access.h; KafkaPlan documents the fields.
+template <template <class> class Ref>
+struct ClusterFields {
+  template <class Whole, class = decltype(std::declval<Whole>().produce)>
+  ClusterFields(Whole&& whole)  // NOLINT(bugprone-forwarding-reference-overload): it also copies
+      : cluster(whole.cluster),
+        produce(whole.produce),
+        consume(whole.consume),
+        operations(whole.operations),
+        durability(whole.durability),
+        most_min_insync(whole.most_min_insync),
+        own_min_insync(whole.own_min_insync),
+        sends_bytes(whole.sends_bytes),
+        is_administered(whole.is_administered),
+        is_served(whole.is_served),
+        reads_in_the_end(whole.reads_in_the_end),
+        judges_order(whole.judges_order) {}
+
+  Ref<ClusterSettings> cluster;
+  Ref<std::vector<ProduceWorkload>> produce;
+  Ref<std::vector<ConsumerGroupPlan>> consume;
+  Ref<OperatorPlan> operations;
+  Ref<DurabilityProfile> durability;
+  Ref<int> most_min_insync;
+  Ref<std::map<std::string, int>> own_min_insync;
+  Ref<bool> sends_bytes;
+  Ref<bool> is_administered;
+  Ref<bool> is_served;
+  Ref<bool> reads_in_the_end;
+  Ref<bool> judges_order;
+};
+using ClusterPlan = ClusterFields<ReadOnly>;
+using ClusterDraft = ClusterFields<Writable>;
+
+}  // namespace logquake::scenario

@@ -1,0 +1,104 @@
+#include "scenarios/kafka/plan/cluster_reader.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "models/broker/config.h"
+#include "models/zookeeper/zoo_cfg.h"
+#include "scenarios/common/limits.h"
+#include "scenarios/common/settings_text.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "scenarios/kafka/plan/broker_reader.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+// An ensemble's zoo.cfg lists its servers: here that says how many there are.
+void read_zookeeper(TableReader& table, ClusterSettings& cluster) {
+  read_settings(table, "zoo_cfg", UnknownSetting::fails, zookeeper::check_zoo_cfg);
+  const auto placed = table.placed_text("zoo_cfg");
+  std::int64_t listed = 0;
+  std::size_t begin = 0;
+  while (begin < placed.text.size()) {
+    const auto end = std::min(placed.text.find('\n', begin), placed.text.size() - 1) + 1;
+    const auto line = placed.text.substr(begin, end - begin);
+    if (!line.starts_with("server.")) {
+      cluster.zoo_cfg += line;
+    } else if (line.find("observer") != std::string::npos) {
+      placed.add_problem(table.problems(), begin,
+                         "cluster.zoo_cfg: observers are for scenarios with [zookeeper]");
+    } else {
+      ++listed;
+    }
+    begin = end;
+  }
+  const auto servers =
+      table.integer("zookeeper", std::max<std::int64_t>(listed, 1), 1, most_zookeeper_servers);
+  if (listed > 0 && servers != listed) {
+    table.fail("zookeeper", format("expected {}, as many as zoo_cfg has server.N lines, found {}",
+                                   listed, servers));
+  }
+  cluster.zookeeper_servers = static_cast<int>(servers);
+}
+
+}  // namespace
+
+void read_cluster(TableReader& root, const ClusterDraft& plan) {
+  auto table = root.table("cluster");
+  if (!table) return;
+  auto& cluster = plan.cluster;
+  read_zookeeper(*table, cluster);
+  cluster.brokers = static_cast<int>(table->integer("brokers", 3, 1, most_brokers));
+  read_racks(*table, plan);
+  plan.sends_bytes = table->boolean("as_bytes", false);
+  cluster.broker_properties = settings_text(*table, "properties").text;
+  plan.operations.brokers = cluster.brokers;
+  plan.is_administered = table->boolean("administered", false);
+  plan.operations.admin = {
+      {"bootstrap.servers", addresses_text(Cluster(cluster).bootstrap_servers())},
+      {"client.id", "operator"}};
+  const auto report =
+      read_settings(*table, "properties", UnknownSetting::fails, kafka::check_broker_settings);
+  const auto config = kafka::BrokerConfig::from(report.settings);
+  if (!config) {
+    if (report.ok()) table->fail("properties", config.error().message);
+    return;
+  }
+  plan.durability = {
+      .replicas = config->default_replication_factor,
+      .min_insync_replicas = config->topic_defaults.min_insync_replicas,
+      .unclean_leader_election = config->topic_defaults.unclean_leader_election_enable};
+  plan.most_min_insync = config->topic_defaults.min_insync_replicas;
+}
+
+void read_topics(TableReader& root, const ClusterDraft& plan) {
+  auto& durability = plan.durability;
+  for (auto& table : root.tables("topic")) {
+    kafka::NewTopic topic;
+    topic.name = table.required_text("name");
+    topic.partitions =
+        static_cast<std::int32_t>(table.integer("partitions", -1, 1, most_partitions));
+    topic.replication = static_cast<std::int16_t>(table.integer("replicas", -1, 1, most_brokers));
+    const auto report =
+        read_settings(table, "properties", UnknownSetting::fails, kafka::check_topic_settings);
+    topic.configs = report.settings;
+    if (const auto valid = kafka::TopicConfig{}.with(topic.configs); !valid) {
+      if (report.ok()) table.fail("properties", valid.error().message);
+    } else if (topic.configs.contains("min.insync.replicas")) {
+      durability.min_insync_replicas =
+          std::min(durability.min_insync_replicas, valid->min_insync_replicas);
+      plan.most_min_insync = std::max(plan.most_min_insync, valid->min_insync_replicas);
+      if (!plan.is_administered && topic.replication >= valid->min_insync_replicas)
+        plan.own_min_insync[topic.name] = valid->min_insync_replicas;
+    }
+    if (topic.replication > 0)
+      durability.replicas = std::min<int>(durability.replicas, topic.replication);
+    if (plan.cluster.brokers == 0) root.fail("topic", "a topic needs a [cluster]");
+    plan.operations.topics.push_back(std::move(topic));
+  }
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,92 @@
+#include <string>
+#include <utility>
+
+#include "scenarios/common/key_choices.h"
+#include "scenarios/common/limits.h"
+#include "scenarios/common/settings_text.h"
+#include "scenarios/kafka/plan/client_settings.h"
+#include "scenarios/kafka/workloads/consume_workload.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::vector<KeyChoice> consume_keys() {
+  const ConsumeWorkload usual;
+  return {{"topics", "a list of texts", std::string(needed_key), "what the group reads"},
+          text_key("group", "group-N", "the group's name, `group.id`"),
+          number_key("members", 1, most_members, "1", "how many consumers the group has"),
+          duration_key("processing", usual.processing,
+                       "how long a consumer works on what one poll has returned"),
+          boolean_key("commits_after_each_poll", usual.commits_after_each_poll,
+                      "whether it commits what it has processed before it polls again; for "
+                      "`enable.auto.commit=false`"),
+          boolean_key("in_background", usual.in_background,
+                      "whether a thread of its own does the processing: the consumer polls on, and "
+                      "may commit what is not done yet"),
+          duration_key("stay", usual.stay,
+                       "how long a member stays before it leaves and a new one comes; 0: for ever"),
+          boolean_key("awaited", true,
+                      "whether the run waits at its end until the group has read everything"),
+          file_key("properties",
+                   "consumer.properties; `auto.offset.reset` is `earliest` where it is missing")};
+}
+
+void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers&) {
+  ConsumerGroupPlan group;
+  const auto properties = read_properties(settings_text(parameters, "properties").text);
+  const auto* written = properties.find("group.id");
+  const auto usual =
+      written == nullptr ? format("group-{}", plan.consume.size() + 1) : written->value;
+  const auto name = parameters.text("group", usual);
+  if (written != nullptr && written->value != name) {
+    parameters.fail("group", format("the group is \"{}\" here and \"{}\" in the properties", name,
+                                    written->value));
+  }
+  group.members = static_cast<int>(parameters.integer("members", 1, 1, most_members));
+  group.is_awaited = parameters.boolean("awaited", true);
+  auto& workload = group.workload;
+  workload.topics = parameters.texts("topics");
+  if (workload.topics.empty()) parameters.fail("topics", "expected at least one topic");
+  workload.processing = parameters.duration("processing", workload.processing);
+  workload.commits_after_each_poll = parameters.boolean("commits_after_each_poll", false);
+  workload.in_background = parameters.boolean("in_background", false);
+  if (workload.in_background && workload.processing <= Duration::zero())
+    parameters.fail("in_background", "expected a processing that takes time, found none");
+  workload.stay = parameters.duration("stay", workload.stay);
+  workload.config = read_client_settings(parameters, plan.cluster, kafka::check_consumer_settings,
+                                         {{"group.id", name}, {"auto.offset.reset", "earliest"}});
+  if (group.members > 1 && workload.config.contains("group.instance.id")) {
+    parameters.fail("members",
+                    "members with one group.instance.id fence one another for ever: expected one "
+                    "member, or a [[workload]] for each");
+  }
+  plan.consume.push_back(std::move(group));
+}
+
+std::vector<LoadClient> members(const ClusterPlan& plan) {
+  std::vector<LoadClient> clients;
+  for (const auto& group : plan.consume) {
+    for (int member = 0; member < group.members; ++member) {
+      clients.emplace_back([&group](std::shared_ptr<Progress> progress) {
+        return consume_client(group.workload, std::move(progress));
+      });
+    }
+  }
+  return clients;
+}
+
+}  // namespace
+
+WorkloadSpec<ClusterPlan, const ClusterDraft> consume_workload_spec() {
+  return {.name = "consume",
+          .about = "the members of a consumer group read topics",
+          .keys = consume_keys(),
+          .client = "consumer",
+          .counts = "records read",
+          .is_awaited = false,
+          .read = read_group,
+          .clients = members};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,222 @@
+#include "scenarios/kafka/world/cluster_world.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "harness/scenario/grants.h"
+#include "models/protocol/wire/byte_carrier.h"
+#include "scenarios/common/listening.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "scenarios/kafka/views/held_start.h"
+#include "scenarios/kafka/workloads/consume_workload.h"
+#include "scenarios/kafka/workloads/final_read.h"
+#include "scenarios/kafka/workloads/produce_workload.h"
+#include "sim/base/format.h"
+#include "sim/injector.h"
+#include "sim/trace/kernel_facts.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario {
+
+std::vector<std::string> consumer_nodes(const ClusterPlan& plan) {
+  std::vector<std::string> nodes;
+  for (const auto& group : plan.consume) {
+    for (int member = 0; member < group.members; ++member)
+      nodes.push_back(format("consumer-{}", nodes.size() + 1));
+  }
+  return nodes;
+}
+
+ClusterWorld::ClusterWorld(sim::Simulation& simulation, const ClusterPlan& plan)
+    : simulation_(simulation),
+      plan_(plan),
+      producers_(produce_workload_spec(), plan),
+      consumers_(consume_workload_spec(), plan),
+      view_(listening(simulation, std::make_shared<ClusterView>())),
+      permitted_losses_(sim::SharedView<CleanHistory>().fed_by(simulation.trace())),
+      stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())),
+      inherited_assignments_(listening(simulation, std::make_shared<InheritedShares>())),
+      degraded_brokers_(listening(simulation, std::make_shared<AilingBrokers>())) {
+  simulation.trace().subscribe([exit = broker_exit_](const sim::TraceEvent& event) {
+    const auto* exited = event.as<sim::NodeExited>();
+    if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
+  });
+  if (plan.sends_bytes) simulation.network().carry_messages(kafka::wire::carried_as_bytes);
+  add_roles();
+}
+
+void ClusterWorld::add_roles() {
+  const auto node_of = [&simulation = simulation_](const std::optional<kafka::BrokerId>& broker) {
+    std::vector<sim::NodeId> nodes;
+    if (broker) {
+      if (const auto* node = simulation.find_node(broker_node(*broker)))
+        nodes.push_back(node->id());
+    }
+    return nodes;
+  };
+  auto& injector = simulation_.injector();
+  injector.add_role("leader-of", [node_of, view = view_](std::string_view partition) {
+    return node_of(view->leader_of(std::string(partition)));
+  });
+  injector.add_role("controller", [node_of, view = view_](std::string_view) {
+    return node_of(view->controller());
+  });
+  injector.add_role("zk-leader", [&simulation = simulation_, view = view_](std::string_view) {
+    const auto* node = simulation.find_node(view->zookeeper_leader());
+    return node == nullptr ? std::vector<sim::NodeId>{} : std::vector<sim::NodeId>{node->id()};
+  });
+}
+
+std::optional<Hopeless> ClusterWorld::never_ready(const std::string& refused) const {
+  for (const auto& topic : plan_.operations.topics) {
+    if (!refused.starts_with(format("create topic {}:", topic.name))) continue;
+    if (const auto hold = hold_on_topic(topic, plan_.cluster))
+      return Hopeless{"the operator was refused: " + refused, {}, *hold};
+  }
+  constexpr Duration patience = 60s;  // chosen: several starts of every broker
+  const auto serving = view_->serving().size();
+  if (simulation_.now().time_since_epoch() < patience ||
+      serving >= static_cast<std::size_t>(plan_.cluster.brokers))
+    return std::nullopt;
+  const auto hold = hold_on_brokers(plan_.cluster);
+  if (broker_exit_->empty() || !hold) return std::nullopt;
+  return Hopeless{
+      format("{} of {} brokers serve: {}", serving, plan_.cluster.brokers, *broker_exit_),
+      {},
+      *hold};
+}
+
+void ClusterWorld::start_load() {
+  producers_.start(simulation_);
+  consumers_.start(simulation_);
+}
+
+void ClusterWorld::stop_load() {
+  stop(producers());
+  stop(consumers());
+}
+
+std::set<std::string> ClusterWorld::expendable(sim::Random& random) const {
+  std::vector<kafka::BrokerId> brokers;
+  for (int number = 1; number <= plan_.cluster.brokers; ++number) brokers.emplace_back(number);
+  std::set<kafka::BrokerId> away;
+  while (!brokers.empty()) {
+    const auto at = brokers.begin() + static_cast<std::ptrdiff_t>(random.below(brokers.size()));
+    auto without = away;
+    without.insert(*at);
+    brokers.erase(at);
+    const bool is_left = !brokers.empty();  // somebody must serve
+    if (is_left && view_->can_spare(without, plan_.most_min_insync) && random.chance({3, 4}))
+      away = std::move(without);
+  }
+  std::set<std::string> names;
+  for (const auto broker : away) names.insert(broker_node(broker));
+  return names;
+}
+
+void ClusterWorld::healed(const std::set<std::string>& gone) {
+  for (const auto& node : gone) {
+    if (const auto broker = broker_of_node(node)) gone_.insert(*broker);
+  }
+  const auto nodes = consumer_nodes(plan_);
+  for (std::size_t at = 0; at < consumers().size(); ++at) {
+    if (gone.contains(nodes[at])) consumers()[at]->is_processing = false;
+  }
+}
+
+bool ClusterWorld::can_be_read() const {
+  const auto commits = [this](const auto& entry) {
+    const auto& partition = entry.second;
+    return std::ssize(partition.isr) >= std::min(plan_.most_min_insync, partition.replicas);
+  };
+  return whole_->load_done() && view_->unsettled_partitions(gone_).empty() &&
+         std::all_of(view_->partitions().begin(), view_->partitions().end(), commits);
+}
+
+void ClusterWorld::add_final_reader(const World& whole) {
+  whole_ = &whole;
+  if (!plan_.reads_in_the_end || std::ssize(gone_) >= plan_.cluster.brokers) return;
+  auto servers = Cluster(plan_.cluster).bootstrap_servers();
+  std::erase_if(servers, [this](const sim::Address& each) {
+    return gone_.contains(*broker_of_node(each.host));
+  });
+  FinalRead read{.bootstrap_servers = addresses_text(servers),
+                 .may_begin = [this] { return can_be_read(); },
+                 .partitions = [view = view_] { return view->partitions_of_users(); }};
+  simulation_.add_node(std::string(final_reader), final_read_client(std::move(read), final_read_));
+}
+
+std::size_t ClusterWorld::brokers_serving() const {
+  auto serving = view_->serving();
+  for (const auto broker : gone_) serving.erase(broker);
+  return serving.size();
+}
+
+std::vector<Pending> ClusterWorld::pending() const {
+  std::vector<Pending> pending;
+  if (!are_finished(producers()))
+    pending.push_back(
+        {std::string(unfinished_producer), "K-INV-81", {}, std::string(pending_producers)});
+  for (auto& [partition, line] : view_->unsettled_partitions(gone_))
+    pending.push_back({std::move(line), "K-INV-80", stuck_followers_->why(partition),
+                       std::string(pending_replicas), partition});
+  for (auto& line : view_->unheard_settings()) pending.push_back({std::move(line), "K-OPS-41"});
+  const auto expected = static_cast<std::size_t>(plan_.cluster.brokers) - gone_.size();
+  if (const auto serving = brokers_serving(); serving < expected)
+    pending.push_back({format("{} of {} brokers serve", serving, expected), "K-INV-80"});
+  for (auto& line : degraded_brokers_->lines(gone_))
+    pending.push_back({std::move(line), "K-INV-80"});
+  return pending;
+}
+
+std::vector<Pending> ClusterWorld::pending_consumers() const {
+  std::vector<Pending> pending;
+  for (auto& each : groups_behind())
+    pending.push_back({std::move(each.line),
+                       "K-INV-81",
+                       {},
+                       std::string(pending_group),
+                       format("{}/{}", each.group, each.partition)});
+  if (std::ranges::any_of(consumers(), [](const auto& client) { return client->is_processing; }))
+    pending.push_back({"a consumer processes what it was given", "K-INV-81"});
+  return pending;
+}
+
+std::vector<Pending> ClusterWorld::pending_last() const {
+  std::vector<Pending> pending;
+  if (brokers_serving() > 0 && !view_->has_controller())
+    pending.push_back({"no broker is the controller", "K-INV-80"});
+  if (plan_.reads_in_the_end && !final_read_->is_finished && can_be_read())
+    pending.push_back({std::string(unfinished_final_read), "K-INV-81", final_read_->trouble,
+                       std::string(pending_final_read)});
+  return pending;
+}
+
+std::vector<GroupBehind> ClusterWorld::groups_behind(std::size_t most) const {
+  std::vector<GroupBehind> behind;
+  for (const auto& group : plan_.consume) {
+    if (!group.is_awaited) continue;
+    const auto& name = group.workload.config.find("group.id")->second;
+    for (const auto& [partition, state] : view_->partitions()) {
+      const auto topic = std::string_view(partition).substr(0, partition.rfind('-'));
+      const auto& topics = group.workload.topics;
+      if (std::find(topics.begin(), topics.end(), topic) == topics.end()) continue;
+      const auto next = view_->delivered(name, partition);
+      if (next < state.high_watermark) {
+        behind.push_back({name, partition,
+                          format("group {} has read {} up to {} of {}", name, partition, next,
+                                 state.high_watermark)});
+        if (behind.size() == most) return behind;
+      }
+    }
+  }
+  return behind;
+}
+
+std::map<std::string, std::int64_t> ClusterWorld::counts() const {
+  auto counts = producers_.counts();
+  counts.merge(consumers_.counts());
+  return counts;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,100 @@
+// The brokers of one run, with their producers and consumer groups.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "harness/scenario/kit.h"
+#include "scenarios/common/client_nodes.h"
+#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/kafka/views/inherited_shares.h"
+#include "scenarios/kafka/views/stuck_followers.h"
+#include "scenarios/kafka/world/ailing_brokers.h"
+
+namespace logquake::scenario {
+
+/// What a group has yet to read of a partition.
+struct GroupBehind {
+  std::string group;
+  std::string partition;
+  std::string line;
+};
+
+/// Values of Pending::kind, each with its subject.
+inline constexpr std::string_view pending_group = "group";  // "billing/orders-0"
+inline constexpr std::string_view pending_producers = "producers";
+inline constexpr std::string_view pending_final_read = "final-read";
+
+inline constexpr std::string_view unfinished_producer =
+    "a producer waits for its last records to be acknowledged";
+inline constexpr std::string_view unfinished_final_read =
+    "a fresh consumer has not read everything";
+
+/// The names of the consumers' nodes, group after group: "consumer-1" ...
+std::vector<std::string> consumer_nodes(const ClusterPlan& plan);
+
+class ClusterWorld : public World {
+ public:
+  ClusterWorld(sim::Simulation& simulation, const ClusterPlan& plan);
+
+  void start_load() override;
+  bool load_done() const override { return are_finished(producers()); }
+  void stop_load() override;
+  std::set<std::string> expendable(sim::Random& random) const override;
+  void healed(const std::set<std::string>& gone) override;
+  bool has_load() const override { return !plan_.produce.empty() || !plan_.consume.empty(); }
+  /// Of producers and brokers. Consumers wait for these and for connectors, so they are separate.
+  std::vector<Pending> pending() const override;
+  std::vector<Pending> pending_consumers() const;
+  /// The controller and the final read: only meaningful when nothing else is pending.
+  std::vector<Pending> pending_last() const;
+  std::map<std::string, std::int64_t> counts() const override;
+
+  /// Where the plan asks for it, a new consumer reads all topics once `whole` has finished its load.
+  void add_final_reader(const World& whole);
+  /// Why the settings alone keep the cluster from starting. `refused`: the operator's last error.
+  std::optional<Hopeless> never_ready(const std::string& refused) const;
+  std::vector<GroupBehind> groups_behind(std::size_t most = SIZE_MAX) const;
+  /// Restarts brokers with an offline log directory or a wrong topic id, as an operator would.
+  void repair(sim::Node& terminal) const { degraded_brokers_->treat(simulation_, terminal); }
+
+  const Loads& producers() const { return producers_.progress(); }
+  const Loads& consumers() const { return consumers_.progress(); }
+  const ClusterView& view() const { return *view_; }
+  const std::shared_ptr<const CleanHistory>& permitted_losses() const { return permitted_losses_; }
+  const StuckFollowers& stuck_followers() const { return *stuck_followers_; }
+  const InheritedShares& inherited_assignments() const { return *inherited_assignments_; }
+  /// The brokers that never come back.
+  const std::set<kafka::BrokerId>& gone() const { return gone_; }
+
+ private:
+  void add_roles();
+  std::size_t brokers_serving() const;
+  /// Whether a new consumer can learn the end offset of every partition.
+  bool can_be_read() const;
+
+  sim::Simulation& simulation_;
+  ClusterPlan plan_;
+  ClientNodes producers_;
+  ClientNodes consumers_;
+  std::shared_ptr<ClusterView> view_;
+  std::shared_ptr<const CleanHistory> permitted_losses_;
+  std::shared_ptr<const StuckFollowers> stuck_followers_;
+  std::shared_ptr<const InheritedShares> inherited_assignments_;
+  std::shared_ptr<const AilingBrokers> degraded_brokers_;
+  const World* whole_ = this;
+  std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();
+  std::set<kafka::BrokerId> gone_;
+  /// The message of the last broker that exited by itself.
+  std::shared_ptr<std::string> broker_exit_ = std::make_shared<std::string>();
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,10 @@
+logquake_library(queue_system
+  SOURCES
+    checkers/confirmed_messages_survive.cc
+    checkers/deliveries_are_orderly.cc
+    checkers/queue_against_log.cc
+    ledger/queue_flows.cc
+    queue_subsystem.cc
+    workloads/queue_clients.cc
+    world/queue_world.cc
+  PUBLIC logquake::kafka_system logquake::queue)

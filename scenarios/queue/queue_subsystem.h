@@ -1,0 +1,13 @@
+// RabbitMQ and its clients as a part of a kit.
+#pragma once
+
+#include <memory>
+
+#include "scenarios/kafka/world/family.h"
+#include "scenarios/queue/plan/queue_plan.h"
+
+namespace logquake::scenario {
+
+std::unique_ptr<Family> queue_family(TableReader& root);
+
+}  // namespace logquake::scenario

@@ -1,0 +1,53 @@
+#include "scenarios/services/ledger/listener_flows.h"
+
+#include <utility>
+
+#include "models/services/facts.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario::ledger {
+
+ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers) : readers_(readers) {
+  for (const auto& service : plan.services) {
+    for (const auto& listener : service.listeners) {
+      const auto automatic = listener.consumer.find("enable.auto.commit");
+      const bool commits_early =
+          automatic != listener.consumer.end() && automatic->second == "true";
+      for (const auto& node : service.nodes()) {
+        for (const auto& topic : listener.topics)
+          readers.add({"listener", "service " + service.name, listener.group_on(node), topic,
+                       commits_early ? "enable.auto.commit=true" : ""});
+      }
+    }
+  }
+}
+
+void ListenerFlows::on_fact(const sim::TraceEvent& event) {
+  using Records = const PartitionRecords&;
+  if (const auto* handled = event.as<services::RecordHandled>()) {
+    readers_.visit(handled->group, handled->partition, [&](TopicReader& reader, Records records) {
+      const auto drop = [&](Column column, std::string allowed_by, std::string why) {
+        reader.drop(records, handled->offset,
+                    {column, std::move(allowed_by), std::move(why), event.id});
+      };
+      if (reader.options().to != "service " + handled->service) {
+        drop(Column::lost, "group.id=" + handled->group,
+             format("{} shares the group and took them", handled->service));
+      } else if (handled->outcome == "done") {
+        reader.process(records, handled->offset);
+      } else if (handled->outcome == "dead-lettered") {
+        drop(Column::removed, "a dead letter topic",
+             format("they are stored in {}.DLT", records.topic));
+      } else {
+        drop(Column::lost, "a listener without a dead letter topic",
+             "the handler failed on every attempt, and the listener went on");
+      }
+    });
+  } else if (const auto* rewound = event.as<services::ListenerRewound>()) {
+    for (const auto& partition : rewound->partitions)
+      readers_.visit(rewound->group, partition,
+                     [](TopicReader& reader, Records records) { reader.replay(records); });
+  }
+}
+
+}  // namespace logquake::scenario::ledger

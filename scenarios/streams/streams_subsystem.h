@@ -1,0 +1,15 @@
+// Kafka Streams applications as a part of a kit.
+#pragma once
+
+#include <memory>
+
+#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/kafka/world/family.h"
+#include "scenarios/streams/plan/streams_plan.h"
+
+namespace logquake::scenario {
+
+std::unique_ptr<Family> streams_family(TableReader& root, const ClusterPlan& kafka,
+                                       const NamedTopologies& topologies);
+
+}  // namespace logquake::scenario
