@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
-project(logquake VERSION 0.1.0 LANGUAGES CXX
-  DESCRIPTION "Deterministic simulation and testing harness for Kafka-shaped data platforms")
+project(logquake VERSION 0.3.0 LANGUAGES CXX
+  DESCRIPTION "Deterministic simulation testing for Kafka platforms")
 
 option(LOGQUAKE_WERROR "Treat warnings as errors" OFF)
 option(LOGQUAKE_BUILD_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})

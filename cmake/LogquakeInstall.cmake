@@ -7,23 +7,32 @@ set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/logquake)
 get_property(installed GLOBAL PROPERTY LOGQUAKE_INSTALLED_TARGETS)
 list(REMOVE_DUPLICATES installed)
 set_target_properties(logquake_warnings PROPERTIES EXPORT_NAME warnings)
+# ./quickstart builds only the program, so `cmake --install` builds the libraries that it left out.
+foreach(library logquake_linearizability logquake_scenario_testing)
+  if(TARGET ${library})
+    install(CODE "
+      if(NOT EXISTS [[$<TARGET_FILE:${library}>]])
+        execute_process(COMMAND [[${CMAKE_COMMAND}]] --build [[${CMAKE_BINARY_DIR}]] --target installed
+          COMMAND_ERROR_IS_FATAL ANY)
+      endif()" COMPONENT development)
+  endif()
+endforeach()
 install(TARGETS ${installed} logquake_warnings EXPORT logquakeTargets
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT development)
-# All that is installed, and no tests: `cmake --install` and `cpack` work after this target, which quickstart builds.
+# All that is installed, and no tests.
 add_custom_target(installed)
 add_dependencies(installed logquake ${installed})
 
 install(TARGETS logquake RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 # `logquake explain` and reports quote the rule book.
 install(DIRECTORY docs/spec DESTINATION ${CMAKE_INSTALL_DATADIR}/logquake)
-install(FILES docs/clauses.md docs/glossary.md DESTINATION ${CMAKE_INSTALL_DATADIR}/logquake)
 install(DIRECTORY fixtures scenarios/library scenarios/lessons DESTINATION ${CMAKE_INSTALL_DATADIR}/logquake)
 install(EXPORT logquakeTargets NAMESPACE logquake:: DESTINATION ${package_dir} COMPONENT development)
 
-install(DIRECTORY sim reports models harness scenarios
-  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/logquake COMPONENT development
-  FILES_MATCHING PATTERN "*.h" PATTERN "testdata" EXCLUDE PATTERN "library" EXCLUDE PATTERN "lessons" EXCLUDE
-  REGEX "/scenarios/(config|init)$" EXCLUDE)
+install(CODE "
+  set(SOURCE_DIR [[${PROJECT_SOURCE_DIR}]])
+  set(INCLUDE_DIR [[${CMAKE_INSTALL_INCLUDEDIR}/logquake]])
+  include([[${PROJECT_SOURCE_DIR}/cmake/install-headers.cmake]])" COMPONENT development)
 install(DIRECTORY ${LOGQUAKE_MOVED_HEADERS}/
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/logquake COMPONENT development FILES_MATCHING PATTERN "*.h")
 # The READMEs' links lead to these.
@@ -50,7 +59,7 @@ include(CPack)
 
 # The examples are built as a user builds them: against an installed package.
 if(LOGQUAKE_BUILD_TESTS)
-  set(examples replicated-counter replicated-register seat-booking)
+  set(examples api-tour replicated-counter replicated-register seat-booking)
   find_program(LOGQUAKE_KCAT kcat)
   if(LOGQUAKE_KCAT)
     list(APPEND examples served-tests)
@@ -61,11 +70,11 @@ if(LOGQUAKE_BUILD_TESTS)
         -D BUILD_DIR=${PROJECT_BINARY_DIR}
         -D EXAMPLE_DIR=${PROJECT_SOURCE_DIR}/examples/${example}
         -D CXX_COMPILER=${CMAKE_CXX_COMPILER}
-        -D BUILD_TYPE=${CMAKE_BUILD_TYPE}
         -P ${PROJECT_SOURCE_DIR}/cmake/test-package.cmake)
     set_tests_properties(package.BuildsAgainstTheInstalledPackage.${example}
-      PROPERTIES LABELS package TIMEOUT 600)
+      PROPERTIES LABELS "package;release" TIMEOUT 600)
   endforeach()
+  set_tests_properties(package.BuildsAgainstTheInstalledPackage.api-tour PROPERTIES LABELS "package;slow")
 
   foreach(way git folder)
     add_test(NAME package.IsPartOfAnotherProject.${way}
@@ -75,6 +84,6 @@ if(LOGQUAKE_BUILD_TESTS)
         -D WAY=${way}
         -D CXX_COMPILER=${CMAKE_CXX_COMPILER}
         -P ${PROJECT_SOURCE_DIR}/cmake/test-embedding.cmake)
-    set_tests_properties(package.IsPartOfAnotherProject.${way} PROPERTIES LABELS package TIMEOUT 600)
+    set_tests_properties(package.IsPartOfAnotherProject.${way} PROPERTIES LABELS "package;release" TIMEOUT 600)
   endforeach()
 endif()

@@ -50,6 +50,22 @@ TEST(Layers, StandBetweenTheRoomsOfAModelToo) {
   EXPECT_TRUE(check_layers(one("models/zookeeper/zab/zab_harness.h", upward)).empty());
 }
 
+TEST(Layers, OrderTheSystemsAndTheirStages) {
+  const auto may_include = [](const std::string& file, const std::string& header) {
+    return check_layers(one("scenarios/" + file, "#include \"scenarios/" + header + "\"\n"))
+        .empty();
+  };
+  EXPECT_TRUE(may_include("kafka/checkers/a.cc", "kafka/views/b.h"));
+  EXPECT_TRUE(may_include("kafka/plan/a.cc", "kafka/excuses.h"));
+  EXPECT_TRUE(may_include("connect/views/a.cc", "kafka/views/b.h"));
+  EXPECT_TRUE(may_include("kafka/kafka_subsystem.cc", "kafka/world/b.h"));
+  EXPECT_FALSE(may_include("kafka/views/a.cc", "kafka/checkers/b.h"));
+  EXPECT_FALSE(may_include("connect/plan/a.cc", "kafka/workloads/b.h"));
+  EXPECT_FALSE(may_include("kafka/world/a.cc", "kafka/kafka_subsystem.h"));
+  EXPECT_FALSE(may_include("kafka/world/a.cc", "connect/plan/b.h"));
+  EXPECT_FALSE(may_include("connect/world/a.cc", "platform/plan/b.h"));
+}
+
 TEST(Layers, FailOnAnIncludeThatIsNotFromTheRoot) {
   EXPECT_FALSE(check_layers(one("sim/node.cc", "#include \"disk.h\"\n")).empty());
   EXPECT_FALSE(check_layers(one("elsewhere/a.cc", "")).empty());

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "source_rules/rules.h"
@@ -30,6 +31,24 @@ TEST_F(ProjectSources, DefineEveryTypeOnce) { expect_none(check_definitions(file
 TEST_F(ProjectSources, ProveEveryDefect) { expect_none(check_defects_are_proved(files)); }
 TEST_F(ProjectSources, PlantDefectsInOneWay) { expect_none(check_defects_are_planted(files)); }
 TEST_F(ProjectSources, CallWhatTheyDeclare) { expect_none(check_callers(files)); }
+
+TEST_F(ProjectSources, ListWhatTheUmbrellaHeadersInclude) {
+  std::set<std::string> listed;
+  std::ifstream list(LOGQUAKE_SOURCE_DIR "/cmake/public_headers.txt");
+  for (std::string line; std::getline(list, line);) {
+    if (!line.empty() && !line.starts_with('#')) listed.insert(line);
+  }
+
+  std::set<std::string> included;
+  for (const auto& file : files) {
+    if (!file.path.starts_with("logquake/")) continue;
+    included.insert(file.path);
+    for (const auto& include : includes_of(file)) included.insert(include.name);
+  }
+
+  EXPECT_FALSE(listed.empty());
+  EXPECT_EQ(listed, included);
+}
 
 TEST_F(ProjectSources, CiteWhatTheRuleBookHas) {
   std::ostringstream rule_book;

@@ -1,0 +1,27 @@
+// Write a simulated system: nodes, tasks, network, disk, clocks, trace events and faults.
+// Link logquake::sim. See docs/api.md.
+#pragma once
+
+#include "sim/base/check.h"
+#include "sim/base/fields.h"
+#include "sim/base/format.h"
+#include "sim/base/id.h"
+#include "sim/base/ratio.h"
+#include "sim/base/result.h"
+#include "sim/base/time.h"
+#include "sim/clock.h"
+#include "sim/defect.h"
+#include "sim/disk/disk.h"
+#include "sim/fault.h"
+#include "sim/injector.h"
+#include "sim/network/connection.h"
+#include "sim/network/datagram.h"
+#include "sim/node.h"
+#include "sim/probe.h"
+#include "sim/random.h"
+#include "sim/schedule/sync.h"
+#include "sim/simulation.h"
+#include "sim/trace/fact.h"
+#include "sim/trace/fact_list.h"
+#include "sim/trace/kernel_facts.h"
+#include "sim/trace/shared_view.h"
