@@ -130,6 +130,8 @@ logquake_forward_moved_headers(${PROJECT_SOURCE_DIR}/cmake/moved_headers.txt ${P
   ${LOGQUAKE_MOVED_HEADERS})
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/moved_headers.txt)
 
+add_custom_target(logquake_tests)
+
 # The test program NAME_test: logquake_test(NAME SOURCES ... LIBRARIES ... [LABEL unit]). A further call with the same
 # name adds to it: every program costs about ten seconds of compiling before its first test.
 function(logquake_test name)
@@ -146,6 +148,7 @@ function(logquake_test name)
     set(TEST_LABEL unit)
   endif()
   add_executable(${name}_test ${TEST_SOURCES})
+  add_dependencies(logquake_tests ${name}_test)
   target_link_libraries(${name}_test PRIVATE ${TEST_LIBRARIES} logquake::warnings GTest::gtest_main)
   # What is tested is optimised, not the tests themselves: they run once, and a third of the work is to compile them.
   target_compile_options(${name}_test PRIVATE -O0)
