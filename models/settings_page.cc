@@ -20,33 +20,6 @@
 namespace logquake {
 namespace {
 
-constexpr std::string_view introduction = R"(# Settings
-
-Scenarios take the files that Kafka's own programs read, as they are, in the scenario or by their path:
-
-    [cluster]
-    properties = "server.properties"
-    zoo_cfg    = "zookeeper.properties"
-
-    [connect]
-    properties = '''
-    group.id = connect-cluster
-    '''
-
-These tables have every setting of Apache Kafka 3.7.0 and ZooKeeper 3.8 with its default. A setting is obeyed, or it is
-refused because it would change a run in a way that is not modelled, or it is accepted and changes nothing here, which
-`logquake check` says. [Kafka's documentation](https://kafka.apache.org/37/documentation.html#configuration) tells what
-each of them means. [kafka-scenarios.md](kafka-scenarios.md) has the scenario's own keys.
-
-- Texts are read as Java reads them: `key=value`, `key: value`, comments after `#` or `!`, lines that end with `\`
-  go on. Windows line ends and a byte order mark do no harm.
-- `True` is true; `yes` is not. Numbers have no units: the name says them, and a plain `.ms` means milliseconds.
-- Of a setting that stands there twice, the last one counts.
-- Settings of brokers and topics can be changed while they run, as far as Kafka allows it for each: by `invoke` in a
-  scenario ([writing-a-scenario.md](writing-a-scenario.md)), by `Admin::alter_topic_configs()` in a program.
-- In a worker's file `producer.`, `consumer.` or `admin.` before a name hands the setting to the worker's clients.
-)";
-
 struct System {
   std::string_view heading;
   SettingTable table;
@@ -83,7 +56,7 @@ std::string meaning_of(const SettingRow& row, std::int64_t value) {
 }
 
 std::string default_of(const SettingRow& row) {
-  if (row.otherwise == "required") return "must be set";
+  if (row.otherwise == "required") return "required";
   if (row.otherwise.empty() || row.otherwise == "null") return "";
   const auto number =
       row.type == SettingType::text ? std::nullopt : whole_number_value(row.otherwise);
@@ -144,16 +117,16 @@ std::string reasons(SettingTable table, SettingUse use) {
 
 std::string section(const System& system) {
   std::string text =
-      format("\n## {}\n\n| Setting | Default | Values |\n|---|---|---|\n", system.heading);
+      format("\n### {}\n\n| Setting | Default | Values |\n|---|---|---|\n", system.heading);
   std::vector<SettingRow> rows(system.table.begin(), system.table.end());
   std::sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
   for (const auto& row : rows) {
     if (row.use == SettingUse::obeyed)
       text += format("| `{}` | {} | {} |\n", row.name, default_of(row), range_of(row));
   }
-  text += "\nRefused where they say something else than by default:\n\n";
+  text += "\nRejected unless set to the default:\n\n";
   text += reasons(system.table, SettingUse::refused);
-  text += "\nWithout effect:\n\n";
+  text += "\nAccepted, with no effect on the simulation:\n\n";
   text += reasons(system.table, SettingUse::without_effect);
   return text;
 }
@@ -169,7 +142,7 @@ std::string settings_page() {
       {"Connect: connect-distributed.properties", connect::worker_settings()},
       {"ZooKeeper: zoo.cfg, zookeeper.properties", zookeeper::zoo_cfg_settings()},
   }};
-  std::string page(introduction);
+  std::string page;
   for (const auto& system : systems) page += section(system);
   return page;
 }

@@ -1,4 +1,4 @@
-// docs/settings.md, made of the tables of all systems.
+// The tables of settings at the end of docs/supported.md.
 #pragma once
 
 #include <string>

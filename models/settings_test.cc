@@ -227,7 +227,13 @@ TEST(Settings, AcceptTheFilesThatKafkaShips) {
 }
 
 TEST(Settings, AreDocumented) {
-  sim::testing::expect_golden(source + "/docs/settings.md", settings_page());
+  const std::string mark = "<!-- generated from here on -->\n";
+  const auto page = text_of("/docs/supported.md");
+  const auto at = page.find(mark);
+  ASSERT_NE(at, std::string::npos);
+
+  sim::testing::expect_golden(source + "/docs/supported.md",
+                              page.substr(0, at) + mark + settings_page());
 }
 
 }  // namespace

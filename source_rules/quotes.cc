@@ -1,7 +1,11 @@
 #include "source_rules/quotes.h"
 
 #include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <sstream>
 #include <string_view>
+#include <vector>
 
 #include "sim/base/format.h"
 
@@ -33,7 +37,56 @@ bool has(const SourceFile& file, std::string_view word) {
   return defines && text.find(" " + std::string(word.substr(colons + 2)) + "(") != text.npos;
 }
 
+/// The lines of a page, with those of code blocks left empty.
+std::vector<std::string> prose_lines(const std::string& page) {
+  std::vector<std::string> lines;
+  std::istringstream in(page);
+  bool is_fenced = false;
+  for (std::string line; std::getline(in, line);) {
+    if (line.starts_with("```")) is_fenced = !is_fenced;
+    lines.push_back(is_fenced || line.starts_with("    ") ? "" : line);
+  }
+  return lines;
+}
+
+/// GitHub's rule: lower case, hyphens for spaces, no other punctuation.
+std::string anchor_of(std::string_view heading) {
+  std::string anchor;
+  for (const char letter : heading.substr(heading.find(' ') + 1)) {
+    const auto byte = static_cast<unsigned char>(letter);
+    if (letter == ' ') anchor += '-';
+    if (byte >= 0x80 || std::isalnum(byte) != 0 || letter == '-' || letter == '_')
+      anchor += static_cast<char>(std::tolower(byte));
+  }
+  return anchor;
+}
+
+bool link_resolves(const SourceFile& page, const std::string& link, const ReadFile& read) {
+  const auto hash = link.find('#');
+  const auto path = std::filesystem::path(page.path).parent_path() / link.substr(0, hash);
+  const auto target = hash == 0 ? page.text : read(path.lexically_normal().string());
+  if (!target || hash == link.npos) return target.has_value();
+  return std::ranges::any_of(prose_lines(*target), [&](const std::string& line) {
+    return line.starts_with('#') && anchor_of(line) == link.substr(hash + 1);
+  });
+}
+
 }  // namespace
+
+Problems check_links(const SourceFile& page, const ReadFile& read) {
+  Problems problems;
+  int number = 0;
+  for (const auto& line : prose_lines(page.text)) {
+    ++number;
+    for (auto at = line.find("]("); at != line.npos; at = line.find("](", at + 1)) {
+      const auto link = line.substr(at + 2, line.find(')', at) - at - 2);
+      const bool is_code = std::ranges::count(line.substr(0, at), '`') % 2 == 1;
+      if (!is_code && link.find(':') == link.npos && !link_resolves(page, link, read))
+        problems.push_back({page.path, number, format("has a dead link to {}", link)});
+    }
+  }
+  return problems;
+}
 
 Problems check_mentions(const SourceFile& page, const Sources& files) {
   Problems problems;

@@ -19,4 +19,7 @@ Problems check_quotes(const SourceFile& page, const ReadFile& read);
 /// Every `Class::function` and every path of a source that `page` names is there.
 Problems check_mentions(const SourceFile& page, const Sources& files);
 
+/// Every relative link of `page` leads to a file or folder, and its "#anchor" to a heading there.
+Problems check_links(const SourceFile& page, const ReadFile& read);
+
 }  // namespace logquake::source_rules

@@ -54,7 +54,22 @@ TEST(Mentions, PassWhenTheSourcesHaveThem) {
   EXPECT_EQ(problems[2].line, 3);
 }
 
+TEST(Links, NeedTheirFileAndHeading) {
+  const SourceFile page{
+      "docs/a.md",
+      "## Use `--set`, twice\n"
+      "[a](../hello.cc) [b](#use---set-twice) [c](https://example.org) `[](int)`\n"
+      "```\n# comment\n[](int)\n```\n"
+      "[d](hello.cc) [e](#comment) [f](../hello.cc#main)\n"};
+
+  const auto problems = check_links(page, say_hello);
+
+  ASSERT_EQ(problems.size(), 3U);
+  EXPECT_EQ(to_string(problems[0]), "docs/a.md:7: has a dead link to hello.cc");
+}
+
 std::optional<std::string> read_project_file(const std::string& path) {
+  if (std::filesystem::is_directory(std::filesystem::path(LOGQUAKE_SOURCE_DIR) / path)) return "";
   std::ifstream in(std::filesystem::path(LOGQUAKE_SOURCE_DIR) / path, std::ios::binary);
   if (!in) return std::nullopt;
   std::ostringstream text;
@@ -62,14 +77,37 @@ std::optional<std::string> read_project_file(const std::string& path) {
   return text.str();
 }
 
-TEST(ProjectPages, QuoteTheExampleAsItIs) {
-  const std::string path = "docs/writing-a-model.md";
-  const auto page = read_project_file(path);
-  ASSERT_TRUE(page.has_value());
-  ASSERT_NE(page->find(" file="), std::string::npos);
+Sources project_pages() {
+  const std::filesystem::path root = LOGQUAKE_SOURCE_DIR;
+  Sources pages;
+  for (const auto* path : {"README.md", "README.ko.md", "CHANGELOG.md", "CONTRIBUTING.md",
+                           "reports/page/README.md", "reports/page/data-format.md"})
+    pages.push_back({path, read_project_file(path).value()});
+  for (const std::string folder : {"docs", "examples", "conformance"}) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
+      const auto path = entry.path().lexically_relative(root).string();
+      if (path.ends_with(folder == "docs" ? ".md" : "/README.md") &&
+          path.find("/node_modules/") == path.npos)
+        pages.push_back({path, read_project_file(path).value()});
+    }
+  }
+  return pages;
+}
 
-  for (const auto& problem : check_quotes({path, *page}, read_project_file))
-    ADD_FAILURE() << to_string(problem);
+TEST(ProjectPages, QuoteFilesAsTheyAre) {
+  ASSERT_NE(read_project_file("docs/writing-a-model.md").value().find(" file="), std::string::npos);
+
+  for (const auto& page : project_pages()) {
+    for (const auto& problem : check_quotes(page, read_project_file))
+      ADD_FAILURE() << to_string(problem);
+  }
+}
+
+TEST(ProjectPages, HaveNoDeadLinks) {
+  for (const auto& page : project_pages()) {
+    for (const auto& problem : check_links(page, read_project_file))
+      ADD_FAILURE() << to_string(problem);
+  }
 }
 
 TEST(ProjectPages, NameWhatIsThere) {
@@ -81,6 +119,16 @@ TEST(ProjectPages, NameWhatIsThere) {
 
     for (const auto& problem : check_mentions({path, *page}, files))
       ADD_FAILURE() << to_string(problem);
+  }
+}
+
+TEST(ProjectPages, AreAllLinkedFromAShortReadme) {
+  const auto readme = read_project_file("README.md").value();
+
+  EXPECT_LE(readme.size(), 6000U);
+  for (const auto& page : project_pages()) {
+    if (std::filesystem::path(page.path).parent_path() != "docs") continue;
+    EXPECT_NE(readme.find("](" + page.path + ")"), std::string::npos) << page.path;
   }
 }
 

@@ -53,8 +53,10 @@ TEST_F(ProjectSources, ListWhatTheUmbrellaHeadersInclude) {
 TEST_F(ProjectSources, CiteWhatTheRuleBookHas) {
   std::ostringstream rule_book;
   const auto folder = std::filesystem::path(LOGQUAKE_SOURCE_DIR) / "docs/spec";
-  for (const auto& page : std::filesystem::directory_iterator(folder))
-    rule_book << std::ifstream(page.path()).rdbuf();
+  for (const auto& page : std::filesystem::directory_iterator(folder)) {
+    // A summary does not count as a rule's text.
+    if (page.path().filename() != "clauses.md") rule_book << std::ifstream(page.path()).rdbuf();
+  }
 
   expect_none(check_citations(files, rule_book.str()));
 }

@@ -16,11 +16,11 @@
 namespace logquake::scenario {
 namespace {
 
-/// The clauses that the scenarios' own code names in its texts.
-std::set<std::string> named_in_scenarios() {
+/// The clauses that the code in a folder names in its texts.
+std::set<std::string> clauses_named_in(const std::string& folder) {
   std::set<std::string> names;
   const std::regex clause("\"([KCZGS]-[A-Z]+-[0-9]+[a-z]?)\"");
-  const auto root = std::filesystem::path(LOGQUAKE_SOURCE_DIR) / "scenarios";
+  const auto root = std::filesystem::path(LOGQUAKE_SOURCE_DIR) / folder;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(root)) {
     const auto name = entry.path().filename().string();
     if (!name.ends_with(".cc") || name.ends_with("_test.cc") || name == "clauses.cc") continue;
@@ -36,7 +36,8 @@ TEST(Clauses, AreThereForWhateverAReportNames) {
   std::set<std::string> known;
   for (const auto& clause : clauses())
     EXPECT_TRUE(known.emplace(clause.name).second) << clause.name;
-  const auto named = named_in_scenarios();
+  auto named = clauses_named_in("scenarios");
+  named.merge(clauses_named_in("harness"));
 
   EXPECT_GT(named.size(), 50U);
   for (const auto& name : named) EXPECT_TRUE(known.contains(name)) << name;
@@ -44,13 +45,12 @@ TEST(Clauses, AreThereForWhateverAReportNames) {
 
 TEST(Clauses, AreThoseOfThePage) {
   std::string page =
-      "# Clauses\n\nVerdicts name the rule that was broken, or that excuses a surprise. In short, "
-      "and without "
-      "the conditions\nunder which each holds (`logquake explain K-INV-2` says the same):\n\n"
-      "| Clause | What it says |\n|---|---|\n";
+      "# Rules in one sentence\n\nReports cite the rule that was violated, or that allows an "
+      "anomaly. These summaries omit each rule's\npreconditions; `logquake explain K-INV-2` prints "
+      "the full text.\n\n| Rule | Summary |\n|---|---|\n";
   for (const auto& clause : clauses()) page += format("| {} | {} |\n", clause.name, clause.text);
 
-  sim::testing::expect_golden(std::string(LOGQUAKE_SOURCE_DIR) + "/docs/clauses.md", page);
+  sim::testing::expect_golden(std::string(LOGQUAKE_SOURCE_DIR) + "/docs/spec/clauses.md", page);
 }
 
 }  // namespace

@@ -13,6 +13,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::string_view summaries_page = "clauses.md";
+
 /// "- K-INV-2 If ...", "| Z-OBS-1 | srvr | ...", "Z-INV-3 ...": what follows the name, if it is the
 /// clause or a part of it.
 std::optional<RuleBookEntry> entry_in(std::string_view line, std::string_view clause) {
@@ -53,6 +55,7 @@ std::vector<RuleBookEntry> look_up(const std::string& folder,
   std::sort(pages.begin(), pages.end());
   std::vector<RuleBookEntry> found;
   for (const auto& page : pages) {
+    if (page.filename() == summaries_page) continue;  // its rows would repeat each rule
     std::ifstream file(page);
     std::string section;
     for (std::string line; std::getline(file, line);) {
@@ -74,7 +77,7 @@ std::vector<RuleBookEntry> look_up(const std::string& folder,
 }
 
 std::string sentence_of(const std::string& folder, std::string_view clause) {
-  std::ifstream page(fs::path(folder).parent_path() / "clauses.md");
+  std::ifstream page(fs::path(folder) / summaries_page);
   for (std::string line; std::getline(page, line);) {
     const auto entry = entry_in(line, clause);
     if (entry && entry->clause == clause) return entry->text;
@@ -84,7 +87,7 @@ std::string sentence_of(const std::string& folder, std::string_view clause) {
 
 std::string meaning_of(const std::string& folder, std::string_view word) {
   const auto row = format("| {} | ", word);
-  std::ifstream page(fs::path(folder).parent_path() / "glossary.md");
+  std::ifstream page(fs::path(folder) / "glossary.md");
   for (std::string line; std::getline(page, line);) {
     if (line.starts_with(row) && line.ends_with(" |"))
       return line.substr(row.size(), line.size() - row.size() - 2);

@@ -21,10 +21,10 @@ struct RuleBookEntry {
 /// ../../docs/spec of a source tree. Nothing where neither is there.
 std::optional<std::string> rule_book_folder(const std::vector<std::string>& library_folders);
 
-/// What the page beside the folder says of the clause in a sentence; empty where it does not.
+/// The clause's summary in the folder's clauses.md; empty if it has none.
 std::string sentence_of(const std::string& folder, std::string_view clause);
 
-/// What the glossary beside the folder says of a word; empty where it does not have it.
+/// The word's definition in the folder's glossary.md; empty if it has none.
 std::string meaning_of(const std::string& folder, std::string_view word);
 
 /// These clauses, or each of their lettered parts: "K-API-3" is K-API-3a to K-API-3e. In the order

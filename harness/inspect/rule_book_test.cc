@@ -4,6 +4,8 @@
 
 #include <filesystem>
 
+#include "sim/testing/scratch_folder.h"
+
 namespace logquake::scenario {
 namespace {
 
@@ -26,6 +28,18 @@ TEST(RuleBook, IsFoundFromALinkToTheLibrary) {
   ASSERT_TRUE(folder.has_value());
   EXPECT_EQ(look_up(*folder, {"K-INV-2"}).size(), 1U);
   std::filesystem::remove(link);
+}
+
+TEST(RuleBook, NeedsOnlyTheSpecFolderWhenInstalled) {
+  const sim::testing::ScratchFolder share("installed-spec");
+  std::filesystem::create_directory(share.path() / "library");
+  std::filesystem::copy(LOGQUAKE_SOURCE_DIR "/docs/spec", share.path() / "spec");
+
+  const auto folder = rule_book_folder({(share.path() / "library").string()});
+
+  ASSERT_TRUE(folder.has_value());
+  EXPECT_EQ(sentence_of(*folder, "K-INV-10"), "A leader never truncates its own log.");
+  EXPECT_NE(meaning_of(*folder, "rebalance"), "");
 }
 
 TEST(RuleBook, KnowsWhatAWordMeans) {

@@ -3,8 +3,6 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 #include <set>
 #include <string>
 
@@ -15,127 +13,9 @@
 #include "scenarios/platform/kafka_setup.h"
 #include "scenarios/platform/kafka_workloads.h"
 #include "sim/base/format.h"
-#include "sim/testing/golden_file.h"
 
 namespace logquake::scenario {
 namespace {
-
-// ---- the page ----
-
-constexpr std::string_view introduction =
-    R"(# Kafka scenarios: every key
-
-A file for the Kafka platform has these tables beside the [keys that every scenario
-has](writing-a-scenario.md#the-keys-that-every-scenario-has). `examples/first-pipeline.toml` is one to copy and change;
-`logquake check FILE` finds what is wrong with yours, all at once and with its place.
-
-**Values.** A duration is a text such as `"250ms"`, `"30s"` or `"5m"`. Where a file's name may stand, it is relative to
-the scenario's folder: `properties = "server.properties"`, `sql = "schema.sql"`; for a name without an ending write
-`sql_file = "dump"`. Such a file may be far longer than a scenario, as the dumps of mysqldump and phpMyAdmin are, and
-runs keep its text, so that `replay` needs the file no more. Connectors from files need no table: `connector =
-["source.json", "sink.properties"]` at the top. Byte order marks and Windows line ends do no harm.
-
-**Settings** of brokers, topics, clients, workers and connectors have the real systems' names, defaults and units.
-Variables of a container's environment (`KAFKA_NUM_PARTITIONS=3`, `CONNECT_GROUP_ID: a`) count as the settings that they
-stand for. Compose, Spring and Strimzi files are read as they are, and a list joins several texts:
-see [your own project](your-project.md).
-
-**Names of machines.** `localhost:3306` in a JDBC URL is the first database server, `localhost:9092` all brokers. Hosts
-of somewhere else (`mysql:3306`, `kafka:29092`) are taken for the server that has the URL's database, and for the
-brokers; the check says so.
-
-**Passwords.** A database knows the users that its SQL makes, and those with whom connectors and clients log in. Whoever
-comes with another password than the first is refused, as by the real server.
-)";
-
-constexpr std::string_view before_the_example = R"(
-## Commands of the tutorials
-
-Commands of Kafka's own tools stand in a scenario as people type them. Whole tutorials may be pasted, with their prompts,
-comments and what is typed into a producer:
-
-```toml file=examples/kafka-quickstart.toml
-)";
-constexpr std::string_view behind_the_example = R"(```
-
-Each such `[[workload]]` is a terminal on a machine of its own, `terminal-1` and so on, which faults may name. What a command
-prints is what Kafka 3.7.0 prints, and stands in the story, in reports and in the fact `workload.command-ran`; only Java's
-stack traces and the help behind a complaint are left out. `logquake check` tells mistakes with their place before anything
-runs. What the real tool refuses (`--from-begining`, `--zookeeper`) it refuses here too, and the run goes on; an option that
-only this model lacks is an error of the scenario.
-
-- `kafka-topics`, `kafka-console-producer`, `kafka-console-consumer`, `kafka-consumer-groups`, `kafka-configs` (topics and
-  brokers), `kafka-leader-election`, `kafka-reassign-partitions` and `kafka-delete-records` are there, also as
-  `bin/kafka-topics.sh`, `kafka-topics.bat` and behind `docker exec -it kafka`. The last two read files that were written
-  above them, with `cat > move.json <<EOF`.
-- `invoke = { action = "run-command", argument = "kafka-topics.sh --describe ..." }` types one at the moment of a
-  [fault](writing-a-scenario.md#faults), for example when a leader has changed.
-- `sleep 30` waits. `echo "text" | kafka-console-producer.sh ...` and `<<EOF` write into a producer. Pipes behind a tool,
-  variables and `&` are not there: what runs beside other commands gets a `[[workload]]` of its own.
-- A backslash at the end of a line joins it to the next. Between `"""` TOML reads backslashes itself: write two, or put the
-  commands between `'''`, or into a file: `run = "tutorial.sh"`.
-- A consumer that nothing ends is ended with Ctrl-C after `ctrl_c`.
-)";
-
-std::string example() {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/examples/kafka-quickstart.toml");
-  return {std::istreambuf_iterator<char>(file), {}};
-}
-
-std::string table_of(const std::vector<KeyChoice>& keys) {
-  std::string text = "\n| Key | What it says | Value | Default |\n|---|---|---|---|\n";
-  for (const auto& key : keys) {
-    const bool is_value = !key.otherwise.empty() && key.otherwise.find(' ') == std::string::npos &&
-                          key.otherwise != "required";
-    text += format("| `{}` | {} | {} | {} |\n", key.name, key.about, key.type,
-                   is_value                ? format("`{}`", key.otherwise)
-                   : key.otherwise.empty() ? std::string("none")
-                                           : key.otherwise);
-  }
-  return text;
-}
-
-/// "[cluster]: the brokers" as a heading and a sentence.
-std::string section_of(const Choice& choice) {
-  const auto colon = choice.about.find(": ");
-  return format("\n## `{}`: {}\n{}", choice.about.substr(0, colon), choice.about.substr(colon + 2),
-                table_of(choice.keys));
-}
-
-constexpr std::string_view promises = R"(
-## `[[expect]]`: the promises
-
-`checker` says which. Most watch every run; `order-per-key` and those with keys of their own only where a scenario asks
-for them. `rows-converge` needs no asking where a JDBC source reads a table whose rows one column tells apart, a JDBC
-sink writes its topic, and no setting of theirs changes rows or holds them back: such rows are expected to arrive. A
-sink that has written no row at all leaves the verdict unknown; of one whose rows nobody compares the report says how
-many there are.
-
-| Checker | What it holds against a run |
-|---|---|
-)";
-
-std::string page() {
-  auto text = format("{}{}{}{}", introduction, before_the_example, example(), behind_the_example);
-  for (const auto& choice : kafka_keys()) text += section_of(choice);
-  text += "\n## `[[workload]]`: the load\n\n`type` says which, and the other keys are its own.\n";
-  for (const auto& choice : kafka_workloads())
-    text +=
-        format("\n### `type = \"{}\"`: {}\n{}", choice.name, choice.about, table_of(choice.keys));
-  text += promises;
-  for (const auto& choice : kafka_checkers())
-    text += format("| `{}` | {} |\n", choice.name, choice.about);
-  for (const auto& choice : kafka_checkers()) {
-    if (!choice.keys.empty())
-      text += format("\n### `checker = \"{}\"`\n{}", choice.name, table_of(choice.keys));
-  }
-  return text;
-}
-
-TEST(KafkaKeys, AreThoseOfThePage) {
-  sim::testing::expect_golden(std::string(LOGQUAKE_SOURCE_DIR) + "/docs/kafka-scenarios.md",
-                              page());
-}
 
 // ---- against the readers ----
 

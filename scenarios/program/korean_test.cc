@@ -60,7 +60,7 @@ TEST(Korean, HasASentenceForEachKindOfFact) {
 }
 
 TEST(Korean, HasASentenceForEachClause) {
-  std::ifstream page(LOGQUAKE_SOURCE_DIR "/docs/clauses.md");
+  std::ifstream page(LOGQUAKE_SOURCE_DIR "/docs/spec/clauses.md");
   const std::regex row("\\| ([A-Z]-[\\w-]+) \\| .*");
   std::set<std::string> listed;
   std::smatch found;

@@ -1,96 +1,161 @@
-// What the READMEs show of the program's output is what it prints today.
+// Runs the examples of the READMEs and the docs.
+//
+//     ```console            each "$ " line is run, all of a page in one folder. The lines below it
+//                           must be in its output, in order; "…" or a blank line skips output. The
+//                           exit code must be 0, or N if the command ends with "# exit code N"
+//     ```toml               a whole scenario, which `logquake check` must accept
+//     ```toml extends=FILE  the same, once it is appended to FILE
 #include <gtest/gtest.h>
 
-#include <iterator>
+#include <filesystem>
+#include <iomanip>
 #include <sstream>
 #include <string>
 #include <vector>
 
 #include "harness/cli/command_line_testing.h"
+#include "scenarios/init/init.h"
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/services_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 
-namespace logquake::scenario {
+namespace logquake::scenario::readme_test {
 namespace {
 
-using Words = std::vector<std::string>;
+const std::filesystem::path checkout = LOGQUAKE_SOURCE_DIR;
 
-Words words_of(const std::string& text) {
-  std::istringstream in(text);
-  return {std::istream_iterator<std::string>(in), {}};
-}
-
-/// With one blank between any two words: lines are broken anew on a page.
-std::string on_one_line(const std::string& text) {
+/// Pages wrap lines at other places than the terminal does.
+std::string single_spaced(const std::string& text) {
+  std::istringstream words(text);
   std::string line;
-  for (const auto& word : words_of(text)) line += (line.empty() ? "" : " ") + word;
+  for (std::string word; words >> word;) line += (line.empty() ? "" : " ") + word;
   return line;
 }
 
-/// The indented block below a line such as "<!-- logquake run gossip --seed 1 -->".
-struct Quotation {
-  Words command;  // without the program's name
-  std::vector<std::string>
-      parts;  // between blank lines and lines of "…", which leave something out
+struct CodeBlock {
+  std::string info;  // what follows the opening fence
+  std::string text;
 };
 
-std::vector<Quotation> quotations_in(const std::string& page) {
-  const std::string begin = "<!-- logquake ";
-  const std::string end = " -->";
-  std::vector<Quotation> quotations;
-  std::istringstream lines(page);
+std::vector<CodeBlock> code_blocks_of(const std::string& page) {
+  std::vector<CodeBlock> blocks;
+  std::istringstream lines(testing::content_of(checkout / page));
   bool is_inside = false;
   for (std::string line; std::getline(lines, line);) {
-    if (line.starts_with(begin) && line.ends_with(end)) {
-      const auto size = line.size() - begin.size() - end.size();
-      quotations.push_back({words_of(line.substr(begin.size(), size)), {""}});
-      is_inside = true;
-      continue;
-    }
-    is_inside = is_inside && (line.empty() || line.starts_with("    "));
-    if (!is_inside) continue;
-    const auto text = on_one_line(line);
-    auto& parts = quotations.back().parts;
-    if (text.empty() || text == "…") {
-      parts.emplace_back();
-    } else {
-      parts.back() += (parts.back().empty() ? "" : " ") + text;
+    if (line.starts_with("```")) {
+      is_inside = !is_inside;
+      if (is_inside) blocks.push_back({line.substr(3), ""});
+    } else if (is_inside) {
+      blocks.back().text += line + "\n";
     }
   }
-  return quotations;
+  return blocks;
 }
 
-Catalog program_catalog() {
+struct ShownCommand {
+  std::string line;
+  std::vector<std::string> excerpts;
+};
+
+std::vector<ShownCommand> shown_commands_in(const std::string& session) {
+  std::vector<ShownCommand> commands;
+  std::istringstream lines(session);
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with("$ ") || commands.empty()) {
+      commands.push_back({line.substr(2), {""}});
+    } else if (const auto text = single_spaced(line); text.empty() || text == "…") {
+      commands.back().excerpts.emplace_back();
+    } else {
+      commands.back().excerpts.back() += " " + text;
+    }
+  }
+  return commands;
+}
+
+Catalog shipped_catalog() {
   Catalog catalog;
   catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
+  catalog.set_drafter(init::draft_scenario);
   add_library_folders(catalog, LOGQUAKE_SOURCE_DIR "/scenarios/library");
   return catalog;
 }
 
-class Readme : public testing::CommandLineTest {
+class PageExamples : public testing::CommandLineTest {
  protected:
-  Readme() : CommandLineTest(program_catalog()) {}
-};
+  PageExamples() : CommandLineTest(shipped_catalog()) {}
 
-TEST_F(Readme, QuotesWhatItsCommandsPrint) {
-  for (const std::string page : {"README.md", "README.ko.md"}) {
-    const auto quotations = quotations_in(testing::content_of(LOGQUAKE_SOURCE_DIR "/" + page));
-    EXPECT_FALSE(quotations.empty()) << page;
-    for (const auto& quotation : quotations) {
-      const auto printed = on_one_line(ask(quotation.command).out);
-      std::size_t at = 0;
-      for (const auto& part : quotation.parts) {
-        const auto found = printed.find(part, at);
-        if (found == std::string::npos) {
-          ADD_FAILURE() << page << " quotes what is not printed, or not there: " << part;
-        } else {
-          at = found + part.size();
-        }
+  void run_page(const std::string& page) {
+    const std::string extends = "toml extends=";
+    int examples = 0;
+    for (const auto& [info, text] : code_blocks_of(page)) {
+      if (info == "console") {
+        for (const auto& command : shown_commands_in(text)) run_shown(command);
+      } else if (info == "toml") {
+        expect_accepted(text);
+      } else if (info.starts_with(extends)) {
+        expect_accepted(testing::content_of(checkout / info.substr(extends.size())) + text);
+      } else {
+        continue;
       }
+      ++examples;
+    }
+    EXPECT_GT(examples, 0) << page;
+  }
+
+ private:
+  void expect_accepted(const std::string& toml) {
+    write("shown.toml", toml);
+    const auto answer = ask({"check", (folder_ / "shown.toml").string()});
+    EXPECT_EQ(answer.code, 0) << answer.err << toml;
+  }
+
+  void run_shown(const ShownCommand& command) {
+    SCOPED_TRACE(command.line);
+    std::istringstream typed(command.line);
+    std::string program;
+    typed >> program;
+    std::vector<std::string> words;
+    for (std::string word; typed >> std::quoted(word) && word != "#";) words.push_back(word);
+    if (program == "cd") return std::filesystem::current_path(words.at(0));
+    if (program == "cp") {
+      return std::filesystem::copy(checkout / words.at(words.size() - 2), words.back(),
+                                   std::filesystem::copy_options::recursive);
+    }
+    ASSERT_EQ(program, "logquake");
+
+    const auto answer = ask(words);
+
+    const bool names_code = command.line.find("# exit code ") != std::string::npos;
+    EXPECT_EQ(answer.code, names_code ? command.line.back() - '0' : 0) << answer.err << answer.out;
+    const auto printed = " " + single_spaced(answer.err + answer.out);
+    std::size_t at = 0;
+    for (const auto& excerpt : command.excerpts) {
+      at = printed.find(excerpt, at);
+      ASSERT_NE(at, std::string::npos) << "not printed:" << excerpt << "\n" << answer.out;
+      at += excerpt.size();
     }
   }
+};
+
+TEST_F(PageExamples, Readme) { run_page("README.md"); }
+TEST_F(PageExamples, FirstRun) { run_page("docs/first-run.md"); }
+TEST_F(PageExamples, YourPipeline) { run_page("docs/your-pipeline.md"); }
+TEST_F(PageExamples, CompareConfigurations) { run_page("docs/compare-configurations.md"); }
+TEST_F(PageExamples, Debugging) { run_page("docs/debugging.md"); }
+TEST_F(PageExamples, ScenarioFile) { run_page("docs/scenario-file.md"); }
+TEST_F(PageExamples, Faults) { run_page("docs/faults.md"); }
+TEST_F(PageExamples, Invariants) { run_page("docs/invariants.md"); }
+
+TEST(KoreanReadme, ShowsTheSameCommandsAndOutput) {
+  const auto sessions_of = [](const std::string& page) {
+    std::string sessions;
+    for (const auto& block : code_blocks_of(page))
+      sessions += block.info == "console" ? block.text : "";
+    return sessions;
+  };
+
+  EXPECT_EQ(sessions_of("README.ko.md"), sessions_of("README.md"));
 }
 
 }  // namespace
-}  // namespace logquake::scenario
+}  // namespace logquake::scenario::readme_test

@@ -118,7 +118,7 @@ TEST(ConnectorValidation, SaysWhatTheTasksWouldFailOf) {
 }
 
 TEST(ConnectorValidation, HasNoLimitThatTheDocumentationLeavesOut) {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/docs/deviations.md");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR "/docs/supported.md");
   std::ostringstream page;
   page << file.rdbuf();
   std::vector<std::string> limited = refused_parameters();

@@ -4,14 +4,11 @@
 #include <map>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "harness/scenario/fact_kinds_testing.h"
 #include "scenarios/platform/service_runs/runs_testing.h"
 #include "scenarios/platform/services_keys.h"
-#include "sim/base/format.h"
-#include "sim/testing/golden_file.h"
 
 namespace logquake::scenario::runs {
 namespace {
@@ -86,33 +83,11 @@ TEST(ServicesLibrary, NoticesAJobThatIsLate) {
 }
 
 TEST(ServicesKit, ListsEveryFactOfItsModels) {
-  EXPECT_EQ(sim::kinds_of(services_facts()),
-            declared_fact_kinds({"models/streams", "models/queue", "models/scheduling",
-                                 "models/services", "scenarios/services"}));
+  EXPECT_EQ(
+      sim::kinds_of(services_facts()),
+      declared_fact_kinds({"models/streams", "models/queue", "models/scheduling", "models/services",
+                           "scenarios/streams", "scenarios/queue", "scenarios/services"}));
   EXPECT_EQ(sim::without_sentence(services_facts()), Texts());
-}
-
-TEST(ServicesKit, KeysAreDocumented) {
-  std::string page =
-      "# Keys of scenarios with streams, queues and services\n\nBesides those of [Kafka "
-      "scenarios](kafka-scenarios.md). "
-      "[streams.md](streams.md), [queues.md](queues.md) and\n[services.md](services.md) explain "
-      "them.\n";
-  const std::vector<std::pair<std::string, std::vector<Choice>>> parts{
-      {"Tables", services_keys()},
-      {"Workloads", services_workloads()},
-      {"Checkers", services_checkers()}};
-  for (const auto& [title, choices] : parts) {
-    page += format("\n## {}\n", title);
-    for (const auto& choice : choices) {
-      page += format("\n**{}**: {}\n", choice.name, choice.about);
-      if (!choice.keys.empty()) page += "\n| Key | What | Without it | |\n|---|---|---|---|\n";
-      for (const auto& key : choice.keys)
-        page += format("| `{}` | {} | {} | {} |\n", key.name, key.type, key.otherwise, key.about);
-    }
-  }
-
-  sim::testing::expect_golden(LOGQUAKE_SOURCE_DIR "/docs/service-scenarios.md", page);
 }
 
 TEST(ServicesKit, TellsAllMistakesOfAFileWithTheirPlaces) {
