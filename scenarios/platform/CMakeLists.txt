@@ -12,6 +12,12 @@ logquake_library(kafka_scenarios
     plan/leads_to.cc
     swarm_targets.cc
     validate/kafka_rehearsal.cc
+    validate/validate_commands.cc
+    validate/validate_connectors.cc
+    validate/validate_faults.cc
+    validate/validate_logins.cc
+    validate/validate_tables.cc
+    validate/validate_topics.cc
     views/platform_sight.cc
     wire/doors.cc
     workloads/kafka_actions.cc

@@ -1,0 +1,62 @@
+// Validates the database credentials of connectors and SQL workloads.
+#include <algorithm>
+#include <string>
+
+#include "models/connect/jdbc/jdbc_login.h"
+#include "scenarios/platform/validate/validation.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+// The server's error message, or nothing if the login succeeds.
+std::string login_error(const Validation& validation, const sim::Address& where,
+                        const std::string& user, const std::string& password) {
+  const auto is_meant = [&](const auto& account) {
+    return account.user == user && account.password == password;
+  };
+  for (const auto& server : validation.plan.cluster.databases) {
+    const auto made = validation.databases.accounts(server.node);
+    if (server.node != where.host || is_meant(server) ||
+        std::any_of(server.accounts.begin(), server.accounts.end(), is_meant) ||
+        std::any_of(made.begin(), made.end(), is_meant))
+      continue;
+    return format("Access denied for user '{}' (using password: {}); {}", user,
+                  password.empty() ? "NO" : "YES",
+                  user.empty() ? std::string("expected a user name")
+                               : format("{} has a different password for this user", server.node));
+  }
+  return {};
+}
+
+}  // namespace
+
+void validate_connector_login(const Validation& validation, const PlacedConnector& connector) {
+  const auto login = connector.login();
+  if (!login) return;
+  const auto where = Cluster(validation.plan.cluster).resolve_database(login->host_and_port);
+  if (!where) return;
+  const auto refusal = login_error(validation, *where, login->user, login->password);
+  const bool has_key = connector.config.contains("connection.password");
+  const auto* key = connector.is_log_based() ? "database.password"
+                    : has_key                ? "connection.password"
+                                             : "connection.url";
+  if (!refusal.empty()) connector.fail(validation.problems, key, refusal);
+}
+
+void validate_workload_logins(const Validation& validation) {
+  std::size_t at = 0;
+  std::size_t number = 0;
+  for (const auto& table : tables_at(validation.document, "workload")) {
+    const auto path = format("workload.{}", at++);
+    if (text_at(table, "type") != "sql" || number == validation.plan.sql.size()) continue;
+    const auto& client = validation.plan.sql[number++].connection;
+    const auto refusal = login_error(validation, client.address, client.user, client.password);
+    const auto* password = table.find("password");
+    if (refusal.empty()) continue;
+    validation.problems.add(password == nullptr ? table.place : password->place,
+                            format("{}.password: {}", path, refusal));
+  }
+}
+
+}  // namespace logquake::scenario
