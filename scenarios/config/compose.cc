@@ -38,7 +38,8 @@ class ComposeReader {
     const auto stem = captured(base_name(file), R"(^((?:docker-)?compose)\.ya?ml$)");
     for (const auto* ending : {".override.yml", ".override.yaml"}) {
       if (stem.empty() || !is_file(path_beside(file, stem + ending))) continue;
-      root.at.notice(problems_, format("{}{} is applied too, as by docker compose", stem, ending));
+      root.at.notice(problems_,
+                     format("{}{} is applied too, as docker compose does", stem, ending));
       add_file(load(stem + ending, root, problems_));
       break;
     }
@@ -162,7 +163,7 @@ class ComposeReader {
               return std::ranges::count(enabled, each.text) > 0;
             });
       } else if (has_match(key, "^(env|[A-Z0-9_]+$)")) {
-        entry.at.fail(service.deferred, format("{} is no key of a compose service; expected "
+        entry.at.fail(service.deferred, format("{} is not a key of a compose service; expected "
                                                "variables indented under \"environment\"",
                                                key));
       }

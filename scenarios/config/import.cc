@@ -26,7 +26,7 @@ std::string migration_order(const std::string& path) {
 void add_part(const Value& element, std::vector<ConfigFile>& parts, const ImportSite& site) {
   const Location at{{}, element.place};
   if (!element.is(Value::Kind::text))
-    return at.fail(site.problems, format("{}: expected texts or file names, found {}", site.path,
+    return at.fail(site.problems, format("{}: expected strings or file names, found {}", site.path,
                                          found_phrase(element)));
   const auto path = path_beside(site.problems.file(), element.text());
   if (!is_file(path) && !is_folder(path) && has_match(element.text(), R"([\s=;]|^-)")) {

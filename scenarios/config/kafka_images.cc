@@ -68,9 +68,9 @@ std::string file_passed_to(const ComposeService& service, std::string_view progr
 
 void report_unread(const ComposeService& service, const Settings& unread, Problems& problems) {
   problems.take(service.deferred, true);
-  list_names(
-      format("service {}: not read, because the image makes no setting of them", service.name),
-      unread, problems);
+  list_names(format("service {}: not read, because the image does not map them to a setting",
+                    service.name),
+             unread, problems);
   for (const auto* line : {&service.entrypoint, &service.command}) {
     if (has_match(
             line->value,

@@ -229,8 +229,8 @@ Settings spring_client_settings(const Settings& application, const std::string& 
             R"(^(?!spring\.kafka\.|logging\.).*kafka|^spring\.(cloud\.stream|config\.import))"))
       unread.set(setting);
   }
-  list_names(format("not read, because Spring Boot makes no {} setting of them", client), unread,
-             problems);
+  list_names(format("not read, because Spring Boot does not map them to a {} setting", client),
+             unread, problems);
   return settings;
 }
 

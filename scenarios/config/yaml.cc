@@ -140,7 +140,7 @@ class YamlParser {
         map.children.push_back(std::move(value));
       } else {
         auto& earlier = map.children[known.first->second];
-        key.at.notice(problems_, format("{} is also set in line {}; this one counts", value.key,
+        key.at.notice(problems_, format("{} is also set in line {}; this value is used", value.key,
                                         earlier.at.place.line));
         earlier = std::move(value);
       }

@@ -1,4 +1,4 @@
-// The excuses of gossip. See docs/excuses.md.
+// The excuses of gossip. See docs/invariants.md.
 #pragma once
 
 #include <array>
@@ -12,7 +12,7 @@ using report::Harm;
 inline constexpr Excuse lost_rumour{.name = "gossip.lost-rumour",
                                     .clause = "G-INV-1",
                                     .allowed_by = "a damaged disk or a node that never comes back",
-                                    .when = "no node that is left knows a rumour",
+                                    .when = "no remaining node knows a rumour",
                                     .covers = "those rumours",
                                     .harms = {Harm::loss}};
 inline constexpr Excuse damaged_gossip_disk{

@@ -114,7 +114,7 @@ class GossipWorld : public World {
 
  private:
   static std::string line_of(const std::string& node, const std::set<gossip::RumourId>& rumours) {
-    return format("{} waits for {} rumours, among them {}", node, rumours.size(), *rumours.begin());
+    return format("{} is missing {} rumours, including {}", node, rumours.size(), *rumours.begin());
   }
 
   sim::Simulation& simulation_;
@@ -135,10 +135,10 @@ struct CheckerRow {
 /// To add a checker: declare it in a header, and give it a row here.
 constexpr auto checker_table = std::to_array<CheckerRow>({
     {"rumours-reach-all",
-     "G-INV-1: every acknowledged rumour reaches every node once all has healed", false,
+     "G-INV-1: every acknowledged rumour reaches every node once all faults have healed", false,
      [](const GossipPlan& plan, bool) { return rumours_reach_all(plan.options.peers); }},
     {"acknowledged-rumours-survive",
-     "G-INV-2: a node that acknowledged a rumour keeps it over any crash", true,
+     "G-INV-2: a node that acknowledged a rumour keeps it across any crash", true,
      [](const GossipPlan&, bool is_asked) { return acknowledged_rumours_survive(is_asked); }},
 });
 
@@ -222,7 +222,7 @@ class GossipKit : public Kit {
     return std::make_unique<GossipSetup>(root);
   }
   std::vector<Choice> workloads() const override {
-    return {{"rumours", "starts a rumour at some node, `every` so often, `count` of them"}};
+    return {{"rumours", "starts `count` rumours at random nodes, one per `every`"}};
   }
   std::vector<Choice> checkers() const override {
     std::vector<Choice> choices;

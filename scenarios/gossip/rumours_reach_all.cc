@@ -24,13 +24,13 @@ class RumoursReachAll : public Checker {
     const auto& nodes = knowledge_.nodes();
     if (std::all_of(nodes.begin(), nodes.end(),
                     [&](const auto& node) { return ending.gone.contains(node); }))
-      return findings.unknown("no node came back that a rumour could reach");
+      return findings.unknown("no node came back, so no rumour could be checked");
     for (const auto& [node, rumours] : knowledge_.missing()) {
       if (ending.gone.contains(node)) continue;
       const auto rumour = *rumours.begin();
       findings.violation(
           "G-INV-1",
-          format("{} of {} acknowledged rumours never reached {}, first of all rumour {}",
+          format("{} of {} acknowledged rumours never reached {}; the first is rumour {}",
                  rumours.size(), knowledge_.acknowledged(), node, rumour),
           {knowledge_.acknowledged_by(rumour)});
     }
@@ -62,7 +62,7 @@ class AcknowledgedRumoursSurvive : public Checker {
       if (lost > 0) {
         findings.breach({"G-INV-2",
                          Harm::loss,
-                         "a damaged disk took along what its node had acknowledged",
+                         "a node lost acknowledged rumours because its disk was damaged",
                          {},
                          static_cast<std::int64_t>(lost),
                          {event.id}},
@@ -71,18 +71,20 @@ class AcknowledgedRumoursSurvive : public Checker {
     }
     for (const auto& [rumour, fact] : acknowledged) {
       if (known.contains(rumour)) continue;
-      findings.violation("G-INV-2",
-                         format("{} acknowledged rumour {} and no longer knows it after its start",
-                                started->node, rumour),
-                         {fact, event.id});
+      findings.violation(
+          "G-INV-2",
+          format("{} acknowledged rumour {} and no longer knows it after its restart",
+                 started->node, rumour),
+          {fact, event.id});
       return;
     }
   }
 
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("G-INV-2", format("{} starts of nodes that had acknowledged some", starts_));
+    findings.promise("G-INV-2",
+                     format("{} restarts of nodes that had acknowledged rumours", starts_));
     if (is_asked_for_ && starts_ == 0)
-      findings.unknown("no node that had acknowledged a rumour ever started again");
+      findings.unknown("no node that had acknowledged a rumour was restarted");
   }
 
  private:

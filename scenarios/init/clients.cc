@@ -58,7 +58,7 @@ void add_clients(const Project& project, const DraftedCluster& cluster, Connecto
   for (const auto& [topic, producer] : producers) {
     if (topics.written.contains(topic)) continue;
     if (++count > most_producers) {
-      draft.skipped(format("topic {}: init writes {} producers", topic, most_producers));
+      draft.skipped(format("topic {}: init writes at most {} producers", topic, most_producers));
       continue;
     }
     if (!cluster.creates_topics && std::ranges::count(created, topic) == 0)

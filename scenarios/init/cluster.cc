@@ -21,10 +21,10 @@ void cap_replication(DraftTable& table, const std::string& name, std::string_vie
   const auto replicas =
       number_value<int>(config::parse_settings(*text).value(name, otherwise)).value_or(0);
   if (replicas > brokers)
-    table.override_with(
-        format("{}={}", name, brokers),
-        format("your configuration has {}, more than its brokers, so Kafka cannot create the topic",
-               replicas));
+    table.override_with(format("{}={}", name, brokers),
+                        format("your configuration has {}, more than the number of brokers, so "
+                               "Kafka cannot create the topic",
+                               replicas));
 }
 
 void report_other_services(const Project& project, const Deployment* used, Draft& draft) {
@@ -95,7 +95,7 @@ DraftedCluster add_cluster(const Project& project, Draft& draft) {
                {{"brokers", "3"}},
                "properties",
                {"default.replication.factor=3", "min.insync.replicas=2"},
-               {"a cluster of 3 brokers that is not yours: " + error}});
+               {"a default cluster of 3 brokers, not yours: " + error}});
   }
   for (const auto& other : project.deployments) {
     if (&other == deployment || resources_of(other.file.documents, "KafkaTopic").empty()) continue;

@@ -155,9 +155,10 @@ std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft
   for (auto& connector : all) {
     const auto identities = identities_of(connector.parsed);
     if (std::ranges::any_of(identities, [&](const auto& each) { return taken.contains(each); })) {
-      draft.skipped(connector.label + ": an earlier one has its name, server id or topics");
+      draft.skipped(connector.label +
+                    ": an earlier connector has the same name, server id or topics");
     } else if (chosen.size() == most) {
-      draft.skipped(format("{}: init takes {} connectors", connector.label, most));
+      draft.skipped(format("{}: init imports at most {} connectors", connector.label, most));
     } else {
       taken.insert(identities.begin(), identities.end());
       chosen.push_back(std::move(connector));

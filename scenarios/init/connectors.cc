@@ -148,10 +148,10 @@ class PipelineDraft {
                       (has_match(parameter.groups[1], "^user=")         ? "user=sink"
                        : has_match(parameter.groups[1], "(?i)password") ? "password="
                                                                         : parameter.groups[1]);
-      connector.override_with(format("connection.url=jdbc:mysql://{}/{}_copy{}",
-                                     login.host_and_port, login.database, parameters),
-                              "in a scenario the copy needs another database name than its source",
-                              draft_);
+      connector.override_with(
+          format("connection.url=jdbc:mysql://{}/{}_copy{}", login.host_and_port, login.database,
+                 parameters),
+          "in a scenario the target database needs a different name from the source", draft_);
     }
     const auto database = connector.parsed.database();
     auto& server = server_for(connector, database, !clashes);
@@ -218,9 +218,9 @@ class PipelineDraft {
       wanted.deletes &= lower_case(sink->value("delete.enabled")) == "true";
     }
     if (!wanted.deletes)
-      draft_.guessed(format("no {}DELETE in {}.{}: its connectors are not set up to carry them",
-                            wanted.updates ? "" : "UPDATE or ", table.name.database,
-                            table.name.table));
+      draft_.guessed(
+          format("no {}DELETE in {}.{}: its connectors are not configured to replicate them",
+                 wanted.updates ? "" : "UPDATE or ", table.name.database, table.name.table));
     return wanted;
   }
 
@@ -259,7 +259,7 @@ class PipelineDraft {
     for (const auto& [database, statements] : rounds) {
       const auto error = draft_.add(
           {.header = "[[workload]]",
-           .comment = "{n} counts the rounds.",
+           .comment = "{n} is the number of the iteration.",
            .keys = {{"type", toml_text("sql")},
                     {"database", toml_text(database)},
                     {"every", toml_text("1s")},

@@ -158,7 +158,7 @@ void DraftedServer::finish(bool needs_binlog) {
     if (needs_binlog && !(text && server_settings_of({.my_cnf = text->text}).binlog)) {
       parts.insert(parts.end(), {"log_bin=binlog", "binlog_format=ROW", "sync_binlog=1"});
       table.guesses.emplace_back(
-          "a binary log as in MySQL 8: Debezium needs one, and no file switches it on");
+          "a binary log as in MySQL 8: Debezium needs one, and no file enables it");
     }
     if (!parts.empty()) table.keys.emplace_back("my_cnf", toml_list(parts));
     const auto error = draft_.add(table);

@@ -17,7 +17,7 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog) 
   const auto topics = add_connectors(project, cluster, draft);
   add_clients(project, cluster, topics, draft);
   draft.add({"[faults]",
-             "Each seed injects other faults. `logquake list faults` has all kinds.",
+             "Each seed injects different faults. `logquake list faults` shows all kinds.",
              {{"mix", toml_text("network, crash, partition, slowness")}}});
   auto result = draft.result();
   if (result.found.empty()) {

@@ -37,8 +37,8 @@ std::optional<CheckerFactory> read_checker(const std::string& name, TableReader&
   if (auto made = kafka_checker_table().read(name, parameters, plan)) return made;
   if (auto made = database_checker_table().read(name, parameters, plan)) return made;
   if (auto made = connect_checker_table().read(name, parameters, plan)) return made;
-  parameters.fail("checker", format("\"{}\" has nothing to watch: expected a [cluster], a "
-                                    "[[database]] or [connect] that it is about",
+  parameters.fail("checker", format("\"{}\" has nothing to check: expected the [cluster], "
+                                    "[[database]] or [connect] that it applies to",
                                     name));
   return std::nullopt;
 }

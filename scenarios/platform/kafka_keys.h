@@ -1,5 +1,5 @@
 // Every key that a scenario file may have for the Kafka platform itself, with its default and unit:
-// what `logquake list` prints, what suggestions know, and what docs/kafka-scenarios.md is made of.
+// what `logquake list` prints, what suggestions know, and what docs/scenario-file.md is made of.
 #pragma once
 
 #include <cstdint>

@@ -95,12 +95,12 @@ class KafkaKit : public Kit {
                                           kafka::client_buggify_sites);
   }
   std::vector<Choice> roles() const override {
-    return {{"leader-of:PARTITION", "the broker that leads the partition, leader-of:orders-0"},
+    return {{"leader-of:PARTITION", "the partition's leader, as in leader-of:orders-0"},
             {"controller", "the broker that is the controller"},
-            {"connect-leader", "the Connect worker that leads"},
-            {"connect-follower", "the first Connect worker that does not"},
-            {"worker-of:TASK", "the Connect worker that runs the task, worker-of:my-sink-0"},
-            {"zk-leader", "the ZooKeeper server that leads"}};
+            {"connect-leader", "the leader of the Connect workers"},
+            {"connect-follower", "the first Connect worker that is not the leader"},
+            {"worker-of:TASK", "the Connect worker that runs the task, as in worker-of:my-sink-0"},
+            {"zk-leader", "the ZooKeeper leader"}};
   }
   std::vector<Choice> actions() const override { return kafka_actions(); }
   std::string views() const override {

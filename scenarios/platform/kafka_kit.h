@@ -7,7 +7,7 @@
 
 namespace logquake::scenario {
 
-/// docs/writing-a-scenario.md tells what each key means.
+/// docs/scenario-file.md tells what each key means.
 std::unique_ptr<Kit> kafka_kit();
 
 }  // namespace logquake::scenario

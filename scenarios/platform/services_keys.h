@@ -1,5 +1,5 @@
 // What a scenario of the kit may name besides what a Kafka scenario does, for `logquake list` and for
-// docs/service-scenarios.md.
+// docs/scenario-file.md.
 #pragma once
 
 #include <vector>

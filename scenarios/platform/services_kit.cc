@@ -61,7 +61,7 @@ class ServicesKit : public Kit {
 
   std::string_view name() const override { return "services"; }
   std::string_view about() const override {
-    return "a Kafka platform with what stands on it: Kafka Streams, RabbitMQ, schedulers and small "
+    return "a Kafka platform and its applications: Kafka Streams, RabbitMQ, schedulers and small "
            "services";
   }
   std::string_view extends() const override { return kafka_->name(); }
@@ -115,17 +115,18 @@ class ServicesKit : public Kit {
   std::vector<Choice> roles() const override {
     return followed_by(
         kafka_->roles(),
-        {{"owner-of:TASK", "the instance that has started the task last, owner-of:counter/0_1"},
-         {"runner-of:JOB", "the instance that has begun the job last"},
-         {"queue-leader", "the node of RabbitMQ that leads the quorum queues"}});
+        {{"owner-of:TASK", "the instance that last started the task, as in owner-of:counter/0_1"},
+         {"runner-of:JOB", "the instance that last started the job"},
+         {"queue-leader", "the RabbitMQ node that leads the quorum queues"}});
   }
   std::vector<Choice> actions() const override {
     return followed_by(
         kafka_->actions(),
         {{"stop-streams",
-          "argument: an instance, \"counter-1\"; closes it in order, and it starts again"},
+          "argument: an instance, \"counter-1\"; shuts it down gracefully and restarts it"},
          {"upgrade-streams",
-          "argument: an application; the same for all its instances, which then run `upgraded`"},
+          "argument: an application; restarts all its instances gracefully with the topology "
+          "`upgraded`"},
          {"rewind-listeners",
           "argument: a service; its listeners read their topics again from the beginning"}});
   }

@@ -84,7 +84,7 @@ class ServicesSetup : public Setup {
     const auto own = services_checkers();
     if (std::ranges::find(own, name, &Choice::name) == own.end())
       return kafka_.checker(name, parameters);
-    parameters.fail("checker", format("\"{}\" has nothing to watch in this scenario", name));
+    parameters.fail("checker", format("\"{}\" has nothing to check in this scenario", name));
     return std::nullopt;
   }
 
@@ -135,8 +135,8 @@ class ServicesSetup : public Setup {
         const auto* name = table.find("name");
         if (name != nullptr && !taken.insert(name->text()).second)
           root.problems().add(
-              name->place,
-              format("{}.name: other machines are called \"{}-1\" and so on", key, name->text()));
+              name->place, format("{}.name: other nodes are already named \"{}-1\" and so on", key,
+                                  name->text()));
       }
     }
   }

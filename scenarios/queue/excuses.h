@@ -1,4 +1,4 @@
-// The excuses of RabbitMQ. See docs/excuses.md.
+// The excuses of RabbitMQ. See docs/invariants.md.
 #pragma once
 
 #include <array>
@@ -38,7 +38,7 @@ inline constexpr Excuse no_dead_letter_exchange{
 inline constexpr Excuse automatic_ack{.name = "queue.automatic-ack",
                                       .clause = "S-QUE-20",
                                       .allowed_by = "autoAck=true",
-                                      .when = "a message was acknowledged at its delivery",
+                                      .when = "a message was acknowledged on delivery",
                                       .covers = "that message",
                                       .harms = {Harm::loss}};
 inline constexpr Excuse requeued_message{.name = "queue.requeued",
@@ -50,7 +50,7 @@ inline constexpr Excuse requeued_message{.name = "queue.requeued",
 inline constexpr Excuse unsynced_queue{.name = "queue.unsynced",
                                        .clause = "S-QUE-28",
                                        .allowed_by = "power loss before fsync",
-                                       .when = "the node of a classic queue lost its power",
+                                       .when = "the node of a classic queue lost power",
                                        .covers = "messages that are missing at its next start",
                                        .harms = {Harm::loss}};
 inline constexpr Excuse endless_requeue{.name = "queue.endless-requeue",

@@ -131,7 +131,7 @@ class QueueFamily : public Family {
     if (type != types.end()) spec.type = static_cast<queue::ExchangeType>(type - types.begin());
     spec.alternate = table.text("alternate");
     if (!definitions().exchanges.try_emplace(spec.name, spec).second)
-      table.fail("name", "there is an exchange of that name already");
+      table.fail("name", "an exchange with that name already exists");
   }
 
   void read_queue(TableReader& table) {
@@ -151,15 +151,15 @@ class QueueFamily : public Family {
     if (const auto refusal = spec.refusal(); !refusal.empty()) table.fail("type", refusal);
     const auto home = table.choice("node", plan_.cluster.nodes, plan_.cluster.nodes.front());
     if (spec.is_quorum && table.has("node"))
-      table.fail("node", "a quorum queue lives on all nodes");
+      table.fail("node", "a quorum queue is replicated on all nodes");
     if (!definitions()
              .queues.try_emplace(spec.name, queue::DeclaredQueue{spec, spec.is_quorum ? "" : home})
              .second)
-      table.fail("name", "there is a queue of that name already");
+      table.fail("name", "a queue with that name already exists");
     for (auto& bound : table.tables("bindings")) {
       queue::Binding binding{exchange_in(bound, "exchange"), spec.name};
       if (binding.exchange.empty())
-        bound.fail("exchange", "expected an exchange: nothing is bound to the default one");
+        bound.fail("exchange", "expected an exchange: the default exchange cannot have bindings");
       binding.key = bound.text("key");
       binding.arguments = texts_by_name(bound, "arguments");
       definitions().bindings.push_back(std::move(binding));

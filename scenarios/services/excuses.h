@@ -1,4 +1,4 @@
-// The excuses of services and jobs. See docs/excuses.md.
+// The excuses of services and jobs. See docs/invariants.md.
 #pragma once
 
 #include <array>
@@ -14,7 +14,7 @@ using report::Harm;
 inline constexpr Excuse skipped_record{.name = "service.skipped-record",
                                        .clause = "S-LSN-3",
                                        .allowed_by = "an error handler that skips",
-                                       .when = "a listener gave a record up after its retries",
+                                       .when = "a listener skipped a record after its retries",
                                        .covers = "that record",
                                        .harms = {Harm::loss}};
 inline constexpr Excuse redelivered_record{
@@ -34,21 +34,21 @@ inline constexpr Excuse repeated_event{
     .name = "service.repeated-event",
     .clause = "S-PAT-31",
     .allowed_by = "at-least-once publishing",
-    .when = "a fault struck, a handler was retried, or a service has several instances",
+    .when = "a fault was injected, a handler was retried, or a service has several instances",
     .covers = "further copies of an event with the same id",
     .harms = {Harm::duplicates}};
 inline constexpr Excuse missed_notification{
     .name = "service.missed-notification",
     .clause = "S-PAT-40",
     .allowed_by = "server-sent events without a full replay",
-    .when = "a device has no replay, gave up, or ids are not in commit order",
+    .when = "a device has no replay or stopped reconnecting, or ids are not in commit order",
     .covers = "notifications that the device never showed",
     .harms = {Harm::loss}};
 inline constexpr Excuse other_instance{
     .name = "service.other-instance",
     .clause = "S-PAT-41",
     .allowed_by = "several instances in one group",
-    .when = "a service has several instances, and only one hears of an event",
+    .when = "a service has several instances, and only one receives an event",
     .covers = "notifications that a device of that service never showed",
     .harms = {Harm::loss}};
 inline constexpr Excuse dropped_push{.name = "service.dropped-push",
@@ -71,18 +71,18 @@ inline constexpr Excuse no_lock{.name = "job.no-lock",
                                 .clause = "S-SCH-1",
                                 .allowed_by = "a job without a lock",
                                 .when = "every instance schedules the job",
-                                .covers = "all double runs of that job",
+                                .covers = "all duplicate runs of that job",
                                 .harms = {Harm::double_runs}};
 inline constexpr Excuse quartz_recovery{.name = "job.quartz-recovery",
                                         .clause = "S-SCH-7",
                                         .allowed_by = "Quartz's recovery",
-                                        .when = "Quartz took an instance for dead",
-                                        .covers = "double runs in which that instance takes part",
+                                        .when = "Quartz considered an instance dead",
+                                        .covers = "duplicate runs that involve that instance",
                                         .harms = {Harm::double_runs}};
 inline constexpr Excuse deleted_lock{.name = "job.deleted-lock",
                                      .clause = "S-LCK-8",
                                      .allowed_by = "a deleted lock row",
-                                     .when = "somebody deleted a row of the lock table",
+                                     .when = "a row of the lock table was deleted",
                                      .covers = "jobs with a lock, from then on",
                                      .harms = {Harm::double_runs, Harm::outage}};
 inline constexpr Excuse expired_lock{.name = "job.expired-lock",
@@ -102,8 +102,8 @@ inline constexpr Excuse skewed_clock{
     .name = "job.skewed-clock",
     .clause = "S-LCK-23",
     .allowed_by = "clock skew",
-    .when = "a clock that decides about the lock was wrong or was set",
-    .covers = "runs for which the lock had run out by that clock; a job that waits for it",
+    .when = "a clock that the lock uses was skewed or jumped",
+    .covers = "runs for which the lock had expired by that clock; a job that waits for the lock",
     .harms = {Harm::double_runs, Harm::outage}};
 inline constexpr Excuse stale_release{
     .name = "job.stale-release",

@@ -25,8 +25,8 @@ struct RequestAnswered {
   Duration took{};
   LOGQUAKE_FIELDS(client, request, outcome, why, took);
   std::string sentence() const {
-    return format("{} has its answer to {} after {}: {}", client, request,
-                  to_text(took / 1ms * 1ms), why.empty() ? outcome : why);
+    return format("{}'s request {} ends after {}: {}", client, request, to_text(took / 1ms * 1ms),
+                  why.empty() ? outcome : why);
   }
 };
 
@@ -39,9 +39,9 @@ struct Audited {
   std::string error{};
   LOGQUAKE_FIELDS(source, rows, error);
   std::string sentence() const {
-    if (!error.empty()) return format("the auditor cannot read {}: {}", source, error);
+    if (!error.empty()) return format("the final check cannot read {}: {}", source, error);
     const bool are_few = !rows.empty() && rows.size() <= 4;
-    return format("the auditor finds {} in {}",
+    return format("the final check finds {} in {}",
                   are_few ? "(" + joined(rows, "), (") + ")" : format("{} rows", rows.size()),
                   source);
   }

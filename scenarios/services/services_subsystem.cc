@@ -178,7 +178,7 @@ class AppsFamily : public Family {
       if (device.service.empty() && std::ranges::any_of(plan_.devices, is_same))
         parameters.fail(
             "audiences",
-            format("a push token is one device's, and \"{}\" stands here twice", audience));
+            format("a push token belongs to one device, but \"{}\" is listed twice", audience));
       device.audience = audience;
       plan_.devices.push_back(device);
     }

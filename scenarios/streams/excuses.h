@@ -1,4 +1,4 @@
-// The excuses of Kafka Streams. See docs/excuses.md.
+// The excuses of Kafka Streams. See docs/invariants.md.
 #pragma once
 
 #include <array>
@@ -52,7 +52,7 @@ inline constexpr Excuse early_null{
     .name = "streams.early-null",
     .clause = "S-JOI-3",
     .allowed_by = "a left or outer join",
-    .when = "a partner came after a record had been joined with null",
+    .when = "a matching record arrived after a record had been joined with null",
     .covers = "the second result of that record",
     .harms = {Harm::duplicates}};
 inline constexpr Excuse stale_join{
@@ -65,7 +65,7 @@ inline constexpr Excuse stale_join{
 inline constexpr Excuse late_record{.name = "streams.late-record",
                                     .clause = "S-WIN-3",
                                     .allowed_by = "the window's grace period",
-                                    .when = "a record came after its window had closed",
+                                    .when = "a record arrived after its window had closed",
                                     .covers = "that record",
                                     .harms = {Harm::loss}};
 inline constexpr Excuse evicted_window{
@@ -78,8 +78,8 @@ inline constexpr Excuse evicted_window{
 inline constexpr Excuse reopened_window{
     .name = "streams.reopened-window",
     .clause = "S-WIN-13",
-    .allowed_by = "stream time that starts anew",
-    .when = "a task moved, or a session or sliding window took a record at its closing time",
+    .allowed_by = "a reset of stream time",
+    .when = "a task moved, or a session or sliding window accepted a record at its closing time",
     .covers = "windows that had closed",
     .harms = {Harm::duplicates}};
 

@@ -47,7 +47,8 @@ void read_streams_settings(TableReader& table, const ClusterPlan& kafka,
   for (const auto& entry : read_properties(text.text).entries) {
     auto remark = config.set(entry.key, entry.value);
     if (config.application_id != id)
-      remark = {format("application.id is the name, \"{}\"", config.application_id = id), true};
+      remark = {format("application.id is set by `name`, \"{}\"", config.application_id = id),
+                true};
     if (remark.text.empty()) continue;
     const auto message = format("{}: {}", path, remark.text);
     remark.is_refusal ? text.add_problem(table.problems(), entry.key_place.offset, message)
@@ -142,7 +143,7 @@ class StreamsFamily : public Family {
       parameters.fail("topics", "expected `topics` or `lines`");
     for (const auto* key : {"topics", "keys", "values", "late", "count"}) {
       if (parameters.has("lines") && parameters.has(key))
-        parameters.fail(key, "has no meaning beside `lines`");
+        parameters.fail(key, "cannot be combined with `lines`");
     }
     plan_.loads.push_back(std::move(load));
     return true;

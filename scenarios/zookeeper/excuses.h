@@ -1,4 +1,4 @@
-// The excuses of ZooKeeper. See docs/excuses.md.
+// The excuses of ZooKeeper. See docs/invariants.md.
 #pragma once
 
 #include <array>
@@ -15,14 +15,14 @@ inline constexpr Excuse lost_zookeeper_disk{
     .allowed_by = "a lost disk",
     .when = "a server lost its disk",
     .covers =
-        "what that disk held and no quorum has without it; disagreements of servers, from then on",
+        "transactions that no quorum has without that disk; any later divergence between servers",
     .harms = {Harm::loss, Harm::divergence}};
 inline constexpr Excuse no_force_sync{
     .name = "zookeeper.no-force-sync",
     .clause = "Z-BC-2",
     .allowed_by = "forceSync=no",
-    .when = "servers acknowledge before they sync",
-    .covers = "acknowledgements and commits of what was not synced",
+    .when = "servers acknowledge before they sync to disk",
+    .covers = "acknowledgements and commits of unsynced transactions",
     .harms = {Harm::loss}};
 inline constexpr Excuse local_read{
     .name = "zookeeper.local-read",
@@ -37,16 +37,17 @@ inline constexpr Excuse deposed_sync{.name = "zookeeper.deposed-sync",
                                      .when = "the leader of an earlier epoch answered a sync",
                                      .covers = "commits that this sync missed",
                                      .harms = {Harm::stale_reads}};
-inline constexpr Excuse fenced_holder{.name = "zookeeper.fenced-holder",
-                                      .clause = "Z-RC-3",
-                                      .allowed_by = "an expired session",
-                                      .when = "a client used a lock that it had lost",
-                                      .covers = "work that the resource refused by its token",
-                                      .harms = {Harm::lost_locks}};
+inline constexpr Excuse fenced_holder{
+    .name = "zookeeper.fenced-holder",
+    .clause = "Z-RC-3",
+    .allowed_by = "an expired session",
+    .when = "a client used a lock that it had lost",
+    .covers = "requests that the resource rejected by their fencing token",
+    .harms = {Harm::lost_locks}};
 inline constexpr Excuse no_quorum{.name = "zookeeper.no-quorum",
                                   .clause = "Z-INV-24",
                                   .allowed_by = "loss of the quorum",
-                                  .when = "the servers that come back are no quorum",
+                                  .when = "too few servers come back to form a quorum",
                                   .covers = "everything that waits for the ensemble",
                                   .harms = {Harm::outage}};
 inline constexpr Excuse long_init_limit{

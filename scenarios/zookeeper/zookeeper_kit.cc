@@ -21,7 +21,7 @@ class ZookeeperKit : public Kit {
  public:
   std::string_view name() const override { return "zookeeper"; }
   std::string_view about() const override {
-    return "a ZooKeeper ensemble, or one server, and clients that follow its recipes";
+    return "a ZooKeeper ensemble or a single server, and clients that use its recipes";
   }
   std::vector<Choice> keys() const override { return ZookeeperSetup::keys(); }
   std::vector<Shrinkable> shrinkable() const override { return ZookeeperSetup::shrinkable(); }
@@ -51,8 +51,8 @@ class ZookeeperKit : public Kit {
     return {zookeeper::quorum_buggify_sites.begin(), zookeeper::quorum_buggify_sites.end()};
   }
   std::vector<Choice> roles() const override {
-    return {{"zk-leader", "the ZooKeeper server that leads"},
-            {"zk-follower", "the first server that serves and does not lead"}};
+    return {{"zk-leader", "the ZooKeeper leader"},
+            {"zk-follower", "the first serving ZooKeeper server that is not the leader"}};
   }
   std::vector<std::string> fact_kinds() const override { return zookeeper_fact_kinds(); }
   report::Threads threads() const override { return zookeeper_threads(); }

@@ -84,8 +84,8 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan)
   int member = 0;
   for (const auto& [workload, members, is_awaited] : plan.consume) {
     const auto& group = workload.config.at("group.id");
-    const auto* commits_early = workload.commits_after_each_poll ? "a commit before the processing"
-                                                                 : "enable.auto.commit=true";
+    const auto* commits_early =
+        workload.commits_after_each_poll ? "a commit before processing" : "enable.auto.commit=true";
     const auto automatic = workload.config.find("enable.auto.commit");
     const bool commits = workload.commits_after_each_poll || automatic == workload.config.end() ||
                          automatic->second != "false";
@@ -311,7 +311,8 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
       if (std::ranges::any_of(leads_to_, is_followed)) continue;
       effects.to = format("what group {} writes", group);
       effects.not_checked =
-          "the wire does not show what a real consumer does with a record; a `leads-to` says it";
+          "the wire protocol does not show what a real consumer does with a record; declare it "
+          "with `leads-to`";
       flows.push_back(std::move(effects));
     }
   }
@@ -330,7 +331,7 @@ std::vector<report::Flow> Ledger::idle_connectors() const {
       flows.push_back({.kind = "sink",
                        .from = "topics " + placed.value("topics") + placed.value("topics.regex"),
                        .to = "sink " + name,
-                       .not_checked = "no such topic has a record"});
+                       .not_checked = "no matching topic has a record"});
     } else if (placed.is_source() && connector.server != nullptr && tables_of(connector).empty()) {
       const auto wanted = placed.value("table.include.list") + placed.value("table.whitelist");
       flows.push_back({.kind = "capture",

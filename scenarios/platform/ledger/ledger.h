@@ -1,4 +1,4 @@
-// Accounts for every acknowledged record and committed row of a run: see docs/ledger.md.
+// Accounts for every acknowledged record and committed row of a run: see docs/invariants.md.
 #pragma once
 
 #include <memory>

@@ -61,7 +61,7 @@ LeadsTo read_leads_to(TableReader& parameters, const std::vector<std::string>& d
     }
   }
   if (leads.from.text() == leads.to.text() && parameters.has("to"))
-    parameters.fail("to", "expected another topic or table than `from`");
+    parameters.fail("to", "expected a topic or table different from `from`");
   const auto times =
       parameters.choice("times", {"at-least-once", "once", "at-most-once"}, "at-least-once");
   if (times == "once") leads.times = LeadsTo::Times::once;

@@ -270,54 +270,61 @@ constexpr auto action_table = std::to_array<Action>({
     {"restart-connector", "argument: a connector; restarts it and its tasks", begin_restart},
     {"drop-table", "argument: DATABASE.TABLE; drops the table", begin_drop},
     {run_sql_action,
-     "argument: \"database-2: STOP SLAVE; RESET SLAVE ALL\", a server and statements for it",
+     "argument: \"database-2: STOP SLAVE; RESET SLAVE ALL\"; executes the statements on that "
+     "server",
      begin_sql},
-    {"expire-session", "argument: a node; closes the ZooKeeper session that it has now",
+    {"expire-session", "argument: a node; closes its current ZooKeeper session",
      begin_with_session<expire_session>},
     {stop_broker_action,
-     "argument: a broker's node; stops its process in order, and its supervisor restarts it",
+     "argument: a broker's node; shuts the broker down gracefully, and its supervisor restarts it",
      nullptr},
     {stop_worker_action,
-     "argument: a Connect worker's node; it stops its tasks, leaves its group and ends, and its "
-     "supervisor restarts it",
+     "argument: a Connect worker's node; the worker stops its tasks, leaves its group and exits, "
+     "and its supervisor restarts it",
      nullptr},
     {reconfigure_broker_action,
-     "argument: \"broker-1 inter.broker.protocol.version=3.7\"; writes that into its "
-     "server.properties, and stops it likewise",
+     "argument: \"broker-1 inter.broker.protocol.version=3.7\"; writes the setting to the broker's "
+     "server.properties and restarts it gracefully",
      nullptr},
-    {"remove-znode", "argument: a path in ZooKeeper, \"/controller\" to have another elected",
+    {"remove-znode",
+     "argument: a ZooKeeper path; deletes the znode (\"/controller\" forces a controller election)",
      begin_removal},
-    {create_topic_action, "argument: \"orders partitions=3 replicas=2 retention.ms=60000\"",
+    {create_topic_action,
+     "argument: \"orders partitions=3 replicas=2 retention.ms=60000\"; creates the topic",
      begin_as_admin<create_topic>},
-    {"delete-topic", "argument: a topic", begin_as_admin<delete_topic>},
-    {"grow-topic", "argument: \"orders partitions=6\", how many it has then",
+    {"delete-topic", "argument: a topic; deletes it", begin_as_admin<delete_topic>},
+    {"grow-topic", "argument: \"orders partitions=6\"; adds partitions up to that total",
      begin_as_admin<grow_topic>},
     {move_partition_action,
-     "argument: \"orders-0 to=2,3\", its brokers from then on; \"orders-0\" takes back what is "
-     "under way",
+     "argument: \"orders-0 to=2,3\"; reassigns the partition to those brokers; \"orders-0\" "
+     "cancels a reassignment in progress",
      begin_as_admin<move_partition>},
     {"elect-leader",
-     "argument: \"orders-0\", whose first replica leads then; \"orders-0 unclean\": anybody, where "
-     "nobody in sync is left",
+     "argument: \"orders-0\" elects the preferred leader; \"orders-0 unclean\" elects any replica "
+     "if no in-sync replica is left",
      begin_as_admin<elect_leader>},
-    {"delete-records", "argument: \"orders-0 before=100\"; \"orders-0\": all that is committed",
+    {"delete-records",
+     "argument: \"orders-0 before=100\" deletes the records below that offset; \"orders-0\" "
+     "deletes all committed records",
      begin_as_admin<delete_records>},
     {set_topic_action,
-     "argument: \"orders retention.ms=60000 segment.bytes=\"; without a value the default counts "
-     "again",
+     "argument: \"orders retention.ms=60000 segment.bytes=\"; changes topic settings; an empty "
+     "value restores the default",
      begin_as_admin<set_topic>},
-    {set_brokers_action, "argument: \"all log.retention.ms=60000\", or \"broker-1 ...\"",
+    {set_brokers_action,
+     "argument: \"all log.retention.ms=60000\" or \"broker-1 ...\"; changes dynamic broker "
+     "settings",
      begin_as_admin<set_brokers>},
     {run_command_action,
-     "argument: a command of Kafka's own tools, \"kafka-topics.sh --describe --bootstrap-server "
-     "localhost:9092\"; what it prints stands in the story",
+     "argument: a Kafka command line, \"kafka-topics.sh --describe --bootstrap-server "
+     "localhost:9092\"; its output appears in the timeline",
      begin_typing},
     {ledger::leads_to_name,
      "argument: \"from=orders to=shop.orders match=value:id times=once\"; adds that invariant to a "
      "served session",
      nullptr},
     {"impersonate",
-     "argument: a node; somebody asks for its ZooKeeper session with a wrong password",
+     "argument: a node; another client tries to resume its ZooKeeper session with a wrong password",
      begin_with_session<impersonate>},
 });
 

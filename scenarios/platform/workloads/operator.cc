@@ -34,7 +34,7 @@ class Operator {
       for (const auto& topic : plan_.topics) create(topic);
     }
     if (progress_.are_replicas_ready) {
-      begin("waits for the replicas");
+      begin("is waiting for the replicas");
       while (!progress_.are_replicas_ready()) node_.sleep_for(look_again);
     }
     for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
@@ -71,17 +71,17 @@ class Operator {
   }
 
   void wait_for_brokers() {
-    begin(format("waits for {} brokers", plan_.brokers));
+    begin(format("is waiting for {} brokers", plan_.brokers));
     ask_the_cluster([&](kafka::Admin& admin) {
       const auto brokers = admin.brokers();
       progress_.trouble =
-          brokers ? format("there are {}", brokers->size()) : to_string(brokers.error());
+          brokers ? format("{} registered so far", brokers->size()) : to_string(brokers.error());
       return brokers && static_cast<int>(brokers->size()) >= plan_.brokers;
     });
   }
 
   void create(const kafka::NewTopic& topic) {
-    begin(format("creates topic {}", topic.name));
+    begin(format("is creating topic {}", topic.name));
     ask_the_cluster([&](kafka::Admin& admin) {
       const auto created = admin.create_topic(topic);
       if (created || created.is(kafka::ErrorCode::topic_already_exists)) return true;
@@ -96,7 +96,7 @@ class Operator {
   }
 
   void post(const std::string& json, const std::string& name) {
-    begin(format("posts connector {}", name));
+    begin(format("is posting connector {}", name));
     while (!post_once(json, name)) node_.sleep_for(look_again);
   }
 
@@ -109,7 +109,7 @@ class Operator {
     if (answer && answer->status < 300) return true;
     if (answer && answer->status == conflict && look_at(name) == found) return true;
     progress_.trouble = answer ? format("{} {}", answer->status, answer->body)
-                               : std::string("the worker does not answer");
+                               : std::string("the worker does not respond");
     if (!answer || answer->status >= server_error || answer->status == conflict) return false;
     progress_.refused = format("POST connector {}: {}", name, progress_.trouble);
     return true;

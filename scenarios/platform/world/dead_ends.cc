@@ -64,8 +64,9 @@ class DeadEnds : PlatformAtEnd {
       std::string members;
       for (const auto broker : isr)
         members += format("{}{}", members.empty() ? "" : ", ", broker_node(broker));
-      const auto why = format("its replicas in sync, {}, are gone", members);
-      const auto closed = Reason::by(excuses::isr_is_gone, format("of {} {}", partition, why));
+      const auto why = format("its in-sync replicas ({}) are permanently down", members);
+      const auto closed =
+          Reason::by(excuses::isr_is_gone, format("{} is offline: {}", partition, why));
       closed_.try_emplace(topic_of(partition), closed);
       block(closed);
       explain_partition(pending_replicas, partition, Reason::by(excuses::isr_is_gone, why));
@@ -73,9 +74,9 @@ class DeadEnds : PlatformAtEnd {
         if (each.partition == partition) {
           explain(each, Reason::by(excuses::isr_is_gone, why));
         } else if (view.coordinates(partition, each.group)) {
-          explain(each,
-                  Reason::by(excuses::isr_is_gone,
-                             format("nobody coordinates the group: of {} {}", partition, why)));
+          explain(each, Reason::by(excuses::isr_is_gone,
+                                   format("the group has no coordinator, because {} is offline: {}",
+                                          partition, why)));
         }
       }
     }
@@ -84,21 +85,19 @@ class DeadEnds : PlatformAtEnd {
   void of_readers() {
     for (const auto& each : behind) {
       if (is_stranded(each)) {
-        explain(each,
-                Reason::by(excuses::stale_metadata,
-                           "whoever should read it knows of no broker but those that are gone, and "
-                           "never asks the "
-                           "bootstrap servers again"));
+        explain(each, Reason::by(excuses::stale_metadata,
+                                 "its consumer knows only brokers that are permanently down, and "
+                                 "never contacts the bootstrap servers again"));
       } else if (inherited_shares.are_empty(each.group)) {
-        explain(each,
-                Reason::by(excuses::empty_static_assignment,
-                           "its static member came back to an assignment without partitions, and "
-                           "that causes no rebalance"));
+        explain(each, Reason::by(excuses::empty_static_assignment,
+                                 "its static member rejoined with an empty assignment, which "
+                                 "triggers no rebalance"));
       } else if (const auto refused = obstacles.of_topic(std::string(kafka::offsets_topic));
                  refused && !gone.empty() && !view.has_topic(kafka::offsets_topic)) {
         explain(each,
                 Reason::by(excuses::no_offsets_topic,
-                           "nobody coordinates the group, for a broker is gone: " + refused->why));
+                           "the group has no coordinator, because a broker is permanently down: " +
+                               refused->why));
       }
     }
   }
@@ -151,7 +150,8 @@ class DeadEnds : PlatformAtEnd {
       if (!is_uncoordinated && !orphaned_.contains(partition)) continue;
       explain_partition(pending_sink, partition,
                         Reason::by(excuses::isr_is_gone,
-                                   "the replicas in sync of it, or of the sink's group, are gone"));
+                                   "the in-sync replicas of this partition, or of the sink group's "
+                                   "offsets partition, are permanently down"));
     }
     for (const auto& table : rows) {
       std::int64_t count = 0;
@@ -168,12 +168,12 @@ class DeadEnds : PlatformAtEnd {
             return table->stage_of(key) == RowTracker::Stage::stored;
           });
       if (count == 0 || (lost < count && !(is_uncoordinated && all_wait_in_kafka))) continue;
-      explain(*table,
-              Reason::by(excuses::isr_is_gone,
-                         lost == count
-                             ? "every replica in sync that has them is gone"
-                             : "nobody coordinates the sink's group: the replicas in sync of its "
-                               "partition are gone"));
+      explain(
+          *table,
+          Reason::by(excuses::isr_is_gone,
+                     lost == count ? "every in-sync replica that has these rows is permanently down"
+                                   : "the sink's group has no coordinator: the in-sync replicas of "
+                                     "its offsets partition are permanently down"));
     }
   }
 
@@ -195,7 +195,7 @@ class DeadEnds : PlatformAtEnd {
         if (read == partition) explain_partition(pending_sink, partition, *excuse);
       }
       const auto closed =
-          Reason::by(*excuse->entry, format("{} takes no records: {}", partition, excuse->why));
+          Reason::by(*excuse->entry, format("{} accepts no writes: {}", partition, excuse->why));
       of_refused_rows(partition, closed);
       of_captures(topic_of(partition), closed);
       closed_.try_emplace(topic_of(partition), closed);
@@ -258,7 +258,8 @@ class DeadEnds : PlatformAtEnd {
   void of_compacted_ends() {
     const auto why = [](const std::string& partition) {
       return format(
-          "its leader had compacted the last records of {} when it lost those that replaced them",
+          "the leader of {} compacted its last records away, then lost the newer records that "
+          "replaced them",
           partition);
     };
     for (const auto& each : behind) {

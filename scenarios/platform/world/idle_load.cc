@@ -42,7 +42,7 @@ class IdleParts {
     for (const auto& sink : load_.plan.sinks) judge(sink);
     for (const auto& terminal : load_.terminals) {
       if (terminal->done_so_far == 0)
-        lines_.push_back(format("no command has worked{}", said(terminal->trouble)));
+        lines_.push_back(format("no command succeeded{}", said(terminal->trouble)));
     }
     return std::move(lines_);
   }
@@ -116,25 +116,25 @@ class IdleParts {
                                        [&topic](const auto& each) { return each.name == topic; });
       const auto meant = meant_by(topic);
       if (!is_made && meant && !read_.contains(*meant))
-        lines_.push_back(format("{} waits for nothing: {}", reader, why_empty({topic})));
+        lines_.push_back(format("{} subscribes to an empty topic: {}", reader, why_empty({topic})));
     }
   }
 
   std::string why_idle(const CopyWork::IdleSource& source) const {
     if (const auto obstacle = load_.obstacles.of_sources()) return obstacle->why;
-    if (source.queries == 0) return "it has not asked for any";
-    if (source.queries == 1) return "its only query came before there was any";
-    return format("{} queries returned none", source.queries);
+    if (source.queries == 0) return "it ran no query";
+    if (source.queries == 1) return "its only query ran before any row existed";
+    return format("{} queries returned no rows", source.queries);
   }
 
   std::string why_idle(const CopyingSink& sink, const std::vector<std::string>& topics) const {
-    if (topics.empty()) return "its topics.regex matches no topic that was foreseen";
+    if (topics.empty()) return "its topics.regex matches no topic of the scenario";
     for (const auto& topic : topics) {
       if (!written_.contains(topic)) continue;
       if (const auto obstacle = load_.obstacles.of_sink(topic)) return obstacle->why;
       if (const auto obstacle = load_.obstacles.of_group("connect-" + sink.connector))
         return obstacle->why;
-      return format("what is in the topic {} has not reached its database", topic);
+      return format("the records of topic {} have not reached its database", topic);
     }
     return why_empty(topics);
   }
@@ -143,17 +143,18 @@ class IdleParts {
   std::string why_empty(const std::vector<std::string>& topics) const {
     for (const auto& topic : topics) {
       if (const auto meant = meant_by(topic))
-        return format("nobody wrote to the topic \"{}\"; did you mean \"{}\"?", topic, *meant);
+        return format("nothing was written to the topic \"{}\"; did you mean \"{}\"?", topic,
+                      *meant);
     }
     const auto is_written = [this](const auto& topic) { return written_.contains(topic); };
     if (std::any_of(topics.begin(), topics.end(), is_written)) return {};
     for (const auto& topic : topics) {
       if (once_written_.contains(topic))
-        return format("Kafka has lost all that was written to the topic {}", topic);
+        return format("Kafka has lost every record written to the topic {}", topic);
       if (const auto obstacle = load_.obstacles.of_topic(topic)) return obstacle->why;
     }
     const auto source = load_.obstacles.of_sources();
-    return format("nobody wrote to {} {}{}", topics.size() == 1 ? "the topic" : "any of",
+    return format("nothing was written to {} {}{}", topics.size() == 1 ? "the topic" : "any of",
                   joined(topics), said(source ? source->why : ""));
   }
 

@@ -138,9 +138,9 @@ void KafkaWorld::explain(Pending& pending) const {
 }
 
 std::vector<std::string> KafkaWorld::idle() const {
-  if (unready_) return {format("nothing could begin: {}: {}", unready_->pending, unready_->why)};
-  if (!failed_sql_->empty())
-    return {format("{} did not do what it was to: {}", run_sql_action, *failed_sql_)};
+  if (unready_)
+    return {format("the workloads could not start: {}: {}", unready_->pending, unready_->why)};
+  if (!failed_sql_->empty()) return {format("{} failed: {}", run_sql_action, *failed_sql_)};
   auto lines = idle_parts({.plan = plan_,
                            .view = cluster_.view(),
                            .obstacles = connect_.obstacles(),

@@ -48,7 +48,8 @@ class ConfirmedMessagesSurvive : public Checker {
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     findings.promise(
         "S-INV-30",
-        format("{} confirmed messages were in their queues until they were taken out", confirmed_));
+        format("{} confirmed messages stayed in their queues until they were consumed or removed",
+               confirmed_));
   }
 
  private:
@@ -101,7 +102,7 @@ class ConfirmedMessagesSurvive : public Checker {
     if (!message.due.empty()) {
       findings.violation(
           message.copies.empty() ? "S-INV-30" : "S-INV-33",
-          format("{} is confirmed, and {} has no copy", message.body, *message.due.begin()),
+          format("{} was confirmed, but is not in {}", message.body, *message.due.begin()),
           {message.fact});
     } else if (!message.missed.empty()) {
       findings.breach(
@@ -135,7 +136,8 @@ class ConfirmedMessagesSurvive : public Checker {
       if (!message.is_persistent || !definitions_.queues.at(recovered.queue).spec.is_durable) {
         findings.breach({"S-INV-30",
                          Harm::loss,
-                         format("{} loses a message with its node: it or the queue is transient",
+                         format("{} loses a message when its node goes down: the message or the "
+                                "queue is transient",
                                 recovered.queue),
                          {report::queue_scope(recovered.queue)},
                          1,
@@ -143,14 +145,14 @@ class ConfirmedMessagesSurvive : public Checker {
                         {&excuses::transient_message});
       } else if (!lost_power) {
         findings.violation("S-INV-30",
-                           format("{} was in {}, and is gone after a crash of its process",
+                           format("{} was in {}, and is missing after a process crash",
                                   message.body, recovered.queue),
                            {message.fact});
       } else if (message.is_confirmed) {
         findings.breach(
             {"S-INV-30",
              Harm::loss,
-             format("{} loses a confirmed message with the power: a classic queue does not sync",
+             format("{} loses a confirmed message in a power loss: a classic queue does not fsync",
                     recovered.queue),
              {report::queue_scope(recovered.queue)},
              1,

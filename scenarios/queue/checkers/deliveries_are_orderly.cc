@@ -69,7 +69,7 @@ class DeliveriesAreOrderly : public Checker {
       }
     }
     findings.promise("S-INV-31",
-                     format("{} deliveries went to one consumer each, in their turn", deliveries_));
+                     format("{} deliveries went to one consumer each, in order", deliveries_));
   }
 
  private:
@@ -97,16 +97,17 @@ class DeliveriesAreOrderly : public Checker {
       const auto turn = turns_.find(moved.serial);
       if (turn != turns_.end() && std::exchange(queue.last_of_channel[turn->second.first],
                                                 turn->second.second) > turn->second.second)
-        findings.violation(
-            "S-INV-34", format("{} comes into {} after a later message of its channel", moved.body,
-                               moved.queue));
+        findings.violation("S-INV-34",
+                           format("{} is enqueued in {} after a later message of its channel",
+                                  moved.body, moved.queue));
     } else if (moved.move == "delivered") {
       deliver(moved, queue, copy, findings);
     } else if (moved.move == "acknowledged" && !copy.is_processed) {
-      findings.violation("S-INV-32",
-                         format("{} leaves {} as acknowledged, and nobody has processed it",
-                                moved.body, moved.queue),
-                         {copy.fact});
+      findings.violation(
+          "S-INV-32",
+          format("{} is removed from {} as acknowledged, but no consumer has processed it",
+                 moved.body, moved.queue),
+          {copy.fact});
     }
     if (moved.move != "enqueued") std::erase(queue.fresh, moved.serial);
     if (is_removal(moved.move)) queue.unwritten.insert(moved.serial);
@@ -123,19 +124,20 @@ class DeliveriesAreOrderly : public Checker {
     const bool has_priorities = definitions_.queues.at(moved.queue).spec.max_priority > 0;
     if (copy.state == Copy::State::out) {
       findings.violation("S-INV-31",
-                         format("{} of {} goes to {} while another consumer has it", moved.body,
-                                moved.queue, moved.consumer),
+                         format("{} of {} is delivered to {} while another consumer holds it",
+                                moved.body, moved.queue, moved.consumer),
                          {copy.fact});
     } else if (copy.state == Copy::State::gone) {
-      findings.violation("S-INV-35",
-                         format("{} is delivered after it has left {}", moved.body, moved.queue),
-                         {copy.fact});
+      findings.violation(
+          "S-INV-35",
+          format("{} is delivered after it was removed from {}", moved.body, moved.queue),
+          {copy.fact});
     } else if (!has_priorities && contains(queue.fresh, moved.serial) &&
                queue.fresh.front() != moved.serial) {
-      findings.violation("S-INV-34",
-                         format("{} of {} is delivered before a message that came earlier",
-                                moved.body, moved.queue),
-                         {queue.copies.at(queue.fresh.front()).fact});
+      findings.violation(
+          "S-INV-34",
+          format("{} of {} is delivered before an earlier message", moved.body, moved.queue),
+          {queue.copies.at(queue.fresh.front()).fact});
     }
   }
 
@@ -148,7 +150,8 @@ class DeliveriesAreOrderly : public Checker {
       if (queue.written.contains(serial)) {
         findings.violation(
             "S-INV-35",
-            format("a message that had left {} long before is back after a crash", recovered.queue),
+            format("a message that was removed from {} long before a crash reappears after it",
+                   recovered.queue),
             {copy.fact});
       } else if (copy.state == Copy::State::gone) {
         findings.breach({"S-INV-35",

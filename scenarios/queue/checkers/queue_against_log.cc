@@ -40,7 +40,8 @@ class QueueAgainstLog : public Checker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (of_consumers_.empty() || of_groups_.empty())
-      return findings.unknown(format("nobody has read {}", of_groups_.empty() ? topic_ : queue_));
+      return findings.unknown(
+          format("no consumer has read {}", of_groups_.empty() ? topic_ : queue_));
     std::int64_t shared = 0;
     std::vector<std::string> consumers;
     std::vector<std::string> groups;
@@ -54,9 +55,8 @@ class QueueAgainstLog : public Checker {
       groups.push_back(format("{} {}", name, count));
     }
     const auto told = format(
-        "the queue {} had {} messages, gave {} in all ({}) and keeps {}; the topic {} had {} "
-        "records, and gave "
-        "each group its own ({})",
+        "the queue {} received {} messages, delivered {} in total ({}) and still holds {}; the "
+        "topic {} received {} records, and each group read them independently ({})",
         queue_, messages_.size(), shared, joined(consumers), left_, topic_, records_,
         joined(groups));
     if (has_had_faults_ ||

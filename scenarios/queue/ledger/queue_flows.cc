@@ -99,9 +99,9 @@ std::vector<report::Flow> QueueFlows::flows(bool has_settled) const {
     } else if (message.has_confirms) {
       count(flow, {Column::lost, "mandatory=false", "no queue is bound for them", message.fact});
     } else {
-      count(flow, !has_settled ? pending("they are on their way")
-                               : Outcome{Column::lost, "no publisher confirms", "no queue got them",
-                                         message.fact});
+      count(flow, !has_settled ? pending("they are in flight")
+                               : Outcome{Column::lost, "no publisher confirms",
+                                         "no queue received them", message.fact});
     }
   }
   for (auto& [name, flow] : exchanges) flows.push_back(std::move(flow));
@@ -113,21 +113,21 @@ Outcome QueueFlows::outcome_of(const std::string& queue, const Message& message,
   if (copy.processed == 1) return {};
   if (copy.processed > 1) {
     if (message.publishes > 1)
-      return {Column::duplicated, "a publish without its confirm", "the publisher sent them again",
+      return {Column::duplicated, "an unconfirmed publish", "the publisher sent them again",
               message.fact};
     if (copy.was_redelivered)
       return {Column::duplicated, "at-least-once acknowledgements",
               "they were redelivered after a consumer or a node failed", message.fact};
-    return {Column::duplicated, "dead-lettering or a node's recovery", "the queue got them again",
+    return {Column::duplicated, "dead-lettering or a node's recovery", "they were enqueued again",
             message.fact};
   }
   if (!copy.held.empty()) {
     // A queue that nobody consumes is where its flow ends, as a dead letter queue is.
     const bool is_consumed =
         std::ranges::find(plan_.receivers, queue, &ReceiveWorkload::queue) != plan_.receivers.end();
-    return is_consumed ? pending("they wait in the queue") : Outcome{};
+    return is_consumed ? pending("they are waiting in the queue") : Outcome{};
   }
-  return has_settled ? why_gone(queue, message, copy) : pending("they are on their way");
+  return has_settled ? why_gone(queue, message, copy) : pending("they are in flight");
 }
 
 Outcome QueueFlows::why_gone(const std::string& queue, const Message& message,

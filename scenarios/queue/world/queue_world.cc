@@ -71,10 +71,10 @@ class QueueWorld : public World {
   std::vector<Pending> pending() const override {
     std::vector<Pending> all;
     if (!is_ready())
-      all.push_back({format("{} of {} nodes of RabbitMQ serve", view_->serving.size(),
+      all.push_back({format("{} of {} RabbitMQ nodes accept connections", view_->serving.size(),
                             plan_.cluster.nodes.size()),
                      "S-INV-30"});
-    if (!load_done()) all.push_back({"a publisher waits for its confirms", "S-INV-30"});
+    if (!load_done()) all.push_back({"a publisher is waiting for confirms", "S-INV-30"});
     std::set<std::string> told;
     for (std::size_t at = 0; at < receivers_.size(); ++at) {
       const auto& queue = plan_.receivers[at].queue;
@@ -102,13 +102,13 @@ class QueueWorld : public World {
     for (const auto& load : plan_.receivers) {
       if (load.rejects == Ratio{1, 1}) {
         all.push_back(dead_end({line_of(load.queue), {}}, excuses::endless_requeue,
-                               "its consumer rejects everything, and it comes back for ever",
+                               "its consumer rejects every message, so they are requeued forever",
                                {report::queue_scope(load.queue)}));
       } else if (platform_.simulation.now() - view_->last_change <= 2 * load.processing &&
                  load.processing >= 100ms) {
         all.push_back({line_of(load.queue),
                        {},
-                       "its consumers are still at work: `settle` has to be longer",
+                       "its consumers are still processing: `settle` has to be longer",
                        true});
       }
     }
@@ -139,7 +139,8 @@ class QueueWorld : public World {
 
  private:
   std::string line_of(const std::string& queue) const {
-    return format("{} messages wait in {} for its consumers", view_->contents[queue].size(), queue);
+    return format("{} messages are waiting in {} for its consumers", view_->contents[queue].size(),
+                  queue);
   }
 
   const QueuePlan& plan_;

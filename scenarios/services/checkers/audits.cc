@@ -51,8 +51,9 @@ class AuditChecker : public Checker {
       facts_.push_back(found->second.second);
       return &found->second.first.rows;
     }
-    findings.unknown(found == read_.end() ? "nothing came to rest, and so nobody has read " + source
-                                          : found->second.first.sentence());
+    findings.unknown(found == read_.end()
+                         ? "the system never became idle, so the final check did not read " + source
+                         : found->second.first.sentence());
     return nullptr;
   }
 
@@ -87,15 +88,16 @@ class QueryHolds : public AuditChecker {
     const auto surplus = only_in(*rows, *expected);
     const auto missing = only_in(*expected, *rows);
     if (!surplus.empty() || !missing.empty()) {
-      const auto* finds = missing.empty() ? "finds too much: " : "finds ";
+      const auto* finds = missing.empty() ? "returns extra rows: " : "returns ";
       const auto found = surplus.empty() ? "" : finds + some_of(surplus);
-      const auto lacks =
-          missing.empty() ? "" : (found.empty() ? "lacks " : " instead of ") + some_of(missing);
+      const auto lacks = missing.empty()
+                             ? ""
+                             : (found.empty() ? "is missing " : " instead of ") + some_of(missing);
       return accuse(findings, promise_.topics, promise_.clause,
-                    format("\"{}\" does not hold: the query {}{}", says, found, lacks));
+                    format("\"{}\" is violated: the query {}{}", says, found, lacks));
     }
     if (rows->empty() && !promise_.same_as.empty())
-      return findings.unknown(format("\"{}\": both queries find no row", says));
+      return findings.unknown(format("\"{}\": both queries return no rows", says));
     findings.promise(promise_.clause, says);
   }
 
@@ -133,7 +135,7 @@ class EventsFollowCommits : public AuditChecker {
         findings.breach(
             {"S-INV-54",
              Harm::duplicates,
-             format("an event is in {} twice; its {} tells it", events_.topic, events_.field),
+             format("an event is in {} twice, with the same {}", events_.topic, events_.field),
              {report::topic_scope(events_.topic)}},
             {may_repeat_ ? &excuses::repeated_event : nullptr});
         continue;
@@ -143,22 +145,22 @@ class EventsFollowCommits : public AuditChecker {
       if (const auto last = std::exchange(last_of_key[record.substr(0, tab)], number);
           is_ordered_ && last > number)
         report_reordering(findings, events_.topic,
-                          format("under the key {} of {}, {} comes after {}", record.substr(0, tab),
+                          format("for key {} of {}, {} comes after {}", record.substr(0, tab),
                                  events_.topic, id, last));
     }
     const auto lost = only_in(*rows, events);
     const auto phantoms = only_in(events, *rows);
     if (!lost.empty())
       accuse(findings, {events_.topic}, "S-INV-54",
-             format("{} were committed, and {} has no event of them: {}", lost.size(),
+             format("{} rows were committed, but {} has no event for them: {}", lost.size(),
                     events_.topic, some_of(lost)));
     if (!phantoms.empty())
       accuse(findings, {}, "S-INV-54",
-             format("{} has {} events of what was never committed: {}", events_.topic,
+             format("{} has {} events for rows that were never committed: {}", events_.topic,
                     phantoms.size(), some_of(phantoms)));
     if (rows->empty()) return findings.unknown("nothing was committed: " + rows_);
-    findings.promise("S-INV-54", format("{} commits and the events in {} are the same",
-                                        rows->size(), events_.topic));
+    findings.promise("S-INV-54", format("{} committed rows match the events in {}", rows->size(),
+                                        events_.topic));
   }
 
  private:

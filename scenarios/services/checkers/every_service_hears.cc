@@ -37,15 +37,15 @@ class EveryServiceHears : public Checker {
       by_service_.emplace(handled->service, handled->partition, handled->offset);
       by_group_.emplace(handled->group, handled->partition, handled->offset);
       if (handled->outcome == "skipped")
-        findings.breach(
-            {"S-INV-52",
-             Harm::loss,
-             format("{} gives a record up and goes on: {}", handled->service, handled->why),
-             {report::topic_scope(topic_part(handled->partition)),
-              report::group_scope(handled->group)},
-             1,
-             {event.id}},
-            {&excuses::skipped_record});
+        findings.breach({"S-INV-52",
+                         Harm::loss,
+                         format("{} skips a record that it failed to process: {}", handled->service,
+                                handled->why),
+                         {report::topic_scope(topic_part(handled->partition)),
+                          report::group_scope(handled->group)},
+                         1,
+                         {event.id}},
+                        {&excuses::skipped_record});
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
       // It fetches these again, as after a failed attempt, unless compaction takes them first.
       const auto partition = to_string(set->partition);
@@ -110,10 +110,11 @@ class EveryServiceHears : public Checker {
     findings.breach(
         {"S-LSN-1",
          Harm::duplicates,
-         is_committed ? format("{} takes {} up again, although it has committed that offset",
-                               began.service, began.what)
-                      : format("{} takes a record of {} up again, for its offset is not committed",
-                               began.service, topic),
+         is_committed
+             ? format("{} processes {} again, although it has committed that offset", began.service,
+                      began.what)
+             : format("{} processes a record of {} again, because its offset was not committed",
+                      began.service, topic),
          {report::topic_scope(topic), report::group_scope(group)},
          1,
          {first->second, fact}},
@@ -147,11 +148,11 @@ class EveryServiceHears : public Checker {
     for (const auto& [offset, record] : records) {
       if (by_service_.contains({service.name, partition, offset})) continue;
       const auto missed =
-          format("{} never hears of a record of {}", service.name, topic_part(partition));
+          format("{} never receives a record of {}", service.name, topic_part(partition));
       if (by_group_.contains({group, partition, offset})) {
         findings.breach({"S-INV-52",
                          Harm::loss,
-                         format("{}: another service of the group {} has taken it", missed, group),
+                         format("{}: another service in group {} consumed it", missed, group),
                          scopes,
                          1,
                          {record.first}},
@@ -159,7 +160,7 @@ class EveryServiceHears : public Checker {
       } else if (offset < latest_[{group, partition}]) {
         findings.breach({"S-INV-52",
                          Harm::loss,
-                         missed + ": it begins at the end (auto.offset.reset=latest)",
+                         missed + ": it starts at the end of the log (auto.offset.reset=latest)",
                          scopes,
                          1,
                          {record.first}},

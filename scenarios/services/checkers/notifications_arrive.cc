@@ -82,14 +82,14 @@ class NotificationsArrive : public Checker {
         service.listeners, [](const auto& each) { return each.group_on("") != each.group; });
     if (given_up_.contains(name))
       return {&excuses::missed_notification,
-              "its EventSource has given up after an answer that was not 200"};
+              "its EventSource stopped reconnecting after a response other than 200"};
     if (service.instances > 1 && !reaches_all)
-      return {&excuses::other_instance, "another instance has its connection, or none has"};
+      return {&excuses::other_instance, "the device is connected to another instance, or to none"};
     if (service.replay.empty())
       return {&excuses::missed_notification, "it was not connected, and nothing is replayed"};
     if (!is_in_order)
       return {&excuses::missed_notification,
-              "ids were not given in the order of commits, and the replay passes over one"};
+              "ids were not assigned in commit order, so the replay skips one"};
     return {};
   }
 
@@ -118,10 +118,11 @@ class SameOrderForAll : public Checker {
       ++compared_;
       auto& [latest, id] = own.latest_of[device];
       if (there->second < latest) {
-        findings.violation("S-INV-54",
-                           format("in {}, {} shows {} after {}, and {} the other way round",
-                                  received->audience, received->device, received->id, id, device),
-                           {there->second, latest});
+        findings.violation(
+            "S-INV-54",
+            format("in audience {}, {} shows {} after {}, but {} shows them in the opposite order",
+                   received->audience, received->device, received->id, id, device),
+            {there->second, latest});
       }
       latest = there->second;
       id = received->id;
@@ -132,8 +133,9 @@ class SameOrderForAll : public Checker {
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (compared_ == 0) return findings.unknown("no two devices have shown the same message");
-    findings.promise("S-INV-54",
-                     format("{} times two devices had a message in the same order", compared_));
+    findings.promise(
+        "S-INV-54",
+        format("{} comparisons found two devices showing messages in the same order", compared_));
   }
 
  private:

@@ -57,7 +57,7 @@ class OneRunAtATime : public Checker {
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
-    findings.promise("S-INV-40", format("{} runs of jobs were held against their locks", runs_));
+    findings.promise("S-INV-40", format("{} job runs were checked against their locks", runs_));
   }
 
  private:
@@ -95,7 +95,8 @@ class OneRunAtATime : public Checker {
               ? other.tick == now.tick
               : other.instance != now.instance && event.at - *other.began < period / 2;
       if (overlaps)
-        tell("S-INV-40", "runs twice at once", excuse(job, other, now, true), other, now, findings);
+        tell("S-INV-40", "runs twice concurrently", excuse(job, other, now, true), other, now,
+             findings);
       if (repeats)
         tell("S-INV-41", "runs twice in one period", excuse(job, other, now, false), other, now,
              findings);
@@ -123,7 +124,7 @@ class OneRunAtATime : public Checker {
     if (job.quartz) {
       if (!recovered_.contains(first.instance) && !recovered_.contains(second.instance)) return {};
       return {&excuses::quartz_recovery,
-              "Quartz has taken an instance for dead, and its firing over"};
+              "Quartz considered an instance dead and recovered its firing"};
     }
     if (!job.lock)
       return {&excuses::no_lock, "it has no lock, and every instance has its own scheduler"};
@@ -135,7 +136,8 @@ class OneRunAtATime : public Checker {
     const auto apart = *second.began - std::min(first.due, second.due) + 2ms;
     const auto holds_for = overlaps ? lock.at_most_for : lock.at_least_for;
     if (overlaps && apart >= holds_for)
-      return {&excuses::expired_lock, "work and pauses have lasted longer than lockAtMostFor"};
+      return {&excuses::expired_lock,
+              "the run, including pauses, lasted longer than lockAtMostFor"};
     const auto skew =
         lock.uses_database_time ? Duration() : std::chrono::abs(second.skew - first.skew);
     if (!overlaps && apart >= holds_for)
@@ -144,10 +146,9 @@ class OneRunAtATime : public Checker {
     const auto is_set = [this](const std::string& node) { return set_clocks_.contains(node); };
     if (apart + skew >= holds_for ||
         (lock.uses_database_time && std::ranges::any_of(databases_, is_set)))
-      return {&excuses::skewed_clock, "by the clock that decides, the lock had run out"};
+      return {&excuses::skewed_clock, "the lock had expired according to the clock that it uses"};
     if (has_stale_release(lock, first, second))
-      return {&excuses::stale_release,
-              "an earlier run has released a lock that was not its own any more"};
+      return {&excuses::stale_release, "an earlier run released a lock that it no longer held"};
     return {};
   }
 

@@ -33,7 +33,7 @@ class RequestsAreAnswered : public Checker {
     if (answered->outcome == "failed" && !has_cause_) {
       if (findings.unknowns().empty())
         findings.unknown(
-            format("{} failed, although no fault had struck and no handler had failed: {}",
+            format("{} failed, although no fault had been injected and no handler had failed: {}",
                    answered->request, answered->why));
       return;
     }
@@ -41,7 +41,7 @@ class RequestsAreAnswered : public Checker {
         {"S-PAT-50",
          Harm::outage,
          format("a request to {} {}: {}", answered->request.substr(0, answered->request.find(' ')),
-                answered->outcome == "failed" ? "fails" : "may or may not have been done",
+                answered->outcome == "failed" ? "fails" : "may or may not have been executed",
                 answered->why),
          {},
          1,
@@ -51,11 +51,11 @@ class RequestsAreAnswered : public Checker {
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (requests_ == 0) return findings.unknown("no request was made");
-    findings.promise("S-PAT-50", format("of {} requests {} succeeded, {} failed and {} are in "
-                                        "doubt; callers waited {} ms in all, "
-                                        "at most {} ms",
-                                        requests_, outcomes_["ok"], outcomes_["failed"],
-                                        outcomes_["unknown"], waited_ / 1ms, longest_ / 1ms));
+    findings.promise("S-PAT-50",
+                     format("of {} requests, {} succeeded, {} failed and {} have an unknown "
+                            "outcome; callers waited {} ms in total, at most {} ms",
+                            requests_, outcomes_["ok"], outcomes_["failed"], outcomes_["unknown"],
+                            waited_ / 1ms, longest_ / 1ms));
   }
 
  private:

@@ -32,7 +32,7 @@ void ListenerFlows::on_fact(const sim::TraceEvent& event) {
       };
       if (reader.options().to != "service " + handled->service) {
         drop(Column::lost, "group.id=" + handled->group,
-             format("{} shares the group and took them", handled->service));
+             format("{} is in the same group and consumed them", handled->service));
       } else if (handled->outcome == "done") {
         reader.process(records, handled->offset);
       } else if (handled->outcome == "dead-lettered") {
@@ -40,7 +40,7 @@ void ListenerFlows::on_fact(const sim::TraceEvent& event) {
              format("they are stored in {}.DLT", records.topic));
       } else {
         drop(Column::lost, "a listener without a dead letter topic",
-             "the handler failed on every attempt, and the listener went on");
+             "the handler failed on every attempt, and the listener skipped them");
       }
     });
   } else if (const auto* rewound = event.as<services::ListenerRewound>()) {

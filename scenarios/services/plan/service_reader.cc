@@ -54,7 +54,7 @@ class ServiceReader {
       if (endpoint.has("path") && !path.starts_with('/'))
         endpoint.fail_expected("path", "a path such as \"/orders\"");
       if (!service.endpoints.emplace(path, read_handler(endpoint, service)).second)
-        endpoint.fail("path", "the service has that path already");
+        endpoint.fail("path", "the service already has that path");
     }
     for (auto& listener : table.tables("listener")) read_listener(listener, service);
     for (auto& job : table.tables("job")) read_job(job, service);
@@ -111,7 +111,7 @@ class ServiceReader {
 
   void read_listener(TableReader& table, services::Service& service) {
     services::Listener listener{table.texts("topics"), table.text("group", service.name)};
-    if (listener.topics.empty()) table.fail("topics", "expected the topics that it listens to");
+    if (listener.topics.empty()) table.fail("topics", "expected the topics to consume");
     if (kafka_.cluster.brokers == 0) table.fail("topics", "a listener needs a [cluster]");
     listener.handler = read_handler(table, service);
     listener.ack_mode = one_of<services::AckMode>(
@@ -152,11 +152,11 @@ class ServiceReader {
       job.quartz->misfire = one_of<scheduling::MisfirePolicy>(*quartz, "misfire",
                                                               {"fire-now", "do-nothing", "ignore"});
       if (job.lock || table.has("fixed_delay"))
-        table.fail("quartz", "goes neither with `shedlock` nor with `fixed_delay`");
+        table.fail("quartz", "cannot be combined with `shedlock` or `fixed_delay`");
     }
     if ((job.lock || job.quartz) && !service.database)
       table.fail("name", "its lock needs the service's `database`");
-    if (!jobs_.insert(job.name).second) table.fail("name", "there is a job of that name already");
+    if (!jobs_.insert(job.name).second) table.fail("name", "a job with that name already exists");
     service.jobs.push_back({std::move(job), read_handler(table, service)});
   }
 

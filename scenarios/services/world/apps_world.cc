@@ -132,12 +132,12 @@ class AppsWorld : public World {
   std::string preparing() const override {
     for (const auto& service : plan_.services) {
       for (const auto& node : service.nodes()) {
-        if (!view_->ready.contains(node)) return node + " starts";
+        if (!view_->ready.contains(node)) return node + " is starting";
         int consumers = 0;
         for (const auto& listener : service.listeners) {
           for (std::int64_t each = 0; each < listener.concurrency; ++each) {
             if (!view_->members.contains(format("{}-listener-{}", node, ++consumers)))
-              return node + " joins its group";
+              return node + " is joining its group";
           }
         }
       }
@@ -145,7 +145,8 @@ class AppsWorld : public World {
     if (!plan_.discovery) return {};
     const auto left = view_->last_start + plan_.discovery->response_cache +
                       plan_.discovery->fetch_every + 1s - now();
-    return left > Duration::zero() ? format("all hear of each other within {} s", left / 1s) : "";
+    return left > Duration::zero() ? format("service discovery needs up to {} s more", left / 1s)
+                                   : "";
   }
 
   void start_load() override {
@@ -191,10 +192,11 @@ class AppsWorld : public World {
     if (!*is_at_rest_) {
       auto all = unrest();
       if (all.empty() && platform_.is_at_rest())
-        all.push_back({"the services do not come to rest", "S-INV-52"});
+        all.push_back({"the services do not become idle", "S-INV-52"});
       return all;
     }
-    if (!auditor_->is_finished) return {{"the auditor reads", {}, auditor_->trouble}};
+    if (!auditor_->is_finished)
+      return {{"the final check is still reading", {}, auditor_->trouble}};
     if (!are_finished(devices_)) return {{"a device cannot connect", "S-INV-55"}};
     return {};
   }
@@ -210,13 +212,14 @@ class AppsWorld : public World {
             is_by_database ? std::vector{service.database->address.host} : service.nodes();
         if (job.lock && view_->is_lock_deleted) {
           all.push_back(dead_end({line_of(job), {}}, excuses::deleted_lock,
-                                 "its row was deleted, and running instances only update"));
+                                 "its lock row was deleted, and running instances only update the "
+                                 "row, never insert it again"));
         } else if (std::ranges::any_of(deciding, [this](const auto& node) {
                      return view_->set_clocks.contains(node);
                    })) {
           all.push_back(
               dead_end({line_of(job), {}}, excuses::skewed_clock,
-                       "a clock that decides was set, and its next time lies in the future"));
+                       "a clock that the job uses jumped, so its next run is in the future"));
         }
       }
     }
@@ -232,7 +235,7 @@ class AppsWorld : public World {
     }
     for (const auto& service : plan_.services) {
       if (view_->failures.contains(service.name) && !view_->successes.contains(service.name))
-        lines.push_back(format("{} has failed at all that it took up: {}", service.name,
+        lines.push_back(format("every handler call of {} failed: {}", service.name,
                                view_->failures[service.name]));
       for (const auto& [job, handler] : service.jobs) {
         if (view_->runs[job.name] == 0)
@@ -254,7 +257,7 @@ class AppsWorld : public World {
 
  private:
   static std::string line_of(const scheduling::Job& job) {
-    return format("the job {} has not run since all has healed", job.name);
+    return format("the job {} has not run since the faults healed", job.name);
   }
   Instant now() const { return platform_.simulation.now(); }
   bool has_jobs() const {
@@ -268,7 +271,8 @@ class AppsWorld : public World {
       const auto& trouble = view_->failures[service.name];
       for (const auto& node : service.nodes()) {
         if (!view_->ready.contains(node)) all.push_back({node + " is not ready", "S-INV-52"});
-        if (view_->working[node] > 0) all.push_back({node + " is at work", "S-INV-52", trouble});
+        if (view_->working[node] > 0)
+          all.push_back({node + " is still processing", "S-INV-52", trouble});
         for (const auto& listener : service.listeners) {
           if (listener.group_on(node) == listener.group && node != service.nodes().front())
             continue;
@@ -280,7 +284,7 @@ class AppsWorld : public World {
       }
       for (const auto& [client, made] : around_->rewound) {
         if (client.starts_with(service.name + '-') && made < around_->rewinds[service.name])
-          all.push_back({client + " has yet to go back to the beginning", "S-INV-53"});
+          all.push_back({client + " has not yet rewound to the beginning", "S-INV-53"});
       }
       if (service.relay_every && around_->emptied[service.name] <= view_->last_work[service.name])
         all.push_back(

@@ -40,9 +40,9 @@ class CountsAddUp : public Checker {
     if (!ending.pending.empty() || counts_.empty()) return;
     for (const auto& [name, count] : counts_)
       judge_last(std::get<0>(name), std::get<2>(name), count, findings);
-    findings.promise(
-        "S-INV-5",
-        format("{} counts are what their records and their tasks' lives allow", counts_.size()));
+    findings.promise("S-INV-5",
+                     format("{} counts are consistent with their input records and task restarts",
+                            counts_.size()));
   }
 
  private:
@@ -96,15 +96,14 @@ class CountsAddUp : public Checker {
       count.inputs.insert(name);
       ++count.applied;
       if (end <= ever - role.grace && !std::exchange(count.is_reopened, true))
-        findings.breach(
-            {"S-INV-7",
-             Harm::duplicates,
-             format("after a move of its task, a record opens a window of {} that had closed",
-                    life.application),
-             lives_.scopes_of(life.application),
-             1,
-             {fact}},
-            {&excuses::reopened_window});
+        findings.breach({"S-INV-7",
+                         Harm::duplicates,
+                         format("after its task moved, a record reopens a closed window of {}",
+                                life.application),
+                         lives_.scopes_of(life.application),
+                         1,
+                         {fact}},
+                        {&excuses::reopened_window});
     }
   }
 
@@ -115,20 +114,23 @@ class CountsAddUp : public Checker {
     auto& count = count_of(emitted.life, emitted.node, key);
     if (value > count.applied) {
       findings.violation(role.size > 0 ? "S-INV-7" : "S-INV-5",
-                         format("{} counts {} for {}, which was given {} records in time",
+                         format("{} counts {} for {}, but only {} records arrived in time",
                                 count.application, value, key, count.applied));
     } else if (count.last_life == emitted.life && value <= count.last && !count.is_reopened) {
-      findings.violation(value == count.last ? "S-INV-14" : "S-INV-6",
-                         format("one life of a task of {} forwards {} for {} after {}",
-                                count.application, value, key, count.last),
-                         {count.last_fact});
+      findings.violation(
+          value == count.last ? "S-INV-14" : "S-INV-6",
+          format("without a restart, a task of {} forwards the count {} for {} after {}",
+                 count.application, value, key, count.last),
+          {count.last_fact});
     } else if (value < count.last && lives_.life(emitted.life).end == TaskLives::Life::End::open &&
                lives_.history(lives_.life(emitted.life).task) == TaskLives::History::zombie &&
                !count.is_reopened) {
       findings.breach(
           {"S-INV-6",
            Harm::reordering,
-           format("a count of {} falls, for two lives of a task have written", count.application),
+           format(
+               "a count of {} decreases, because an old and a new instance of a task both wrote it",
+               count.application),
            lives_.scopes_of(count.application),
            1,
            {count.last_fact, fact}},
@@ -145,7 +147,7 @@ class CountsAddUp : public Checker {
     const bool is_clean = history == TaskLives::History::clean;
     if (count.is_reopened || (!is_clean && !count.knows_inputs)) return;
     const auto records = is_clean ? count.applied : std::ssize(count.inputs);
-    const auto told = format("the count of {} in {} ends at {}, of {} records", key,
+    const auto told = format("the count of {} in {} ends at {} for {} records", key,
                              count.application, count.last, records);
     if (count.last > records) {
       findings.breach({"S-INV-5",
@@ -158,7 +160,7 @@ class CountsAddUp : public Checker {
     } else if (count.last < records && history == TaskLives::History::zombie) {
       findings.breach({"S-INV-5",
                        Harm::loss,
-                       told + ": a zombie has written older counts last",
+                       told + ": a zombie task overwrote it with older counts",
                        lives_.scopes_of(count.application),
                        1,
                        {count.last_fact}},

@@ -36,8 +36,7 @@ class FinalResultsAreFinal : public Checker {
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (!results_.empty())
-      findings.promise("S-INV-8",
-                       format("{} windows have had their final result", results_.size()));
+      findings.promise("S-INV-8", format("{} windows emitted their final result", results_.size()));
   }
 
  private:
@@ -49,9 +48,11 @@ class FinalResultsAreFinal : public Checker {
   void see(const streams::OperatorSaw& saw, const streams::Role& role, Findings& findings) {
     auto& own = operators_[{saw.life, saw.node}];
     if (role.is_buffered && !own.open.empty() && own.open.begin()->first + role.grace <= own.time) {
-      findings.violation("S-INV-8",
-                         format("the window {} has closed at {}, and task {} holds its result back",
-                                own.open.begin()->second, own.time, lives_.life(saw.life).task));
+      findings.violation(
+          "S-INV-8",
+          format(
+              "the window {} is closed at stream time {}, but task {} has not emitted its result",
+              own.open.begin()->second, own.time, lives_.life(saw.life).task));
     }
     own.time = std::max(own.time, saw.timestamp);
     if (const auto window = role.is_buffered ? streams::Windowed::parse(*saw.key) : std::nullopt) {
@@ -80,14 +81,15 @@ class FinalResultsAreFinal : public Checker {
     };
     for (; !role.is_buffered && !open.empty() && open.begin()->first < end;
          open.erase(open.begin()))
-      findings.breach({"S-INV-8",
-                       Harm::loss,
-                       format("a window of {} never has a final result: it had left the store",
-                              life.application),
-                       lives_.scopes_of(life.application),
-                       1,
-                       {fact}},
-                      {may_be_evicted(open.begin()->first) ? &excuses::evicted_window : nullptr});
+      findings.breach(
+          {"S-INV-8",
+           Harm::loss,
+           format("a window of {} never emits a final result: it had expired from the store",
+                  life.application),
+           lives_.scopes_of(life.application),
+           1,
+           {fact}},
+          {may_be_evicted(open.begin()->first) ? &excuses::evicted_window : nullptr});
     const auto [earlier, is_new] = results_.try_emplace({life.task, emitted.node, key}, fact);
     if (is_new) return;
     // A session or a sliding window may take a record at the very time that closes it.

@@ -52,12 +52,11 @@ class StoresAreRestored : public Checker {
       findings.breach(
           {"S-INV-4",
            Harm::loss,
-           format("the topology has changed, and nobody restores the state in {} any more", topic),
+           format("the topology has changed, and the state in {} is no longer restored", topic),
            {report::topic_scope(topic)}},
           {&excuses::renamed_store});
     if (restored_ > 0)
-      findings.promise("S-INV-4",
-                       format("{} times a store was what its changelog says", restored_));
+      findings.promise("S-INV-4", format("{} restored stores matched their changelog", restored_));
   }
 
  private:
@@ -97,8 +96,8 @@ class StoresAreRestored : public Checker {
       return KafkaLosses::judge(
           findings,
           {clause, Harm::loss,
-           format("task {} begins with {} up to offset {}, and {} was acknowledged before it was "
-                  "assigned",
+           format("task {} restored {} up to offset {}, but offset {} was acknowledged before the "
+                  "task was assigned",
                   log.task, restored.changelog, restored.to, log.needed[restored.life] - 1),
            lives_.scopes_of(log.application)},
           lives_.losses().grant_in({restored.changelog}));
@@ -109,7 +108,7 @@ class StoresAreRestored : public Checker {
     if (restored.digest == digest_up_to(log, restored.to)) return;
     KafkaLosses::judge(findings,
                        {clause, Harm::loss,
-                        format("{} of task {} does not hold what {} does up to offset {}",
+                        format("{} of task {} does not match {} up to offset {}",
                                restored.life == 0 ? "a standby" : "the store", log.task,
                                restored.changelog, restored.to),
                         lives_.scopes_of(log.application)},

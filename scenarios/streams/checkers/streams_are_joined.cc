@@ -39,7 +39,7 @@ class StreamsAreJoined : public Checker {
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (pairs_ > 0)
       findings.promise("S-INV-9",
-                       format("{} results of windowed joins were due, and came", pairs_));
+                       format("{} expected results of windowed joins were emitted", pairs_));
   }
 
  private:
@@ -77,8 +77,8 @@ class StreamsAreJoined : public Checker {
     }
     if (own.must_come && own.unmatched.contains(*own.must_come)) {
       findings.violation(
-          "S-INV-10", format("the record of {} at {} has no partner, its window has closed, and "
-                             "task {} has no result for it",
+          "S-INV-10", format("the record of {} at {} is unmatched and its window has closed, but "
+                             "task {} emitted no result for it",
                              std::get<2>(*own.must_come), std::get<0>(*own.must_come), life.task));
     }
     own.time = std::max(own.time, saw.timestamp);
@@ -141,20 +141,20 @@ class StreamsAreJoined : public Checker {
       KafkaLosses::judge(
           findings,
           {"S-INV-9", Harm::duplicates,
-           format("task {} pairs the records of {} at {} and {} more often than it was given them",
+           format("task {} pairs the records of {} at {} and {} more often than it received them",
                   life.task, key, paired.left, paired.right),
            lives_.scopes_of(life.application)},
           lives_.losses().grant_in(lives_.application(life.application).topics));
     }
     if (join.told_alone.erase(sides[0]) + join.told_alone.erase(sides[1]) > 0)
-      findings.breach(
-          {"S-INV-10",
-           Harm::duplicates,
-           format("a record of {} is joined with null, and then with a partner", life.application),
-           lives_.scopes_of(life.application),
-           1,
-           {fact}},
-          {&excuses::early_null});
+      findings.breach({"S-INV-10",
+                       Harm::duplicates,
+                       format("a record of {} is joined with null, and then with a matching record",
+                              life.application),
+                       lives_.scopes_of(life.application),
+                       1,
+                       {fact}},
+                      {&excuses::early_null});
   }
 
   TaskLives lives_;

@@ -44,8 +44,9 @@ class TablesAreJoined : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     if (!ending.pending.empty() || rows_.empty()) return;
     for (const auto& [name, row] : rows_) judge(name, row, findings);
-    findings.promise("S-INV-11",
-                     format("{} keys of joined tables end as their last values say", rows_.size()));
+    findings.promise(
+        "S-INV-11",
+        format("{} keys of joined tables match the join of their latest values", rows_.size()));
   }
 
  private:
@@ -100,18 +101,18 @@ class TablesAreJoined : public Checker {
     const bool may_merge =
         history != TaskLives::History::clean || lives_.application(application).has_cache;
     if (history == TaskLives::History::zombie)
-      return excuse(excuses::zombie_task, "a zombie has written last");
+      return excuse(excuses::zombie_task, "a zombie task wrote last");
     if (may_merge && (!row.left || !right))
       return excuse(
           excuses::stale_join,
-          "a deletion was merged away in a cache, or is not news when it is processed again");
+          "a deletion was merged away in a cache, or had no effect when it was reprocessed");
     if (row.foreign_keys.contains(std::nullopt) || (role.foreign_key && !expected) ||
         (row.foreign_keys.size() > 1 && role.type == streams::JoinType::left &&
          row.result == role.joiner(row.left, {})))
       return excuse(excuses::stale_join,
-                    "its foreign key has changed, and the answers have overtaken each other");
+                    "its foreign key changed, and the subscription responses arrived out of order");
     lives_.accuse(findings, application, "S-INV-11",
-                  format("the join of {} in {} ends as {}; its last values give {}", key,
+                  format("the join of {} in {} ends as {}; the latest values give {}", key,
                          application, row.result.value_or("null"), expected.value_or("null")),
                   {row.fact});
   }

@@ -101,9 +101,10 @@ class TasksKeepOrder : public Checker {
     inputs.processed.insert(taken.offset);
     const auto before = std::exchange(times_[taken.life], taken.stream_time);
     if (taken.stream_time != std::max(before, taken.timestamp)) {
-      findings.violation("S-INV-12",
-                         format("the stream time of task {} goes from {} to {} with a record of {}",
-                                life.task, before, taken.stream_time, taken.timestamp));
+      findings.violation(
+          "S-INV-12",
+          format("the stream time of task {} goes from {} to {} on a record with timestamp {}",
+                 life.task, before, taken.stream_time, taken.timestamp));
     }
   }
 
@@ -116,7 +117,7 @@ class TasksKeepOrder : public Checker {
           findings,
           {"S-INV-2",
            Harm::loss,
-           format("{} commits {} up to {}, and has never processed offset {}", commit.group,
+           format("{} commits {} up to {}, but has never processed offset {}", commit.group,
                   commit.partition, commit.offset, waiting.begin()->first),
            lives_.scopes_of(commit.group),
            1,
@@ -144,7 +145,7 @@ class TasksKeepOrder : public Checker {
       KafkaLosses::judge(findings,
                          {"S-INV-1",
                           Harm::duplicates,
-                          format("in generation {} of {}, {} belongs to two members",
+                          format("in generation {} of {}, {} is assigned to two members",
                                  assigned.generation, assigned.group, partition),
                           lives_.scopes_of(assigned.group),
                           1,

@@ -63,14 +63,16 @@ class Answers : public Checker {
       connected_.erase(closed->session);
     } else if (const auto* broken = event.as<zookeeper::ClientDisconnected>()) {
       if (connected_.erase(broken->session) == 0) return;  // its server has ended it
-      findings.violation("Z-INV-28",
-                         format("session {} has lost its connection ({}), and nothing had happened",
-                                hex_of(broken->session), broken->why));
+      findings.violation(
+          "Z-INV-28",
+          format("session {} lost its connection ({}), although no fault had been injected",
+                 hex_of(broken->session), broken->why));
     } else if (const auto* expired = event.as<zookeeper::SessionExpired>()) {
       judge_expiry(*expired, findings);
     } else if (event.as<zookeeper::ElectionStarted>() != nullptr && servers_are_patient_) {
-      findings.violation(
-          "Z-INV-28", format("{} looks for a leader, and nothing had happened", event.node_name));
+      findings.violation("Z-INV-28",
+                         format("{} is looking for a leader, although no fault had been injected",
+                                event.node_name));
     } else if (const auto* proposed = event.as<zookeeper::TransactionProposed>()) {
       // The last number of an epoch: its leader makes room for the next one (Z-ZX-3).
       is_over_ = zookeeper::counter_of(proposed->zxid) + 1 >= counter_limit_;
@@ -81,7 +83,7 @@ class Answers : public Checker {
   }
   void at_end(const Ending& ending, Findings& findings) override {
     if (is_calm_ && !is_over_) judge_waiting(ending.now, findings);
-    findings.promise("Z-INV-28", format("{} answers before the first fault", answers_));
+    findings.promise("Z-INV-28", format("{} replies before the first fault", answers_));
   }
 
  private:
@@ -102,19 +104,20 @@ class Answers : public Checker {
     const auto& first = *longest;
     next_due_ = first.since + longest_wait;
     if (now <= next_due_) return;
-    findings.violation(
-        "Z-INV-28",
-        format("session {} has waited for the answer to its request {} for more than "
-               "{}, and nothing had happened",
-               hex_of(first.session), first.xid, to_text(longest_wait)),
-        {first.fact});
+    findings.violation("Z-INV-28",
+                       format("session {} has waited for the reply to request {} for more than {}, "
+                              "although no fault had been injected",
+                              hex_of(first.session), first.xid, to_text(longest_wait)),
+                       {first.fact});
   }
   void judge_expiry(const zookeeper::SessionExpired& expired, Findings& findings) const {
     const auto found = connected_.find(expired.session);
     if (found == connected_.end()) return;
-    findings.violation("Z-SE-6", format("session {} of {} expires while it is connected, and "
-                                        "nothing had happened",
-                                        hex_of(expired.session), found->second));
+    findings.violation(
+        "Z-SE-6",
+        format(
+            "session {} of {} expires while it is connected, although no fault had been injected",
+            hex_of(expired.session), found->second));
   }
   void forget(SessionId session, std::int32_t xid) {
     const auto found = std::find_if(waiting_.begin(), waiting_.end(), [&](const Waiting& one) {

@@ -26,7 +26,7 @@ class AskedFor : public Checker {
     if (has_seen_some) return;
     std::string seen;
     for (const auto& promise : held) seen += (seen.empty() ? "" : ", ") + promise.summary;
-    findings.unknown(format("there was nothing to judge: {}", seen));
+    findings.unknown(format("there was nothing to check: {}", seen));
   }
 
  private:

@@ -88,8 +88,9 @@ class Committed : public Checker {
       findings.breach({std::move(clause), Harm::loss, std::move(message), {}, 1, std::move(facts)},
                       {&excuses::lost_zookeeper_disk});
     } else if (!force_sync_ && clause == "Z-INV-11") {
-      findings.breach({"Z-INV-11", Harm::loss, "a commit counted servers that had not synced"},
-                      {&excuses::no_force_sync});
+      findings.breach(
+          {"Z-INV-11", Harm::loss, "a commit counted servers that had not synced to disk"},
+          {&excuses::no_force_sync});
     } else {
       findings.violation(std::move(clause), std::move(message), std::move(facts));
     }
@@ -99,9 +100,9 @@ class Committed : public Checker {
   void judge_loss(const sim::TraceEvent& event, Findings& findings) const {
     const auto log = [&]() -> const MemberLog& { return logs_.of(event.node_name); };
     if (const auto* truncated = event.as<zookeeper::HistoryTruncated>()) {
-      judge_loss_above(truncated->to, "cuts its history", log(), event, findings);
+      judge_loss_above(truncated->to, "truncates its log", log(), event, findings);
     } else if (event.as<zookeeper::SnapshotTaken>() != nullptr && log().replacing()) {
-      judge_loss_above(*log().replacing(), "replaces its history by one up to there", log(), event,
+      judge_loss_above(*log().replacing(), "replaces its log with a snapshot", log(), event,
                        findings);
     } else if (const auto* recovered = event.as<zookeeper::ServerRecovered>()) {
       // Nobody else has what a standalone server has told its clients.
@@ -128,7 +129,7 @@ class Committed : public Checker {
     }
     if (!lost) return;
     broken("Z-INV-6", lost->zxid,
-           format("{} {}, up to zxid {}, and loses {}, which is committed", event.node_name, deed,
+           format("{} {} at zxid {} and loses {}, which is committed", event.node_name, deed,
                   hex_of(end), hex_of(lost->zxid)),
            {lost->fact}, findings);
   }
@@ -160,22 +161,22 @@ class Committed : public Checker {
     return holders;
   }
   static std::string listed(const std::set<std::string>& nodes) {
-    return nodes.empty() ? "nobody" : joined({nodes.begin(), nodes.end()});
+    return nodes.empty() ? "no server" : joined({nodes.begin(), nodes.end()});
   }
 
   void take_commit(Zxid zxid, const sim::TraceEvent& event, Findings& findings) {
     const auto holders = holders_of(zxid);
     if (!ensemble_.is_quorum(holders)) {
       broken("Z-INV-11", zxid,
-             format("{} commits zxid {}, which only {} has durably", event.node_name, hex_of(zxid),
-                    listed(holders)),
+             format("{} commits zxid {}, which is not durable on a quorum (synced by {})",
+                    event.node_name, hex_of(zxid), listed(holders)),
              {}, findings);
     }
     auto& last = counted_[epoch_of(zxid)];
     if (counter_of(zxid) != last + 1) {
-      findings.violation("Z-INV-11", format("{} commits zxid {} although the last one of its epoch "
-                                            "was {}",
-                                            event.node_name, hex_of(zxid), last));
+      findings.violation("Z-INV-11",
+                         format("{} commits zxid {} although the last commit of its epoch was {}",
+                                event.node_name, hex_of(zxid), last));
     }
     last = counter_of(zxid);
     judge_older_epoch(zxid, event, findings);
@@ -193,7 +194,7 @@ class Committed : public Checker {
   void judge_reply(Zxid zxid, const sim::TraceEvent& event, Findings& findings) const {
     if (!ensemble_.is_standalone() || logs_.of(event.node_name).holds_durably(zxid)) return;
     broken(force_sync_ ? "Z-BC-2" : "Z-INV-11", zxid,
-           format("{} answers the write at zxid {} before it is durable", event.node_name,
+           format("{} acknowledges the write at zxid {} before it is durable", event.node_name,
                   hex_of(zxid)),
            {}, findings);
   }
@@ -201,7 +202,7 @@ class Committed : public Checker {
   void judge_older_epoch(Zxid zxid, const sim::TraceEvent& event, Findings& findings) const {
     if (!leader_ || epoch_of(zxid) >= leader_->epoch || leader_->history.contains(zxid)) return;
     broken("Z-INV-22", zxid,
-           format("{} takes zxid {} for committed, which the leader of epoch {} does not have",
+           format("{} considers zxid {} committed, but the leader of epoch {} does not have it",
                   event.node_name, hex_of(zxid), leader_->epoch),
            {leader_->fact}, findings);
   }
@@ -217,14 +218,15 @@ class Committed : public Checker {
     }
     if (lost) {
       broken("Z-INV-6", lost->zxid,
-             format("{} is established in epoch {} without zxid {}, which is committed",
+             format("{} becomes leader of epoch {} without zxid {}, which is committed",
                     event.node_name, established.epoch, hex_of(lost->zxid)),
              {lost->fact}, findings);
     }
     const auto holders = holders_of(established.zxid);
     if (established.zxid != Zxid() && !ensemble_.is_quorum(holders)) {
       broken("Z-INV-11", established.zxid,
-             format("{} is established with a history up to zxid {}, which only {} has durably",
+             format("{} becomes leader with a history up to zxid {}, which is not durable on a "
+                    "quorum (synced by {})",
                     event.node_name, hex_of(established.zxid), listed(holders)),
              {}, findings);
     }

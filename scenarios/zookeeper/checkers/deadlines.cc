@@ -44,8 +44,8 @@ class Deadlines : public Checker {
   }
   void at_end(const Ending& ending, Findings& findings) override {
     judge(ending.now, findings);
-    findings.promise("Z-TM-2", format("{} times of serving", services_));
-    findings.promise("Z-INV-13", format("{} sessions watched for their end", watched_));
+    findings.promise("Z-TM-2", format("{} periods of serving clients", services_));
+    findings.promise("Z-INV-13", format("{} sessions checked for expiry", watched_));
   }
 
  private:
@@ -202,8 +202,8 @@ class Deadlines : public Checker {
       if (now - since <= session.timeout + end_of_session_) continue;
       findings.violation(
           "Z-INV-13",
-          format("{} has led for {} and not let session {} expire, which nobody has "
-                 "heard from since and whose timeout is {}",
+          format("{} has been leader for {} and has not expired session {}, which was silent all "
+                 "that time and has a timeout of {}",
                  leader, to_text(std::chrono::round<std::chrono::milliseconds>(now - since)),
                  hex_of(id), to_text(session.timeout)),
           {session.fact});

@@ -61,9 +61,9 @@ class Delivery : public Checker {
     const auto [at, is_new] =
         proposals_.try_emplace(proposed.zxid, Proposal{proposed.content, event.id});
     if (is_new) return;
-    findings.violation(
-        "Z-INV-2", format("{} proposes zxid {} once more", event.node_name, hex_of(proposed.zxid)),
-        {at->second.fact});
+    findings.violation("Z-INV-2",
+                       format("{} proposes zxid {} again", event.node_name, hex_of(proposed.zxid)),
+                       {at->second.fact});
   }
 
   void take_leader(const zookeeper::LeaderEstablished& established, const sim::TraceEvent& event,
@@ -72,7 +72,7 @@ class Delivery : public Checker {
     const auto missed = delivered_.upper_bound(established.zxid);
     if (missed == delivered_.end() || epoch_of(missed->first) >= established.epoch) return;
     findings.violation("Z-INV-5c",
-                       format("{} is established in epoch {} without zxid {}, which was delivered",
+                       format("{} becomes leader of epoch {} without zxid {}, which was delivered",
                               event.node_name, established.epoch, hex_of(missed->first)),
                        {missed->second});
   }
@@ -96,11 +96,11 @@ class Delivery : public Checker {
     const auto zxid = delivered.zxid;
     const auto proposal = proposals_.find(zxid);
     if (proposal == proposals_.end() && !proposals_.empty() && !horizon_->is_forgotten(zxid)) {
-      findings.violation("Z-INV-2", format("{} delivers zxid {}, which nobody proposed",
+      findings.violation("Z-INV-2", format("{} delivers zxid {}, which was never proposed",
                                            event.node_name, hex_of(zxid)));
     } else if (proposal != proposals_.end() && proposal->second.content != delivered.content) {
       findings.violation("Z-INV-2",
-                         format("{} delivers zxid {} with another content than was proposed",
+                         format("{} delivers zxid {} with content that differs from the proposal",
                                 event.node_name, hex_of(zxid)),
                          {proposal->second.fact});
     }
@@ -125,10 +125,10 @@ class Delivery : public Checker {
       findings.violation("Z-INV-5a", format("{} delivers zxid {} after {}", event.node_name,
                                             hex_of(zxid), hex_of(last)));
     } else if (counter_of(zxid) > 1 && last != zxid - 1) {
-      findings.violation("Z-INV-5a",
-                         format("{} delivers zxid {} right after {}: one of its leader's "
-                                "is missing",
-                                event.node_name, hex_of(zxid), hex_of(last)));
+      findings.violation(
+          "Z-INV-5a",
+          format("{} delivers zxid {} right after {}: a transaction of that leader is missing",
+                 event.node_name, hex_of(zxid), hex_of(last)));
     }
   }
 
@@ -143,26 +143,27 @@ class Delivery : public Checker {
     if (is_new || at->second.zxid == zxid) return;
     const auto& other = at->second;
     findings.violation("Z-INV-3",
-                       format("after zxid {} {} delivers {}, but {} delivered {}", hex_of(before),
+                       format("after zxid {}, {} delivers {}, but {} delivered {}", hex_of(before),
                               event.node_name, hex_of(zxid), other.node, hex_of(other.zxid)),
                        {other.fact});
     // The other has what this one passed over; has it what this one has?
     if (last_[other.node] < zxid || zxid < other.zxid) {
-      findings.violation("Z-INV-4",
-                         format("{} has delivered {} and {} has delivered {}, neither both",
-                                event.node_name, hex_of(zxid), other.node, hex_of(other.zxid)),
-                         {other.fact});
+      findings.violation(
+          "Z-INV-4",
+          format("{} has delivered {} and {} has delivered {}, but neither has delivered both",
+                 event.node_name, hex_of(zxid), other.node, hex_of(other.zxid)),
+          {other.fact});
     }
   }
 
   void judge_leaders(Zxid zxid, const sim::TraceEvent& event, Findings& findings) {
     const auto later = leaders_.upper_bound(epoch_of(zxid));
     if (later == leaders_.end() || zxid <= later->second.zxid) return;
-    findings.violation("Z-INV-5c",
-                       format("{} delivers zxid {}, which {} did not have when it was established "
-                              "in epoch {}",
-                              event.node_name, hex_of(zxid), later->second.node, later->first),
-                       {later->second.fact});
+    findings.violation(
+        "Z-INV-5c",
+        format("{} delivers zxid {}, which {} did not have when it became leader of epoch {}",
+               event.node_name, hex_of(zxid), later->second.node, later->first),
+        {later->second.fact});
   }
 
   sim::SharedView<MemberLogs> logs_;

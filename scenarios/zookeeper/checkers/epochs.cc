@@ -29,7 +29,7 @@ class Epochs : public Checker {
     if (const auto* promised = event.as<zookeeper::EpochPromised>()) {
       auto& member = members_[std::string(event.node_name)];
       if (promised->epoch < member.accepted) {
-        broken(format("promises epoch {} after epoch {}", promised->epoch, member.accepted),
+        broken(format("accepts epoch {} after epoch {}", promised->epoch, member.accepted),
                member.promise, event, findings);
       }
       member.accepted = promised->epoch;
@@ -81,8 +81,9 @@ class Epochs : public Checker {
   // Whether an ack before the sync is more than what the settings allow.
   bool is_early(Findings& findings) const {
     if (!force_sync_)
-      findings.breach({"Z-INV-10", Harm::loss, "a server acknowledged what it had not synced"},
-                      {&excuses::no_force_sync});
+      findings.breach(
+          {"Z-INV-10", Harm::loss, "a server acknowledged data that it had not synced to disk"},
+          {&excuses::no_force_sync});
     return force_sync_;
   }
 
@@ -93,7 +94,7 @@ class Epochs : public Checker {
       broken(format("adopts epoch {} after epoch {}", epoch, member.current), member.adoption,
              event, findings);
     if (epoch > member.accepted)
-      broken(format("adopts epoch {} and has promised only {}", epoch, member.accepted),
+      broken(format("adopts epoch {}, but has accepted only {}", epoch, member.accepted),
              member.promise, event, findings);
     member.current = epoch;
     member.adoption = event.id;
@@ -103,18 +104,19 @@ class Epochs : public Checker {
                   Findings& findings) {
     auto& member = members_[std::string(event.node_name)];
     if (read.accepted < member.accepted)
-      broken(format("starts with accepted epoch {} and had promised {}", read.accepted,
+      broken(format("starts with accepted epoch {}, but had accepted {} before", read.accepted,
                     member.accepted),
              member.promise, event, findings);
     if (read.current < member.current)
-      broken(format("starts with epoch {} and had adopted {}", read.current, member.current),
+      broken(format("starts with epoch {}, but had adopted {}", read.current, member.current),
              member.adoption, event, findings);
     if (read.current > read.accepted)
-      broken(format("starts with epoch {} above its promise {}", read.current, read.accepted), {},
-             event, findings);
+      broken(
+          format("starts with epoch {}, above its accepted epoch {}", read.current, read.accepted),
+          {}, event, findings);
     if (epoch_of(read.zxid) > read.accepted)
-      broken(format("starts with zxid {} of an epoch above its promise {}", hex_of(read.zxid),
-                    read.accepted),
+      broken(format("starts with zxid {}, whose epoch is above its accepted epoch {}",
+                    hex_of(read.zxid), read.accepted),
              {}, event, findings);
     member.accepted = read.accepted;
     member.current = read.current;
@@ -125,12 +127,13 @@ class Epochs : public Checker {
     auto& member = members_[std::string(event.node_name)];
     if (!told.counts) return;
     if (member.accepted != told.epoch)
-      broken(format("tells the leader of epoch {} that it has promised it, with {} on its disk",
+      broken(format("acknowledges the new epoch {} to its leader while the accepted epoch on its "
+                    "disk is {}",
                     told.epoch, member.accepted),
              member.promise, event, findings);
     if (member.told == told.epoch) {
       findings.violation("Z-DI-5",
-                         format("{} promises epoch {} a second time", event.node_name, told.epoch));
+                         format("{} accepts epoch {} a second time", event.node_name, told.epoch));
     }
     member.told = told.epoch;
   }
@@ -142,7 +145,7 @@ class Epochs : public Checker {
     followers.insert(std::string(event.node_name));
     if (ensemble_.is_quorum(followers)) return;
     findings.violation(
-        "Z-SY-7", format("{} is established in epoch {}, which only {} have joined",
+        "Z-SY-7", format("{} becomes leader of epoch {}, which only {} have joined",
                          event.node_name, epoch, joined({followers.begin(), followers.end()})));
   }
 

@@ -47,8 +47,9 @@ class Holes : public Checker {
     auto& last = last_of_[epoch];  // of this epoch, or the end of the leader's initial history
     const auto expected = epoch_of(last) == epoch ? counter_of(last) + 1 : 1;
     if (counter_of(zxid) != expected) {
-      findings.violation("Z-INV-7", format("{} proposes zxid {}, but number {} of its epoch is due",
-                                           event.node_name, hex_of(zxid), expected));
+      findings.violation("Z-INV-7",
+                         format("{} proposes zxid {}, but the next counter of its epoch is {}",
+                                event.node_name, hex_of(zxid), expected));
     }
     proposals_.try_emplace(zxid, Proposal{last, event.id});
     last = zxid;

@@ -63,8 +63,8 @@ class Leadership : public Checker {
     const auto [at, is_new] =
         leaders_.try_emplace(epoch, Told{std::string(event.node_name), event.id});
     if (is_new || at->second.node == event.node_name) return;
-    auto message = format("{} is established in epoch {}, which {} leads", event.node_name, epoch,
-                          at->second.node);
+    auto message = format("{} becomes leader of epoch {}, which {} already leads", event.node_name,
+                          epoch, at->second.node);
     if (epoch <= forgotten_) {
       findings.breach({"Z-INV-1", Harm::divergence, std::move(message), {}, 1, {at->second.fact}},
                       {&excuses::lost_zookeeper_disk});
@@ -88,8 +88,8 @@ class Leadership : public Checker {
         contents_.try_emplace(zxid, Content{hash, {std::string(event.node_name), event.id}});
     if (is_new || at->second.hash == hash) return;
     findings.violation("Z-INV-22",
-                       format("{} {} another transaction under zxid {} than {}", event.node_name,
-                              deed, hex_of(zxid), at->second.by.node),
+                       format("{} {} a transaction with zxid {} that differs from the one on {}",
+                              event.node_name, deed, hex_of(zxid), at->second.by.node),
                        {at->second.by.fact});
   }
 

@@ -19,7 +19,8 @@ class Protocol : public Checker {
     } else if (event.as<sim::NodeLostDisk>() != nullptr) {
       disk_was_lost_ = true;
     } else if (const auto* violated = event.as<zookeeper::ProtocolViolated>()) {
-      auto message = format("{} cannot go on with its peer: {}", event.node_name, violated->why);
+      auto message =
+          format("{} reports a protocol violation by its peer: {}", event.node_name, violated->why);
       if (disk_was_lost_) {
         findings.breach({"Z-INV-24", Harm::divergence, std::move(message)},
                         {&excuses::lost_zookeeper_disk});
@@ -29,7 +30,7 @@ class Protocol : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-24", format("{} learners brought up to date", synchronized_));
+    findings.promise("Z-INV-24", format("{} learners synchronised", synchronized_));
   }
 
  private:

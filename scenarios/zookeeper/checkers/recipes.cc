@@ -48,10 +48,10 @@ class Recipes : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-RC-4", format("{} times somebody headed a line", heads_));
-    findings.promise("Z-RC-5", format("{} times somebody passed a barrier", entries_));
-    findings.promise("Z-RC-6", format("{} lists of members", lists_));
-    findings.promise("Z-RC-7", format("{} values of counters", additions_));
+    findings.promise("Z-RC-4", format("{} locks acquired or elections won", heads_));
+    findings.promise("Z-RC-5", format("{} barrier crossings", entries_));
+    findings.promise("Z-RC-6", format("{} membership lists", lists_));
+    findings.promise("Z-RC-7", format("{} counter values", additions_));
   }
 
  private:
@@ -91,8 +91,8 @@ class Recipes : public Checker {
       // It may have come only after the list was made that this client has seen; but then its
       // number is greater. One that is smaller was there before.
       findings.violation(headed.line == "/election" ? "Z-RC-2" : "Z-RC-4",
-                         format("{} heads {} with {}, and {} is before it", event.node_name,
-                                headed.line, headed.place, name));
+                         format("{} acquires {} with {}, although {} is ahead of it",
+                                event.node_name, headed.line, headed.place, name));
       return;
     }
   }
@@ -103,13 +103,14 @@ class Recipes : public Checker {
     if (used.token < newest.zxid) {
       if (used.accepted) {
         findings.violation("Z-RC-3",
-                           format("the resource behind {} took work of {} with the old token {}",
+                           format("the resource guarded by {} accepted a request from {} with the "
+                                  "stale fencing token {}",
                                   used.line, event.node_name, hex_of(used.token)),
                            {newest.fact});
       } else {
         findings.breach({"Z-RC-3",
                          Harm::lost_locks,
-                         "somebody acted on a place that it had lost, and was fenced off",
+                         "a client used a lock that it had lost, and was fenced off",
                          {},
                          1,
                          {newest.fact}},
@@ -138,7 +139,7 @@ class Recipes : public Checker {
     ++lists_;
     const auto& members = seen.members;
     if (std::find(members.begin(), members.end(), event.node_name) != members.end()) return;
-    findings.violation("Z-RC-6", format("{} has joined {} and does not find itself there",
+    findings.violation("Z-RC-6", format("{} has joined {}, but is not in the member list",
                                         event.node_name, seen.group));
   }
 
@@ -148,7 +149,8 @@ class Recipes : public Checker {
     auto& values = earlier_values_.contains({added.path, added.value}) ? earlier_values_ : values_;
     const auto [at, is_new] = values.try_emplace({added.path, added.value}, event.id);
     if (is_new) return;
-    findings.violation("Z-RC-7", format("two clients made {} {}", added.path, added.value),
+    findings.violation("Z-RC-7",
+                       format("two clients incremented {} to {}", added.path, added.value),
                        {at->second});
   }
 

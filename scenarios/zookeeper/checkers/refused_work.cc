@@ -45,7 +45,7 @@ class RefusedWork : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-21", format("{} writes refused", earlier_ + refused_.size()));
+    findings.promise("Z-INV-21", format("{} writes rejected", earlier_ + refused_.size()));
   }
 
  private:
@@ -87,7 +87,7 @@ class RefusedWork : public Checker {
   static void broken(Zxid zxid, const std::string& clause, const std::string& what,
                      sim::EventId other, Findings& findings) {
     findings.violation(
-        clause, format("the write at zxid {} was refused and has changed {}", hex_of(zxid), what),
+        clause, format("the write at zxid {} was rejected, but changed {}", hex_of(zxid), what),
         {other});
   }
 

@@ -37,7 +37,7 @@ class SequenceNumbers : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-15", format("{} sequential nodes", numbers_));
+    findings.promise("Z-INV-15", format("{} sequential znodes", numbers_));
   }
 
  private:

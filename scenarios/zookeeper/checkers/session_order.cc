@@ -43,10 +43,10 @@ class SessionOrder : public Checker {
     } else if (const auto* odd = event.as<zookeeper::ReplyOutOfOrder>()) {
       // A server refuses what it does not know at once (Z-ER-7).
       if (odd->error == ErrorCode::unimplemented) return;
-      findings.violation("Z-INV-16",
-                         format("session {} got the reply to its request {} and awaited "
-                                "that to {}",
-                                hex_of(odd->session), odd->xid, odd->expected));
+      findings.violation(
+          "Z-INV-16",
+          format("session {} got the reply to request {} while it expected the reply to {}",
+                 hex_of(odd->session), odd->xid, odd->expected));
     }
   }
   void at_end(const Ending&, Findings& findings) override {
@@ -69,8 +69,7 @@ class SessionOrder : public Checker {
     const auto at = std::find(waiting.begin(), waiting.end(), reply.xid);
     if (at != waiting.begin() && at != waiting.end()) {
       findings.violation("Z-INV-16",
-                         format("session {} got the reply to its request {} before that "
-                                "to {}",
+                         format("session {} got the reply to request {} before the reply to {}",
                                 hex_of(reply.session), reply.xid, waiting.front()));
     }
     if (at != waiting.end()) waiting.erase(at);

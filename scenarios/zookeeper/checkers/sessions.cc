@@ -50,7 +50,7 @@ class Sessions : public Checker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("Z-INV-12", format("{} sessions", earlier_ + sessions_.size()));
-    findings.promise("Z-INV-13", format("{} expired", expiries_));
+    findings.promise("Z-INV-13", format("{} sessions expired", expiries_));
   }
 
  private:
@@ -70,7 +70,7 @@ class Sessions : public Checker {
     if (session.created && *session.created != created.zxid) {
       findings.violation(
           "Z-INV-12",
-          format("session {} was given out at zxid {} and again at {}", hex_of(created.session),
+          format("session id {} was assigned at zxid {} and again at {}", hex_of(created.session),
                  hex_of(*session.created), hex_of(created.zxid)),
           {session.fact});
     }
@@ -83,14 +83,16 @@ class Sessions : public Checker {
              Findings& findings) {
     if (closed.left_behind != 0) {
       findings.violation("Z-INV-12",
-                         format("session {} is closed, and {} of its ephemerals are still there",
+                         format("session {} is closed, but {} of its ephemeral znodes still exist",
                                 hex_of(closed.session), closed.left_behind));
     }
     if (!told_.is_news(event.node_name, closed.zxid)) return;
     auto& session = sessions_[closed.session];
     if (closed.left_behind == 0 && !session.ephemerals.empty()) {
-      findings.violation("Z-INV-12", format("session {} is closed, but its {} has not been deleted",
-                                            hex_of(closed.session), *session.ephemerals.begin()));
+      findings.violation(
+          "Z-INV-12",
+          format("session {} is closed, but its ephemeral znode {} has not been deleted",
+                 hex_of(closed.session), *session.ephemerals.begin()));
     }
     if (!session.closed) {
       session.closed = closed.zxid;
@@ -103,7 +105,7 @@ class Sessions : public Checker {
     if (node.ephemeral_owner == SessionId()) return;
     auto& owner = sessions_[node.ephemeral_owner];
     if (is_complete_ && !owner.created) {
-      findings.violation("Z-INV-12", format("{} belongs to session {}, which nobody opened",
+      findings.violation("Z-INV-12", format("{} belongs to session {}, which was never opened",
                                             node.path, hex_of(node.ephemeral_owner)));
     }
     if (node.ephemeral_owner != node.session)
@@ -116,8 +118,8 @@ class Sessions : public Checker {
     const auto found = sessions_.find(id);
     if (found == sessions_.end() || !found->second.closed || zxid <= *found->second.closed) return;
     findings.violation("Z-INV-12",
-                       format("session {} touched {} at zxid {}, after its close at {}", hex_of(id),
-                              path, hex_of(zxid), hex_of(*found->second.closed)),
+                       format("session {} modified {} at zxid {}, after it was closed at {}",
+                              hex_of(id), path, hex_of(zxid), hex_of(*found->second.closed)),
                        {found->second.fact});
   }
 
@@ -125,11 +127,10 @@ class Sessions : public Checker {
                     Findings& findings) {
     ++expiries_;
     if (expired.silence >= expired.timeout) return;
-    findings.violation("Z-INV-13",
-                       format("{} let session {} expire after a silence of {}, before its timeout "
-                              "of {}",
-                              event.node_name, hex_of(expired.session), to_text(expired.silence),
-                              to_text(expired.timeout)));
+    findings.violation(
+        "Z-INV-13", format("{} expired session {} after {} of inactivity, before its timeout of {}",
+                           event.node_name, hex_of(expired.session), to_text(expired.silence),
+                           to_text(expired.timeout)));
   }
 
   sim::SharedView<Horizon> horizon_;

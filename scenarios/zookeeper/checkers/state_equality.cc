@@ -68,7 +68,7 @@ class StateEquality : public Checker {
     const auto& other = at->second;
     if (other.digest == digest) return;
     findings.violation(is_from_disk || other.is_from_disk ? "Z-INV-8" : "Z-INV-9",
-                       format("at zxid {} the state of {} is another than that of {}", hex_of(zxid),
+                       format("at zxid {} the state of {} differs from that of {}", hex_of(zxid),
                               event.node_name, other.node),
                        {other.fact});
   }
@@ -79,8 +79,8 @@ class StateEquality : public Checker {
     ++compared_;
     if (found->second.digest == replayed.digest) return;
     findings.violation("Z-INV-8",
-                       format("the snapshot {} of {} and the log above it lead to another state at "
-                              "zxid {} than {} has served",
+                       format("replaying snapshot {} of {} and its log gives a state at zxid {} "
+                              "that differs from what {} served",
                               hex_of(replayed.snapshot), replayed.server, hex_of(replayed.zxid),
                               found->second.node),
                        {found->second.fact});

@@ -30,7 +30,7 @@ class Tree : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-14", format("{} changes of znodes", changes_));
+    findings.promise("Z-INV-14", format("{} znode changes", changes_));
   }
 
  private:
@@ -59,16 +59,16 @@ class Tree : public Checker {
     auto* parent = find(zookeeper::parent_of(created.path));
     if (parent == nullptr && is_complete_) {
       findings.violation("Z-INV-14",
-                         format("{} is created, and its parent is not there", created.path));
+                         format("{} is created, but its parent does not exist", created.path));
     }
     if (parent != nullptr && parent->owner != SessionId()) {
-      findings.violation("Z-INV-14", format("{} is created below an ephemeral", created.path),
+      findings.violation("Z-INV-14", format("{} is created under an ephemeral znode", created.path),
                          {parent->fact});
     }
     const auto [at, is_new] =
         nodes_.try_emplace(created.path, Node{.owner = created.ephemeral_owner, .fact = event.id});
     if (!is_new) {
-      findings.violation("Z-INV-14", format("{} is created and is there", created.path),
+      findings.violation("Z-INV-14", format("{} is created, but already exists", created.path),
                          {at->second.fact});
     } else if (parent != nullptr) {
       ++parent->children;
@@ -80,7 +80,7 @@ class Tree : public Checker {
     auto* node = find(changed.path);
     if (node == nullptr) {
       if (is_complete_)
-        findings.violation("Z-INV-14", format("{} is set, and is not there", changed.path));
+        findings.violation("Z-INV-14", format("{} is set, but does not exist", changed.path));
       node = &nodes_[changed.path];
     } else if (changed.version != node->version + 1) {
       findings.violation("Z-INV-14",
@@ -96,7 +96,7 @@ class Tree : public Checker {
     const auto* node = find(deleted.path);
     if (node == nullptr) {
       if (is_complete_)
-        findings.violation("Z-INV-14", format("{} is deleted, and is not there", deleted.path));
+        findings.violation("Z-INV-14", format("{} is deleted, but does not exist", deleted.path));
       return;
     }
     if (node->children > 0) {
@@ -118,11 +118,11 @@ class Tree : public Checker {
     if (!is_builtin && stat.czxid > stat.mzxid) broken("mzxid before czxid");
     if (!is_builtin && stat.czxid > stat.pzxid) broken("pzxid before czxid");
     if (reply.op == zookeeper::OpCode::get_data && stat.data_length != reply.data_bytes)
-      broken("dataLength is not that of the data");
+      broken("dataLength does not match the data");
     if (reply.children && stat.num_children != *reply.children)
-      broken("numChildren is not that of the list");
+      broken("numChildren does not match the list of children");
     if (stat.ephemeral_owner != SessionId() && stat.num_children != 0)
-      broken("an ephemeral with children");
+      broken("an ephemeral znode has children");
   }
 
   FirstTold told_;

@@ -104,7 +104,8 @@ class WatchEvents : public Checker {
         if (due.empty() || is_in_doubt(path, from, reply.zxid)) continue;
         findings.violation(
             "Z-INV-19",
-            format("session {} watches {}, has a reply at zxid {} and no event of the change at {}",
+            format("session {} watches {} and got a reply at zxid {}, but no event for the change "
+                   "at {}",
                    hex_of(reply.session), path, hex_of(reply.zxid), hex_of(due.front())),
             {watch.fact});
       }
@@ -122,8 +123,8 @@ class WatchEvents : public Checker {
       const auto due = view_->history().changes(path, from, reply.zxid);
       if (told >= due.size() || is_in_doubt(path, from, reply.zxid)) continue;
       findings.violation("Z-WT-6",
-                         format("session {} watches {} for ever, which changed {} times up to zxid "
-                                "{}, and has got {} events",
+                         format("session {} has a persistent watch on {}, which changed {} times "
+                                "up to zxid {}, but received {} events",
                                 hex_of(reply.session), path, due.size(), hex_of(reply.zxid), told),
                          {watch.fact});
     }
@@ -136,7 +137,7 @@ class WatchEvents : public Checker {
         client.child.contains(reply.path))
       return;
     findings.violation("Z-WT-16",
-                       format("session {} was told that it watches {}, which it does not",
+                       format("the server confirmed that session {} watches {}, but it does not",
                               hex_of(reply.session), reply.path));
   }
 
@@ -176,7 +177,7 @@ class WatchEvents : public Checker {
     if (!has_data && !has_child) {
       if (is_deletion && client.listed_twice.erase(event.path) > 0) return;
       findings.violation("Z-INV-19",
-                         format("session {} was told {} of {}, which it does not watch",
+                         format("session {} received {} for {}, which it does not watch",
                                 hex_of(event.session), name_of(event.type), event.path));
       return;
     }
@@ -193,8 +194,7 @@ class WatchEvents : public Checker {
     if (!has_changed) {
       findings.violation(
           "Z-INV-19",
-          format("session {} was told {} of {}, but nothing has happened to it since "
-                 "zxid {}",
+          format("session {} received {} for {}, which has not changed since zxid {}",
                  hex_of(event.session), name_of(event.type), event.path, hex_of(since)),
           {has_data ? data->second.fact : child->second.fact});
     }

@@ -131,16 +131,16 @@ class LinearizableWrites : public Checker {
     view_.on_fact(event);
     if (view_->horizon().has_moved()) erase_below(view_->horizon().zxid(), zxids_);
     if (view_->is_unasked()) {
-      findings.violation("Z-INV-17", format("a write took effect that its client did not ask for, "
-                                            "or a second time: {}",
-                                            event.sentence()));
+      findings.violation(
+          "Z-INV-17", format("a write took effect twice, or without a request from its client: {}",
+                             event.sentence()));
     }
     if (view_->belated()) {
-      findings.violation("Z-SE-26",
-                         format("a write took effect after its session had gone on at another "
-                                "server: {}",
-                                event.sentence()),
-                         {*view_->belated()});
+      findings.violation(
+          "Z-SE-26",
+          format("a write took effect after its session had moved to another server: {}",
+                 event.sentence()),
+          {*view_->belated()});
     }
     if (event.as<zookeeper::RequestLost>() != nullptr) ++lost_;
     const auto* reply = event.as<zookeeper::ReplyReceived>();
@@ -175,8 +175,7 @@ class LinearizableWrites : public Checker {
     if (*expected != reply.error) {
       findings.violation(
           "Z-INV-17",
-          format("{} of {} at zxid {} was answered {}, but in the order of the zxids "
-                 "it is {}",
+          format("{} of {} at zxid {} returned {}, but in zxid order the result is {}",
                  name_of(asked.op), asked.path, hex_of(reply.zxid), name_of(reply.error),
                  name_of(*expected)),
           facts_of(request, path, reply.zxid));
@@ -187,7 +186,7 @@ class LinearizableWrites : public Checker {
         reply.stat->version != tree.state(path).version) {
       findings.violation(
           "Z-INV-17",
-          format("the set of {} at zxid {} was told version {}, but makes version {}", path,
+          format("the set of {} at zxid {} returned version {}, but creates version {}", path,
                  hex_of(reply.zxid), reply.stat->version, tree.state(path).version),
           facts_of(request, path, reply.zxid));
     }
@@ -216,8 +215,8 @@ class LinearizableWrites : public Checker {
     const auto& members = request.asked.members;
     if (members.size() != reply.members.size()) {
       findings.violation("Z-INV-17",
-                         format("a multi of {} members at zxid {} has {} results", members.size(),
-                                hex_of(reply.zxid), reply.members.size()),
+                         format("a multi of {} operations at zxid {} has {} results",
+                                members.size(), hex_of(reply.zxid), reply.members.size()),
                          {request.fact});
       return false;
     }
@@ -235,23 +234,22 @@ class LinearizableWrites : public Checker {
       const auto expected = tree.perform(members[i], path);
       if (!expected) return false;
       if (*expected != told) {
-        findings.violation(
-            "Z-INV-17",
-            format("{} of {}, member {} of the multi at zxid {}, was answered {}, but in the order "
-                   "of the zxids it is {}",
-                   name_of(members[i].op), members[i].path, i, hex_of(reply.zxid), name_of(told),
-                   name_of(*expected)),
-            {request.fact});
+        findings.violation("Z-INV-17",
+                           format("{} of {}, operation {} of the multi at zxid {}, returned {}, "
+                                  "but in zxid order the result is {}",
+                                  name_of(members[i].op), members[i].path, i, hex_of(reply.zxid),
+                                  name_of(told), name_of(*expected)),
+                           {request.fact});
         return false;
       }
       if (told != ErrorCode::ok) return false;
       if (!is_refused && members[i].op == OpCode::create2 &&
           reply.members[i].version == zookeeper::any_version) {
-        findings.violation("Z-MU-5",
-                           format("the create2 of {}, member {} of the multi at zxid {}, was "
-                                  "answered without a Stat",
-                                  members[i].path, i, hex_of(reply.zxid)),
-                           {request.fact});
+        findings.violation(
+            "Z-MU-5",
+            format("the create2 of {}, operation {} of the multi at zxid {}, returned no Stat",
+                   members[i].path, i, hex_of(reply.zxid)),
+            {request.fact});
         return false;
       }
     }
@@ -269,10 +267,10 @@ class LinearizableWrites : public Checker {
         continue;
       findings.violation(
           std::string(clause),
-          format("a client was told of success at zxid {}, but the servers' {} is {}",
+          format("a write was acknowledged at zxid {}, but on the servers {} is {}",
                  hex_of(reply.zxid), path,
                  found.exists ? format("\"{}\", version {}", found.data, found.version)
-                              : std::string("not there")),
+                              : std::string("missing")),
           {request.fact});
       return;
     }

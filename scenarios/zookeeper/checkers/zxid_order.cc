@@ -32,7 +32,7 @@ class ZxidOrder : public Checker {
     note_log(event);
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-8", format("{} starts of service", starts_));
+    findings.promise("Z-INV-8", format("{} times a server started serving", starts_));
   }
 
  private:
@@ -64,8 +64,8 @@ class ZxidOrder : public Checker {
     // A marker is no transaction: it says nothing about the last one.
     if (served != served_.end() && zxid < served->second.zxid && counter_of(zxid) != 0) {
       findings.violation("Z-INV-8",
-                         format("{} serves up to zxid {} and has served up to {}", event.node_name,
-                                hex_of(zxid), hex_of(served->second.zxid)),
+                         format("{} serves up to zxid {}, but had already served up to {}",
+                                event.node_name, hex_of(zxid), hex_of(served->second.zxid)),
                          {served->second.fact});
     }
     take_served(zxid, event);

@@ -89,13 +89,14 @@ std::optional<std::string> EnsembleView::disagreement(const std::set<std::string
     if (found == members_.end()) return format("{} is down", node);
     const auto& member = found->second;
     if (member.is_stranded) continue;
-    if (member.mode.empty()) return format("{} serves nobody", node);
+    if (member.mode.empty()) return format("{} is not serving clients", node);
     if (first == nullptr) {
       first = &member;
       first_name = node;
     } else if (member.zxid != first->zxid || member.digest != first->digest) {
       return format("{} is at zxid {} and {} at {}{}", first_name, hex_of(first->zxid), node,
-                    hex_of(member.zxid), member.zxid == first->zxid ? ", with another state" : "");
+                    hex_of(member.zxid),
+                    member.zxid == first->zxid ? ", with a different state" : "");
     }
   }
   return std::nullopt;

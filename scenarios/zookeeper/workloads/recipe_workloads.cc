@@ -23,7 +23,7 @@ void visit_line(ClientAtWork& work, const std::string& folder, zookeeper::Sharin
   const auto first = place.wait_until_first(wait_for_others, work.node);
   if (first && !*first) {
     ++work.progress.failed;
-    work.progress.trouble = format("{} was never first in {}", work.node.name(), folder);
+    work.progress.trouble = format("{} never acquired {}", work.node.name(), folder);
   } else {
     work.count(first);
   }
@@ -79,7 +79,8 @@ ClientStep barrier_step(std::int64_t participants) {
                                      participants);
     if (!barrier.enter(wait_for_others, work.node)) {
       ++work.progress.failed;
-      work.progress.trouble = format("{} waited in vain for the others", work.node.name());
+      work.progress.trouble =
+          format("{} timed out waiting for the other participants", work.node.name());
       return;
     }
     work.node.record(zookeeper::BarrierEntered{folder, participants});

@@ -28,14 +28,13 @@ ClientStep step_in_line(const ClientsPlan& plan, const Resource& resource) {
 
 /// To add a type: give it a row here.
 constexpr auto workload_table = std::to_array<ClientsType>({
-    {"znodes", "`clients` do anything a client may do over `keys` znodes that they share",
-     Key::keys,
+    {"znodes", "`clients` run random operations on `keys` shared znodes", Key::keys,
      [](const ClientsPlan& plan, const Resource&) { return znodes_step({.keys = plan.keys}); },
      true},
-    {"counter", "`clients` add to one counter by compare-and-set", Key::none,
+    {"counter", "`clients` increment one counter by compare-and-set", Key::none,
      plain_step<counter_step>},
-    {"lock", "`clients` take turns at a lock, each holds it for `hold`", Key::hold, step_in_line},
-    {"read-write-lock", "`clients` hold a lock for `hold`, to read with others or to write alone",
+    {"lock", "`clients` compete for a lock, and each holds it for `hold`", Key::hold, step_in_line},
+    {"read-write-lock", "`clients` hold a shared read lock or an exclusive write lock for `hold`",
      Key::hold,
      [](const ClientsPlan& plan, const Resource& resource) {
        return read_write_step(plan.hold, resource);
@@ -44,12 +43,14 @@ constexpr auto workload_table = std::to_array<ClientsType>({
      step_in_line},
     {"barrier", "`clients` enter and leave a double barrier together, round after round", Key::none,
      [](const ClientsPlan& plan, const Resource&) { return barrier_step(plan.clients); }},
-    {"watches", "`clients` watch `keys` znodes in all ways, and change them", Key::keys,
+    {"watches", "`clients` set every kind of watch on `keys` znodes, and change them", Key::keys,
      step_over_keys<watches_step>, true},
-    {"families", "`clients` are members of `keys` families for a moment, or remove one", Key::keys,
-     step_over_keys<families_step>, true},
+    {"families",
+     "`clients` create short-lived children under `keys` parent znodes, or delete a parent",
+     Key::keys, step_over_keys<families_step>, true},
     {"visits",
-     "`clients` come and go with requests under way, vanish, rest, and bring `keys` nodes",
+     "`clients` open and close sessions with requests in flight, crash, idle, and create `keys` "
+     "znodes",
      Key::keys, step_over_keys<visits_step>, true},
     {"membership", "`clients` are members of a group and list it", Key::none,
      plain_step<membership_step>},

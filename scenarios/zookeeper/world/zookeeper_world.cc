@@ -150,7 +150,8 @@ std::vector<Hopeless> ZookeeperWorld::hopeless() const {
   std::vector<Hopeless> hopeless;
   if (!plan_.ensemble.is_quorum(left)) {
     for (const auto& each : pending())
-      hopeless.push_back(dead_end(each, excuses::no_quorum, "those that come back are no quorum"));
+      hopeless.push_back(
+          dead_end(each, excuses::no_quorum, "too few servers come back to form a quorum"));
     return hopeless;
   }
   const auto why = view_->disagreement(gone_);
@@ -158,14 +159,14 @@ std::vector<Hopeless> ZookeeperWorld::hopeless() const {
   // Two histories with the same numbers need not become one again.
   if (history_->is_lost())
     return {dead_end({*why, {}}, excuses::lost_zookeeper_disk,
-                     "what they had agreed on went with a disk")};
+                     "committed transactions were lost with a disk")};
   // Who was elected by mistake waits so long for followers before it looks again.
   const auto patience = plan_.settings.init_limit * plan_.settings.tick_time;
   auto absent = view_->waiting();
   absent.insert(gone_.begin(), gone_.end());
   if (simulation_.now() - healed_at_ < patience && !view_->disagreement(absent))
     hopeless.push_back(dead_end({*why, {}}, excuses::long_init_limit,
-                                format("it may wait {} for the others", to_text(patience))));
+                                format("it may wait {} for followers", to_text(patience))));
   return hopeless;
 }
 
