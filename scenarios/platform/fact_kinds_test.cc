@@ -10,8 +10,8 @@ namespace {
 TEST(KafkaFactKinds, AreAllThatItsModelsDeclare) {
   auto declared = declared_fact_kinds(
       {"models/broker", "models/client", "models/connect", "models/database", "models/groups",
-       "models/protocol", "models/zookeeper", "scenarios/platform/wire",
-       "scenarios/platform/workloads/kafka_actions.h", "scenarios/kafka/workloads"});
+       "models/protocol", "models/tools", "models/zookeeper", "scenarios/common",
+       "scenarios/connect", "scenarios/database", "scenarios/kafka", "scenarios/platform"});
   std::erase_if(declared, [](const std::string& kind) { return kind.starts_with("recipe."); });
 
   EXPECT_EQ(kafka_fact_kinds(), declared);
