@@ -2,6 +2,7 @@ add_library(logquake_sim
   atlas.cc
   clock.cc
   fault.cc
+  fault_description.cc
   injector.cc
   node.cc
   payload.cc
@@ -43,6 +44,7 @@ add_library(logquake_sim
   trace/event_log.cc
   trace/fact.cc
   trace/fact_match.cc
+  trace/kernel_facts.cc
   trace/logging.cc
   trace/recorder.cc
   trace/trace.cc

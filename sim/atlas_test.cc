@@ -53,15 +53,16 @@ TEST(Atlas, LetsAMinorityBeDamagedAtOnce) {
 
   EXPECT_FALSE(world.may_damage(3));
   EXPECT_TRUE(world.may_damage(1)) << "what is damaged may be damaged more";
-  EXPECT_EQ(world.simulation.injector().atlas().refusal(world.node(3).id()),
-            "the atlas lets at most 2 of 5 \"store\" be damaged at once, and store-1, store-2 are");
+  EXPECT_EQ(
+      world.simulation.injector().atlas().refusal(world.node(3).id()),
+      "the atlas lets at most 2 of 5 \"store\" disks be damaged at once, and store-1, store-2 are");
 }
 
 TEST(Atlas, KeepsTheOnlyCopy) {
   World world(2);
   EXPECT_FALSE(world.may_damage(1));
   EXPECT_EQ(world.simulation.injector().atlas().refusal(world.node(1).id()),
-            "the atlas lets at most 0 of 2 \"store\" be damaged at once, and none is");
+            "the atlas lets at most 0 of 2 \"store\" disks be damaged at once, and none is");
 }
 
 TEST(Atlas, TellsWhatItRefusesAndOnlyThat) {
@@ -79,10 +80,10 @@ TEST(Atlas, AStepThatItRefusesHasNotStruck) {
   (void)world.simulation.run_for(3s);
 
   EXPECT_EQ(world.simulation.injector().struck().size(), 1u);
-  EXPECT_EQ(world.misses(),
-            std::vector<std::string>{
-                "a fault misses: a page of the next sync of store-2 lands on another (the atlas "
-                "lets at most 1 of 3 \"store\" be damaged at once, and store-1 is)"});
+  EXPECT_EQ(world.misses(), std::vector<std::string>{
+                                "fault not injected: misdirected write: a page goes to the wrong "
+                                "place in the next fsync on store-2 (the fault budget lets at most "
+                                "1 of 3 \"store\" disks be damaged at once, and store-1 is)"});
 }
 
 TEST(Atlas, CountsNobodyWhoseDamageHasHealed) {

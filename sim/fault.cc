@@ -88,10 +88,6 @@ std::optional<Duration> duration_of(const Fault& fault) {
   return found;
 }
 
-std::string sentence_of(const Fault& fault) {
-  return std::visit([](const auto& kind) { return kind.sentence(); }, fault);
-}
-
 std::string sentence_of(const Trigger& trigger) {
   if (const auto* at = std::get_if<AtInstant>(&trigger))
     return format("at {}", to_text(at->since_start));

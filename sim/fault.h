@@ -59,7 +59,8 @@ std::span<const FaultTraits> fault_traits();
 bool only_undoes(const Fault& fault);
 /// How long the fault lasts: zero until healed; nothing where it strikes and is over.
 std::optional<Duration> duration_of(const Fault& fault);
-/// "broker-1 loses power".
+/// The description for output: "network partition: broker-1 is isolated for 5s". A kind's own
+/// `sentence()` is hashed into the fingerprint instead, and must never be reworded.
 std::string sentence_of(const Fault& fault);
 
 // ---- when a fault strikes ----

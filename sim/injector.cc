@@ -17,6 +17,11 @@
 namespace logquake::sim {
 namespace {
 
+// The fault as the fingerprint has it; output uses sentence_of().
+std::string hashed_text_of(const Fault& fault) {
+  return std::visit([](const auto& kind) { return kind.sentence(); }, fault);
+}
+
 // Why the fault, with its targets settled, can strike nobody; empty where it can.
 std::string refusal_of(const Fault& fault, const FaultContext& context) {
   return std::visit(
@@ -137,17 +142,20 @@ void Injector::fire(std::size_t position, EventId cause, std::optional<NodeId> t
   EachVictim each{settle};
   std::visit([&each](auto& kind) { kind.io(each); }, settled);
   if (!missing.empty()) {
-    simulation_.record(
-        FaultMissed{step, sentence_of(fault), format("nobody is \"{}\" now", missing)}, cause);
+    simulation_.record(FaultMissed{step, hashed_text_of(fault),
+                                   format("nobody is \"{}\" now", missing), sentence_of(fault)},
+                       cause);
     return;
   }
   if (const auto why = refusal_of(settled, FaultContext(simulation_, cause, step)); !why.empty()) {
-    simulation_.record(FaultMissed{step, sentence_of(settled), why}, cause);
+    simulation_.record(FaultMissed{step, hashed_text_of(settled), why, sentence_of(settled)},
+                       cause);
     return;
   }
-  const EventId id = simulation_.record(
-      FaultStruck{step, std::string(key_of(fault)), sentence_of(settled), named_by(settled)},
-      cause);
+  const EventId id =
+      simulation_.record(FaultStruck{step, std::string(key_of(fault)), hashed_text_of(settled),
+                                     named_by(settled), sentence_of(settled)},
+                         cause);
   struck_.push_back({step, id, simulation_.now(), sentence_of(settled)});
   strike(settled, id, step);
   schedule_followers(step, id, teller);
@@ -220,15 +228,16 @@ std::vector<NodeId> Injector::resolve(const Target& target, int step) {
 }
 
 void Injector::strike(const Fault& fault, EventId cause, int step) {
-  const FaultContext context(simulation_, cause, step);
+  const FaultContext context(simulation_, cause, step, sentence_of(fault));
   std::visit([&](const auto& kind) { kind.strike(context); }, fault);
 }
 
 void Injector::strike_unplanned(const Fault& fault, EventId cause) {
   constexpr int unplanned = -1;
-  const EventId id = simulation_.record(
-      FaultStruck{unplanned, std::string(key_of(fault)), sentence_of(fault), named_by(fault)},
-      cause);
+  const EventId id =
+      simulation_.record(FaultStruck{unplanned, std::string(key_of(fault)), hashed_text_of(fault),
+                                     named_by(fault), sentence_of(fault)},
+                         cause);
   struck_.push_back({unplanned, id, simulation_.now(), sentence_of(fault)});
   strike(fault, id);
 }

@@ -113,8 +113,23 @@ TEST(Injector, KeepsWhatFollowsOutOfTheFingerprint) {
   };
 
   EXPECT_EQ(fold({0, "pause", "broker-1 freezes"}),
-            fold({0, "pause", "broker-1 freezes", {"broker-1"}}));
+            fold({0, "pause", "broker-1 freezes", {"broker-1"}, "another description"}));
   EXPECT_NE(fold({0, "pause", "broker-1 freezes"}), fold({1, "pause", "broker-1 freezes"}));
+}
+
+TEST(Injector, DescribesAFaultWithoutChangingItsHashedText) {
+  World world;
+  std::string hashed;
+  world.simulation.trace().subscribe([&hashed](const TraceEvent& event) {
+    if (const auto* struck = event.as<FaultStruck>()) hashed = struck->what;
+  });
+  world.simulation.injector().arm({{{AtInstant{1s}, SilentDrop{"all broker", "broker-3", 2s}}}});
+  (void)world.simulation.run_for(2s);
+
+  EXPECT_EQ(hashed, "what all broker sends to broker-3 vanishes in silence for 2s");
+  EXPECT_EQ(world.told("fault.struck"),
+            std::vector<std::string>{"1.000000s network partition: packets from every broker node "
+                                     "to broker-3 are dropped for 2s"});
 }
 
 TEST(Injector, SaysWhenEverythingHeals) {
@@ -169,9 +184,8 @@ TEST(Injector, ARoleThatNobodyHasIsAMiss) {
 
   EXPECT_TRUE(world.told("fault.struck").empty());
   EXPECT_EQ(world.told("fault.missed"),
-            std::vector<std::string>{
-                "1.000000s a fault misses: the process on controller crashes (nobody is "
-                "\"controller\" now)"});
+            std::vector<std::string>{"1.000000s fault not injected: the process on controller "
+                                     "crashes (no node matches \"controller\" now)"});
 }
 
 TEST(Injector, AnyIsAKeyedChoiceAmongThoseThatAreUp) {
@@ -242,7 +256,7 @@ TEST(Injector, FaultsThatLastEndByThemselves) {
   world.simulation.injector().arm({{{AtInstant{1500ms}, Pause{"broker-1", 3s}}}});
   (void)world.simulation.run_for(10s);
 
-  EXPECT_EQ(world.told("node.resumed"), std::vector<std::string>{"4.500000s broker-1 goes on"});
+  EXPECT_EQ(world.told("node.resumed"), std::vector<std::string>{"4.500000s broker-1 resumes"});
 }
 
 TEST(Fault, EveryKindHasAKeyASentenceAndComesBackByItsKey) {

@@ -82,7 +82,7 @@ TEST(Robustness, AnExceptionOfTheModelThatEscapesADyingTaskIsStillNamed) {
   const Stop stop = simulation.run_for(5s);
 
   EXPECT_EQ(stop.reason, Stop::Reason::escaped);
-  EXPECT_EQ(stop.message, "a-1/main: let an exception out: trouble");
+  EXPECT_EQ(stop.message, "a-1/main: uncaught exception: trouble");
 }
 
 TEST(Robustness, WhatIsNoExceptionOfTheStandardIsNamedToo) {
@@ -91,7 +91,7 @@ TEST(Robustness, WhatIsNoExceptionOfTheStandardIsNamedToo) {
   const Stop stop = simulation.run_for(5s);
 
   EXPECT_EQ(stop.reason, Stop::Reason::escaped);
-  EXPECT_EQ(stop.message, "a-1/main: let out something that is no std::exception");
+  EXPECT_EQ(stop.message, "a-1/main: uncaught exception that is not a std::exception");
 }
 
 TEST(Robustness, ManyTasksThatBlockInsideCatchKeepTheirOwnExceptions) {

@@ -364,7 +364,7 @@ TEST(Simulation, AnEscapingExceptionIsNamed) {
   const Stop stop = simulation.run_for(5s);
 
   EXPECT_EQ(stop.reason, Stop::Reason::escaped);
-  EXPECT_EQ(stop.message, "a-1/main: let an exception out: boom");
+  EXPECT_EQ(stop.message, "a-1/main: uncaught exception: boom");
 }
 
 TEST(Simulation, WhoWaitsForWhatIsToldWhenNothingCanHappen) {

@@ -105,7 +105,7 @@ class JsonReader {
  private:
   static void read(const OrderedJson& json, report::Harm& value) {
     const auto harm = report::harm_named(json.get<std::string>());
-    if (!harm) throw std::out_of_range("harm: " + json.dump() + " is none");
+    if (!harm) throw std::out_of_range("harm: " + json.dump() + " is not a known value");
     value = *harm;
   }
 
@@ -117,7 +117,7 @@ class JsonReader {
       value = verdict;
       return;
     }
-    throw std::out_of_range("verdict: \"" + text + "\" is none");
+    throw std::out_of_range("verdict: \"" + text + "\" is not a known value");
   }
   template <class T>
   static void read(const OrderedJson& json, T& value) {

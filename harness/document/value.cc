@@ -307,7 +307,7 @@ Value* reach(Value& table, std::string_view key, std::string& trouble) {
       auto* found = at->find(part);
       at = found != nullptr ? found : &at->set(part, Value::of_table());
     } else {
-      trouble = format("{}: {} is {} and has no parts", key,
+      trouble = format("{}: {} is {}, not a table or a list", key,
                        key.substr(0, key.size() - rest.size() - 1), kind_phrase(at->kind()));
       return nullptr;
     }

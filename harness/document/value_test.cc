@@ -70,7 +70,8 @@ TEST(Value, HasOneLineOfItsPropertiesChanged) {
 TEST(Value, RefusesPathsThatLeadNowhere) {
   auto value = parsed("length = \"5s\"\nworkload = [{every = \"1s\"}]\n");
 
-  EXPECT_EQ(assign(value, "length.hours", "1"), "length.hours: length is a text and has no parts");
+  EXPECT_EQ(assign(value, "length.hours", "1"),
+            "length.hours: length is a text, not a table or a list");
   EXPECT_EQ(assign(value, "workload.3.every", "1"),
             "workload.3.every: expected a position from 0 to 1 in the list, found \"3\"");
   EXPECT_EQ(assign(value, "a..b", "1"),

@@ -67,7 +67,7 @@ std::string told(const Line& line, std::string_view mark) {
 
 std::string left_out(const Line& line) {
   return line.skipped == 0 ? std::string()
-                           : format("{:28}…{} like it\n", "", report::grouped(line.skipped));
+                           : format("{:28}…{} similar events\n", "", report::grouped(line.skipped));
 }
 
 std::string section(std::string_view title, const std::vector<Line>& lines) {
@@ -129,7 +129,7 @@ Result<EventStory> EventWitness::story(const RunResult& result) const {
   } else if (here != near_.end()) {
     story.event = *here;
   } else {
-    return Error{ErrorCode::invalid_argument, format("event {} was not kept", event_)};
+    return Error{ErrorCode::invalid_argument, format("event {} was not recorded", event_)};
   }
 
   const auto next =
@@ -156,13 +156,13 @@ Result<EventStory> EventWitness::story(const RunResult& result) const {
 }
 
 std::string to_text(const EventStory& story) {
-  auto text = section("What led to it, each caused by the one before", story.causes);
+  auto text = section("Chain of causes, oldest first", story.causes);
   if (!text.empty()) text = text.substr(1) + left_out(story.event);
   text += section("Shortly before", story.before);
   text += format("\nEvent {}\n{}", story.event.id, told(story.event, ">"));
-  text += section("What it led to", story.led_to);
+  text += section("Effects", story.led_to);
   text += section("Shortly after", story.after);
-  text += "\nFaults in force\n";
+  text += "\nActive faults\n";
   for (const auto& fault : story.faults) {
     text += format("  ! {:>9}  {}{}\n", report::seconds_text(fault.since),
                    report::readable(fault.sentence),

@@ -118,7 +118,9 @@ class ViewReader {
       const auto path = path_of(entry.value.text());
       if (path.lists.size() > each.size()) each = path.lists;
       if (!std::equal(path.lists.begin(), path.lists.end(), each.begin()))
-        table_.fail("last", format("{}: a fact is gone through by one path of lists", entry.key));
+        table_.fail("last",
+                    format("{}: a view can iterate over only one path of lists in a trace event",
+                           entry.key));
       const bool is_any = entry.key == "*";
       columns.push_back(
           OrderedJson::array({is_any ? OrderedJson("*") : OrderedJson(number_of(entry.key)),

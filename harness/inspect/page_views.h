@@ -12,7 +12,7 @@ namespace logquake::scenario {
 class Catalog;
 class Kit;
 
-/// Reads what docs/views.md describes, and says it as the page's script takes it. Errors:
+/// Reads what docs/writing-a-model.md describes, and says it as the page's script takes it. Errors:
 /// invalid_argument, with what is wrong where.
 Result<report::PageViews> read_views(std::string_view toml);
 

@@ -50,7 +50,12 @@ class Pairing {
     const auto ours = told_by(first, second);
     const auto theirs = told_by(second, first);
     std::map<Key, Facts> waiting;
-    for (const auto* fact : theirs) waiting[key_of(*fact)].push_back(fact);
+    const auto reworded = rewordings(ours, theirs);
+    for (const auto* fact : theirs) {
+      const auto key = key_of(*fact);
+      const auto found = reworded.find(key);
+      waiting[found == reworded.end() ? key : found->second].push_back(fact);
+    }
     std::map<Key, std::size_t> taken;
     std::set<const sim::RecordedFact*> paired;
     for (const auto* fact : ours) {
@@ -78,6 +83,23 @@ class Pairing {
   using Key = std::tuple<std::string, std::string, std::string>;
   Key key_of(const sim::RecordedFact& fact) const {
     return {fact.node, fact.kind, words_of(fact, nodes_)};
+  }
+  // Runs stored by different versions may word the same event differently. Events with equal
+  // fields show which of our keys corresponds to one of theirs.
+  std::map<Key, Key> rewordings(const Facts& ours, const Facts& theirs) const {
+    using Content = std::tuple<std::string_view, std::string_view, std::string_view>;
+    std::map<Content, const sim::RecordedFact*> by_content;
+    for (const auto* fact : ours) {
+      if (!fact->fields_json.empty())
+        by_content.emplace(Content(fact->node, fact->kind, fact->fields_json), fact);
+    }
+    std::map<Key, Key> keys;
+    for (const auto* fact : theirs) {
+      const auto same = by_content.find(Content(fact->node, fact->kind, fact->fields_json));
+      if (same != by_content.end() && same->second->sentence != fact->sentence)
+        keys.emplace(key_of(*fact), key_of(*same->second));
+    }
+    return keys;
   }
   // What a run tells until the other one ends.
   Facts told_by(const report::RunReport& report, const report::RunReport& other) const {
@@ -120,12 +142,12 @@ OneSidedStory story_of(const report::RunReport& report, const Facts& only, sim::
 }
 
 std::string moment_line(const sim::RecordedFact& fact) {
-  return format("{} {}: {}", to_text(fact.at), fact.node.empty() ? "the world" : fact.node,
+  return format("{} {}: {}", to_text(fact.at), fact.node.empty() ? "simulator" : fact.node,
                 report::said(fact));
 }
 
 std::string moment_line(const report::Moment& moment) {
-  const auto who = moment.node.empty() ? "the world: " : moment.node + ": ";
+  const auto who = moment.node.empty() ? "simulator: " : moment.node + ": ";
   const bool names_node = !moment.node.empty() && moment.sentence.starts_with(moment.node + " ");
   return format("{} {}{}{}", to_text(moment.at), names_node ? "" : who, moment.sentence,
                 moment.folded > 0 ? format(" (and {} more)", moment.folded) : "");
@@ -169,12 +191,12 @@ RunDifference difference_of(const report::RunReport& first, const report::RunRep
 
 std::string to_text(const RunDifference& difference, std::string_view first,
                     std::string_view second) {
-  if (difference.is_none()) return format("{} and {} tell the same\n", first, second);
+  if (difference.is_none()) return format("{} and {} have the same trace events\n", first, second);
   std::string text;
   if (difference.last_common)
-    text += format("both until {}\n", moment_line(*difference.last_common));
+    text += format("the runs agree until {}\n", moment_line(*difference.last_common));
   if (!difference.changed.empty()) {
-    text += "the same facts, with other values:\n";
+    text += "the same trace events, with different values:\n";
     for (const auto& changed : difference.changed) {
       text += format("  {}: {}\n  {}: {}\n", first, moment_line(changed.first), second,
                      moment_line(changed.second));

@@ -44,9 +44,21 @@ TEST(RunDifference, IsNoneWhereOnlyInstantsIdsAndTheOrderAmongMachinesDiffer) {
 
   EXPECT_TRUE(difference_of(one.report, one.report).is_none());
   EXPECT_EQ(to_text(difference_of(one.report, one.report), "one", "other"),
-            "one and other tell the same\n");
+            "one and other have the same trace events\n");
   // What comes after the other run has ended does not count either.
   EXPECT_FALSE(difference_of(other.report, one.report).first.parting.has_value());
+}
+
+TEST(RunDifference, IsNoneWhereAnotherVersionWordedTheSameEventDifferently) {
+  TestRun older;
+  older.says(1s, "broker-1", "node.resumed", "broker-1 goes on");
+  older.report.facts[0].fields_json = R"({"node":"broker-1"})";
+  auto newer = older.report;
+  newer.facts[0].sentence = "broker-1 resumes";
+  EXPECT_TRUE(difference_of(older.report, newer).is_none());
+
+  newer.facts[0].fields_json = R"({"node":"broker-2"})";
+  EXPECT_FALSE(difference_of(older.report, newer).is_none());
 }
 
 TEST(RunDifference, TellsTheLastCommonFactAndWhatFollowedOnEachSide) {
@@ -67,7 +79,7 @@ TEST(RunDifference, TellsTheLastCommonFactAndWhatFollowedOnEachSide) {
   EXPECT_EQ(difference.first.facts, 2U);
   EXPECT_EQ(difference.second.facts, 1U);  // the other came when the failing run had ended
   EXPECT_EQ(to_text(difference, "the failing run", "the passing run"),
-            "both until 1.000000s broker-1: leads orders-0 in epoch 4\n"
+            "the runs agree until 1.000000s broker-1: leads orders-0 in epoch 4\n"
             "only in the failing run, from 2.000000s on:\n"
             "  2.000000s broker-1: loses power\n"
             "  5.000000s broker-2: leads orders-0 in epoch 5\n"
@@ -85,7 +97,7 @@ TEST(RunDifference, TellsOtherValuesWhereTheSameThingsHappened) {
 
   ASSERT_EQ(difference.changed.size(), 1U);
   EXPECT_EQ(to_text(difference, "one", "other"),
-            "the same facts, with other values:\n"
+            "the same trace events, with different values:\n"
             "  one: 1.000000s broker-1: truncates orders-0 to 5\n"
             "  other: 1.000000s broker-1: truncates orders-0 to 7\n");
 }

@@ -85,10 +85,10 @@ std::string plan_of(const RunResult& result) {
   const bool has_faults = !result.plan.steps.empty();
   const auto numbers = sim::numbers_of(result.plan);
   for (std::size_t at = 0; at < result.plan.steps.size(); ++at) {
-    std::string comment = "did not strike";
+    std::string comment = "was not injected";
     for (const auto& struck : result.struck) {
       if (struck.step != numbers[at]) continue;
-      comment = format("struck at {}: {}", logquake::to_text(struck.at), struck.sentence);
+      comment = format("injected at {}: {}", logquake::to_text(struck.at), struck.sentence);
     }
     sim::FaultPlan step;
     step.steps.push_back(result.plan.steps[at]);
@@ -97,7 +97,7 @@ std::string plan_of(const RunResult& result) {
   }
   for (const auto& struck : result.struck) {
     if (struck.step >= 0) continue;
-    text += format("\n# for good, at {}: {}\n", logquake::to_text(struck.at),
+    text += format("\n# permanent, at {}: {}\n", logquake::to_text(struck.at),
                    report::readable(struck.sentence));
   }
   return has_faults ? text : text + "# no faults\n";
@@ -204,7 +204,7 @@ Status may_write_directory(const std::string& path) {
   const auto status = fs::status(path, trouble);
   if (!fs::exists(status)) {
     if (!fs::is_symlink(target_of(path), trouble)) return {};
-    return Error{ErrorCode::already_exists, format("{}: is a link that leads nowhere", path)};
+    return Error{ErrorCode::already_exists, format("{}: is a dangling symbolic link", path)};
   }
   if (!fs::is_directory(status)) {
     return Error{ErrorCode::already_exists, format("{}: expected a directory, found a file", path)};
@@ -214,8 +214,9 @@ Status may_write_directory(const std::string& path) {
                  format("{}: holds files that logquake did not write, such as {}", path, *foreign)};
   }
   if (!holds_unfinished_hunt(path)) return {};
-  return Error{ErrorCode::already_exists,
-               format("{}: holds an unfinished hunt: go on with --resume, or remove it", path)};
+  return Error{
+      ErrorCode::already_exists,
+      format("{}: holds an unfinished hunt: continue it with --resume, or remove it", path)};
 }
 
 Status try_directory(const std::string& path) {

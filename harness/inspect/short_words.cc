@@ -17,9 +17,9 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 12> known{
      {"LSTART", "log start offset"},
      {"F1", "network faults"},
      {"F2", "a process crashes"},
-     {"F3", "power fails"},
+     {"F3", "power loss"},
      {"F4", "a disk is lost, full or damaged"},
-     {"F5", "pauses, and clocks that jump"},
+     {"F5", "process pauses and clock skew"},
      {"F6", "ZooKeeper sessions expire"},
      {"F7", "topics and settings change"},
      {"F8", "a client crashes"}}};

@@ -227,18 +227,19 @@ Counterexample find_counterexample(const History& operations, const SequentialMo
 }
 
 std::string sentence_of(const Counterexample& counterexample) {
-  return format("{} was told {}, which fits no order of the operations on {}",
+  return format("not linearizable: {} got {}, which fits no order of the operations on {}",
                 counterexample.culprit.client, to_string(counterexample.culprit),
                 subject_of(counterexample));
 }
 
 std::string to_text(const Counterexample& counterexample) {
-  auto text = std::string("no order explains the answer at X");
+  auto text = std::string("no order explains the response at X");
   if (counterexample.held) {
-    text +=
-        format("; in one that explains all before it, {} held {} after {} operation{}, and then",
-               subject_of(counterexample), *counterexample.held, counterexample.before,
-               counterexample.before == 1 ? "" : "s");
+    text += format(
+        "; in an order that explains all earlier responses, {} held {} after {} operation{}, and "
+        "then",
+        subject_of(counterexample), *counterexample.held, counterexample.before,
+        counterexample.before == 1 ? "" : "s");
   }
   text += ":\n";
   if (counterexample.left_out > 0)

@@ -27,28 +27,29 @@ TEST(Counterexample, ShowsWhatOverwroteAStaleRead) {
   history.push_back(on("x", operation("reader-2", {210, 211}, "read", {}, Values{"49"})));
   history.push_back(on("x", operation("writer", {220, 221}, "write", {"51"})));
 
-  EXPECT_EQ(
-      told(history, *register_model("0")),
-      "reader-2 was told read -> 49, which fits no order of the operations on register x\n"
-      "no order explains the answer at X; in one that explains all before it, register x held "
-      "49 after 98 operations, and then:\n"
-      "  writer    |-- write 50 --|\n"
-      "  reader-1                   |-- read -> 50 --|\n"
-      "  reader-2                                      |-- read -> 49 --| X\n");
+  EXPECT_EQ(told(history, *register_model("0")),
+            "not linearizable: reader-2 got read -> 49, which fits no order of the operations on "
+            "register x\n"
+            "no order explains the response at X; in an order that explains all earlier responses, "
+            "register x held 49 after 98 operations, and then:\n"
+            "  writer    |-- write 50 --|\n"
+            "  reader-1                   |-- read -> 50 --|\n"
+            "  reader-2                                      |-- read -> 49 --| X\n");
 }
 
 TEST(Counterexample, DrawsWhatOverlapsAndWhatNeverReturns) {
-  EXPECT_EQ(told({operation("a", {1, 10}, "write", {"1"}), lost("d", 2, "write", {"7"}),
-                  operation("b", {3, 4}, "read", {}, Values{"1"}),
-                  operation("c", {5, 6}, "read", {}, Values{"0"})},
-                 *register_model("0")),
-            "c was told read -> 0, which fits no order of the operations on the register\n"
-            "no order explains the answer at X; in one that explains all before it, the register "
-            "held 0 after 0 operations, and then:\n"
-            "  a  |-- write 1 -> ? ----------------------->\n"
-            "  d    |-- write 7 -> ? --------------------->\n"
-            "  b      |-- read -> 1 --|\n"
-            "  c                        |-- read -> 0 --| X\n");
+  EXPECT_EQ(
+      told({operation("a", {1, 10}, "write", {"1"}), lost("d", 2, "write", {"7"}),
+            operation("b", {3, 4}, "read", {}, Values{"1"}),
+            operation("c", {5, 6}, "read", {}, Values{"0"})},
+           *register_model("0")),
+      "not linearizable: c got read -> 0, which fits no order of the operations on the register\n"
+      "no order explains the response at X; in an order that explains all earlier responses, the "
+      "register held 0 after 0 operations, and then:\n"
+      "  a  |-- write 1 -> ? ----------------------->\n"
+      "  d    |-- write 7 -> ? --------------------->\n"
+      "  b      |-- read -> 1 --|\n"
+      "  c                        |-- read -> 0 --| X\n");
 }
 
 TEST(Counterexample, BeginsAtTheCallWhereTheAnswerWasNeverRight) {
@@ -56,9 +57,9 @@ TEST(Counterexample, BeginsAtTheCallWhereTheAnswerWasNeverRight) {
       told({operation("a", {1, 2}, "enqueue", {"x"}),
             operation("b", {3, 4}, "dequeue", {}, Values{"z"})},
            *queue_model()),
-      "b was told dequeue -> z, which fits no order of the operations on the queue\n"
-      "no order explains the answer at X; in one that explains all before it, the queue held x "
-      "after 1 operation, and then:\n"
+      "not linearizable: b got dequeue -> z, which fits no order of the operations on the queue\n"
+      "no order explains the response at X; in an order that explains all earlier responses, the "
+      "queue held x after 1 operation, and then:\n"
       "  b  |-- dequeue -> z --| X\n");
 }
 

@@ -36,7 +36,7 @@ void judge_object(const History& operations, const SequentialModel& model, const
   const auto& object = operations.front().object;
   judgement.verdict = Verdict::unknown;
   judgement.reason = format(
-      "{}{}{}: {} operations, {} of unknown outcome, could not be judged within {} steps",
+      "{}{}{}: {} operations, {} of unknown outcome, could not be checked within {} steps",
       model.name(), object.empty() ? "" : " ", object, operations.size(), unknown, limits.work);
 }
 

@@ -189,7 +189,7 @@ TEST(Judgement, GivesUpWithinItsBoundAndSaysSo) {
   EXPECT_EQ(judgement.verdict, Verdict::unknown);
   EXPECT_EQ(
       judgement.reason,
-      "queue x: 41 operations, 40 of unknown outcome, could not be judged within 10000 steps");
+      "queue x: 41 operations, 40 of unknown outcome, could not be checked within 10000 steps");
   EXPECT_LE(judgement.work, 10'100);
 }
 

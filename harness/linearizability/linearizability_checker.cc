@@ -37,10 +37,9 @@ class LinearizabilityChecker final : public scenario::Checker {
     if (is_idle) return findings.unknown("no operation was ever answered");
     findings.promise(
         promise_.clause,
-        format(
-            "{} operations on {} object{}, {} of unknown outcome: each {} did one thing at a time",
-            judgement.operations, judgement.objects, judgement.objects == 1 ? "" : "s",
-            judgement.unknown_outcomes, model_->name()));
+        format("{} operations on {} object{}, {} of unknown outcome: each {} is linearizable",
+               judgement.operations, judgement.objects, judgement.objects == 1 ? "" : "s",
+               judgement.unknown_outcomes, model_->name()));
   }
 
  private:
@@ -79,7 +78,7 @@ Operation* HistoryRecorder::under_way(const std::string& client) {
   const auto found = under_way_.find(client);
   if (found != under_way_.end()) return &history_[found->second];
   if (problem_.empty())
-    problem_ = format("fact {}: {} is answered, but called nothing", fact_, client);
+    problem_ = format("trace event {}: {} gets a response without a pending call", fact_, client);
   return nullptr;
 }
 

@@ -112,8 +112,7 @@ TEST(LinearizabilityChecker, CountsWhatItJudged) {
 
   ASSERT_EQ(findings.promises().size(), 1U);
   EXPECT_EQ(findings.promises().front().summary,
-            "2 operations on 2 objects, 1 of unknown outcome: each register did one thing at a "
-            "time");
+            "2 operations on 2 objects, 1 of unknown outcome: each register is linearizable");
 }
 
 TEST(LinearizabilityChecker, NamesTheFactsAndDrawsTheWindow) {
@@ -143,8 +142,9 @@ TEST(LinearizabilityChecker, NamesTheFactsAndDrawsTheWindow) {
 
   ASSERT_EQ(findings.violations().size(), 1U);
   const auto& violation = findings.violations().front();
-  EXPECT_EQ(violation.message,
-            "b was told read -> 0, which fits no order of the operations on register x");
+  EXPECT_EQ(
+      violation.message,
+      "not linearizable: b got read -> 0, which fits no order of the operations on register x");
   EXPECT_EQ(violation.facts, (std::vector<sim::EventId>{sim::EventId(100), sim::EventId(110),
                                                         sim::EventId(120), sim::EventId(130)}));
   EXPECT_NE(violation.detail.find("a  |-- write 1 --|"), std::string::npos) << violation.detail;
@@ -167,7 +167,7 @@ TEST(LinearizabilityChecker, CannotJudgeAnAnswerToNobody) {
   checker->at_end({}, findings);
 
   EXPECT_EQ(findings.unknowns(),
-            std::vector<std::string>{"fact 7: b is answered, but called nothing"});
+            std::vector<std::string>{"trace event 7: b gets a response without a pending call"});
 }
 
 TEST(LinearizabilityChecker, ProvesNothingWhereNobodyWasAnswered) {

@@ -35,8 +35,8 @@ void BreakPoint::watch(sim::Simulation& simulation) {
   simulation.trace().subscribe([this, &simulation](const sim::TraceEvent& event) {
     if (event.id != event_) return;
     const auto task = simulation.running_task();
-    hit(format("at {}: {}{} states {}: {}", to_text(event.at),
-               event.node_name.empty() ? "the world outside the nodes" : event.node_name,
+    hit(format("at {}: {}{} emits {}: {}", to_text(event.at),
+               event.node_name.empty() ? "the simulator" : event.node_name,
                task ? format(", task {},", task->task) : "", event.kind(), event.sentence()));
   });
 }

@@ -36,7 +36,7 @@ std::string exactly(Instant at) {
 
 std::string line_of(const sim::RecordedFact& fact) {
   return format("#{} at {} on {}: {} {}", fact.id, exactly(fact.at),
-                fact.node.empty() ? "the world" : fact.node, fact.kind, fact.fields_line);
+                fact.node.empty() ? "the simulator" : fact.node, fact.kind, fact.fields_line);
 }
 
 std::string side(std::string_view name, const std::optional<sim::RecordedFact>& fact,
@@ -117,7 +117,7 @@ std::pair<RunResult, RunResult> run_both(const Scenario& scenario, RunRequest re
 std::string where_they_part(const RunResult& one, const RunResult& other,
                             const sim::EventLog& one_events, const sim::EventLog& other_events) {
   if (one.report.fingerprint == other.report.fingerprint)
-    return "two more runs agreed, so what parts them is rare";
+    return "two more runs agreed, so the nondeterminism is rare";
   const auto facts = find_parting(one.report, other.report);
   const auto events = find_parting(one_events, other_events);
   std::string text;
@@ -130,13 +130,13 @@ std::string where_they_part(const RunResult& one, const RunResult& other,
     const auto or_ended = [](const EventLine& line) {
       return line.empty() ? std::string("has ended") : line;
     };
-    text += format("the first differing event of the kernel:\n  one run: {}\n  the other: {}\n",
+    text += format("the first differing scheduler event:\n  one run: {}\n  the other: {}\n",
                    or_ended(events->first), or_ended(events->second));
   }
   if (facts) text += to_text(*facts);
   if (text.empty())
-    text =
-        format("all facts and the first {} events of the kernel agree", one_events.entries.size());
+    text = format("all trace events and the first {} scheduler events agree",
+                  one_events.entries.size());
   return text;
 }
 
@@ -163,9 +163,10 @@ std::optional<Parting> find_parting(const report::RunReport& first,
 }
 
 std::string to_text(const Parting& parting) {
-  auto text = "the first differing fact:\n" + side("one run", parting.first, parting.first_causes) +
+  auto text = "the first differing trace event:\n" +
+              side("one run", parting.first, parting.first_causes) +
               side("the other", parting.second, parting.second_causes);
-  if (parting.last_common) text += format("  both before: {}\n", line_of(*parting.last_common));
+  if (parting.last_common) text += format("  last in common: {}\n", line_of(*parting.last_common));
   return text;
 }
 

@@ -20,14 +20,17 @@ TEST_P(Canary, IsFoundAndLocated) {
   const auto& told = result.report.stop;
 
   EXPECT_EQ(result.report.verdict, report::Verdict::nondeterministic) << told;
-  EXPECT_NE(told.find("the first differing fact:\n  one run: #"), std::string::npos) << told;
+  EXPECT_NE(told.find("the first differing trace event:\n"
+                      "  one run: #"),
+            std::string::npos)
+      << told;
   // Most canaries sing at once; an allocator may hand out addresses in order for a while.
   const auto at_once = " on trial-1: trial.ticked node=trial-1 number=1 noise=";
   const auto later = ": trial.ticked node=trial-";
   EXPECT_NE(told.find(GetParam() == "address-order" ? later : at_once), std::string::npos) << told;
   EXPECT_NE(told.find("    caused by #"), std::string::npos) << told;
   EXPECT_NE(told.find("node.started node=trial-"), std::string::npos) << told;
-  EXPECT_NE(told.find("  both before: #"), std::string::npos) << told;
+  EXPECT_NE(told.find("  last in common: #"), std::string::npos) << told;
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, Canary,
@@ -38,10 +41,12 @@ TEST(Determinism, NamesTheTaskWhereOnlyEventsOfTheKernelPart) {
   const auto& told = result.report.stop;
 
   EXPECT_EQ(result.report.verdict, report::Verdict::nondeterministic) << told;
-  EXPECT_NE(told.find("the first differing event of the kernel:\n  one run: #"), std::string::npos)
+  EXPECT_NE(told.find("the first differing scheduler event:\n"
+                      "  one run: #"),
+            std::string::npos)
       << told;
-  EXPECT_NE(told.find("/drifter goes on"), std::string::npos) << told;
-  EXPECT_EQ(told.find("the first differing fact"), std::string::npos) << told;
+  EXPECT_NE(told.find("/drifter resumes"), std::string::npos) << told;
+  EXPECT_EQ(told.find("the first differing trace event"), std::string::npos) << told;
 }
 
 TEST(Determinism, IsNotDisturbedByWhatARunMayNotDependOn) {
@@ -96,8 +101,8 @@ TEST(Parting, OfEventsIsTheFirstThatDiffers) {
   other.entries[1].at = Instant(3s);
   const auto parting = find_parting(one, other);
   ASSERT_TRUE(parting.has_value());
-  EXPECT_EQ(parting->first, "#2 at 2.000000000s: a-1/main goes on");
-  EXPECT_EQ(parting->second, "#2 at 3.000000000s: a-1/main goes on");
+  EXPECT_EQ(parting->first, "#2 at 2.000000000s: a-1/main resumes");
+  EXPECT_EQ(parting->second, "#2 at 3.000000000s: a-1/main resumes");
 
   other.entries.pop_back();
   EXPECT_EQ(find_parting(one, other)->second, "");

@@ -81,7 +81,7 @@ TEST(Failure, WithoutAClauseAndInWhatDidNotConvergeTheMessageCountsButForItsNumb
   const std::vector<Case> cases{
       {"", "not converged after healing within 420s: b waits for 12 rows",
        "not converged after healing within 1500ms: b waits for 3 rows",
-       "not ready for the load within 120s: b waits for 3 rows"},
+       "not ready for the workload within 120s: b waits for 3 rows"},
       {"K-INV-80", "not converged within 60s: o-1 has 2 of 3 replicas",
        "not converged within 60s: o-0 has 1 of 3 replicas",
        "not converged within 60s: 2 of 3 brokers serve"},

@@ -54,7 +54,7 @@ void judge_ban(const Ban& ban, const std::vector<report::Flow>& flows, Findings&
     // Real consumers stop when their test does, and only a `leads-to` knows what they are to do.
     const bool must_arrive = flow.kind != "outside" && is_counted_in_flows(ban.harm);
     if (must_arrive && !flow.not_checked.empty() && flow.kind != "leads-to") {
-      findings.unknown(format("--forbid {} cannot be judged from {} to {}: {}", ban.text(),
+      findings.unknown(format("--forbid {} cannot be checked from {} to {}: {}", ban.text(),
                               flow.from, flow.to, flow.not_checked));
     }
     for (const auto& cause : flow.causes) {
@@ -64,17 +64,17 @@ void judge_ban(const Ban& ban, const std::vector<report::Flow>& flows, Findings&
       const bool may_be_lost = ban.harm != Harm::duplicates && ban.harm != Harm::reordering;
       if (must_arrive && may_be_lost && cause.harm == Harm::outage &&
           reported.insert(&cause).second)
-        findings.unknown(
-            format("--forbid {} cannot be judged: {}", ban.text(), sentence_of_cause(flow, cause)));
+        findings.unknown(format("--forbid {} cannot be checked: {}", ban.text(),
+                                sentence_of_cause(flow, cause)));
     }
   }
   if (has_data || (ban.scope.empty() && !is_counted_in_flows(ban.harm))) return;
   findings.unknown(
       ban.scope.empty() || scopes.empty()
           ? format(
-                "--forbid {} had nothing to judge: no record was acknowledged and no row committed",
+                "--forbid {} had nothing to check: no record was acknowledged and no row committed",
                 ban.text())
-          : format("--forbid {} had nothing to judge: the run has data in {}", ban.text(),
+          : format("--forbid {} had nothing to check: the run has data in {}", ban.text(),
                    joined({scopes.begin(), scopes.end()})));
 }
 

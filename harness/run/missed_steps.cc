@@ -13,11 +13,11 @@ std::string reason_of(const sim::FaultStep& step, int number,
                       const std::vector<sim::FaultMissed>& misses) {
   const auto missed = std::find_if(misses.begin(), misses.end(),
                                    [number](const auto& miss) { return miss.step == number; });
-  if (missed != misses.end()) return missed->why;
+  if (missed != misses.end()) return missed->reason();
   if (const auto* fact = std::get_if<sim::OnFact>(&step.when)) {
-    return format("{} did not come so often while the load ran", fact->kind);
+    return format("{} did not occur that often while the workload ran", fact->kind);
   }
-  return "the load was over before";
+  return "the workload ended first";
 }
 
 }  // namespace
@@ -44,7 +44,7 @@ std::vector<std::string> missed_steps(const sim::FaultPlan& plan, std::uint64_t 
     const bool is_told = after != nullptr && absent.contains(after->step);
     absent.insert(number);
     if (is_told || !sim::is_in_play(step, number, seed)) continue;
-    lines.push_back(format("step {} of the plan never struck ({}, {}): {}", number,
+    lines.push_back(format("step {} of the fault plan was never injected ({}, {}): {}", number,
                            sim::sentence_of(step.what), sim::sentence_of(step.when),
                            reason_of(step, number, misses)));
   }

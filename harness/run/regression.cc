@@ -55,7 +55,7 @@ Regression read_one(TableReader& table, const std::string& folder, std::set<std:
   Regression regression;
   regression.name = table.required_text("name");
   if (!regression.name.empty() && !names.insert(regression.name).second)
-    table.fail("name", format("expected a name of its own, found \"{}\" twice", regression.name));
+    table.fail("name", format("expected a unique name, found \"{}\" twice", regression.name));
   regression.guards = table.required_text("guards");
   regression.clause = table.text("clause");
   if (const auto token = table.optional_text("run")) {

@@ -56,22 +56,22 @@ INSTANTIATE_TEST_SUITE_P(
     Table, AMisdeed,
     testing::Values(
         Misdeed{"overflow", "overflow: the stack of the task trial-1/main ran over"},
-        Misdeed{"throw", "escaped: trial-1/main: let an exception out: a trial"},
+        Misdeed{"throw", "escaped: trial-1/main: uncaught exception: a trial"},
         Misdeed{"throw-other",
-                "escaped: trial-1/main: let out something that is no std::exception"},
-        Misdeed{"throw-in-catch", "escaped: trial-1/main: let an exception out: mine"},
-        Misdeed{"throw-while-dying", "escaped: trial-1/main: let an exception out: a last word"},
+                "escaped: trial-1/main: uncaught exception that is not a std::exception"},
+        Misdeed{"throw-in-catch", "escaped: trial-1/main: uncaught exception: mine"},
+        Misdeed{"throw-while-dying", "escaped: trial-1/main: uncaught exception: a last word"},
         Misdeed{"never-yield",
                 "no end after 2s of real time: the task trial-1/main has not blocked",
                 "at logquake::scenario::never_yield()"},
         Misdeed{"hang", "no end after 2s of real time: the task trial-1/main has not blocked"},
-        Misdeed{"spin", "watchdog: time stands still"},
+        Misdeed{"spin", "watchdog: livelock at"},
         Misdeed{"deadlock",
                 "deadlock: nothing can happen any more: ", "trial-1/main waits for nobody"},
         Misdeed{"leak", "leak: trial-1 has 16385 connections open, ",
                 "of them with trial-server-1, and its task \"main\" has opened the last"},
         Misdeed{"abort", "abort in the task trial-1/main: the process died of signal 6"},
-        Misdeed{"tick", "the run reached its bound of 20 events", "", report::Verdict::unknown,
+        Misdeed{"tick", "the run reached its limit of 20 events", "", report::Verdict::unknown,
                 "max-events = 20"}));
 
 TEST(Robustness, ARunThatIsLongButAliveIsToldWithWhatItDid) {

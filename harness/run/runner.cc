@@ -113,7 +113,7 @@ class OneRun {
       // Outside all tasks: a checker, or the world between two events.
       crash(failed.what());
     } catch (const std::exception& trouble) {
-      crash(format("an exception escaped: {}", trouble.what()));
+      crash(format("uncaught exception: {}", trouble.what()));
     }
     settle_verdict(report);
     fill(report);
@@ -187,15 +187,15 @@ class OneRun {
   void break_probe(const sim::ProbeBroken& broken, const sim::TraceEvent& event) {
     Findings findings("probes");
     findings.judge(event.at, event.id);
-    findings.violation("", format("{} must hold always: {}", broken.probe, broken.about));
+    findings.violation("", format("{} must always hold: {}", broken.probe, broken.about));
     violated_ = true;
     own_findings_.push_back(std::move(findings));
   }
 
   void note(const sim::FaultStruck& struck, const sim::TraceEvent& event) {
     using Trigger = report::StruckFault::Trigger;
-    report::StruckFault told{.sentence = struck.what,
-                             .when = "for good, when the others heal",
+    report::StruckFault told{.sentence = struck.sentence(),
+                             .when = "permanently, when the other faults heal",
                              .at = event.at,
                              .node = struck.nodes.size() == 1 ? struck.nodes.front() : "",
                              .fact = event.id,
@@ -269,9 +269,9 @@ class OneRun {
       if (is_deadlocked()) return;
       // No fault has struck yet, and nothing was asked of it: that proves nothing against it.
       pending_ = world_->pending();
-      doubts_.push_back(
-          format("not ready for the load within {}: {}", to_text(preparation),
-                 pending_.empty() ? "nobody says what is missing" : line_of(pending_.front())));
+      doubts_.push_back(format("not ready for the workload within {}: {}", to_text(preparation),
+                               pending_.empty() ? "no component reports what it is waiting for"
+                                                : line_of(pending_.front())));
       return;
     }
 
@@ -290,7 +290,7 @@ class OneRun {
     world_->healed(gone_);
     if (!converge()) return;
     if (!world_->load_done() && pending_.empty()) {
-      pending_.push_back({"the load has not come to its end", {}});
+      pending_.push_back({"the workload has not finished", {}});
     }
     const auto unexplained = explain_pending();
     if (!unexplained.empty() && is_deadlocked()) return;
@@ -363,8 +363,9 @@ class OneRun {
     is_idle_ = is_idle_ && doubts_.empty();
     for (auto& why : world_->idle()) doubts_.push_back(std::move(why));
     if (!world_->has_load() && !was_visited_ && struck.empty()) {
-      doubts_.push_back(format("nothing was asked of it: {}, and no fault struck",
-                               scenario_.journal ? "no client came" : "there is no [[workload]]"));
+      doubts_.push_back(
+          format("nothing was tested: {}, and no fault was injected",
+                 scenario_.journal ? "no client connected" : "there is no [[workload]]"));
     }
     const auto missed = missed_steps(scenario_.plan, simulation_.options().seed,
                                      simulation_.injector().struck(), misses_);
@@ -445,11 +446,11 @@ class OneRun {
       report.stop = format("{}: {}", name_of(stop_.reason), stop_.message);
     } else if (violated_) {
       report.verdict = report::Verdict::violated;
-      report.stop = "a promise was broken";
+      report.stop = "an invariant was violated";
     } else if (stop_.reason == Reason::max_events) {
       report.verdict = report::Verdict::unknown;
       report.stop =
-          format("the run reached its bound of {} events", simulation_.options().max_events);
+          format("the run reached its limit of {} events", simulation_.options().max_events);
     } else if (!doubts_.empty()) {
       report.verdict = report::Verdict::unknown;
       report.stop = doubts_.front();
@@ -458,7 +459,7 @@ class OneRun {
       report.is_idle = is_idle_;
     } else {
       report.verdict = report::Verdict::passed;
-      report.stop = "the load is done and everything has converged";
+      report.stop = "the workload is done and everything has converged";
     }
   }
 
@@ -555,7 +556,8 @@ RunResult run(const Scenario& scenario, const RunRequest& request) {
     OneRun(*own, request, strategy).run(result);
   } else {
     result.report.verdict = report::Verdict::crashed;
-    result.report.stop = format("the seed's settings do not fit together: {}", own.error().message);
+    result.report.stop =
+        format("the settings picked for this seed conflict: {}", own.error().message);
   }
   result.report.wall = std::chrono::duration_cast<Duration>(RealClock::now() - start);
   return result;

@@ -43,7 +43,8 @@ TEST(Runner, GivesTimeToWhatStillGetsReady) {
   EXPECT_EQ(slow.verdict, report::Verdict::passed) << slow.stop;
   EXPECT_GE(slow.simulated, 300s);
   EXPECT_EQ(stuck.verdict, report::Verdict::unknown);
-  EXPECT_EQ(stuck.stop, "not ready for the load within 120s: nobody says what is missing");
+  EXPECT_EQ(stuck.stop,
+            "not ready for the workload within 120s: no component reports what it is waiting for");
 }
 
 TEST(Runner, EndsWithTheFactThatBreaksAPromise) {  // K-SIM-7
@@ -89,12 +90,12 @@ TEST(Runner, DoesNotPassAPlanWhoseStepNeverStruck) {
 
   EXPECT_EQ(nobody.verdict, report::Verdict::unknown);
   EXPECT_EQ(nobody.stop,
-            "step 0 of the plan never struck (the process on first crashes, at 10ms): nobody is "
-            "\"first\" now");
+            "step 0 of the fault plan was never injected (the process on first crashes, at 10ms): "
+            "no node matches \"first\" now");
   EXPECT_EQ(never.verdict, report::Verdict::unknown);
   EXPECT_EQ(never.stop,
-            "step 0 of the plan never struck (trial-1 freezes, on the 1000th trial.ticked): "
-            "trial.ticked did not come so often while the load ran");
+            "step 0 of the fault plan was never injected (trial-1 freezes, on the 1000th "
+            "trial.ticked): trial.ticked did not occur that often while the workload ran");
   EXPECT_EQ(struck.verdict, report::Verdict::passed) << struck.stop;
   EXPECT_EQ(undone.verdict, report::Verdict::passed) << undone.stop;
 }
@@ -220,7 +221,7 @@ TEST(Runner, ShowsWhereTwoRunsPart) {
   const auto result = run_twice(trial("[trial]\ndeed = \"drift\""), {});
 
   EXPECT_EQ(result.report.verdict, report::Verdict::nondeterministic);
-  EXPECT_NE(result.report.stop.find("the first differing fact"), std::string::npos)
+  EXPECT_NE(result.report.stop.find("the first differing trace event"), std::string::npos)
       << result.report.stop;
   EXPECT_NE(result.report.stop.find("trial.ticked"), std::string::npos) << result.report.stop;
 }

@@ -13,10 +13,11 @@ namespace {
 using FactKinds = std::vector<std::string>;
 
 std::vector<KeyChoice> with_fact_keys(std::vector<KeyChoice> further) {
-  std::vector<KeyChoice> keys{
-      {"fact", "a kind of fact", "required", "which facts, as `trace.jsonl` names them"},
-      {"where", "a table", "none",
-       "fields that they must have; a list means any of its values, `node` is who states it"}};
+  std::vector<KeyChoice> keys{{"fact", "a kind of trace event", "required",
+                               "which trace events, as `trace.jsonl` names them"},
+                              {"where", "a table", "none",
+                               "field values that they must have; a list matches any of its "
+                               "values, and `node` is the emitting node"}};
   keys.insert(keys.end(), std::make_move_iterator(further.begin()),
               std::make_move_iterator(further.end()));
   return keys;
@@ -40,7 +41,7 @@ CheckerFactory read_follows(TableReader& table, const FactKinds& kinds) {
   if (auto after = table.table("after")) {
     promise.after = read_fact_filter(*after, kinds);
   } else if (!table.has("after")) {
-    table.fail("after", "missing; expected a fact such as { fact = \"node.crashed\" }");
+    table.fail("after", "missing; expected a trace event such as { fact = \"node.crashed\" }");
   }
   return follows(std::move(promise));
 }
@@ -53,7 +54,7 @@ CheckerFactory read_counts(TableReader& table, const FactKinds& kinds) {
   promise.most = table.optional_integer("most", 0, highest);
   promise.called = table.text("called", "");
   if (!table.has("least") && !table.has("most"))
-    table.fail("least", "missing; expected how many there must be, or `most`");
+    table.fail("least", "missing; expected the minimum count, or `most`");
   if (promise.least && promise.most && *promise.least > *promise.most)
     table.fail("least", format("{} is above `most`, which is {}", *promise.least, *promise.most));
   return counts(std::move(promise));
@@ -68,27 +69,31 @@ struct CheckerRow {
 
 /// To add a checker: declare it in the header, and give it a row here.
 constexpr auto checker_table = std::to_array<CheckerRow>({
-    {"goes-on", "while the load runs, facts of a kind are never `gap` apart",
+    {"goes-on", "while the workload runs, trace events of a kind are never `gap` apart",
      [] {
        return with_fact_keys(
-           {{"gap", "a duration", "required", "the longest time without one"},
-            {"from", "a duration", "0s", "since the load began: when it counts"}});
+           {{"gap", "a duration", "required", "the longest time allowed without one"},
+            {"from", "a duration", "0s",
+             "when the check begins, measured from the start of the workload"}});
      },
      read_goes_on},
-    {"follows", "whenever one fact is stated, another one comes soon",
+    {"follows",
+     "each trace event of one kind is followed by one of another kind within a time limit",
      [] {
-       return with_fact_keys({{"after", "a table", "required",
-                               "what it must follow, `{ fact = \"...\", where = { ... } }`"},
-                              {"within", "a duration", "required", "how soon"}});
+       return with_fact_keys(
+           {{"after", "a table", "required",
+             "the trace event that it must follow, `{ fact = \"...\", where = { ... } }`"},
+            {"within", "a duration", "required", "the time limit"}});
      },
      read_follows},
-    {"counts", "from the load's beginning to the end there are so many facts of a kind",
+    {"counts",
+     "the number of trace events of a kind, from the start of the workload on, is within bounds",
      [] {
        return with_fact_keys(
            {{"distinct", "a list of texts", "none",
-             "fields: not facts are counted, but different values of these"},
-            {"least", "a whole number from 1", "none", "how many there must be in the end"},
-            {"most", "a whole number from 0", "none", "how many there may ever be"},
+             "count the distinct values of these fields instead of the trace events"},
+            {"least", "a whole number from 1", "none", "the minimum count at the end of the run"},
+            {"most", "a whole number from 0", "none", "the maximum count"},
             {"called", "a text", "none", "what reports call them: \"records read\""}});
      },
      read_counts},

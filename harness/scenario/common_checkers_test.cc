@@ -51,8 +51,8 @@ TEST(GoesOn, CountsFromWhenItIsTold) {
 TEST(GoesOn, DoubtsALoadThatWasTooShort) {
   EXPECT_EQ(doubted(report_with("checker = \"goes-on\"\nfact = \"node.started\"\n"
                                 "where = { node = \"nobody\" }\ngap = \"1h\"")),
-            "goes-on: no node.started of node=nobody came, and the load was over before 3600s had "
-            "passed");
+            "goes-on: no node.started of node=nobody occurred, and the workload ended before 3600s "
+            "had passed");
 }
 
 TEST(Follows, FindsAnAnswerThatComesTooLate) {
@@ -82,9 +82,9 @@ TEST(Counts, FindsTooFewAndTooMany) {
   EXPECT_EQ(broken(report_of("least = 41")), "40 trial.ticked, expected at least 41");
   EXPECT_EQ(broken(report_of("most = 39")), "more than 39 trial.ticked");
   EXPECT_EQ(kept(report_of("distinct = [\"number\"]\nmost = 20")),
-            "20 different values of number in trial.ticked");
+            "20 distinct values of number in trial.ticked");
   EXPECT_EQ(broken(report_of("distinct = [\"node\"]\nleast = 3")),
-            "2 machines with trial.ticked, expected at least 3");
+            "2 nodes with trial.ticked, expected at least 3");
   EXPECT_EQ(broken(report_of("least = 41\ncalled = \"ticks\"")), "40 ticks, expected at least 41");
 }
 
@@ -104,8 +104,8 @@ TEST(CommonCheckers, SayWhatIsWrongWithThem) {
   };
 
   EXPECT_EQ(problems_of("checker = \"counts\"\nfact = \"trial.tick\""),
-            "x.toml:1:1: expect.0.least: missing; expected how many there must be, or `most`\n"
-            "x.toml:3:8: expect.0.fact: no fact of kind \"trial.tick\"; did you mean "
+            "x.toml:1:1: expect.0.least: missing; expected the minimum count, or `most`\n"
+            "x.toml:3:8: expect.0.fact: no trace event of kind \"trial.tick\"; did you mean "
             "\"trial.ticked\"?\n");
   EXPECT_EQ(problems_of("checker = \"goes-om\""),
             "x.toml:2:11: expect.0.checker: unknown checker \"goes-om\"; did you mean "

@@ -48,8 +48,8 @@ class Counts : public Checker {
     if (!promise_.called.empty()) return promise_.called;
     const auto fact = to_string(promise_.fact);
     if (promise_.distinct.empty()) return fact;
-    if (promise_.distinct == std::vector<std::string>{"node"}) return "machines with " + fact;
-    return format("different values of {} in {}", joined(promise_.distinct), fact);
+    if (promise_.distinct == std::vector<std::string>{"node"}) return "nodes with " + fact;
+    return format("distinct values of {} in {}", joined(promise_.distinct), fact);
   }
 
   CountsPromise promise_;

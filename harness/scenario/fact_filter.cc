@@ -38,7 +38,8 @@ std::string read_fact_kind(TableReader& table, const std::vector<std::string>& f
   auto kind = table.required_text("fact");
   if (table.has("fact") && !fact_kinds.empty() &&
       std::find(fact_kinds.begin(), fact_kinds.end(), kind) == fact_kinds.end())
-    table.fail("fact", format("no fact of kind \"{}\"{}", kind, suggestion(kind, fact_kinds)));
+    table.fail("fact",
+               format("no trace event of kind \"{}\"{}", kind, suggestion(kind, fact_kinds)));
   return kind;
 }
 

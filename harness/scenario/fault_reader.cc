@@ -249,7 +249,7 @@ std::optional<sim::Fault> read_fault(TableReader& step, const FaultTargets& targ
     step.know(key);
     if (!step.has(key)) continue;
     if (fault) {
-      step.fail(key, format("expected one fault a step, found also \"{}\"", sim::key_of(*fault)));
+      step.fail(key, format("expected one fault per step, found also \"{}\"", sim::key_of(*fault)));
       continue;
     }
     fault = sim::fault_named(key);

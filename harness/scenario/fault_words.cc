@@ -97,9 +97,9 @@ Error unknown_verb(const std::string& verb, std::vector<std::string> verbs,
   for (const auto key : sim::fault_keys()) verbs.push_back(with('-', std::string(key)));
   verbs.insert(verbs.end(), targets.actions.begin(), targets.actions.end());
   const auto near = nearest(verb, verbs);
-  return {ErrorCode::invalid_argument,
-          format("unknown word \"{}\"; {}", verb,
-                 near ? format("did you mean \"{}\"?", *near) : "`logquake ctl --help` has them")};
+  return {ErrorCode::invalid_argument, format("unknown word \"{}\"; {}", verb,
+                                              near ? format("did you mean \"{}\"?", *near)
+                                                   : "`logquake ctl --help` lists the commands")};
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ class GoesOn : public Checker {
 
   void at_end(const Ending&, Findings& findings) override {
     if (seen_ == 0) {
-      findings.unknown(format("no {} came, and the load was over before {} had passed",
+      findings.unknown(format("no {} occurred, and the workload ended before {} had passed",
                               to_string(promise_.fact), to_text(promise_.gap)));
       return;
     }

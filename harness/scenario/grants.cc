@@ -10,27 +10,27 @@ namespace {
 std::string_view meaning_of_harm(Harm harm) {
   switch (harm) {
     case Harm::loss:
-      return "what was acknowledged or committed is gone, or never arrives";
+      return "data loss: acknowledged or committed data is gone, or never arrives";
     case Harm::duplicates:
-      return "a record or a row is there twice, or is processed again";
+      return "a record or a row is stored twice, or is processed again";
     case Harm::reordering:
-      return "a record overtakes an earlier one of its key";
+      return "a record overtakes an earlier one with the same key";
     case Harm::divergence:
-      return "replicas differ, or one stops following";
+      return "replicas diverge, or one stops replicating";
     case Harm::outage:
-      return "something stands still until an operator comes, or a request fails";
+      return "a component is stalled until an operator intervenes, or a request fails";
     case Harm::staleness:
-      return "a copy keeps what was updated or deleted at its source";
+      return "a target table keeps rows that were updated or deleted at the source";
     case Harm::imprecision:
-      return "a value arrives with less than it had: digits, microseconds, a zone";
+      return "a value loses precision: digits, microseconds or its time zone";
     case Harm::filtering:
       return "a transformation drops records";
     case Harm::double_runs:
-      return "a job runs twice at once or twice in a period";
+      return "a job runs twice concurrently, or twice in one period";
     case Harm::stale_reads:
-      return "a read or a sync misses what was acknowledged before it";
+      return "a read or a sync misses a write that was acknowledged before it";
     case Harm::lost_locks:
-      return "a client works on after it has lost its lock";
+      return "a client keeps working after it has lost its lock";
   }
   return {};
 }

@@ -233,7 +233,7 @@ class Setup {
   /// The checkers that watch every run of this setup, whether asked for or not.
   virtual std::vector<CheckerFactory> checkers() const = 0;
   virtual FaultTargets targets() const = 0;
-  /// Where real clients may come in: see docs/serve.md.
+  /// Where real clients may come in: see docs/real-clients.md.
   virtual std::vector<Door> doors() const { return {}; }
   /// Puts nodes, programs, fault roles and actions on the simulation. Does not run it.
   virtual std::unique_ptr<World> build(sim::Simulation& simulation) const = 0;
@@ -276,7 +276,7 @@ class Kit {
   virtual std::vector<Choice> actions() const { return {}; }
   /// The kinds of facts that `on = { fact = "..." }` may name; unchecked where empty.
   virtual std::vector<std::string> fact_kinds() const { return {}; }
-  /// Which facts deal with the same thing, so that reports can follow it: see docs/why.md.
+  /// Which facts deal with the same thing, so that reports can follow it: see docs/writing-a-model.md.
   virtual report::Threads threads() const { return {}; }
   /// What a message of the models is called in reports. Log-ins, passwords and what else is secret
   /// must not be in the text: reports are sent around.
@@ -284,7 +284,7 @@ class Kit {
     return sim::title_by_fields(message);
   }
   /// The tables of a running system that a report shows at any instant, as text in TOML: see
-  /// docs/views.md. Empty for none.
+  /// docs/writing-a-model.md. Empty for none.
   virtual std::string views() const { return {}; }
 };
 

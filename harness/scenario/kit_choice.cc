@@ -46,7 +46,7 @@ const Kit* choose_kit(TableReader& root, const Catalog& catalog) {
       if (chosen != nullptr && chosen->extends() == kit->name()) continue;
       if (chosen != nullptr && kit->extends() != chosen->name()) {
         root.fail(key.name,
-                  format("belongs to the kit \"{}\", but \"{}\" belongs to the kit \"{}\"",
+                  format("belongs to the plugin \"{}\", but \"{}\" belongs to the plugin \"{}\"",
                          kit->name(), chosen_by, chosen->name()));
         return nullptr;
       }

@@ -14,11 +14,11 @@ struct PhaseBegan {
   std::string phase;  // "load", "healing", "judging", or, with something still pending, "giving-up"
   LOGQUAKE_FIELDS(phase);
   std::string sentence() const {
-    if (phase == "load") return "everything is ready; the load and the faults begin";
-    if (phase == "healing") return "the load is over; everything heals";
+    if (phase == "load") return "everything is ready; the workload and fault injection begin";
+    if (phase == "healing") return "the workload ends; faults heal";
     if (phase == "giving-up")
-      return "not everything has converged in time; the promises are judged";
-    return "everything has converged; the promises are judged";
+      return "not everything has converged in time; the invariants are checked";
+    return "everything has converged; the invariants are checked";
   }
 };
 

@@ -62,7 +62,7 @@ Overrides with_secrets_restored(Overrides overrides, Scenario& scenario, Problem
     if (std::ranges::any_of(report::find_secrets(assignment), report::is_mask,
                             &report::SecretSpan::value)) {
       problems.notice({},
-                      "--set has stars for a password: the run uses the stars, so its fingerprint "
+                      "--set has a masked password: the run uses the asterisks, so its fingerprint "
                       "may differ from the original's");
     }
   }
@@ -118,41 +118,43 @@ std::vector<std::string> file_keys_of(const Kit& kit) {
 
 std::vector<Choice> common_keys() {
   return {
-      {"name", "what the scenario is called; default: the file's name"},
-      {"about", "one sentence: the promise"},
-      {"length", "how long the load runs under faults, \"180s\"; default 60s"},
+      {"name", "the scenario's name; default: the file's name"},
+      {"about", "one sentence that says what the scenario checks"},
+      {"length", "how long the workload runs under fault injection, \"180s\"; default 60s"},
       {"settle", "how long everything may take to converge after healing; default 60s"},
-      {"kit", "the family of models, where the other keys do not tell"},
+      {"kit", "the plugin that simulates the scenario, if the other keys do not imply it"},
       {"strategy",
-       "how ready tasks are scheduled: \"fifo\", \"random\", \"pct:3\"; default: drawn per seed"},
-      {"max-events", "the bound on events of the kernel; a run that reaches it is unknown"},
+       "how ready tasks are scheduled: \"fifo\", \"random\", \"pct:3\"; default: picked at random "
+       "per seed"},
+      {"max-events",
+       "the limit on scheduler events; a run that reaches it has the verdict unknown"},
       {"network",
-       "[network]: latency_low and latency_high of a message (100us, 400us) and pair_offset: up to "
-       "how much farther apart two machines are for ever"},
-      {"defects", "defects to switch on, see `logquake list defects`"},
-      {"workload", "[[workload]]: load, by type, see `logquake list workloads`"},
-      {"fault", "[[fault]]: one step of the plan, see `logquake list faults`"},
+       "[network]: latency_low and latency_high of a message (100us, 400us); pair_offset: the "
+       "maximum of a constant extra latency for each pair of nodes"},
+      {"defects", "bugs to inject, see `logquake list defects`"},
+      {"workload", "[[workload]]: a workload, by type, see `logquake list workloads`"},
+      {"fault", "[[fault]]: one step of the fault plan, see `logquake list faults`"},
       {"faults",
-       "[faults]: what each seed draws on top; mix = \"network, crash, disk, clock, "
-       "partition, slowness, refusal\", and where it names them succession, moment, hold, damage, "
-       "bandwidth, deed, absence, client; intensity = "
-       "\"1/4\"; buggify = true lets the code do what is rare, see `logquake list buggify`"},
+       "[faults]: random faults that each seed adds; mix = \"network, crash, disk, clock, "
+       "partition, slowness, refusal\" and, only if listed, succession, moment, hold, damage, "
+       "bandwidth, deed (admin operations), absence, client; intensity = \"1/4\"; buggify = true "
+       "enables rare but legal behaviour, see `logquake list buggify`"},
       {"healing",
-       "[healing]: who = \"all\", \"quorum\" or \"drawn\": whether all machines come back when the "
-       "load is over, or only some without whose peers all can go on; gone = [...]: these never "
-       "do"},
+       "[healing]: who = \"all\", \"quorum\" or \"drawn\" (either, at random): whether all nodes "
+       "recover when the workload ends, or only enough to make progress; gone = [...]: nodes that "
+       "never recover"},
       {"swarm",
-       "[swarm]: settings = [{ key = \"cluster.brokers\", among = [3, 5] }]: what each seed draws, "
-       "`from` .. `to` or `among`, each with a `chance` of being in play (1/2)"},
+       "[swarm]: settings = [{ key = \"cluster.brokers\", among = [3, 5] }]: settings that each "
+       "seed picks at random, `from` .. `to` or `among`, each applied with a `chance` (1/2)"},
       {"expect",
-       "[[expect]]: a promise, by checker, see `logquake list checkers`; or forbid = \"loss\": "
-       "what "
-       "settings and faults excuse, see `logquake list bars`, then breaks a promise"},
+       "[[expect]]: an invariant, by checker, see `logquake list checkers`; or forbid = \"loss\": "
+       "fail on an anomaly class even if the configuration allows it, see `logquake list bars`"},
       {"probes",
        "[probes]: what a hunt with --require-probes must reach: require = [...], or all but "
        "except = [...], see `logquake list probes`"},
-      {"journal", "what real clients sent to `logquake serve`, and when: see docs/serve.md"},
-      {"lesson", "[lesson]: what `logquake lesson` makes of the scenario, see docs/lessons.md"}};
+      {"journal", "what real clients sent to `logquake serve`, and when: see docs/real-clients.md"},
+      {"lesson",
+       "[lesson]: turns the scenario into an exercise for `logquake lesson`, see docs/lessons.md"}};
 }
 
 std::uint64_t Scenario::content_hash() const { return hash64(canonical_text(document)); }
@@ -214,8 +216,8 @@ std::optional<Scenario> load_scenario(const std::string& name, const Catalog& ca
   if (!document) {
     if (is_of_a_platform(name)) {
       problems.add({},
-                   "this is no scenario: a scenario is a .toml file, which can name files such as "
-                   "this one; `logquake init` writes one");
+                   "this is not a scenario: a scenario is a .toml file, which can name files such "
+                   "as this one; `logquake init` writes one");
     }
     return std::nullopt;
   }

@@ -63,8 +63,8 @@ class Reader {
     if (rehearsal_ != Rehearsal::none) {
       Problems found(problems_.file());
       for (const auto& [place, path] : late_steps_) {
-        found.add(place, format("{}.at: never strikes: the load is over after {}; a longer one has "
-                                "length = \"...\" at the top",
+        found.add(place, format("{}.at: is never injected: the workload ends after {}; set length "
+                                "= \"...\" at the top of the file to extend it",
                                 path, to_text(scenario_.length)));
       }
       scenario_.setup->rehearse(scenario_.document, found);
@@ -115,8 +115,8 @@ class Reader {
         root_.fail("defects", format("unknown defect \"{}\"{}", defect, suggestion(defect, own)));
       } else if (rehearsal_ !=
                  Rehearsal::none) {  // it would change nothing, and a hunt for it would never end
-        root_.fail("defects", format("\"{}\" is a defect of the kit \"{}\", and this scenario is "
-                                     "of the kit \"{}\", which has {}",
+        root_.fail("defects", format("\"{}\" is a defect of the plugin \"{}\", but this scenario "
+                                     "uses the plugin \"{}\", which has {}",
                                      defect, elsewhere->kit, scenario_.kit->name(),
                                      own.empty() ? "none" : quoted_list(own)));
       }
@@ -214,7 +214,7 @@ class Reader {
         return faults ? std::string() : faults.error().message;
       }
       const bool is_lost = entry.kind == JournalEntry::Kind::opens && !find_door(doors, entry.door);
-      return is_lost ? format("{} has no door", entry.door) : std::string();
+      return is_lost ? format("{} has no listener for real clients", entry.door) : std::string();
     });
   }
 
@@ -291,7 +291,7 @@ class Reader {
       const auto harm = report::harm_named(name);
       if (!contains(known, name)) {
         table.fail("forbid",
-                   format("nothing is excused by \"{}\"{}", name, suggestion(name, known)));
+                   format("unknown anomaly class \"{}\"{}", name, suggestion(name, known)));
       } else if (colon != std::string::npos) {
         read_scoped_ban(table, harm, text);
         continue;
@@ -316,9 +316,10 @@ class Reader {
     const bool is_known = equals == std::string::npos || contains(kinds, scope.substr(0, equals));
     if (harm && is_known && !scope.empty() && !scope.ends_with('='))
       return scenario_.bans.harms.push_back({*harm, scope});
-    table.fail("forbid", format("\"{}\": expected a harm and a topic, table, group or queue, as in "
-                                "\"loss:topic=orders\" or \"duplicates:table=copy.users\"",
-                                text));
+    table.fail("forbid",
+               format("\"{}\": expected an anomaly class and a topic, table, group or queue, as in "
+                      "\"loss:topic=orders\" or \"duplicates:table=copy.users\"",
+                      text));
   }
 
   const Catalog& catalog_;

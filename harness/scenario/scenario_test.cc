@@ -164,8 +164,8 @@ INSTANTIATE_TEST_SUITE_P(
         BadInput{"[network]\nlatency_low = \"5ms\"\nlatency_high = \"1ms\"",
                  "x.toml:3:16: network.latency_high: 1ms is below latency_low, which is 5ms\n"},
         BadInput{"[[fault]]\non = { fact = \"trial.tickd\" }\nheal_all = {}",
-                 "x.toml:2:15: fault.0.on.fact: no fact of kind \"trial.tickd\"; did you mean "
-                 "\"trial.ticked\"?\n"},
+                 "x.toml:2:15: fault.0.on.fact: no trace event of kind \"trial.tickd\"; did you "
+                 "mean \"trial.ticked\"?\n"},
         BadInput{"[[fault]]\non = { fact = \"trial.ticked\", each = \"0\" }\nheal_all = {}",
                  "x.toml:2:38: fault.0.on.each: expected a chance above zero\n"},
         BadInput{"[[fault]]\non = { fact = \"trial.ticked\", occurrence = 0 }\nheal_all = {}",
@@ -226,8 +226,8 @@ INSTANTIATE_TEST_SUITE_P(
                  "\"250ms\"\n"},
         BadInput{"[[fault]]\nat = \"1s\"\nclock_smear = { node = \"trial-1\", by = \"-2s\", over = "
                  "\"1s\" }",
-                 "x.toml:3:54: fault.0.clock_smear.over: a clock that loses 2s over that time goes "
-                 "back\n"},
+                 "x.toml:3:54: fault.0.clock_smear.over: a clock that loses 2s over that time "
+                 "would run backwards\n"},
         BadInput{"[[fault]]\nat = \"1s\"\nclock_offset = { node = \"trial-1\" }",
                  "x.toml:3:16: fault.0.clock_offset.by: missing; expected a duration such as "
                  "\"250ms\"\n"}));

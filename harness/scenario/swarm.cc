@@ -69,16 +69,16 @@ SwarmSetting read_setting(TableReader& table) {
         if (const auto text = toml_of(each)) {
           setting.among.push_back(*text);
         } else {
-          table.fail("among", format("cannot draw {}", found_phrase(each)));
+          table.fail("among", format("a swarm cannot vary {}", found_phrase(each)));
         }
       }
     }
     if (table.has("from") || table.has("to"))
       table.fail("among", "expected either `among` or `from` and `to`");
   } else if (!table.has("from") || !table.has("to")) {
-    table.fail("key", "expected what it may be: `among`, or `from` and `to`");
+    table.fail("key", "expected the possible values: `among`, or `from` and `to`");
   } else if (!setting.from.empty() && !setting.to.empty() && !is_in_order(setting)) {
-    table.fail("to", format("expected at least `from`, which is {}, and of its kind, found {}",
+    table.fail("to", format("expected at least `from`, which is {}, and of the same type, found {}",
                             setting.from, setting.to));
   }
   return setting;

@@ -113,14 +113,12 @@ TEST_P(BadSettings, AreRefusedWithPlaceAndExpectation) {
 INSTANTIATE_TEST_SUITE_P(
     Table, BadSettings,
     testing::Values(
-        BadSwarm{
-            "{ key = \"trial.nodes\" }",
-            "x.toml:3:22: swarm.settings.0.key: expected what it may be: `among`, or `from` and "
-            "`to`\n"},
-        BadSwarm{
-            "{ key = \"trial.nodes\", from = 5, to = 2 }",
-            "x.toml:3:52: swarm.settings.0.to: expected at least `from`, which is 5, and of its "
-            "kind, found 2\n"},
+        BadSwarm{"{ key = \"trial.nodes\" }",
+                 "x.toml:3:22: swarm.settings.0.key: expected the possible values: `among`, or "
+                 "`from` and `to`\n"},
+        BadSwarm{"{ key = \"trial.nodes\", from = 5, to = 2 }",
+                 "x.toml:3:52: swarm.settings.0.to: expected at least `from`, which is 5, and of "
+                 "the same type, found 2\n"},
         BadSwarm{
             "{ key = \"trial.nodes\", from = \"soon\", to = 2 }",
             "x.toml:3:44: swarm.settings.0.from: expected a whole number or a duration such as "

@@ -10,7 +10,7 @@ namespace logquake::scenario {
 
 /// Each table is a thread: `"kind of fact" = ["field", ...]`, or a list of such lists, and
 /// `joins`, `hidden` and `hex`. The tables like_their_cause, begins_anew, served_by and meanwhile
-/// have a word for each kind. docs/why.md explains them.
+/// have a word for each kind. docs/writing-a-model.md explains them.
 report::Threads read_threads(std::string_view toml, Problems& problems);
 
 /// The same of a text that is a part of the program: nothing is wrong with it.

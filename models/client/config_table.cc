@@ -10,11 +10,11 @@ using enum SettingUse;
 
 // Why a setting has no effect, or is refused.
 constexpr std::string_view buffers = "the simulated network has no such limit";
-constexpr std::string_view bytes = "the load makes its bytes itself";
+constexpr std::string_view bytes = "workloads produce and consume raw bytes";
 constexpr std::string_view checked = "records that are not checked are not modelled";
 constexpr std::string_view consumer_protocol = "only the group protocol of KIP-848 reads it";
 constexpr std::string_view interceptors = "interceptors are not modelled";
-constexpr std::string_view internal = "Kafka's own programs set it";
+constexpr std::string_view internal = "only Kafka's own components set it";
 constexpr std::string_view kraft_roles = "KRaft is not modelled";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view new_groups = "the group protocol of KIP-848 is not modelled";
@@ -22,12 +22,12 @@ constexpr std::string_view availability = "a partition is left alone only while 
 constexpr std::string_view security = "only connections with SSL or SASL read it";
 constexpr std::string_view security_refused = "SSL and SASL are not modelled";
 constexpr std::string_view plug_ins = "only classes that are not modelled read it";
-constexpr std::string_view placeholders = "nobody fills in placeholders here";
-constexpr std::string_view the_scenario = "the scenario says who is where";
-constexpr std::string_view topics_stay = "a producer forgets no topic";
+constexpr std::string_view placeholders = "config providers are not modelled";
+constexpr std::string_view the_scenario = "the scenario defines the addresses";
+constexpr std::string_view topics_stay = "producers never expire topic metadata";
 constexpr std::string_view transactions = "transactions are not modelled";
 constexpr std::string_view transactions_refused = "transactions are not modelled";
-constexpr std::string_view until_timeout = "calls are repeated until their time is over";
+constexpr std::string_view until_timeout = "calls are retried until they time out";
 
 constexpr SettingRow client_rows[] = {
     {"auto.include.jmx.reporter", boolean, "true", "", without_effect, metrics},

@@ -37,16 +37,16 @@ std::string RecordFailed::sentence() const {
 }
 
 std::string ProducerIdentified::sentence() const {
-  return format("{} is producer {} at epoch {}", client, producer_id, producer_epoch);
+  return format("{} gets producer id {}, epoch {}", client, producer_id, producer_epoch);
 }
 
 std::string OffsetCommitted::sentence() const {
-  return format("group {} committed {} of {}", group, offset, partition);
+  return format("group {} committed offset {} of {}", group, offset, partition);
 }
 
 std::string PartitionsAssigned::sentence() const {
-  return format("{} owns {} in generation {} of group {}", client, listed(partitions), generation,
-                group);
+  return format("{} is assigned {} in generation {} of group {}", client, listed(partitions),
+                generation, group);
 }
 std::string PartitionsAssigned::subject() const { return of_consumer(client); }
 std::string PartitionsAssigned::state() const {
@@ -57,10 +57,10 @@ std::string PartitionsRevoked::sentence() const {
   return format("{} {} {}", client, is_lost ? "lost" : "gave up", listed(partitions));
 }
 std::string PartitionsRevoked::subject() const { return of_consumer(client); }
-std::string PartitionsRevoked::state() const { return "between two generations"; }
+std::string PartitionsRevoked::state() const { return "rebalancing"; }
 
 std::string PositionSet::sentence() const {
-  return format("{} reads {} from {} ({})", client, partition, offset, why);
+  return format("{} reads {} from offset {} ({})", client, partition, offset, why);
 }
 
 std::string OffsetCommitFailed::sentence() const {
@@ -69,11 +69,11 @@ std::string OffsetCommitFailed::sentence() const {
 }
 
 std::string SettingUnknown::sentence() const {
-  return format("{} knows no setting {}", client, setting);
+  return format("{} ignores the unknown setting {}", client, setting);
 }
 
 std::string ProducerStarted::sentence() const {
-  return format("{} can send{}", client, is_idempotent ? ", each record once" : "");
+  return format("{} is ready to produce{}", client, is_idempotent ? ", with idempotence" : "");
 }
 
 std::string RecordSent::sentence() const {
@@ -81,7 +81,7 @@ std::string RecordSent::sentence() const {
 }
 
 std::string BatchRetried::sentence() const {
-  return format("{} will send {} records to {} again after {}", client, records, partition,
+  return format("{} retries {} records for {} after {}", client, records, partition,
                 name_of(error));
 }
 
@@ -92,7 +92,7 @@ std::string RecordDelivered::sentence() const {
 std::string BrokersLearnt::sentence() const {
   std::string text;
   for (const BrokerId broker : brokers) text += format("{}{}", text.empty() ? "" : ", ", broker);
-  return format("{} knows the brokers {} and will ask no others", client, text);
+  return format("{} has metadata for brokers {} and will contact no others", client, text);
 }
 
 }  // namespace logquake::kafka::client

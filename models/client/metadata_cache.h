@@ -22,7 +22,7 @@ class MetadataCache {
   void update(const MetadataResponse& response);
   /// Somebody else tells of an epoch, a committed offset for one. The leader of an older one is not
   /// asked any more: there is none until an answer is as new (K-CON-7). The epoch may be of a deleted
-  /// topic of that name: it is not heeded where that is known, and not for ever (docs/deviations.md).
+  /// topic of that name: it is not heeded where that is known, and not for ever (docs/supported.md).
   void hear_of(const TopicPartition& partition, LeaderEpoch epoch);
   /// Of an answer about all topics: forgets what is not in it.
   void forget_missing(const MetadataResponse& response);

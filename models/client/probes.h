@@ -9,13 +9,14 @@ namespace logquake::kafka {
 
 inline constexpr sim::Probe produce_answer_lost{
     "producer.answer-lost", "a connection broke with produce requests in flight"};
-inline constexpr sim::Probe batch_expired{"producer.batch-expired",
-                                          "delivery.timeout.ms ended before a batch was settled"};
+inline constexpr sim::Probe batch_expired{
+    "producer.batch-expired", "delivery.timeout.ms expired before a batch was completed"};
 inline constexpr sim::Probe duplicate_acknowledged{"producer.duplicate-acknowledged",
                                                    "a retried batch was found in the log already"};
 inline constexpr sim::Probe partitions_lost{"consumer.partitions-lost",
-                                            "a member learnt that its partitions are another's"};
-inline constexpr sim::Probe commit_refused{"consumer.commit-refused", "a commit failed for good"};
+                                            "a member found that it had lost its partitions"};
+inline constexpr sim::Probe commit_refused{"consumer.commit-refused",
+                                           "an offset commit failed and was not retried"};
 inline constexpr sim::Probe position_truncated{
     "consumer.position-truncated", "a new leader's log ends before a consumer's position"};
 

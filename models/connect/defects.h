@@ -16,7 +16,8 @@ inline constexpr sim::Defect commit_offset_before_send{
     .source = "logquake",
     .breaks = "C-SRC-3, C-INV-20, C-INV-11",
     .needs =
-        "the worker dies, or the topic's leader is away, between the poll and the acknowledgement"};
+        "the worker dies, or the topic's leader is unavailable, between the poll and the "
+        "acknowledgement"};
 
 inline constexpr sim::Defect offset_commit_waits_for_all_in_flight{
     .name = "connect.offset-commit-waits-for-all-in-flight",
@@ -36,8 +37,8 @@ inline constexpr sim::Defect commit_sink_offsets_before_put{
     .source = "logquake",
     .breaks = "C-SNK-3, C-INV-21, C-INV-63",
     .needs =
-        "the worker dies, or the target database is away, between the poll and the database's "
-        "commit"};
+        "the worker dies, or the target database is unavailable, between the poll and the "
+        "database's commit"};
 
 inline constexpr sim::Defect keep_insert_after_delete{
     .name = "jdbc-sink.keep-insert-after-delete",
@@ -64,14 +65,14 @@ inline constexpr sim::Defect drop_everything{
 
 inline constexpr sim::Defect tolerate_always{
     .name = "connect.tolerate-always",
-    .about = "A sink goes on without a record that fails, whatever errors.tolerance says.",
+    .about = "A sink skips a failed record regardless of errors.tolerance.",
     .source = "logquake",
     .breaks = "C-ERR-3, C-INV-65",
-    .needs = "a record that a converter or a transformation fails of, and errors.tolerance=none"};
+    .needs = "a record that fails in a converter or a transformation, and errors.tolerance=none"};
 
 inline constexpr sim::Defect forget_dead_letters{
     .name = "connect.forget-dead-letters",
-    .about = "A sink that has a topic for dead letters writes none.",
+    .about = "A sink never writes to its dead letter queue.",
     .source = "logquake",
     .breaks = "C-ERR-4, C-INV-65",
     .needs = "a record that fails, and errors.deadletterqueue.topic.name"};
@@ -82,40 +83,41 @@ inline constexpr sim::Defect commit_before_dead_letters{
         "A sink commits its offsets without waiting for the dead letters that its task reported.",
     .source = "logquake",
     .breaks = "C-ERR-5, C-INV-21",
-    .needs =
-        "a record that the table refuses, and a topic for dead letters that is slow to take it"};
+    .needs = "a record that the table rejects, and a slow dead letter queue"};
 
 inline constexpr sim::Defect keep_work_without_coordinator{
     .name = "connect.keep-work-without-coordinator",
-    .about = "A worker that cannot reach its group's coordinator goes on with its tasks.",
+    .about = "A worker that cannot reach its group coordinator keeps running its tasks.",
     .source = "KAFKA-9184 (D-C05)",
     .breaks = "C-GRP-17, C-INV-40",
-    .needs = "one of several workers is cut off from the brokers for longer than its session"};
+    .needs =
+        "one of several workers is partitioned from the brokers for longer than its session "
+        "timeout"};
 
 inline constexpr sim::Defect ignore_revocations{
     .name = "connect.ignore-revocations",
-    .about = "A worker says that it has let go of a revoked task, and leaves it running.",
+    .about = "A worker reports a revoked task as stopped but leaves it running.",
     .source = "logquake",
     .breaks = "C-GRP-7, C-INV-40",
-    .needs = "a worker joins others that have more than their share"};
+    .needs = "a worker joins, so that tasks are revoked from the others"};
 
 inline constexpr sim::Defect forget_rebalance_delay{
     .name = "connect.forget-rebalance-delay",
-    .about = "Nobody joins again when the delay for a lost worker is over.",
+    .about = "No worker rejoins when the rebalance delay for a lost worker expires.",
     .source = "logquake",
     .breaks = "C-GRP-16, C-INV-31",
-    .needs = "a worker dies that has tasks and does not lead"};
+    .needs = "a worker that has tasks and is not the leader dies"};
 
 inline constexpr sim::Defect position_after_snapshot{
     .name = "cdc.position-after-snapshot",
-    .about = "A log-based connector asks for the log's position only when it has read the rows.",
+    .about = "A CDC connector reads the binlog position only after the snapshot has read the rows.",
     .source = "logquake",
     .breaks = "C-DBZ-31, C-INV-64",
     .needs = "a row changes while the snapshot is read"};
 
 inline constexpr sim::Defect skip_rest_of_transaction{
     .name = "cdc.skip-rest-of-transaction",
-    .about = "A log-based connector that goes on within a transaction begins with the next one.",
+    .about = "A CDC connector that resumes within a transaction skips to the next one.",
     .source = "logquake",
     .breaks = "C-DBZ-20, C-INV-15",
     .needs = "the task ends when Kafka has only a part of a transaction's rows"};
@@ -125,7 +127,7 @@ inline constexpr sim::Defect keep_stale_window{
     .about = "An incremental snapshot sends a row of its chunk that has been changed meanwhile.",
     .source = "logquake",
     .breaks = "C-DBZ-72, C-INV-64",
-    .needs = "a row's last change between the reading of its chunk and the closing mark"};
+    .needs = "a row's last change falls between the read of its chunk and the closing watermark"};
 
 inline constexpr std::array<sim::Defect, 15> connect_defects{commit_offset_before_send,
                                                              offset_commit_waits_for_all_in_flight,

@@ -1,5 +1,8 @@
 #include "models/connect/facts.h"
 
+#include <array>
+#include <utility>
+
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -14,7 +17,7 @@ std::string text_of_records(const std::string& partition, std::int64_t first, st
 }  // namespace
 
 std::string WorkerStarted::sentence() const {
-  return format("Connect worker {} of group {} is up and knows {} connectors", worker, group,
+  return format("Connect worker {} of group {} is up with {} connectors", worker, group,
                 connectors);
 }
 std::string WorkerStarted::subject() const { return "worker " + worker; }
@@ -26,13 +29,45 @@ std::string WorkerFailed::sentence() const {
 std::string WorkerFailed::subject() const { return "worker " + worker; }
 std::string WorkerFailed::state() const { return "failed to start"; }
 
+std::string_view plain_reason(std::string_view reason) {
+  using Rewording = std::pair<std::string_view, std::string_view>;
+  static constexpr auto rewordings = std::to_array<Rewording>({
+      {"all connections are plain", "all connections are plaintext"},
+      {"a table's rows come at once", "a snapshot fetches all rows of a table at once"},
+      {"what the server has executed is understood",
+       "every DDL statement that the server executes can be parsed"},
+      {"there is one driver", "only one JDBC driver is simulated"},
+      {"what a poll brings is one batch", "each poll is written as one batch"},
+      {"the connectors hand a calendar in db.timezone to the driver with each value, and that "
+       "counts",
+       "the connectors pass db.timezone to the driver with each value, which takes precedence"},
+      {"the connectors look after their connections themselves",
+       "the connectors reconnect by themselves"},
+      {"the connectors look at no counts", "the connectors ignore update counts"},
+      {"the server is strict by itself", "the server is already in strict mode"},
+      {"it changes only what the driver tells about itself",
+       "it affects only the driver's logging and metadata"},
+      {"it is so by itself", "the simulated driver already behaves this way"},
+      {"there is no log", "connector logging is not simulated"},
+      {"no configuration provider is there that could change",
+       "config providers are not simulated"},
+      {"no converter and no transformation fails for a while only",
+       "converters and transformations have no transient errors to retry"},
+  });
+  for (const auto& [hashed, plain] : rewordings) {
+    if (reason == hashed) return plain;
+  }
+  return reason;
+}
+
 std::string SettingIgnored::sentence() const {
-  if (!reason.empty()) return format("{}: {} has no effect here: {}", where, setting, reason);
+  if (!reason.empty())
+    return format("{}: {} has no effect here: {}", where, setting, plain_reason(reason));
   return format("{}: the configuration '{}' was supplied but isn't a known config", where, setting);
 }
 
 std::string RequestAnswered::sentence() const {
-  return message.empty() ? format("{} {} was answered {}", method, path, status)
+  return message.empty() ? format("{} {} returned {}", method, path, status)
                          : format("{} {} was refused with {}: {}", method, path, status, message);
 }
 
@@ -114,7 +149,7 @@ std::string SinkPartitionsAssigned::state() const {
 }
 
 std::string SinkPutRetried::sentence() const {
-  return format("task {}-{} will write its batch again after {}: {}", connector, task,
+  return format("task {}-{} will retry its batch after {}: {}", connector, task,
                 logquake::to_text(backoff), reason);
 }
 
@@ -140,19 +175,18 @@ std::string RecordRead::sentence() const {
 }
 
 std::string RecordProduced::sentence() const {
-  return format("task {}-{} knows that source offset {} is stored in {} at offset {}", connector,
-                task, source_offset, partition, offset);
+  return format("task {}-{}: the record with source offset {} is acknowledged in {} at offset {}",
+                connector, task, source_offset, partition, offset);
 }
 
 std::string SourceOffsetsCommitted::sentence() const {
-  return format("task {}-{} will go on behind source offset {} after a restart", connector, task,
-                source_offset);
+  return format("task {}-{} commits source offset {}", connector, task, source_offset);
 }
 
 std::string SourceOffsetLoaded::sentence() const {
   if (source_offset == "null")
-    return format("task {}-{} finds no stored source offset and begins anew", connector, task);
-  return format("task {}-{} goes on behind source offset {}", connector, task, source_offset);
+    return format("task {}-{} starts without a stored source offset", connector, task);
+  return format("task {}-{} resumes after source offset {}", connector, task, source_offset);
 }
 
 std::string SinkPartitionsAssigned::sentence() const {
@@ -173,17 +207,15 @@ std::string SinkPutCompleted::sentence() const {
 
 std::string SourceRecordSkipped::sentence() const {
   if (error.empty())
-    return format("task {}-{} drops {} by its transformation {}", connector, task, value, by);
-  return format("task {}-{} goes on without {}, which fails in {}: {}", connector, task, value, by,
-                error);
+    return format("task {}-{} drops {} in its transformation {}", connector, task, value, by);
+  return format("task {}-{} skips {}, which fails in {}: {}", connector, task, value, by, error);
 }
 
 std::string SinkRecordSkipped::sentence() const {
   const auto record = text_of_records(partition, offset, offset);
   if (error.empty())
-    return format("task {}-{} drops {} by its transformation {}", connector, task, record, by);
-  return format("task {}-{} goes on without {}, which fails in {}: {}", connector, task, record, by,
-                error);
+    return format("task {}-{} drops {} in its transformation {}", connector, task, record, by);
+  return format("task {}-{} skips {}, which fails in {}: {}", connector, task, record, by, error);
 }
 
 std::string DeadLetterAnswered::sentence() const {
@@ -196,8 +228,7 @@ std::string DeadLetterAnswered::sentence() const {
 }
 
 std::string SinkOffsetsCommitted::sentence() const {
-  return format("task {}-{} will go on at offset {} of {} after a restart", connector, task, offset,
-                partition);
+  return format("task {}-{} commits offset {} of {}", connector, task, offset, partition);
 }
 
 }  // namespace logquake::connect

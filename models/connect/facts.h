@@ -53,6 +53,9 @@ struct SettingIgnored {
   std::string sentence() const;
 };
 
+/// SettingIgnored::reason as it is worded in output. The field is hashed, so its text is fixed.
+std::string_view plain_reason(std::string_view reason);
+
 /// A REST request was answered.
 struct RequestAnswered {
   static constexpr std::string_view kind = "connect.request-answered";

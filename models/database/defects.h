@@ -17,14 +17,14 @@ inline constexpr sim::Defect autoinc_persist_off{
     .needs = "delete the rows with the largest ids, restart the server, insert"};
 inline constexpr sim::Defect commit_without_sync{
     .name = "db.commit-without-sync",
-    .about = "COMMIT answers before the redo log is synced although the settings promise it",
+    .about = "COMMIT returns before the redo log is synced although the settings require the sync",
     .source = "logquake",
     .breaks = "C-DB-61, C-DB-62",
-    .needs = "commit, then a power loss before the system writes back"};
+    .needs = "a commit, then a power loss before the page cache is written back"};
 
 inline constexpr sim::Defect stores_nothing{
     .name = "db.stores-nothing",
-    .about = "statements that change rows are answered as if done, and nothing is stored",
+    .about = "statements that change rows report success but store nothing",
     .source = "logquake",
     .breaks = "C-DB-61, C-INV-63",
     .needs = "insert a row"};
@@ -44,10 +44,10 @@ inline constexpr sim::Defect recovers_all_prepared{
 
 inline constexpr sim::Defect replica_position_apart{
     .name = "db.replica-position-apart",
-    .about = "a replica writes its position behind a transaction, and not within it",
+    .about = "a replica stores its position after a transaction instead of within it",
     .source = "logquake",
     .breaks = "C-DB-70, C-INV-82",
-    .needs = "a crash of a replica that has just applied a group"};
+    .needs = "a crash of a replica that has just applied a transaction"};
 inline constexpr sim::Defect semi_sync_one_behind{
     .name = "db.semi-sync-one-behind",
     .about = "a semi-synchronous commit waits for the acknowledgement of the one before it",

@@ -22,13 +22,13 @@ std::string to_text(const RowImage& image) {
 }
 
 std::string ServerStarted::sentence() const {
-  return format("the database server is up ({}), with {}", fresh ? "fresh disk" : "disk as it was",
+  return format("the database server is up ({}), with {}", fresh ? "fresh disk" : "existing data",
                 joined(databases));
 }
 std::string Recovered::sentence() const {
   return format(
-      "the database recovered up to commit {}: {} redo records replayed, {} bytes of a torn end "
-      "cut",
+      "the database recovered up to commit {}: {} redo records replayed, {} bytes of a torn tail "
+      "truncated",
       last_commit, replayed, bytes_cut);
 }
 std::string RowInserted::sentence() const {
@@ -42,7 +42,7 @@ std::string RowDeleted::sentence() const {
 }
 std::string TransactionCommitted::sentence() const {
   return format("commit {} of {} row changes{}", commit, rows,
-                connection == 0 ? " came back from the redo log" : "");
+                connection == 0 ? " was recovered from the redo log" : "");
 }
 std::string TransactionCommitted::state() const { return format("commit {}", commit); }
 std::string TransactionRolledBack::sentence() const {
@@ -81,20 +81,19 @@ std::string GroupLogged::sentence() const {
 }
 
 std::string LogOpened::sentence() const {
-  return format("the binary log goes on in {} after its {}, with {} groups before", file, why,
-                sequence);
+  return format("the binary log continues in {} ({}), after {} event groups", file, why, sequence);
 }
 std::string TablesSummed::sentence() const {
-  return format("sums up its {} tables", tables.size());
+  return format("computes checksums of its {} tables", tables.size());
 }
 std::string ChangeUnlogged::sentence() const {
   if (replicated)
-    return "applies a change that its own binary log does not get (log_slave_updates=OFF)";
-  return "a session changes something with sql_log_bin=0: the binary log will not have it";
+    return "applies a change without writing it to its own binary log (log_slave_updates=OFF)";
+  return "a session makes a change with sql_log_bin=0: it is not written to the binary log";
 }
 std::string LogRequested::sentence() const {
   return format("reader {} asks for the binary log from {}{}{}", reader, from,
-                refusal.empty() ? "" : ", in vain: ", refusal);
+                refusal.empty() ? "" : " and is refused: ", refusal);
 }
 
 }  // namespace logquake::database

@@ -7,23 +7,23 @@
 
 namespace logquake::database {
 
-inline constexpr sim::Probe deadlock_found{"database.deadlock-found",
-                                           "transactions waited for each other in a circle"};
+inline constexpr sim::Probe deadlock_found{"database.deadlock-found", "transactions deadlocked"};
 inline constexpr sim::Probe lock_wait_timed_out{"database.lock-wait-timed-out",
-                                                "a lock wait ended with 1205"};
+                                                "a lock wait timed out (error 1205)"};
 inline constexpr sim::Probe definition_lock_waited{
-    "database.definition-lock-waited", "a statement waited for a table's definition (C-DB-35)"};
+    "database.definition-lock-waited", "a statement waited for a metadata lock (C-DB-35)"};
 inline constexpr sim::Probe torn_redo_cut{"database.torn-redo-cut",
-                                          "recovery cut a torn end off the redo log"};
+                                          "recovery truncated a torn tail of the redo log"};
 inline constexpr sim::Probe commit_restated{
-    "database.commit-restated", "recovery found a commit whose client may never have heard of it",
+    "database.commit-restated",
+    "recovery found a commit that may never have been acknowledged to its client",
     sim::ProbeKind::number};
 inline constexpr sim::Probe rolled_back_by_connection_loss{
-    "database.rolled-back-by-connection-loss", "a lost connection undid an open transaction"};
+    "database.rolled-back-by-connection-loss", "a lost connection rolled back an open transaction"};
 inline constexpr sim::Probe group_commit{
     "database.group-commit", "one sync made several transactions durable", sim::ProbeKind::number};
 inline constexpr sim::Probe checkpoint_taken{"database.checkpoint-taken",
-                                             "the redo log was cut short by a checkpoint"};
+                                             "a checkpoint truncated the redo log"};
 
 inline constexpr std::array<sim::Probe, 8> database_probes{
     deadlock_found,  lock_wait_timed_out, definition_lock_waited, torn_redo_cut,

@@ -22,9 +22,9 @@ struct ReplicaSteered {
   LOGQUAKE_FIELDS(primary, runs, position, moved);
   std::string sentence() const {
     const auto where = position.empty() ? std::string("the beginning") : "GTID " + position;
-    if (primary.empty()) return format("is a replica no more, and has come to {}", where);
-    return runs ? format("follows {} from {}", primary, where)
-                : format("is a replica of {} that stands at {}", primary, where);
+    if (primary.empty()) return format("stops being a replica, at {}", where);
+    return runs ? format("replicates {} from {}", primary, where)
+                : format("is a stopped replica of {}, at {}", primary, where);
   }
 };
 struct GroupRelayed {
@@ -53,7 +53,7 @@ struct ReplicaFailed {
   bool stops = false;  // else it tries again
   LOGQUAKE_FIELDS(part, number, message, stops);
   std::string sentence() const {
-    return format("its {} thread {} error {}: {}", part, stops ? "stops with" : "meets", number,
+    return format("its {} thread {} error {}: {}", part, stops ? "stops with" : "gets", number,
                   message);
   }
 };
@@ -63,7 +63,9 @@ struct ReplicaWritten {
   static constexpr sim::Level level = sim::Level::info;
   std::string primary;
   LOGQUAKE_FIELDS(primary);
-  std::string sentence() const { return format("takes a change that {} does not have", primary); }
+  std::string sentence() const {
+    return format("accepts a local write that its primary {} does not have", primary);
+  }
 };
 /// A replica's tables between two groups, now and then (C-INV-82).
 struct ReplicaSummed {
@@ -84,7 +86,7 @@ struct CommitReleased {
   bool acknowledged = false;
   LOGQUAKE_FIELDS(gtid, acknowledged);
   std::string sentence() const {
-    return format("lets GTID {} go on, which {} replica has acknowledged", gtid,
+    return format("releases the commit of GTID {}, which {} replica has acknowledged", gtid,
                   acknowledged ? "a" : "no");
   }
 };
@@ -94,8 +96,8 @@ struct SemiSyncSwitched {
   bool on = false;
   LOGQUAKE_FIELDS(on);
   std::string sentence() const {
-    return on ? "waits for a replica at each commit again"
-              : "has waited for a replica in vain, and commits without one from here on";
+    return on ? "switches back to semi-synchronous replication"
+              : "times out waiting for a replica and falls back to asynchronous replication";
   }
 };
 /// A request for the binary log arrives behind one that its sender made later, and displaces it.
@@ -105,8 +107,7 @@ struct LogRequestedLate {
   std::string sender;  // its node
   LOGQUAKE_FIELDS(sender);
   std::string sentence() const {
-    return format("an older request of {} for the binary log comes late, and displaces the newer",
-                  sender);
+    return format("a delayed binlog dump request from {} replaces its newer one", sender);
   }
 };
 

@@ -35,7 +35,7 @@ struct RumourHeard {
   std::int64_t known = 0;
   LOGQUAKE_FIELDS(node, rumour, from, by, known);
   std::string sentence() const {
-    return format("{} hears rumour {} from {} by {}", node, rumour, from, by);
+    return format("{} receives rumour {} from {} by {}", node, rumour, from, by);
   }
   std::string subject() const { return "rumours of " + node; }
   std::string state() const { return format("{} rumours", known); }

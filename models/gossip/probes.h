@@ -8,9 +8,11 @@
 namespace logquake::gossip {
 
 inline constexpr sim::Probe learned_by_anti_entropy{
-    .name = "gossip.learned-by-anti-entropy", .about = "a rumour came by comparing, not by a push"};
-inline constexpr sim::Probe restarted_with_rumours{.name = "gossip.restarted-with-rumours",
-                                                   .about = "a node came back and knew something"};
+    .name = "gossip.learned-by-anti-entropy",
+    .about = "a rumour arrived by anti-entropy, not by a push"};
+inline constexpr sim::Probe restarted_with_rumours{
+    .name = "gossip.restarted-with-rumours",
+    .about = "a node restarted and recovered rumours from its disk"};
 
 inline constexpr std::array<sim::Probe, 2> gossip_probes{learned_by_anti_entropy,
                                                          restarted_with_rumours};

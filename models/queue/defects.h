@@ -23,7 +23,7 @@ inline constexpr sim::Defect write_nothing{
 
 inline constexpr sim::Defect commit_alone{
     .name = "queue.commit-without-majority",
-    .about = "the leader of the quorum queues confirms what only it has",
+    .about = "the leader of the quorum queues confirms messages before they are replicated",
     .source = "logquake",
     .breaks = "S-INV-30",
     .needs = "the leader is cut off"};
@@ -36,14 +36,14 @@ inline constexpr sim::Defect deliver_twice{.name = "queue.deliver-twice",
 
 inline constexpr sim::Defect drop_unacknowledged{
     .name = "queue.drop-unacknowledged",
-    .about = "what a closed channel had not acknowledged counts as acknowledged",
+    .about = "the unacknowledged messages of a closed channel count as acknowledged",
     .source = "logquake",
     .breaks = "S-INV-32",
     .needs = "a consumer dies"};
 
 inline constexpr sim::Defect skip_a_binding{
     .name = "queue.skip-a-binding",
-    .about = "of several queues that a message is routed to the last gets no copy",
+    .about = "a message routed to several queues does not reach the last one",
     .source = "logquake",
     .breaks = "S-INV-33",
     .needs = "a fanout"};
@@ -56,7 +56,7 @@ inline constexpr sim::Defect newest_first{.name = "queue.newest-first",
 
 inline constexpr sim::Defect forget_settles{
     .name = "queue.forget-settles",
-    .about = "a classic queue never writes down what was acknowledged",
+    .about = "a classic queue never persists acknowledgements",
     .source = "logquake",
     .breaks = "S-INV-35",
     .needs = "its node crashes"};

@@ -18,7 +18,7 @@ struct NodeServes {
   static constexpr sim::Level level = sim::Level::info;
   std::string node{};
   LOGQUAKE_FIELDS(node);
-  std::string sentence() const { return format("{} takes connections", node); }
+  std::string sentence() const { return format("{} accepts connections", node); }
   sim::Subject subject() const { return {sim::Subject::Kind::program, node}; }
   std::string state() const { return "serves"; }
 };
@@ -72,7 +72,7 @@ struct PublishAnswered {
   std::string body{};
   std::string answer{};  // "ack", "nack" or "return"
   LOGQUAKE_FIELDS(client, serial, body, answer);
-  std::string sentence() const { return format("{} is answered {} for {}", client, answer, body); }
+  std::string sentence() const { return format("{} gets {} for {}", client, answer, body); }
 };
 
 /// Of quorum queues a new leader may state again what an earlier one has: `index` is the same then.
@@ -98,7 +98,7 @@ struct SettlesWritten {
   static constexpr sim::Level level = sim::Level::debug;
   std::string queue{};
   LOGQUAKE_FIELDS(queue);
-  std::string sentence() const { return format("{} writes down what has left it", queue); }
+  std::string sentence() const { return format("{} persists which messages were removed", queue); }
 };
 
 struct QueueRecovered {
@@ -108,7 +108,7 @@ struct QueueRecovered {
   std::vector<std::int64_t> serials{};
   LOGQUAKE_FIELDS(queue, serials);
   std::string sentence() const {
-    return format("{} begins with {} messages of its disk", queue, serials.size());
+    return format("{} recovers {} messages from disk", queue, serials.size());
   }
 };
 
@@ -122,7 +122,7 @@ struct MessageReceived {
   bool is_redelivered = false;
   LOGQUAKE_FIELDS(client, queue, serial, body, is_redelivered);
   std::string sentence() const {
-    return format("{} receives {} of {}{}", client, body, queue,
+    return format("{} receives {} from {}{}", client, body, queue,
                   is_redelivered ? ", redelivered" : "");
   }
 };

@@ -9,16 +9,16 @@ namespace logquake::scheduling {
 
 inline constexpr sim::Defect take_held_lock{
     .name = "lock.take-held-lock",
-    .about = "the lock is taken without a look at lock_until",
+    .about = "the lock is taken without checking lock_until",
     .source = "logquake",
     .breaks = "S-INV-40",
     .needs = "two instances"};
 
 inline constexpr sim::Defect release_at_once{.name = "lock.release-at-once",
-                                             .about = "a release does not heed lockAtLeastFor",
+                                             .about = "releasing a lock ignores lockAtLeastFor",
                                              .source = "logquake",
                                              .breaks = "S-INV-41",
-                                             .needs = "short work, and clocks that differ"};
+                                             .needs = "a short job, and clock skew"};
 
 inline constexpr sim::Defect never_expire{
     .name = "lock.never-expire",
@@ -29,10 +29,10 @@ inline constexpr sim::Defect never_expire{
 
 inline constexpr sim::Defect never_block{
     .name = "quartz.never-block",
-    .about = "a trigger fires although its job is running and may not run twice at once",
+    .about = "a trigger fires although its job is running and disallows concurrent execution",
     .source = "logquake",
     .breaks = "S-INV-40",
-    .needs = "work longer than the period"};
+    .needs = "a job that runs longer than its period"};
 
 inline constexpr std::array<sim::Defect, 4> scheduling_defects{take_held_lock, release_at_once,
                                                                never_expire, never_block};

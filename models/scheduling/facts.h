@@ -90,7 +90,8 @@ struct InstanceRecovered {
   std::int64_t firings = 0;
   LOGQUAKE_FIELDS(instance, failed, firings);
   std::string sentence() const {
-    return format("{} takes {} for dead, and takes over {} firings", instance, failed, firings);
+    return format("{} considers {} failed and recovers {} fired triggers", instance, failed,
+                  firings);
   }
 };
 

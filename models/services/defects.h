@@ -16,10 +16,10 @@ inline constexpr sim::Defect call_no_handler{
 
 inline constexpr sim::Defect commit_first{
     .name = "listener.commit-first",
-    .about = "a listener commits what a poll has returned before it handles it",
+    .about = "a listener commits polled records before it handles them",
     .source = "logquake",
     .breaks = "S-INV-50, S-INV-51, S-INV-52, S-INV-53",
-    .needs = "its instance dies at work"};
+    .needs = "its instance dies while it handles a record"};
 
 inline constexpr sim::Defect autocommit_all{
     .name = "service.autocommit-all",
@@ -40,7 +40,7 @@ inline constexpr sim::Defect replay_skips_one{
     .about = "the replay after Last-Event-ID leaves out its first event",
     .source = "logquake",
     .breaks = "S-INV-55",
-    .needs = "a device comes back"};
+    .needs = "a device reconnects"};
 
 inline constexpr std::array<sim::Defect, 5> service_defects{
     call_no_handler, commit_first, autocommit_all, delete_before_sending, replay_skips_one};

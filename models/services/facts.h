@@ -33,7 +33,9 @@ struct WorkBegan {
   std::string what{};    // "/orders", "orders-0 at 7", a job
   std::string fields{};  // as JSON
   LOGQUAKE_FIELDS(service, instance, what, fields);
-  std::string sentence() const { return format("{} takes up {}: {}", instance, what, fields); }
+  std::string sentence() const {
+    return format("{} starts handling {}: {}", instance, what, fields);
+  }
 };
 
 struct TransactionCommitted {
@@ -69,7 +71,7 @@ struct WorkEnded {
   LOGQUAKE_FIELDS(service, instance, what, failure);
   std::string sentence() const {
     return failure.empty() ? format("{} is done with {}", instance, what)
-                           : format("{} fails at {}: {}", instance, what, failure);
+                           : format("{} fails to handle {}: {}", instance, what, failure);
   }
 };
 
@@ -111,7 +113,7 @@ struct CallFailed {
   std::string why{};
   LOGQUAKE_FIELDS(caller, instance, path, why);
   std::string sentence() const {
-    return format("{} calls {}{} in vain: {}", caller, instance, path, why);
+    return format("the call from {} to {}{} fails: {}", caller, instance, path, why);
   }
 };
 
@@ -122,7 +124,7 @@ struct InstanceEvicted {
   std::string instance{};
   LOGQUAKE_FIELDS(service, instance);
   std::string sentence() const {
-    return format("the registry forgets {}, whose lease has run out", instance);
+    return format("the registry evicts {}, whose lease has expired", instance);
   }
 };
 

@@ -1,4 +1,4 @@
-// A handler in words, for scenario files: one step a line, SQL or a deed. See docs/services.md.
+// A handler in words, for scenario files: one step a line, SQL or a deed. See docs/scenario-file.md.
 //
 //     begin
 //     insert ignore into processed values ({order})

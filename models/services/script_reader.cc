@@ -168,7 +168,7 @@ class LineReader {
       const auto length = is_whole ? quoted : place_length(rest_);
       if (length > 0 && quote != 0) {
         problem_ =
-            format("{} stands within a quoted text: expected it by itself, as in concat('a', {})",
+            format("{} is inside a quoted string: expected it by itself, as in concat('a', {})",
                    rest_.substr(0, length), rest_.substr(0, length));
         return;
       }

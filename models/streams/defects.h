@@ -23,21 +23,21 @@ inline constexpr sim::Defect assign_task_twice{
 
 inline constexpr sim::Defect commit_before_flush{
     .name = "streams.commit-before-flush",
-    .about = "offsets are committed while the producer still holds what came of the records",
+    .about = "offsets are committed before the producer has flushed the output records",
     .source = "logquake",
     .breaks = "S-INV-2",
     .needs = "a commit just after a record"};
 
 inline constexpr sim::Defect restore_half{
     .name = "streams.restore-half",
-    .about = "a task begins when it has read half of its changelog",
+    .about = "a task starts after restoring only half of its changelog",
     .source = "logquake",
     .breaks = "S-INV-4",
     .needs = "a task moves"};
 
 inline constexpr sim::Defect standby_skips_records{
     .name = "streams.standby-skips-records",
-    .about = "a standby passes over every second record of the changelog",
+    .about = "a standby skips every second record of the changelog",
     .source = "logquake",
     .breaks = "S-INV-13",
     .needs = "a standby"};
@@ -50,7 +50,7 @@ inline constexpr sim::Defect log_nothing{.name = "streams.log-nothing",
 
 inline constexpr sim::Defect take_late_records{
     .name = "streams.take-late-records",
-    .about = "a window takes records after it has closed",
+    .about = "a window accepts records after it has closed",
     .source = "logquake",
     .breaks = "S-INV-7",
     .needs = "a late record"};
@@ -70,10 +70,10 @@ inline constexpr sim::Defect join_beyond_bounds{
 
 inline constexpr sim::Defect forget_unmatched{
     .name = "streams.forget-unmatched",
-    .about = "a left or outer join forgets the records that have no partner yet",
+    .about = "a left or outer join drops the records that have no match yet",
     .source = "logquake",
     .breaks = "S-INV-10",
-    .needs = "a record without a partner"};
+    .needs = "a record without a match"};
 
 inline constexpr sim::Defect ignore_right_updates{
     .name = "streams.ignore-right-updates",
@@ -84,14 +84,14 @@ inline constexpr sim::Defect ignore_right_updates{
 
 inline constexpr sim::Defect time_follows_records{
     .name = "streams.time-follows-records",
-    .about = "stream time is that of the last record, also of an older one",
+    .about = "stream time follows the last record, even if that is out of order",
     .source = "logquake",
     .breaks = "S-INV-12",
     .needs = "a record out of order"};
 
 inline constexpr sim::Defect cache_stays_dirty{
     .name = "streams.cache-stays-dirty",
-    .about = "the record cache forwards at the next flush what it has forwarded already",
+    .about = "the record cache forwards the same records again at the next flush",
     .source = "logquake",
     .breaks = "S-INV-6, S-INV-14",
     .needs = "two commits"};

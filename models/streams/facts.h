@@ -40,8 +40,8 @@ struct ThreadFailed {
   std::string response{};  // "replace-thread"
   LOGQUAKE_FIELDS(application, instance, why, response);
   std::string sentence() const {
-    return format("a thread of {} on {} fails: {}; the handler says {}", application, instance, why,
-                  response);
+    return format("a thread of {} on {} fails: {}; the exception handler returns {}", application,
+                  instance, why, response);
   }
 };
 
@@ -69,7 +69,7 @@ struct TaskAssigned {
   std::vector<std::string> changelogs{};  // partitions
   LOGQUAKE_FIELDS(application, task, life, instance, client, changelogs);
   std::string sentence() const {
-    return format("{} is given task {} of {}", instance, task, application);
+    return format("{} is assigned task {} of {}", instance, task, application);
   }
 };
 
@@ -136,7 +136,8 @@ struct RecordTaken {
   std::int64_t wall_clock = 0;
   LOGQUAKE_FIELDS(life, partition, offset, timestamp, stream_time, wall_clock);
   std::string sentence() const {
-    return format("a task takes offset {} of {}, of time {}", offset, partition, timestamp);
+    return format("a task processes offset {} of {}, with timestamp {}", offset, partition,
+                  timestamp);
   }
 };
 
@@ -176,7 +177,7 @@ struct OperatorSaw {
   std::int64_t timestamp = 0;
   LOGQUAKE_FIELDS(life, node, key, value, timestamp);
   std::string sentence() const {
-    return format("{} is given {}={}@{}", node, key.value_or("null"), value.value_or("null"),
+    return format("{} receives {}={}@{}", node, key.value_or("null"), value.value_or("null"),
                   timestamp);
   }
 };
@@ -204,8 +205,8 @@ struct RecordsPaired {
   std::int64_t right = 0;  // -1 for a missing side
   LOGQUAKE_FIELDS(life, node, key, left, right);
   std::string sentence() const {
-    return format("{} pairs the records of {} at {} and {}", node, key.value_or("null"), left,
-                  right);
+    return format("{} joins the records with key {} and timestamps {} and {}", node,
+                  key.value_or("null"), left, right);
   }
 };
 

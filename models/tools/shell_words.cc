@@ -57,7 +57,7 @@ class Reader {
   }
   void check_joint(std::size_t next) {
     if (text_.substr(at_, next - at_).find_first_of(" \t") != std::string_view::npos)
-      problem(at_, "a blank stands behind this sign: a shell would end the command here");
+      problem(at_, "a space follows this character: a shell would end the command here");
   }
 
   bool take_ending() {
@@ -127,7 +127,7 @@ class Reader {
 
   void check_variable() {
     if (shell_ == Shell::posix && text_[at_] == '$' && is_name_character(at(at_ + 1)))
-      problem(at_, "variables of a shell have no values here: write the value itself");
+      problem(at_, "shell variables are not expanded here: write the value itself");
   }
 
   void problem(std::size_t offset, std::string message) {

@@ -93,7 +93,7 @@ std::vector<ToolRemark> remarks_on(const TypedCommand& command) {
     if (has_web_sign(word.text)) {
       remarks.push_back(
           {word.offset,
-           format("\"{}\" has a sign of a web page: write - or \" itself", word.text)});
+           format("\"{}\" has a typographic dash or quote: write a plain - or \"", word.text)});
     }
   }
   const auto arguments = ToolArguments::read(tool->options, command.words);

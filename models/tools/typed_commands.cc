@@ -166,7 +166,7 @@ class TextReader {
       return true;
     }
     if (has_prompt_) {
-      done_.notices.push_back({at_, "passed over, for it is no command: " + shortened(line)});
+      done_.notices.push_back({at_, "skipped, because it is not a command: " + shortened(line)});
     } else {
       done_.problems.push_back({at_,
                                 "expected a command such as \"kafka-topics.sh --list "
@@ -218,7 +218,7 @@ class TextReader {
     } else if (is_one_of(writers, first) && !was_piped) {
       write(read);
     } else {
-      done_.notices.push_back({begin, format("passed over: \"{}\" does nothing here", first)});
+      done_.notices.push_back({begin, format("skipped: \"{}\" does nothing here", first)});
     }
   }
 
@@ -248,7 +248,7 @@ class TextReader {
     const auto name = tool_name(read.words.front().text);
     if (is_one_of(starters, name)) {
       done_.notices.push_back(
-          {begin, format("passed over: what {} starts runs here already", name)});
+          {begin, format("skipped: the server that {} starts is already running", name)});
       return;
     }
     TypedCommand command{.tool = name, .offset = read.words.front().offset};
@@ -276,7 +276,8 @@ class TextReader {
     if (sign.starts_with("<<")) return here_document(target.text);
     if (sign != "<") {
       if (sign.starts_with('>'))
-        done_.notices.push_back({target.offset, "what is printed stands in the story, in no file"});
+        done_.notices.push_back(
+            {target.offset, "output is not redirected: it appears in the timeline"});
       return std::nullopt;
     }
     if (const auto found = files_.find(target.text); found != files_.end()) return found->second;

@@ -85,14 +85,12 @@ TEST(TypedCommands, SayWhereSomethingIsWrong) {
   EXPECT_EQ(told("hello"),
             "0: expected a command such as \"kafka-topics.sh --list --bootstrap-server "
             "localhost:9092\", found \"hello\"\n");
-  EXPECT_EQ(
-      told("kafka-topics.sh --topic $TOPIC"),
-      "kafka-topics[--topic][$TOPIC]\n24: variables of a shell have no values here: write the "
-      "value itself\n");
-  EXPECT_EQ(
-      told("kafka-topics.sh --list \\ \n--topic a"),
-      "kafka-topics[--list][--topic][a]\n23: a blank stands behind this sign: a shell would end "
-      "the command here\n");
+  EXPECT_EQ(told("kafka-topics.sh --topic $TOPIC"),
+            "kafka-topics[--topic][$TOPIC]\n"
+            "24: shell variables are not expanded here: write the value itself\n");
+  EXPECT_EQ(told("kafka-topics.sh --list \\ \n--topic a"),
+            "kafka-topics[--list][--topic][a]\n"
+            "23: a space follows this character: a shell would end the command here\n");
   EXPECT_EQ(told("kafka-topics.sh --topic 'a"),
             "kafka-topics[--topic][a]\n24: this quote is never closed\n");
 }

@@ -9,7 +9,7 @@ namespace logquake::zookeeper {
 
 inline constexpr sim::Defect wallclock_expiry{
     .name = "zk.wallclock-expiry",
-    .about = "Sessions expire by the wall clock, so a step of it expires all of them at once.",
+    .about = "Sessions expire by the wall clock, so a clock jump expires all of them at once.",
     .source = "D-ZC10",
     .breaks = "Z-INV-13",
     .needs = "a clock step forward on the server while sessions are open",
@@ -58,11 +58,11 @@ inline constexpr sim::Defect watch_modes_overwrite{
         "or recursive one into a one-shot.",
     .source = "ZooKeeper 3.8.0, Z-OBS-94, Z-OBS-95",
     .breaks = "Z-WT-6, Z-WT-18",
-    .needs = "a one-shot watch on the very path of a persistent or recursive watch",
+    .needs = "a one-shot watch on the same path as a persistent or recursive watch",
 };
 inline constexpr sim::Defect check_watches_of_all{
     .name = "zk.check-watches-of-all",
-    .about = "checkWatches says yes where any connection at the server holds such a watch.",
+    .about = "checkWatches succeeds if any connection to the server holds such a watch.",
     .source = "ZooKeeper 3.8.0, Z-OBS-96",
     .breaks = "Z-WT-16",
     .needs = "a checkWatches on a path that only another connection watches",
@@ -78,39 +78,44 @@ inline constexpr sim::Defect multi_create_without_stat{
 inline constexpr sim::Defect snapshot_uncommitted{
     .name = "zk.snapshot-uncommitted",
     .about =
-        "A leader snapshots its history before a quorum has it, and cutting the history leaves the "
-        "snapshots that hold what was cut.",
+        "A leader takes a snapshot before a quorum has its history, and truncation keeps snapshots "
+        "that contain truncated transactions.",
     .source = "D-ZA14, ZOOKEEPER-1549",
     .breaks = "Z-SY-12, Z-INV-3, Z-INV-7, Z-INV-9",
-    .needs = "a leader that begins with a proposal nobody else has, fails, and must cut it later",
+    .needs =
+        "a leader that starts with a proposal no other server has, fails, and must truncate it "
+        "later",
 };
 inline constexpr sim::Defect retain_db_without_replay{
     .name = "zk.retain-db-without-replay",
-    .about = "A leader that loses its quorum keeps its memory without what it has only logged.",
+    .about =
+        "A leader that loses its quorum keeps its in-memory tree, which lacks the proposals that "
+        "it has only logged.",
     .source = "D-ZA10, ZOOKEEPER-2845",
     .breaks = "Z-INV-3, Z-INV-7, Z-INV-9",
-    .needs = "a leader that logs a proposal nobody else has and follows another one afterwards",
+    .needs = "a leader that logs a proposal no other server has and then becomes a follower",
 };
 inline constexpr sim::Defect snapshot_before_epoch_no_recovery{
     .name = "zk.snapshot-before-epoch-no-recovery",
-    .about = "A member whose history is newer than its currentEpoch refuses to start for ever.",
+    .about = "A server whose log is newer than its currentEpoch can never start again.",
     .source = "D-ZA13, ZOOKEEPER-1653, ZOOKEEPER-2354",
     .breaks = "Z-DI-9, Z-INV-10, Z-INV-25",
     .needs = "a crash between a learner's new snapshot and its new currentEpoch",
 };
 inline constexpr sim::Defect reply_session_moved{
     .name = "zk.reply-session-moved",
-    .about = "A write of a session that has moved is answered instead of cut off.",
+    .about =
+        "A write from a session that has moved to another server is answered instead of rejected.",
     .source = "D-ZC5, ZOOKEEPER-710",
     .breaks = "Z-SE-15",
-    .needs = "a client that has moved while a write travels from the server it left",
+    .needs = "a client that changes servers while its write is in flight from the old one",
 };
 
 inline constexpr sim::Defect skip_leader_self_report{
     .name = "zk.skip-leader-self-report",
     .about =
-        "A server that looks for a leader joins one that a quorum names, though it has not said "
-        "that it leads.",
+        "A LOOKING server follows the leader that a quorum names, without confirmation from that "
+        "leader.",
     .source = "D-ZB6",
     .breaks = "Z-EL-8, Z-INV-24",
     .needs = "a leader that dies while its followers take a while to notice",
@@ -118,7 +123,7 @@ inline constexpr sim::Defect skip_leader_self_report{
 inline constexpr sim::Defect no_vote_refresh_after_sync{
     .name = "zk.no-vote-refresh-after-sync",
     .about =
-        "Servers keep the votes that they decided by, and a late joiner wants them equal in every "
+        "Servers keep their final votes, and a late joiner requires them to be equal in every "
         "field.",
     .source = "D-ZB1, ZOOKEEPER-1732, ZOOKEEPER-1805",
     .breaks = "Z-EL-8, Z-EL-9, Z-INV-24, Z-INV-25",
@@ -128,17 +133,16 @@ inline constexpr sim::Defect no_vote_refresh_after_sync{
 inline constexpr sim::Defect readonly_stale_window{
     .name = "zk.readonly-stale-window",
     .about =
-        "A server that comes out of read-only mode takes its committed window to end where its "
-        "history did when the process read it.",
+        "A server that leaves read-only mode assumes that its committed log still ends at the zxid "
+        "that it loaded at start-up.",
     .source = "D-ZA15, ZOOKEEPER-3526",
     .breaks = "Z-SY-2, Z-INV-6",
-    .needs =
-        "read-only mode on: a server that has been in it leads a follower which lags by a little",
+    .needs = "a server that has been in read-only mode leads a follower that lags slightly",
 };
 
 inline constexpr sim::Defect stores_nothing{
     .name = "zk.stores-nothing",
-    .about = "A server answers writes with success, and its tree stays as it is.",
+    .about = "A server acknowledges writes but does not apply them.",
     .source = "logquake",
     .breaks = "Z-INV-16, Z-INV-18",
     .needs = "a client that reads what it has written",

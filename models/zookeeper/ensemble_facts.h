@@ -146,7 +146,7 @@ struct ServingStopped {
   std::string why;
   LOGQUAKE_FIELDS(why);
   std::string sentence() const;
-  std::string state() const { return "serves nobody"; }
+  std::string state() const { return "not serving"; }
 };
 
 // ---- the life of a transaction ----

@@ -65,7 +65,7 @@ void EnsembleLines::read(const PropertyEntry& entry) {
   if (kind == key || (kind != "server" && kind != "group" && kind != "weight")) return;
   const auto number = server_id_of(key.substr(kind.size() + 1));
   if (!number) {
-    fail(entry, format("'{}' needs a number from 1 to 255 behind the dot", key));
+    fail(entry, format("'{}' needs a number from 1 to 255 after the dot", key));
   } else if (kind == "server") {
     read_server(entry, *number);
   } else if (kind == "group") {
@@ -78,20 +78,20 @@ void EnsembleLines::read(const PropertyEntry& entry) {
 void EnsembleLines::read_server(const PropertyEntry& entry, ServerId id) {
   auto server = server_of(entry.value);
   if (!server) {
-    fail(entry, format("{}: '{}' is no host:quorumPort:electionPort[:observer]", entry.key,
+    fail(entry, format("{}: '{}' is not host:quorumPort:electionPort[:observer]", entry.key,
                        trimmed_value(entry.value)));
     return;
   }
   server->id = id;
   if (!by_id_.emplace(id, std::move(*server)).second)
-    fail(entry, format("{} is there twice", entry.key));
+    fail(entry, format("{} is defined twice", entry.key));
 }
 
 void EnsembleLines::read_group(const PropertyEntry& entry, std::int64_t group) {
   for (const auto member : divided(entry.value, ':')) {
     const auto id = server_id_of(member);
     if (!id) {
-      fail(entry, format("{}: '{}' is no list of server numbers like 1:2:3", entry.key,
+      fail(entry, format("{}: '{}' is not a list of server numbers like 1:2:3", entry.key,
                          trimmed_value(entry.value)));
       return;
     }
@@ -106,7 +106,7 @@ void EnsembleLines::settle(const PropertiesText& text) {
   };
   for (const auto& [id, group] : groups_) {
     if (!by_id_.contains(id))
-      fail_anywhere(format("group.{} names server {}, which there is not", group, id.value()));
+      fail_anywhere(format("group.{} names server {}, which is not defined", group, id.value()));
   }
   for (auto& [id, server] : by_id_) {
     if (const auto group = groups_.find(id); group != groups_.end()) server.group = group->second;

@@ -29,10 +29,10 @@ std::string SessionClosed::sentence() const {
   return format("session {} is closed, {} ephemerals removed", hex_of(session), ephemerals);
 }
 std::string ConnectionRefused::sentence() const {
-  return format("turned {} away: {}", client, why);
+  return format("refused a connection from {}: {}", client, why);
 }
 std::string LogSynced::sentence() const {
-  return format("has all up to {} safe on its disk", hex_of(zxid));
+  return format("has synced its log up to {}", hex_of(zxid));
 }
 std::string ConnectionClosed::sentence() const {
   return format("closed the connection of {}, session {}: {}", client, hex_of(session), why);
@@ -42,11 +42,11 @@ std::string WriteRefused::sentence() const {
                 name_of(error));
 }
 std::string WriteAcknowledged::sentence() const {
-  return format("promised {} {} of session {}, written as {}", name_of(op), path, hex_of(session),
-                hex_of(zxid));
+  return format("acknowledged {} {} of session {}, written as {}", name_of(op), path,
+                hex_of(session), hex_of(zxid));
 }
 std::string WatchFired::sentence() const {
-  return format("tells session {} that {} had the event {}", hex_of(session), path, name_of(type));
+  return format("sends session {} a watch event for {}: {}", hex_of(session), path, name_of(type));
 }
 std::string ZnodeCreated::sentence() const {
   return format("created {}{}{}", path, data.empty() ? "" : ": ", data);

@@ -21,8 +21,8 @@ struct EpochAcknowledged {
   bool counts = false;  // as a promise; false: it had promised the epoch before
   LOGQUAKE_FIELDS(epoch, counts);
   std::string sentence() const {
-    return counts ? format("tells the leader of epoch {} that it has promised it", epoch)
-                  : format("had promised epoch {} before, and does not count", epoch);
+    return counts ? format("sends ACKEPOCH to the leader of epoch {}", epoch)
+                  : format("had already accepted epoch {}, so its ACKEPOCH does not count", epoch);
   }
 };
 
@@ -37,7 +37,7 @@ struct HistoryReplayed {
   std::uint64_t digest = 0;
   LOGQUAKE_FIELDS(server, snapshot, zxid, digest);
   std::string sentence() const {
-    return format("{}'s snapshot {} and the log above it lead to {}", server, hex_of(snapshot),
+    return format("{} replays snapshot {} and its log up to {}", server, hex_of(snapshot),
                   hex_of(zxid));
   }
 };

@@ -8,7 +8,7 @@
 namespace logquake::zookeeper {
 
 inline constexpr sim::Probe torn_tail{"zookeeper.torn-tail",
-                                      "recovery cut a torn tail off the log"};
+                                      "recovery truncated a torn tail of the log"};
 inline constexpr sim::Probe grouped_sync{
     "zookeeper.grouped-sync", "one sync made several transactions durable", sim::ProbeKind::number};
 inline constexpr sim::Probe behind_pending{
@@ -54,7 +54,7 @@ inline constexpr std::array<sim::YieldSite, 4> quorum_yield_sites{
 /// again when it comes back.
 inline constexpr sim::BuggifySite unreadable_proposal{
     .name = "zookeeper.unreadable-proposal",
-    .about = "a learner cannot read what it is told to log",
+    .about = "a learner cannot deserialize a proposal",
     .fires = {1, 256}};
 
 /// As of a tree that takes seconds to write: much is applied between the first node and the last.

@@ -13,15 +13,15 @@ using enum SettingUse;
 // Why a setting has no effect, or is refused.
 constexpr std::string_view access = "access control by SASL, X.509 or a super user is not modelled";
 constexpr std::string_view admin = "there is no admin server";
-constexpr std::string_view caches = "answers are not cached";
+constexpr std::string_view caches = "responses are not cached";
 constexpr std::string_view command_line = "ZooKeeper reads it from Java's command line only";
 constexpr std::string_view connections = "the simulated network has no such limit";
-constexpr std::string_view elections = "elections and learners have the default";
+constexpr std::string_view elections = "elections and learners use the default";
 constexpr std::string_view files = "files have no such limit";
 constexpr std::string_view local_sessions = "local sessions are not modelled";
-constexpr std::string_view logs = "only ZooKeeper's own log tells of it";
+constexpr std::string_view logs = "it affects only ZooKeeper's own logging";
 constexpr std::string_view metrics = "no metrics are gathered";
-constexpr std::string_view no_reconfiguration = "nobody reconfigures the ensemble";
+constexpr std::string_view no_reconfiguration = "dynamic reconfiguration is not modelled";
 constexpr std::string_view observer_masters = "observers follow the leader";
 constexpr std::string_view observers_write = "observers write their log, too";
 constexpr std::string_view one_address = "each server has one address";
@@ -29,24 +29,25 @@ constexpr std::string_view one_disk = "each server has one disk";
 constexpr std::string_view quotas = "there are no quotas";
 constexpr std::string_view security = "only connections with SSL or SASL read it";
 constexpr std::string_view serving_leader = "leaders always serve clients";
-constexpr std::string_view server_lines = "the server.N lines say it";
-constexpr std::string_view snapshots = "snapshots say where they end in any case";
+constexpr std::string_view server_lines = "the server.N lines define it";
+constexpr std::string_view snapshots = "snapshots always record their last zxid";
 constexpr std::string_view tests = "only tests of ZooKeeper read it";
 constexpr std::string_view throttle = "requests are not throttled";
-constexpr std::string_view threads = "simulated processes have no pools of threads";
-constexpr std::string_view watches = "watches are kept in one way";
+constexpr std::string_view threads = "thread pools are not modelled";
+constexpr std::string_view watches = "only one watch manager is modelled";
 
 constexpr SettingRow rows[] = {
     // What the servers are.
     {"clientPort", int32, "2181", "[1,...,65535]"},
     {"dataDir", text, "zookeeper", "non-empty string"},
-    {"electionAlg", int32, "3", "[3,...,3]", without_effect, "there is only one"},
+    {"electionAlg", int32, "3", "[3,...,3]", without_effect,
+     "there is only one election algorithm"},
     {"group.*", text, "", "1:2:3"},
     {"server.*", text, "", "host:port:port[:type]"},
     {"weight.*", int64, "1", "[0,...,1000000]"},
     // Times and limits.
     {"autopurge.purgeInterval", text, "0", "hours", without_effect,
-     "old snapshots go when a new one is there"},
+     "old snapshots are purged when a new one is written"},
     {"autopurge.snapRetainCount", int32, "3"},
     {"fastleader.maxNotificationInterval", int32, "60000", "[1,...]"},
     {"initLimit", int32, "null", "[1,...]"},
@@ -68,7 +69,8 @@ constexpr SettingRow rows[] = {
     {"cnxTimeout", int32, "5000", "", refused, elections},
     {"commitLogCount", int32, "500", "", refused, "leaders remember the last 500 proposals"},
     {"connectToLearnerMasterLimit", int32, "0", "", refused, elections},
-    {"dynamicConfigFile", text, "null", "", refused, "all lines stand in one file"},
+    {"dynamicConfigFile", text, "null", "", refused,
+     "dynamic configuration files are not modelled"},
     {"enforce.auth.enabled", boolean, "false", "", refused, access},
     {"fastleader.minNotificationInterval", int32, "200", "", refused, elections},
     {"leader.maxTimeToWaitForEpoch", int32, "-1", "", refused, elections},
@@ -78,12 +80,12 @@ constexpr SettingRow rows[] = {
     {"quorum.auth.enableSasl", boolean, "false", "", refused, access},
     {"secureClientPort", int32, "null", "", refused, access},
     {"sessionRequireClientSASLAuth", boolean, "false", "", refused, access},
-    {"skipACL", text, "no", "", refused, "access lists are always obeyed"},
+    {"skipACL", text, "no", "", refused, "ACLs are always enforced"},
     {"snapshotSizeFactor", decimal, "0.33", "", refused, elections},
     {"sslQuorum", boolean, "false", "", refused, access},
     {"observer.election.DelayMs", int32, "200", "", refused, elections},
     {"observer.reconnectDelayMs", int32, "0", "", refused, elections},
-    {"oraclePath", text, "null", "", refused, "no oracle decides between two servers"},
+    {"oraclePath", text, "null", "", refused, "the quorum oracle is not modelled"},
     {"observer.syncEnabled", boolean, "true", "", refused, observers_write},
     {"syncEnabled", boolean, "true", "", refused, observers_write},
     // What changes nothing here.
@@ -111,7 +113,7 @@ constexpr SettingRow rows[] = {
     {"enforce.auth.schemes", list, "", "", without_effect, access},
     {"enforceQuota", boolean, "false", "", without_effect, quotas},
     {"ensembleAuthName", list, "", "", without_effect, access},
-    {"flushDelay", int32, "0", "", without_effect, "the log is synced as requests come"},
+    {"flushDelay", int32, "0", "", without_effect, "the log is synced as requests arrive"},
     {"fsync.warningthresholdms", int64, "1000", "", without_effect, logs},
     {"globalOutstandingLimit", int32, "1000", "", without_effect, throttle},
     {"jaasLoginRenew", int64, "", "", without_effect, security},
@@ -127,7 +129,7 @@ constexpr SettingRow rows[] = {
     {"learner.asyncSending", boolean, "false", "", without_effect, threads},
     {"learner.closeSocketAsync", boolean, "false", "", without_effect, threads},
     {"localSessionsUpgradingEnabled", boolean, "false", "", without_effect, local_sessions},
-    {"maxBatchSize", int32, "1000", "", without_effect, "the log is synced as requests come"},
+    {"maxBatchSize", int32, "1000", "", without_effect, "the log is synced as requests arrive"},
     {"maxCnxns", int32, "0", "", without_effect, connections},
     {"maxGetChildrenResponseCacheSize", int32, "400", "", without_effect, caches},
     {"maxResponseCacheSize", int32, "400", "", without_effect, caches},
@@ -166,7 +168,7 @@ constexpr SettingRow rows[] = {
     {"watchManagerName", text, "org.apache.zookeeper.server.watch.WatchManager", "", without_effect,
      watches},
     {"watcherClean*", text, "", "", without_effect, watches},
-    {"configuration", text, "", "", without_effect, "nobody reads it"},
+    {"configuration", text, "", "", without_effect, "ZooKeeper does not read it"},
     {"controllerPort", int32, "null", "", without_effect, tests},
     {"datadir.autocreate", boolean, "true", "", without_effect, files},
     {"db.autocreate", boolean, "true", "", without_effect, files},

@@ -225,8 +225,8 @@ PropertiesText read_properties(std::string_view text) {
   }
   if (is_marked && !read.entries.empty() && read.entries.front().key_place.line == 1) {
     read.remarks.push_back({read.entries.front().key, read.entries.front().key_place,
-                            "the text begins with a byte order mark, which Java takes for a part "
-                            "of this name; save it without one"});
+                            "the text begins with a byte order mark, which Java reads as part of "
+                            "this name; save it without one"});
   }
   std::map<std::string_view, const PropertyEntry*> last;
   for (const auto& entry : read.entries) {
@@ -234,7 +234,7 @@ PropertiesText read_properties(std::string_view text) {
     if (is_new) continue;
     read.remarks.push_back(
         {entry.key, entry.key_place,
-         format("stands in line {} too; this one counts", earlier->second->key_place.line)});
+         format("is also set in line {}; this value wins", earlier->second->key_place.line)});
     earlier->second = &entry;
   }
   return read;

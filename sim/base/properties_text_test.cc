@@ -85,14 +85,14 @@ TEST(PropertiesText, RemarksOnWhatNobodyExpects) {
   };
 
   EXPECT_EQ(remarks("a=1\nb=2\n"), "");
-  EXPECT_EQ(remarks("a=1\nb=2\na=3\n"), "3:1 a: stands in line 1 too; this one counts\n");
+  EXPECT_EQ(remarks("a=1\nb=2\na=3\n"), "3:1 a: is also set in line 1; this value wins\n");
   EXPECT_EQ(remarks("a=C:\\users\n"),
             "1:5 a: \\u without four hexadecimal digits: Java refuses the whole text; write \\\\ "
             "for a backslash\n");
   EXPECT_EQ(remarks("\xEF\xBB\xBF"
                     "a=1"),
-            "1:1 a: the text begins with a byte order mark, which Java takes for a part of this "
-            "name; save it without one\n");
+            "1:1 a: the text begins with a byte order mark, which Java reads as part of this name; "
+            "save it without one\n");
   EXPECT_EQ(remarks("\xEF\xBB\xBF# a\na=1"), "");
 }
 

@@ -67,7 +67,7 @@ TEST(SettingTable, TellsOnceWhatItDoesNotUse) {
 
   EXPECT_TRUE(report.ok());
   EXPECT_EQ(report.settings.at("size"), "2");
-  EXPECT_EQ(told_once(report), (Lines{"line 4: size: stands in line 3 too; this one counts",
+  EXPECT_EQ(told_once(report), (Lines{"line 4: size: is also set in line 3; this value wins",
                                       "accepted without effect here: threads, plugin.a"}));
 }
 

@@ -67,8 +67,8 @@ std::string ClockSmear::sentence() const {
 std::optional<FieldTrouble> ClockSmear::trouble() const {
   if (over <= Duration::zero()) return FieldTrouble{"over", "expected more than 0s"};
   if (by <= -over) {
-    return FieldTrouble{"over",
-                        format("a clock that loses {} over that time goes back", to_text(-by))};
+    return FieldTrouble{
+        "over", format("a clock that loses {} over that time would run backwards", to_text(-by))};
   }
   return std::nullopt;
 }

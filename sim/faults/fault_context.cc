@@ -26,7 +26,7 @@ ChoiceKey FaultContext::next_choice(std::string_view label) const {
 }
 
 void FaultContext::miss(const std::string& what, const std::string& why) const {
-  simulation_.record(FaultMissed{step_, what, why}, cause_);
+  simulation_.record(FaultMissed{step_, what, why, description_}, cause_);
 }
 
 void FaultContext::each(const Target& target, const std::function<void(NodeId)>& action) const {

@@ -4,6 +4,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/base/time.h"
@@ -23,6 +24,9 @@ class FaultContext {
  public:
   FaultContext(Simulation& simulation, EventId cause, int step = -1)
       : simulation_(simulation), cause_(cause), step_(step) {}
+  /// `description` is what output calls the fault if it misses a node.
+  FaultContext(Simulation& simulation, EventId cause, int step, std::string description)
+      : simulation_(simulation), cause_(cause), step_(step), description_(std::move(description)) {}
 
   Simulation& simulation() const { return simulation_; }
   Network& network() const;
@@ -65,6 +69,7 @@ class FaultContext {
   Simulation& simulation_;
   EventId cause_;
   int step_;  // the number of the plan's step; -1: none
+  std::string description_;
 };
 
 using Striking = FaultContext;  // its older name

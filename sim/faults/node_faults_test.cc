@@ -121,9 +121,9 @@ TEST(SlowCpu, DelaysEveryWakeUpUntilItIsOver) {
   world.plan({{{AtInstant{1500ms}, SlowCpu{"store-1", 250ms, 2s}}}});
   world.run(5500ms);
 
-  EXPECT_EQ(world.told("fault.struck"),
-            std::vector<std::string>{"1.500000s the CPU of store-1 is slow: every wake-up comes "
-                                     "250ms later for 2s"});
+  EXPECT_EQ(
+      world.told("fault.struck"),
+      std::vector<std::string>{"1.500000s slow CPU: threads on store-1 wake up 250ms late for 2s"});
   EXPECT_EQ(world.told("test.ticked"),
             (std::vector<std::string>{"1.000000s store-1", "2.250000s store-1", "3.500000s store-1",
                                       "4.500000s store-1", "5.500000s store-1"}));
@@ -186,7 +186,7 @@ TEST(Pause, OfTwoThatOverlapNeitherEndsTheOther) {
   world.run(6s);
 
   EXPECT_EQ(world.told("node.paused"), std::vector<std::string>{"1.500000s store-1 freezes"});
-  EXPECT_EQ(world.told("node.resumed"), std::vector<std::string>{"4.500000s store-1 goes on"});
+  EXPECT_EQ(world.told("node.resumed"), std::vector<std::string>{"4.500000s store-1 resumes"});
 }
 
 TEST(Pause, OfAnEarlierLifeEndsNoneOfThisOne) {
@@ -196,7 +196,7 @@ TEST(Pause, OfAnEarlierLifeEndsNoneOfThisOne) {
                {AtInstant{3s}, Pause{"store-1", 5s}}}});
   world.run(10s);
 
-  EXPECT_EQ(world.told("node.resumed"), std::vector<std::string>{"8.000000s store-1 goes on"});
+  EXPECT_EQ(world.told("node.resumed"), std::vector<std::string>{"8.000000s store-1 resumes"});
 }
 
 TEST(WipeDisk, TheMachineIsDownAndComesBackWithNothing) {
@@ -206,8 +206,9 @@ TEST(WipeDisk, TheMachineIsDownAndComesBackWithNothing) {
 
   EXPECT_EQ(world.simulation.state_of(world.node(2).id()), Simulation::NodeState::down);
   EXPECT_FALSE(world.node(2).disk().exists("log"));
-  EXPECT_EQ(world.told("node.lost-disk"),
-            std::vector<std::string>{"0.500000s store-2 loses what its disk held: it is empty"});
+  EXPECT_EQ(
+      world.told("node.lost-disk"),
+      std::vector<std::string>{"0.500000s store-2 loses the contents of its disk: it is empty"});
 
   world.simulation.injector().heal_all({});
   world.run(100ms);
@@ -231,7 +232,7 @@ TEST(RestoreDisk, BringsBackWhatWasThereAsOftenAsOneLikes) {
   EXPECT_FALSE(world.node(1).disk().exists("young"));
   EXPECT_EQ(world.told("node.lost-disk"),
             std::vector<std::string>{
-                "2.000000s store-1 loses what its disk held: it is as it was at 0.500000s"});
+                "2.000000s store-1 loses the contents of its disk: it is as it was at 0.500000s"});
 
   auto file = world.node(1).disk().open("log", Open::existing);
   ASSERT_TRUE(file->write(0, view_of("c")).ok());
@@ -247,8 +248,8 @@ TEST(RestoreDisk, MissesWithoutASnapshot) {
   EXPECT_TRUE(world.told("fault.struck").empty());
   EXPECT_EQ(world.told("fault.missed"),
             std::vector<std::string>{
-                "0.500000s a fault misses: store-1 loses power and its disk is set back to its "
-                "snapshot (no snapshot was taken of the disk of store-1)"});
+                "0.500000s fault not injected: disk rollback: store-1 loses power and its disk is "
+                "restored from a snapshot (no snapshot was taken of the disk of store-1)"});
   EXPECT_EQ(world.simulation.state_of(world.node(1).id()), Simulation::NodeState::up);
 }
 

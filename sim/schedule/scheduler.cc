@@ -81,10 +81,10 @@ void Scheduler::run_body(Task& task) {
     stop(Stop::Reason::failed_check, format("{}: {}", label_of(task), failure.what()));
   } catch (const std::exception& failure) {
     stop(Stop::Reason::escaped,
-         format("{}: let an exception out: {}", label_of(task), failure.what()));
+         format("{}: uncaught exception: {}", label_of(task), failure.what()));
   } catch (...) {  // the outermost frame of a fiber: there is nobody left to rethrow to
     stop(Stop::Reason::escaped,
-         format("{}: let out something that is no std::exception", label_of(task)));
+         format("{}: uncaught exception that is not a std::exception", label_of(task)));
   }
 }
 
@@ -134,8 +134,8 @@ Task* Scheduler::next_task() {
     if (event->at == now_) {
       if (++same_instant_ > limits_.watchdog_events) {
         stop(Stop::Reason::watchdog,
-             format("time stands still at {}: {} events within this instant", to_text(instant()),
-                    same_instant_));
+             format("livelock at {}: {} events without simulated time advancing",
+                    to_text(instant()), same_instant_));
         return nullptr;
       }
     } else {
@@ -265,7 +265,7 @@ Stop Scheduler::idle_stop() const {
       waiting +=
           format("{}{} waits for {}", count > 1 ? ", " : "", label_of(task), task.waiting_for);
   }
-  if (count == 0) return {Stop::Reason::idle, "nothing is left that could ever happen"};
+  if (count == 0) return {Stop::Reason::idle, "no events are pending"};
   if (count > 8) waiting += format(" and {} more", count - 8);
   return {Stop::Reason::deadlock, "nothing can happen any more: " + waiting};
 }

@@ -85,7 +85,7 @@ TEST(Hold, KeepsOneTaskOfOneNodeForItsDuration) {
   EXPECT_EQ(world.told("task.held"),
             std::vector<std::string>{"3.000000s left on a-1 is held at test.before-step"});
   EXPECT_EQ(world.told("task.released"),
-            std::vector<std::string>{"7.500000s left on a-1 goes on from test.before-step"});
+            std::vector<std::string>{"7.500000s left on a-1 resumes from test.before-step"});
   EXPECT_EQ(world.told("fault.struck"),
             std::vector<std::string>{
                 "2.500000s a-1 is held at test.before-step in its task left for 5s"});

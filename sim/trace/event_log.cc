@@ -13,11 +13,11 @@ std::string task_of(const EventLog::Entry& event, const EventLog& log) {
 std::string sentence_of(const EventLog::Entry& event, const EventLog& log) {
   switch (static_cast<EventLog::Kind>(event.kind)) {
     case EventLog::Kind::wake:
-      return format("{} goes on", task_of(event, log));
+      return format("{} resumes", task_of(event, log));
     case EventLog::Kind::control:
-      return "something happens outside all nodes (a fault, a supervisor)";
+      return "the simulator acts (a fault, a supervisor)";
     case EventLog::Kind::delivery:
-      return format("something arrives on connection {}", event.subject);
+      return format("a packet arrives on connection {}", event.subject);
     case EventLog::Kind::datagram:
       return "a datagram arrives";
   }

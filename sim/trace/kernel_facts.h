@@ -43,8 +43,7 @@ struct NodeLostPower {
   std::int64_t pages_torn = 0;
   LOGQUAKE_FIELDS(node, pages_lost, pages_torn);
   std::string sentence() const {
-    return format("{} loses power; of its unsynced pages {} are lost and {} torn", node, pages_lost,
-                  pages_torn);
+    return format("{} loses power; unsynced pages: {} lost, {} torn", node, pages_lost, pages_torn);
   }
   Subject subject() const { return {Subject::Kind::machine, node}; }
   std::string state() const { return "down"; }
@@ -57,7 +56,9 @@ struct NodeLostDisk {
   std::string node;
   std::string now;  // what its disk is now
   LOGQUAKE_FIELDS(node, now);
-  std::string sentence() const { return format("{} loses what its disk held: {}", node, now); }
+  std::string sentence() const {
+    return format("{} loses the contents of its disk: {}", node, now);
+  }
   Subject subject() const { return {Subject::Kind::machine, node}; }
   std::string state() const { return "down"; }
 };
@@ -88,7 +89,7 @@ struct NodeResumed {
   static constexpr Level level = Level::info;
   std::string node;
   LOGQUAKE_FIELDS(node);
-  std::string sentence() const { return format("{} goes on", node); }
+  std::string sentence() const { return format("{} resumes", node); }
   Subject subject() const { return {Subject::Kind::machine, node}; }
   std::string state() const { return "up"; }
 };
@@ -98,15 +99,16 @@ struct FaultStruck {
   static constexpr Level level = Level::warn;
   std::int64_t step = 0;  // index in the plan
   std::string fault;      // the key, "power_loss"
-  std::string what;       // the sentence, with the targets as they were settled
+  std::string what;       // the hashed text, with the targets as they were settled
   /// The machines that the fault names; none where it is about all of them, or about none.
   std::vector<std::string> nodes{};
+  std::string description{};  // replaces `what` in output; not hashed
   LOGQUAKE_FIELDS(step, fault, what);
   template <class Io>
   void follows(Io& io) {
     io("nodes", nodes);
   }
-  std::string sentence() const { return what; }
+  std::string sentence() const { return description.empty() ? what : description; }
 };
 
 /// A site in the code did what is allowed but rare.
@@ -138,7 +140,7 @@ struct TaskReleased {
   std::string task;
   std::string site;
   LOGQUAKE_FIELDS(node, task, site);
-  std::string sentence() const { return format("{} on {} goes on from {}", task, node, site); }
+  std::string sentence() const { return format("{} on {} resumes from {}", task, node, site); }
 };
 
 struct FaultMissed {
@@ -147,8 +149,11 @@ struct FaultMissed {
   std::int64_t step = 0;
   std::string what;
   std::string why;
+  std::string description{};  // replaces `what` in output; not hashed
   LOGQUAKE_FIELDS(step, what, why);
-  std::string sentence() const { return format("a fault misses: {} ({})", what, why); }
+  /// `why` as it is worded in output.
+  std::string reason() const;
+  std::string sentence() const;
 };
 
 struct FaultHealed {
@@ -172,7 +177,7 @@ struct ProbeBroken {
   std::string probe;
   std::string about;
   LOGQUAKE_FIELDS(node, probe, about);
-  std::string sentence() const { return format("{}: {} is broken: {}", node, probe, about); }
+  std::string sentence() const { return format("{}: {} is violated: {}", node, probe, about); }
 };
 
 /// All that this file declares.

@@ -30,8 +30,8 @@ struct SnapshotTaken {
   std::string gtids{};  // where it has them it goes by these, which without a lock may be later
   LOGQUAKE_FIELDS(connector, file, position, tables, rows, gtids);
   std::string sentence() const {
-    return format("{} has a snapshot of {} rows in {} tables, at {}:{}", connector, rows, tables,
-                  file, position);
+    return format("{} completes a snapshot of {} rows in {} tables, at {}:{}", connector, rows,
+                  tables, file, position);
   }
 };
 
@@ -55,7 +55,7 @@ struct CaptureInterrupted {
   std::string connector{};
   std::string reason{};
   LOGQUAKE_FIELDS(connector, reason);
-  std::string sentence() const { return format("{} will begin anew: {}", connector, reason); }
+  std::string sentence() const { return format("{} will restart: {}", connector, reason); }
 };
 
 /// A signal has had all rows of a table read (C-DBZ-70, 76).
@@ -65,7 +65,9 @@ struct TableSnapshotted {
   std::string connector{};
   std::string table{};
   LOGQUAKE_FIELDS(connector, table);
-  std::string sentence() const { return format("{} has read all of {}", connector, table); }
+  std::string sentence() const {
+    return format("{} completes the snapshot of {}", connector, table);
+  }
 };
 
 /// The real connector says so in its log alone.
@@ -77,7 +79,7 @@ struct SignalIgnored {
   std::string reason{};
   LOGQUAKE_FIELDS(connector, signal, reason);
   std::string sentence() const {
-    return format("{} does not do what the signal {} asks: {}", connector, signal, reason);
+    return format("{} ignores the signal {}: {}", connector, signal, reason);
   }
 };
 

@@ -35,13 +35,13 @@ std::string DatabaseUnreachable::sentence() const {
 
 std::string QueryStarted::sentence() const {
   const auto found =
-      format("task {}-{} asks {} for new rows and gets {}", connector, task, table, rows);
+      format("task {}-{} polls {} for new rows and gets {}", connector, task, table, rows);
   return rows > 0 && reached > after ? format("{}, up to {}", found, reached) : found;
 }
 
 std::string SinkRowsWritten::sentence() const {
   return format(
-      "task {}-{} knows that {} records are in table {}{}", connector, task, records, table,
+      "task {}-{} has written {} records to table {}{}", connector, task, records, table,
       without_row == 0 ? "" : format(", but {} of them found no row to change", without_row));
 }
 

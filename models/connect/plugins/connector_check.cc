@@ -5,6 +5,7 @@
 #include "models/client/config.h"
 #include "models/connect/cdc/cdc_settings.h"
 #include "models/connect/data/converter.h"
+#include "models/connect/facts.h"
 #include "models/connect/plugins/connector_text.h"
 #include "models/connect/plugins/connector_validation.h"
 #include "models/connect/plugins/plugin_registry.h"
@@ -178,7 +179,8 @@ std::vector<ConnectorProblem> check_connector(std::string_view text, const Resol
                                              : std::optional<ConfigProblem>();
   if (unreachable) remarks.add(unreachable->key, unreachable->message, unreachable->expected);
   for (const IdleSetting& idle : idle_settings(plugin.value(), config)) {
-    remarks.warn(idle.key, format("{} has no effect here: {}", idle.setting, idle.reason));
+    remarks.warn(idle.key,
+                 format("{} has no effect here: {}", idle.setting, plain_reason(idle.reason)));
     // One remark for a key is enough.
     const auto renamed = translation.renamed.find(idle.key);
     translation.config.erase(renamed == translation.renamed.end() ? idle.key : renamed->second);

@@ -224,9 +224,9 @@ ConnectorText read_json_form(std::string_view text, std::string_view name) {
     if (auto again = parse_json(clean); again.ok()) {
       json = std::move(again);
       text = clean;
-      connector.problems.push_back(
-          warning_at("$", place_of(clean, comment),
-                     "JSON has no comments: they are passed over here, and a worker refuses them"));
+      connector.problems.push_back(warning_at(
+          "$", place_of(clean, comment),
+          "JSON has no comments: they are ignored here, but a real worker rejects them"));
     }
   }
   if (!json.ok()) {
@@ -251,7 +251,7 @@ ConnectorText read_json_form(std::string_view text, std::string_view name) {
     if (all.size() == 1) continue;
     connector.problems.push_back(
         warning_at(connector.path_of(key), all.back(),
-                   format("stands in line {} too; this one counts", all[all.size() - 2].line)));
+                   format("is also set in line {}; this value wins", all[all.size() - 2].line)));
   }
   for (ConnectorProblem& problem : connector.problems) find_place(problem, places);
   const bool has_name = places.contains({1, "name"}) || connector.request.name.empty();

@@ -102,8 +102,8 @@ TEST(ConnectorText, MayHaveTheCommentsOfTutorials) {
 })");
 
   EXPECT_EQ(remarks_of(connector),
-            "warning $ (line 1, column 1): JSON has no comments: they are passed over here, and a "
-            "worker refuses them\n");
+            "warning $ (line 1, column 1): JSON has no comments: they are ignored here, but a real "
+            "worker rejects them\n");
   EXPECT_EQ(connector.request.config,
             (Properties{{"name", "s"}, {"topics", "a#b//c"}, {"connector.class", "JdbcSink"}}));
   EXPECT_EQ(connector.places.at("connector.class").line, 8);
@@ -118,10 +118,10 @@ TEST(ConnectorText, SaysWhichOfTwoEqualKeysCounts) {
   EXPECT_EQ(json.request.config.at("topics"), "b");
   EXPECT_EQ(
       remarks_of(json),
-      "warning $.config['topics'] (line 3, column 1): stands in line 2 too; this one counts\n");
+      "warning $.config['topics'] (line 3, column 1): is also set in line 2; this value wins\n");
   EXPECT_EQ(properties.request.config.at("topics"), "b");
   EXPECT_EQ(remarks_of(properties),
-            "warning topics (line 3, column 1): stands in line 2 too; this one counts\n");
+            "warning topics (line 3, column 1): is also set in line 2; this value wins\n");
 }
 
 }  // namespace

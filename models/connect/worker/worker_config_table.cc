@@ -15,14 +15,14 @@ constexpr std::string_view exactly_once = "sources that write exactly once are n
 constexpr std::string_view headers = "headers are text, as SimpleHeaderConverter writes them";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view older_kafka = "only older versions of Kafka read it";
-constexpr std::string_view signatures = "requests between workers are trusted without a key";
+constexpr std::string_view signatures = "requests between workers are not signed";
 constexpr std::string_view overrides = "policies for clients of connectors are not modelled";
-constexpr std::string_view no_placeholders = "nobody fills in placeholders here";
+constexpr std::string_view no_placeholders = "config providers are not modelled";
 constexpr std::string_view plug_ins = "only classes that are not modelled read it";
-constexpr std::string_view plain = "all connections are plain";
-constexpr std::string_view rest = "the worker's REST interface has no such part";
+constexpr std::string_view plain = "all connections are plaintext";
+constexpr std::string_view rest = "this part of the REST API is not modelled";
 constexpr std::string_view security = "only connections with SSL or SASL read it";
-constexpr std::string_view the_scenario = "the scenario says who is where";
+constexpr std::string_view the_scenario = "the scenario defines the addresses";
 
 constexpr SettingRow worker_rows[] = {
     {"access.control.allow.methods", text, "", "", without_effect, rest},
@@ -116,7 +116,7 @@ constexpr SettingRow other_rows[] = {
     {"internal.value.converter", klass, "", "", without_effect, older_kafka},
     {"internal.value.converter.*", text, "", "", without_effect, older_kafka},
     {"offset.storage.file.filename", text, "", "", without_effect,
-     "only a worker with standalone = true keeps offsets in a file, whatever it is called"},
+     "only a worker with standalone = true keeps offsets in a file, and its name does not matter"},
     {"rest.host.name", text, "null", "", without_effect, older_kafka},
     {"rest.port", int32, "8083", "", without_effect, older_kafka},
 };

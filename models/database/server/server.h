@@ -49,7 +49,7 @@ struct ServerSettings {
 EngineSettings engine_settings_of(const ServerSettings& settings);
 
 /// Runs a MariaDB-like server until the process dies. Initial SQL that fails is a failed check: see
-/// check_initial(). Facts: facts.h. Source: C-DB-1 to 89, less what docs/deviations.md lists.
+/// check_initial(). Facts: facts.h. Source: C-DB-1 to 89, less what docs/supported.md lists.
 void run_database(sim::Node& node, const ServerSettings& settings);
 
 }  // namespace logquake::database

@@ -114,8 +114,8 @@ TEST(Patterns, ExpireByTheWallClockAndDeduplicateWithinRetention) {
 // S-NAM-3, S-NAM-6, S-STO-3, S-APP-5, S-WIN-6.
 TEST(TopologyInWords, SaysWhatIsWrongAndWhere) {
   const std::map<std::string, std::pair<std::size_t, std::string>> wrong{
-      {R"(from "a" | group by key)", {23, "expected | and what is to become of the groups"}},
-      {R"(from "a" | to "b" | to "c")", {18, "nothing flows on from here"}},
+      {R"(from "a" | group by key)", {23, "expected | and an aggregation"}},
+      {R"(from "a" | to "b" | to "c")", {18, "the previous step has no output"}},
       {"from \"a\n", {5, "this \" is not closed"}},
       {R"(from "a" | map values "{vlaue}")",
        {22, "unknown place {vlaue}; did you mean \"value\"?"}},

@@ -60,14 +60,15 @@ Result<Template> Template::parse(std::string_view text, const std::vector<std::s
       continue;
     }
     const auto close = text.find('}');
-    if (close == std::string_view::npos) return refused("a { is not closed; {{ is a plain one");
+    if (close == std::string_view::npos)
+      return refused("a { is not closed; write {{ for a literal one");
     const auto place = text.substr(1, close - 1);
     text.remove_prefix(close + 1);
     const auto mark = std::min(place.find_first_of(".:"), place.size());
     const auto name = std::find(names.begin(), names.end(), place.substr(0, mark));
     if (name == names.end())
       return refused(
-          format("unknown place {{{}}}{}", place, suggestion(place.substr(0, mark), names)));
+          format("unknown placeholder {{{}}}{}", place, suggestion(place.substr(0, mark), names)));
     Piece piece{.argument = static_cast<std::size_t>(name - names.begin())};
     if (mark < place.size()) {
       const auto pick = place.substr(mark + 1);

@@ -75,14 +75,14 @@ class TopologyReader {
       check();
     }
     if (std::holds_alternative<KGroupedStream>(flow) || std::holds_alternative<KGroupedTable>(flow))
-      in_.fail_expected("| and what is to become of the groups, such as count");
+      in_.fail_expected("| and an aggregation, such as count");
     if (!name.empty()) named_.emplace(name, std::move(flow));
     if (!in_.is_at_end() && !in_.takes("\n")) in_.fail_expected("| or the end of the line");
   }
 
   std::string new_name() {
     auto name = in_.word("a name");
-    if (named_.contains(name)) in_.fail(format("\"{}\" is the name of something else", name));
+    if (named_.contains(name)) in_.fail(format("the name \"{}\" is already in use", name));
     return name;
   }
 
@@ -113,8 +113,8 @@ class TopologyReader {
     constexpr std::string_view legal =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
     if (name.empty() || name.find_first_not_of(legal) != std::string::npos)
-      in_.fail(
-          format("\"{}\" is no name of a topic: expected letters, digits, '.', '_' and '-'", name));
+      in_.fail(format(
+          "\"{}\" is not a valid topic name: expected letters, digits, '.', '_' and '-'", name));
     return name;
   }
 
@@ -178,7 +178,7 @@ class TopologyReader {
   }
 
   Flow step(std::monostate /*nothing*/) {
-    in_.fail("nothing flows on from here");
+    in_.fail("the previous step has no output");
     return {};
   }
 
@@ -196,8 +196,8 @@ class TopologyReader {
       return stream.map(pair(std::move(key), of_record()));
     }
     if (in_.takes("split values")) {
-      const auto between = in_.text("what stands between the pieces");
-      if (between.empty()) in_.fail("expected what stands between the pieces, found an empty text");
+      const auto between = in_.text("a separator");
+      if (between.empty()) in_.fail("expected a separator, found an empty string");
       return stream.flat_map_values(
           [between](const Data&, const Data& value) { return pieces_of(value, between); });
     }
@@ -296,7 +296,7 @@ class TopologyReader {
       return is_left ? stream.left_join(*global, key, joiner())
                      : stream.join(*global, key, joiner());
     }
-    in_.fail("nothing flows there");
+    in_.fail("the other side of the join has no output");
     return {};
   }
 

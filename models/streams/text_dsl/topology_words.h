@@ -1,4 +1,4 @@
-// A topology in words, for scenario files: see docs/streams.md.
+// A topology in words, for scenario files: see docs/scenario-file.md.
 //
 //     from "orders" | group by key | window 10s | count | to "counts"
 #pragma once

@@ -61,8 +61,7 @@ std::uint64_t digest_of(const std::vector<std::string>& names) {
 }
 
 std::string RequestSent::sentence() const {
-  return format("asks for {} {} in session {}, request {}", name_of(op), path, hex_of(session),
-                xid);
+  return format("sends {} {} in session {}, request {}", name_of(op), path, hex_of(session), xid);
 }
 
 std::string ReplyReceived::sentence() const {
@@ -71,17 +70,17 @@ std::string ReplyReceived::sentence() const {
 }
 
 std::string ReplyOutOfOrder::sentence() const {
-  return format("gets the reply to request {} of session {} and awaited {}", xid, hex_of(session),
-                expected == 0 ? std::string("none") : format("that to {}", expected));
+  return format("gets the reply to request {} of session {} but expected {}", xid, hex_of(session),
+                expected == 0 ? std::string("none") : format("the reply to {}", expected));
 }
 
 std::string RequestLost::sentence() const {
-  return format("will never know what became of {} {}, request {} of session {}: {}", name_of(op),
-                path, xid, hex_of(session), name_of(error));
+  return format("gets no reply to {} {}, request {} of session {}, so its outcome is unknown: {}",
+                name_of(op), path, xid, hex_of(session), name_of(error));
 }
 
 std::string EventReceived::sentence() const {
-  return format("hears in session {} that {} had the event {}", hex_of(session), path,
+  return format("gets a watch event in session {} for {}: {}", hex_of(session), path,
                 name_of(type));
 }
 

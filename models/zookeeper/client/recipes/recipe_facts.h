@@ -22,7 +22,7 @@ struct LineHeaded {
   std::string place;  // the client's own node
   Zxid token;         // its czxid, for fencing
   LOGQUAKE_FIELDS(line, place, token);
-  std::string sentence() const { return format("heads {} with token {}", line, hex_of(token)); }
+  std::string sentence() const { return format("acquires {} with token {}", line, hex_of(token)); }
 };
 
 struct LineLeft {
@@ -31,7 +31,7 @@ struct LineLeft {
   std::string line;
   std::string place;
   LOGQUAKE_FIELDS(line, place);
-  std::string sentence() const { return format("leaves {} as {}", line, place); }
+  std::string sentence() const { return format("leaves the queue for {} (znode {})", line, place); }
 };
 
 /// A protected resource was used with a fencing token, or turned an old token away.
@@ -43,8 +43,8 @@ struct ResourceUsed {
   bool accepted = false;
   LOGQUAKE_FIELDS(line, token, accepted);
   std::string sentence() const {
-    return format("{} what {} protects with token {}", accepted ? "uses" : "is kept from", line,
-                  hex_of(token));
+    return format("{} the resource that {} protects, with token {}",
+                  accepted ? "uses" : "is fenced off from", line, hex_of(token));
   }
 };
 

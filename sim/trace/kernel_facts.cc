@@ -1,0 +1,27 @@
+#include "sim/trace/kernel_facts.h"
+
+#include <array>
+#include <string_view>
+#include <utility>
+
+namespace logquake::sim {
+
+std::string FaultMissed::reason() const {
+  using Rewording = std::pair<std::string_view, std::string_view>;
+  constexpr std::array rewordings{Rewording{"nobody is \"", "no node matches \""},
+                                  Rewording{"the atlas lets ", "the fault budget lets "},
+                                  Rewording{"\" be damaged at once", "\" disks be damaged at once"},
+                                  Rewording{" holds no cold data", " has no synced data"}};
+  std::string text = why;
+  for (const auto& [hashed, plain] : rewordings) {
+    if (const auto at = text.find(hashed); at != std::string::npos)
+      text.replace(at, hashed.size(), plain);
+  }
+  return text;
+}
+
+std::string FaultMissed::sentence() const {
+  return format("fault not injected: {} ({})", description.empty() ? what : description, reason());
+}
+
+}  // namespace logquake::sim
