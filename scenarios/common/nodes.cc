@@ -32,10 +32,6 @@ std::optional<kafka::BrokerId> broker_of_node(std::string_view node) {
   return number ? std::optional(kafka::BrokerId(*number)) : std::nullopt;
 }
 
-std::string_view topic_part(std::string_view partition) {
-  return partition.substr(0, partition.rfind('-'));
-}
-
 std::string machine_lost(const sim::TraceEvent& event) {
   if (const auto* crashed = event.as<sim::NodeCrashed>()) return crashed->node;
   if (const auto* dark = event.as<sim::NodeLostPower>()) return dark->node;

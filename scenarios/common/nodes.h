@@ -23,7 +23,9 @@ std::string broker_node(kafka::BrokerId broker);
 std::optional<kafka::BrokerId> broker_of_node(std::string_view node);
 
 /// "orders" of "orders-0".
-std::string_view topic_part(std::string_view partition);
+inline std::string_view topic_part(std::string_view partition) {
+  return partition.substr(0, partition.rfind('-'));
+}
 
 /// The machine that a fact says is down; empty for any other fact.
 std::string machine_lost(const sim::TraceEvent& event);

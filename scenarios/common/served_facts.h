@@ -22,8 +22,8 @@ struct BatchAcknowledgedOutside {
   kafka::Offset offset;  // of its first record
   LOGQUAKE_FIELDS(client, partition, offset);
   std::string sentence() const {
-    return format("{} hears that its batch is stored in {} from offset {} on", client, partition,
-                  offset);
+    return format("{} receives the acknowledgement of its batch in {} at base offset {}", client,
+                  partition, offset);
   }
 };
 
@@ -36,7 +36,8 @@ struct ChangeAnsweredOutside {
   std::int64_t rows = 0;
   LOGQUAKE_FIELDS(server, connection, rows);
   std::string sentence() const {
-    return format("connection {} hears that {} changed {} rows", connection, server, rows);
+    return format("connection {} gets the response that {} changed {} rows", connection, server,
+                  rows);
   }
 };
 

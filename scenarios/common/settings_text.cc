@@ -24,15 +24,15 @@ SettingsReport read_settings(TableReader& table, std::string_view key, UnknownSe
   if (placed.text.empty() && !written.text.empty()) {
     written.add_notice(
         table.problems(), 0,
-        format("{}.{}: nothing here is a setting: expected variables such as {}", table.path(), key,
+        format("{}.{}: no settings found: expected variables such as {}", table.path(), key,
                container_of(table) == Container::worker ? "CONNECT_GROUP_ID" : "KAFKA_BROKER_ID"));
   }
   if (written.text.starts_with("services:") ||
       written.text.find("\nservices:") != std::string::npos) {
     written.add_notice(
         table.problems(), 0,
-        format("{}.{}: this compose text is read line by line, without merge keys, variables or "
-               "image rules; run the scenario from its file to have them",
+        format("{}.{}: this compose text is read line by line, so merge keys, variables and image "
+               "rules are ignored; run the scenario from its file to apply them",
                table.path(), key));
   }
   auto report = check(read_properties(placed.text));

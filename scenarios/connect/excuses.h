@@ -1,4 +1,4 @@
-// The excuses of Connect and its connectors. See docs/excuses.md.
+// The excuses of Connect and its connectors. See docs/invariants.md.
 #pragma once
 
 #include <array>
@@ -22,7 +22,7 @@ inline constexpr Excuse lost_task_configs{
     .name = "connect.lost-task-configs",
     .clause = "C-CFG-6",
     .allowed_by = "a commit without task configurations",
-    .when = "the config topic commits task configurations that it does not hold",
+    .when = "the config topic has a commit record for task configurations that it does not contain",
     .covers = "that connector, until it is posted again",
     .harms = {Harm::outage}};
 inline constexpr Excuse source_filter{
@@ -52,38 +52,41 @@ inline constexpr Excuse tolerated_send{.name = "connect.tolerated-send",
                                        .when = "Kafka refused a record of a source connector",
                                        .covers = "those records",
                                        .harms = {Harm::loss}};
-inline constexpr Excuse lost_dead_letter{.name = "connect.lost-dead-letter",
-                                         .clause = "C-ERR-5",
-                                         .allowed_by = "errors.deadletterqueue.topic.name",
-                                         .when = "a fault struck, or Kafka refused a dead letter",
-                                         .covers = "dead letters that Kafka did not acknowledge",
-                                         .harms = {Harm::loss}};
+inline constexpr Excuse lost_dead_letter{
+    .name = "connect.lost-dead-letter",
+    .clause = "C-ERR-5",
+    .allowed_by = "errors.deadletterqueue.topic.name",
+    .when = "a fault was injected, or Kafka rejected a dead letter",
+    .covers = "dead letters that Kafka did not acknowledge",
+    .harms = {Harm::loss}};
 inline constexpr Excuse at_least_once{
     .name = "connect.at-least-once",
     .clause = "C-INV-61",
     .allowed_by = "at-least-once delivery into a table without a key",
     .when =
-        "a fault struck, a task stopped, a send or put was retried, or a row had to be read again",
+        "a fault was injected, a task stopped, a send or put was retried, or a row had to be read "
+        "again",
     .covers = "records after the task's last stored offset",
     .harms = {Harm::duplicates}};
 inline constexpr Excuse zombie_sink{
     .name = "connect.zombie-sink",
     .clause = "C-JSI-56",
     .allowed_by = "a restarted sink task",
-    .when = "an old sink task wrote after its successor",
+    .when = "an old sink task wrote after its replacement did",
     .covers = "keys whose last version was overwritten by an older one",
     .harms = {Harm::staleness}};
-inline constexpr Excuse default_for_null{.name = "connect.default-for-null",
-                                         .clause = "C-CNV-7",
-                                         .allowed_by = "replace.null.with.default=true",
-                                         .when = "a converter wrote a column's default for NULL",
-                                         .covers = "those columns",
-                                         .harms = {Harm::imprecision}};
+inline constexpr Excuse default_for_null{
+    .name = "connect.default-for-null",
+    .clause = "C-CNV-7",
+    .allowed_by = "replace.null.with.default=true",
+    .when = "a converter replaced NULL with a column's default",
+    .covers = "those columns",
+    .harms = {Harm::imprecision}};
 inline constexpr Excuse update_only{.name = "jdbc.update-only",
                                     .clause = "C-JSI-22",
                                     .allowed_by = "insert.mode=update",
                                     .when = "the sink only updates",
-                                    .covers = "rows that the target never had",
+                                    .covers = "rows that the target table never had",
                                     .harms = {Harm::loss}};
 inline constexpr Excuse other_unique_key{.name = "jdbc.other-unique-key",
                                          .clause = "C-JSI-21",
@@ -94,14 +97,14 @@ inline constexpr Excuse other_unique_key{.name = "jdbc.other-unique-key",
 inline constexpr Excuse row_per_update{.name = "jdbc.row-per-update",
                                        .clause = "C-JSI-64",
                                        .allowed_by = "insert.mode=insert",
-                                       .when = "the target has no key, and a row was updated",
+                                       .when = "the target table has no key, and a row was updated",
                                        .covers = "one row for each committed version",
                                        .harms = {Harm::duplicates}};
 inline constexpr Excuse bulk_mode{.name = "jdbc.bulk-mode",
                                   .clause = "C-JSO-81",
                                   .allowed_by = "mode=bulk",
                                   .when = "the source reads the whole table at each poll",
-                                  .covers = "further copies of that table's rows",
+                                  .covers = "duplicates of that table's rows",
                                   .harms = {Harm::duplicates}};
 inline constexpr Excuse unseen_update{.name = "jdbc.unseen-update",
                                       .clause = "C-JSO-70",
@@ -133,24 +136,24 @@ inline constexpr Excuse unordered_versions{
     .clause = "C-JSO-85",
     .allowed_by = "records without a key",
     .when =
-        "versions of a row lie in several partitions, or one was in flight when its worker died",
+        "versions of a row are in different partitions, or one was in flight when its worker died",
     .covers = "rows whose last version was overwritten by an older one",
     .harms = {Harm::staleness}};
 inline constexpr Excuse floating_point{.name = "jdbc.floating-point",
                                        .clause = "C-JSO-62",
-                                       .allowed_by = "a floating-point type on the way",
-                                       .when = "a number is carried as a floating-point value",
+                                       .allowed_by = "a floating-point type in the pipeline",
+                                       .when = "a number is converted to floating point",
                                        .covers = "its digits beyond that precision",
                                        .harms = {Harm::imprecision}};
 inline constexpr Excuse year_as_date{.name = "jdbc.year-as-date",
                                      .clause = "C-JSO-63",
                                      .allowed_by = "a YEAR column",
-                                     .when = "a YEAR is carried as a date",
+                                     .when = "a YEAR is converted to a date",
                                      .covers = "the first of January of the same year",
                                      .harms = {Harm::imprecision}};
 inline constexpr Excuse odd_time{.name = "jdbc.odd-time",
                                  .clause = "C-JSO-64",
-                                 .allowed_by = "a time that Java cannot hold",
+                                 .allowed_by = "a time that Java cannot represent",
                                  .when = "a value is the zero date, 24:00:00 or a negative TIME",
                                  .covers = "those values",
                                  .harms = {Harm::imprecision}};
@@ -158,14 +161,14 @@ inline constexpr Excuse rounded_time{
     .name = "jdbc.rounded-time",
     .clause = "C-JSI-63",
     .allowed_by = "Connect's time types and time zones",
-    .when = "a time has digits below the millisecond, or the connectors have different time zones",
-    .covers = "those digits, and shifts by quarters of an hour",
+    .when = "a time has sub-millisecond digits, or the connectors have different time zones",
+    .covers = "those digits, and shifts by multiples of 15 minutes",
     .harms = {Harm::imprecision}};
 inline constexpr Excuse no_socket_timeout{
     .name = "jdbc.no-socket-timeout",
     .clause = "C-DB-90",
     .allowed_by = "no socketTimeout",
-    .when = "the database lost its power, and a task waited until it was cancelled",
+    .when = "the database lost power, and a task hung until it was cancelled",
     .covers = "that connector, until its restart",
     .harms = {Harm::outage}};
 
@@ -176,26 +179,27 @@ inline constexpr Excuse lost_position{
     .clause = "C-DBZ-54",
     .allowed_by = "a purged or reset binary log",
     .when = "the binary log no longer has the connector's position",
-    .covers = "changes that Kafka had not acknowledged from the log by then",
+    .covers = "changes in the binary log that Kafka had not yet acknowledged",
     .harms = {Harm::loss}};
 inline constexpr Excuse lost_schema_history{
     .name = "cdc.lost-schema-history",
     .clause = "K-INV-1",
     .allowed_by = "a schema history in a file or with acks=1",
-    .when = "after a fault the task failed over its schema history",
-    .covers = "changes that Kafka had not acknowledged from the log by then",
+    .when = "after a fault, the task failed because of its schema history",
+    .covers = "changes in the binary log that Kafka had not yet acknowledged",
     .harms = {Harm::loss}};
 inline constexpr Excuse no_row_events{
     .name = "cdc.no-row-events",
     .clause = "C-DBZ-59",
     .allowed_by = "a change without row events",
-    .when = "TRUNCATE, DROP, RENAME, a foreign key's action or sql_log_bin=0 changed rows",
-    .covers = "those rows; every row of a copy that was emptied",
+    .when =
+        "TRUNCATE, DROP, RENAME, a foreign key action or a session with sql_log_bin=0 changed rows",
+    .covers = "those rows; every row of a target table that was emptied",
     .harms = {Harm::loss}};
 inline constexpr Excuse half_a_change{
     .name = "cdc.half-a-change",
     .clause = "C-DBZ-93",
-    .allowed_by = "a task that ended within a change",
+    .allowed_by = "a task that stopped in the middle of a change",
     .when = "a task stored the offset of a change before Kafka had all of its records",
     .covers = "the rows of that transaction",
     .harms = {Harm::loss}};
@@ -216,14 +220,14 @@ inline constexpr Excuse zombie_source{
     .name = "cdc.zombie-source",
     .clause = "C-INV-15",
     .allowed_by = "a restarted source task",
-    .when = "a task ended with records in flight",
+    .when = "a task stopped with records in flight",
     .covers = "keys whose last version was overwritten by an older one",
     .harms = {Harm::staleness}};
 inline constexpr Excuse dropped_delete{
     .name = "cdc.dropped-delete",
     .clause = "C-SMT-4",
     .allowed_by = "ExtractNewRecordState or delete.enabled=false",
-    .when = "the connectors' settings do not carry deletes",
+    .when = "the connectors are not configured to propagate deletes",
     .covers = "deleted rows",
     .harms = {Harm::staleness}};
 

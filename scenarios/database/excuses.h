@@ -1,4 +1,4 @@
-// The excuses of databases and their replicas. See docs/excuses.md.
+// The excuses of databases and their replicas. See docs/invariants.md.
 #pragma once
 
 #include <array>
@@ -13,7 +13,7 @@ inline constexpr Excuse unsynced_commit{
     .name = "database.unsynced-commit",
     .clause = "C-DB-62",
     .allowed_by = "innodb_flush_log_at_trx_commit or sync_binlog other than 1",
-    .when = "a server that does not sync each commit crashed or lost its power",
+    .when = "a server that does not sync every commit crashed or lost power",
     .covers = "its last commits; the tables of its replicas, from then on",
     .harms = {Harm::loss, Harm::divergence}};
 inline constexpr Excuse damaged_database_disk{
@@ -27,7 +27,7 @@ inline constexpr Excuse vanished_client{
     .name = "database.vanished-client",
     .clause = "C-DB-91",
     .allowed_by = "power loss of a client",
-    .when = "a client lost its power while its transaction held locks",
+    .when = "a client lost power while its transaction held locks",
     .covers = "statements that waited for those locks",
     .harms = {Harm::outage}};
 inline constexpr Excuse purged_binary_log{
@@ -40,14 +40,14 @@ inline constexpr Excuse purged_binary_log{
 inline constexpr Excuse reset_binary_log{.name = "replica.reset-binary-log",
                                          .clause = "C-DB-64",
                                          .allowed_by = "RESET MASTER",
-                                         .when = "the primary began its binary log anew",
+                                         .when = "the primary's binary log was reset",
                                          .covers = "the tables of its replicas, from then on",
                                          .harms = {Harm::divergence}};
 inline constexpr Excuse late_log_request{
     .name = "replica.late-log-request",
     .clause = "C-DB-70 (an older request for the log that comes late)",
     .allowed_by = "a delayed request",
-    .when = "an older request of a replica displaced its newer one",
+    .when = "a replica's delayed request for the binary log displaced its newer one",
     .covers = "one stop of that replica's I/O thread",
     .harms = {Harm::divergence}};
 inline constexpr Excuse lock_wait{.name = "replica.lock-wait",
@@ -60,7 +60,8 @@ inline constexpr Excuse edited_replica{
     .name = "replica.edited",
     .clause = "C-DB-71",
     .allowed_by = "an operator's change to a replica",
-    .when = "a replica was written to, skipped a transaction or was given a position by hand",
+    .when =
+        "a replica was written to directly, skipped a transaction or had its position set manually",
     .covers = "the tables of that replica and of its replicas, from then on",
     .harms = {Harm::divergence}};
 inline constexpr Excuse semi_sync_timeout{.name = "replica.semi-sync-timeout",
@@ -80,7 +81,7 @@ inline constexpr Excuse earlier_data{
     .name = "replica.earlier-data",
     .clause = "C-DB-73",
     .allowed_by = "CHANGE MASTER on a server with data",
-    .when = "a server had data before it followed its primary",
+    .when = "a server had data before it started replicating from its primary",
     .covers = "the tables of that replica and of its replicas, from then on",
     .harms = {Harm::divergence}};
 
@@ -88,7 +89,7 @@ inline constexpr Excuse unlogged_change{
     .name = "cdc.unlogged-change",
     .clause = "C-DBZ-59 (sql_log_bin=0)",
     .allowed_by = "sql_log_bin=0",
-    .when = "a session changed data without the binary log",
+    .when = "a session changed data without writing to the binary log",
     .covers =
         "the rows that it changed; the tables of that server and of its replicas, from then on",
     .harms = {Harm::loss, Harm::divergence}};

@@ -91,6 +91,7 @@ logquake_test(systems
     views/handovers_test.cc
     views/inherited_shares_test.cc
     views/stuck_followers_test.cc
+    views/topic_identity_test.cc
     views/unheard_settings_test.cc
     wire/kafka_protocol_test.cc
     workloads/admin_actions_test.cc

@@ -1,4 +1,4 @@
-// The excuses of brokers and their clients. See docs/excuses.md.
+// The excuses of brokers and their clients. See docs/invariants.md.
 #pragma once
 
 #include <array>
@@ -11,30 +11,31 @@ using report::Harm;
 
 // ---- brokers ----
 
-inline constexpr Excuse acks_1{.name = "kafka.acks-1",
-                               .clause = "K-REP-26",
-                               .allowed_by = "acks=1",
-                               .when = "the leader changed before its followers had copied a batch",
-                               .covers = "records acknowledged with acks=1 that were not committed",
-                               .harms = {Harm::loss}};
+inline constexpr Excuse acks_1{
+    .name = "kafka.acks-1",
+    .clause = "K-REP-26",
+    .allowed_by = "acks=1",
+    .when = "the leader changed before its followers had replicated a batch",
+    .covers = "records acknowledged with acks=1 that were not committed",
+    .harms = {Harm::loss}};
 inline constexpr Excuse unsynced_power_loss{
     .name = "kafka.unsynced-power-loss",
     .clause = "K-INV-1 (precondition: clean history under F3)",
     .allowed_by = "power loss before fsync",
     .when =
-        "a broker lost unsynced batches with its power or disk, and was elected before it had "
-        "copied them again",
+        "a broker lost unsynced batches in a power or disk failure, and was elected leader before "
+        "it had fetched them again",
     .covers =
         "those batches and the records that reuse their offsets; results of services and Streams "
-        "that rest on the same topic",
+        "that depend on the same topic",
     .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
               Harm::outage}};
 inline constexpr Excuse lost_segment{
     .name = "kafka.lost-segment",
     .clause = "K-INV-1 (precondition: clean history under F3)",
     .allowed_by = "power loss before fsync",
-    .when = "a broker lost its power while a segment in the middle of its log was not synced",
-    .covers = "a hole in the offsets that were not synced",
+    .when = "a broker lost power while a segment in the middle of its log was not synced",
+    .covers = "a gap in the offsets that were not synced",
     .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
               Harm::outage}};
 inline constexpr Excuse unclean_election{
@@ -44,17 +45,18 @@ inline constexpr Excuse unclean_election{
     .when = "a replica outside the ISR was elected",
     .covers =
         "the batches that it lacked and the records that reuse their offsets; results of services "
-        "and Streams that rest on the same topic",
+        "and Streams that depend on the same topic",
     .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
               Harm::outage}};
 inline constexpr Excuse missed_leader{
     .name = "kafka.missed-leader",
     .clause = "K-REP-3",
     .allowed_by = "a broker cut off from the controller",
-    .when = "a leader missed another leader's epoch, for which its followers truncated their logs",
+    .when =
+        "a leader missed another leader's epoch, during which its followers truncated their logs",
     .covers =
-        "the batches that those followers truncated; results of services and Streams that rest on "
-        "the same topic",
+        "the batches that those followers truncated; results of services and Streams that depend "
+        "on the same topic",
     .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
               Harm::outage}};
 inline constexpr Excuse deleted_topic{
@@ -68,8 +70,8 @@ inline constexpr Excuse retention{
     .name = "kafka.retention",
     .clause = "K-RET-1",
     .allowed_by = "retention.ms or retention.bytes",
-    .when = "retention deleted a segment before a reader came to it",
-    .covers = "records below the log start offset that the reader was never given",
+    .when = "retention deleted a segment before a consumer had read it",
+    .covers = "records below the log start offset that the consumer never received",
     .harms = {Harm::loss}};
 inline constexpr Excuse expired_offset{
     .name = "kafka.expired-offset",
@@ -83,7 +85,7 @@ inline constexpr Excuse retry_without_idempotence{
     .clause = "K-ANO-2",
     .allowed_by = "enable.idempotence=false",
     .when = "a producer without idempotence sent a batch again",
-    .covers = "further copies of that producer's records",
+    .covers = "duplicates of that producer's records",
     .harms = {Harm::duplicates}};
 inline constexpr Excuse overtaking_retry{
     .name = "kafka.overtaking-retry",
@@ -95,38 +97,39 @@ inline constexpr Excuse overtaking_retry{
 inline constexpr Excuse renumbered_batch{
     .name = "kafka.renumbered-batch",
     .clause = "K-PRD-25",
-    .allowed_by = "a batch refused for good",
-    .when = "an idempotent producer renumbered its batches after one was refused for good",
-    .covers = "records of that partition that were in flight at the refusal",
+    .allowed_by = "a non-retriable produce error",
+    .when = "an idempotent producer renumbered its batches after one failed permanently",
+    .covers = "records of that partition that were in flight when the batch failed",
     .harms = {Harm::duplicates}};
 inline constexpr Excuse forgotten_sequence{
     .name = "kafka.forgotten-sequence",
     .clause = "K-LOG-49",
     .allowed_by = "broker restart",
-    .when = "a restarted leader refused a retry as out of order",
-    .covers = "records that were sent before the restart and in flight at the refusal",
+    .when = "a restarted leader rejected a retry as out of order",
+    .covers =
+        "records that were sent before the restart and were in flight when the retry was rejected",
     .harms = {Harm::duplicates}};
 inline constexpr Excuse unknown_producer{
     .name = "kafka.unknown-producer",
     .clause = "K-LOG-43",
     .allowed_by = "a leader without the producer's state",
-    .when = "a leader that did not know a producer accepted a later sequence first",
+    .when = "a leader with no state for a producer accepted a later sequence first",
     .covers = "records of that partition that were in flight then",
     .harms = {Harm::duplicates, Harm::reordering}};
 inline constexpr Excuse begins_at_latest{
     .name = "kafka.begins-at-latest",
     .clause = "K-CON-6",
     .allowed_by = "auto.offset.reset=latest",
-    .when = "a group without a valid offset began at the end of a partition",
+    .when = "a group without a valid offset started at the end of a partition",
     .covers = "records below that position",
     .harms = {Harm::loss}};
 
 inline constexpr Excuse long_timeout{
     .name = "kafka.long-timeout",
     .clause = "K-INV-81",
-    .allowed_by = "a client time-out of minutes",
-    .when = "the run converged after `settle`, but within the longest time-out in force",
-    .covers = "the time until then",
+    .allowed_by = "a client timeout of several minutes",
+    .when = "the run converged after `settle`, but within the longest configured timeout",
+    .covers = "the time until it converged",
     .harms = {Harm::outage}};
 
 // ---- what never recovers ----
@@ -136,8 +139,8 @@ inline constexpr Excuse isr_is_gone{.name = "kafka.isr-is-gone",
                                     .allowed_by = "loss of all in-sync replicas",
                                     .when = "no in-sync replica of a partition comes back",
                                     .covers =
-                                        "that partition, its readers and writers, the groups that "
-                                        "it coordinates, and services on the cluster",
+                                        "that partition, its consumers and producers, the groups "
+                                        "that it coordinates, and services on the cluster",
                                     .harms = {Harm::outage}};
 inline constexpr Excuse stale_metadata{.name = "kafka.stale-metadata",
                                        .clause = "K-CON-13",
@@ -149,8 +152,8 @@ inline constexpr Excuse empty_static_assignment{
     .name = "kafka.empty-static-assignment",
     .clause = "K-GRP-15",
     .allowed_by = "group.instance.id",
-    .when = "a static member came back to an empty assignment",
-    .covers = "the lag of that group",
+    .when = "a static member rejoined and got an empty assignment",
+    .covers = "the consumer lag of that group",
     .harms = {Harm::outage}};
 inline constexpr Excuse no_offsets_topic{
     .name = "kafka.no-offsets-topic",
@@ -162,7 +165,7 @@ inline constexpr Excuse no_offsets_topic{
 inline constexpr Excuse group_timeouts{
     .name = "kafka.group-timeouts",
     .clause = "K-GRP-5",
-    .allowed_by = "time-outs of the group",
+    .allowed_by = "the group's timeouts",
     .when =
         "request.timeout.ms, retry.backoff.ms or group.initial.rebalance.delay.ms keep a group "
         "from joining",
@@ -178,21 +181,21 @@ inline constexpr Excuse no_offset_reset{
     .name = "kafka.no-offset-reset",
     .clause = "K-CON-6",
     .allowed_by = "auto.offset.reset=none",
-    .when = "a group has no committed offset and may not choose one",
+    .when = "a group has no committed offset and no reset policy",
     .covers = "a group that never read a record",
     .harms = {Harm::outage}};
 inline constexpr Excuse refused_session_timeout{
     .name = "kafka.refused-session-timeout",
     .clause = "K-API-11",
     .allowed_by = "session.timeout.ms",
-    .when = "the brokers refuse the session.timeout.ms of a group",
+    .when = "the brokers reject the session.timeout.ms of a group",
     .covers = "a group that never read a record",
     .harms = {Harm::outage}};
 inline constexpr Excuse small_offsets_segment{
     .name = "kafka.small-offsets-segment",
     .clause = "K-LOG-14",
     .allowed_by = "offsets.topic.segment.bytes",
-    .when = "a segment of __consumer_offsets has no room for a group's record",
+    .when = "a segment of __consumer_offsets is too small for a group's record",
     .covers = "a group that never read a record",
     .harms = {Harm::outage}};
 inline constexpr Excuse long_fetch_backoff{
@@ -200,35 +203,38 @@ inline constexpr Excuse long_fetch_backoff{
     .clause = "K-REP-17",
     .allowed_by = "replica.fetch.backoff.ms",
     .when = "followers wait more than 30 s after a failed fetch",
-    .covers = "partitions whose ISR is not whole",
+    .covers = "under-replicated partitions",
     .harms = {Harm::divergence, Harm::outage}};
 inline constexpr Excuse reused_epoch{
     .name = "kafka.reused-epoch",
     .clause = "K-REP-37",
     .allowed_by = "power loss before fsync",
-    .when = "a leader came back in its own epoch and gave out offsets again that a follower has",
+    .when =
+        "a leader restarted within its own epoch and reused offsets that a follower already has",
     .covers = "that follower; the partition's clients if too few replicas are left",
     .harms = {Harm::divergence, Harm::outage}};
 inline constexpr Excuse dropped_epochs{
     .name = "kafka.dropped-epochs",
     .clause = "K-REP-17",
     .allowed_by = "restart after retention",
-    .when = "a follower came back with records whose epochs its leader has dropped",
+    .when = "a follower restarted with records whose epochs its leader has dropped",
     .covers = "that follower; the partition's clients if too few replicas are left",
     .harms = {Harm::divergence, Harm::outage}};
 inline constexpr Excuse deposed_controller{
     .name = "kafka.deposed-controller",
     .clause = "K-ISR-7",
-    .allowed_by = "a deposed controller",
-    .when = "a deposed controller refused an ISR change, and the leader gave it up",
+    .allowed_by = "a stale controller",
+    .when = "a stale controller rejected an ISR change, and the leader abandoned the change",
     .covers = "that partition's ISR; its clients if too few replicas are left",
     .harms = {Harm::divergence, Harm::outage}};
 inline constexpr Excuse compacted_end{
     .name = "kafka.compacted-end",
     .clause = "K-INV-21",
     .allowed_by = "log loss after compaction",
-    .when = "a leader lost the records that had replaced its compacted last ones",
-    .covers = "readers and followers that wait for the end of that partition",
+    .when =
+        "compaction removed the last records of a log, and the leader then lost the records that "
+        "superseded them",
+    .covers = "consumers and followers that wait for the end of that partition",
     .harms = {Harm::loss, Harm::outage}};
 
 inline constexpr std::array of_kafka{&acks_1,

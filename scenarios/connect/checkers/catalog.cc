@@ -35,9 +35,9 @@ CheckerFactory watch_drops(const ConnectPlan& plan) {
 }
 
 std::vector<KeyChoice> route_keys() {
-  return {text_key("from", needed_key, "where the rows are written, `database.table`"),
-          text_key("to", needed_key, "where they must arrive, `database.table`"),
-          text_key("key", RowRoute{}.key, "the column by which rows are known at both ends")};
+  return {text_key("from", needed_key, "the source table, `database.table`"),
+          text_key("to", needed_key, "the target table, `database.table`"),
+          text_key("key", RowRoute{}.key, "the column that identifies a row in both tables")};
 }
 
 std::vector<KeyChoice> mirror_keys() { return {route_keys()[0], route_keys()[1]}; }
@@ -52,35 +52,41 @@ std::vector<KeyChoice> fold_keys() {
 }
 
 std::vector<KeyChoice> patience_key() {
-  return {duration_key("within", source_offset_patience, "how soon")};
+  return {
+      duration_key("within", source_offset_patience,
+                   "the longest allowed time from Kafka's acknowledgement to the offset commit")};
 }
 
 constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft>>({
-    {"source-offsets-are-covered", "C-INV-20: no stored source offset runs ahead of Kafka",
+    {"source-offsets-are-covered",
+     "C-INV-20: a source offset is stored only after Kafka has acknowledged its records",
      has_connect, without_arguments<source_offsets_are_covered>},
-    {"sink-offsets-are-covered", "C-INV-21: no sink offset runs ahead of its database", has_connect,
+    {"sink-offsets-are-covered",
+     "C-INV-21: a sink commits an offset only after its records are in the database", has_connect,
      without_arguments<sink_offsets_are_covered>},
     {"no-silent-drop",
-     "C-INV-65: a record is left out only as the settings say, and with its dead letter",
+     "C-INV-65: a record is skipped only if the configuration allows it, and reaches the dead "
+     "letter queue if there is one",
      has_connect, watch_drops},
     {"failures-are-explained",
-     "C-TSK-1, C-INV-62: a connector that has FAILED is told, and works again in the end",
+     "C-TSK-1, C-INV-62: every FAILED connector or task is reported, and eventually runs again",
      has_connect, without_arguments<failures_are_explained>},
     {"changes-are-captured",
      "C-INV-15: every row change in a binary log reaches Kafka at least once", has_captures,
      [](const ConnectPlan& plan) { return changes_are_captured(captures_of(plan)); }},
     {"tasks-run-once",
-     "C-INV-40: of several workers each runs its own tasks, and none without its group",
+     "C-INV-40: each worker runs only its assigned tasks, and stops them when it loses its group",
      has_workers, without_arguments<tasks_run_once>},
     {.name = "source-offsets-are-stored",
-     .about = "C-SRC-4: what Kafka has acknowledged is soon stored as read",
+     .about = "C-SRC-4: a source offset is stored soon after Kafka acknowledges its record",
      .keys = patience_key,
      .read =
          [](TableReader& parameters, const ConnectDraft&) {
            return source_offsets_are_stored(parameters.duration("within", source_offset_patience));
          }},
     {.name = "table-is-the-fold",
-     .about = "C-INV-60: a table has a row for each key of a topic that was not deleted last",
+     .about = "C-INV-60: a table has one row for each key of a topic whose latest record is not a "
+              "tombstone",
      .keys = fold_keys,
      .read =
          [](TableReader& parameters, const ConnectDraft& plan) {
@@ -89,7 +95,8 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
            return on_primary(table_is_fold(plan.folded_topics.back(), table), table, plan);
          }},
     {.name = "table-is-mirrored",
-     .about = "C-INV-64: a log-based connector and an upserting sink keep a table equal to another",
+     .about = "C-INV-64: a CDC connector and an upserting sink keep the target table equal to the "
+              "source table",
      .keys = mirror_keys,
      .read =
          [](TableReader& parameters, const ConnectDraft& plan) {
@@ -98,8 +105,8 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
            return table_is_mirrored(std::move(mirror));
          }},
     {.name = "rows-converge",
-     .about =
-         "C-INV-12, 18, 61, 63: the rows of one table arrive in another, through the connectors",
+     .about = "C-INV-12, 18, 61, 63: the connectors deliver the rows of the source table to the "
+              "target table",
      .keys = route_keys,
      .read = read_rows_converge},
 });

@@ -111,8 +111,9 @@ class SourceOffsetsAreCovered : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("C-INV-20",
-                     format("{} source offsets stored, each after its records", commits_));
+    findings.promise(
+        "C-INV-20",
+        format("{} source offsets stored, each after its records were acknowledged", commits_));
   }
 
  private:
@@ -160,15 +161,17 @@ class SinkOffsetsAreCovered : public Checker {
       const auto partition = group->second.find(committed->partition);
       const auto end = partition == group->second.end() ? 0 : partition->second;
       if (committed->offset.value() > end) {
-        findings.violation(
-            "C-INV-21",
-            format("group {} commits offset {} of {}, but put has completed only below {}",
-                   committed->group, committed->offset, committed->partition, end));
+        findings.violation("C-INV-21",
+                           format("group {} commits offset {} of {}, but the sink has written only "
+                                  "the records below offset {}",
+                                  committed->group, committed->offset, committed->partition, end));
       }
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("C-INV-21", format("{} sink offsets committed, each after its put", commits_));
+    findings.promise(
+        "C-INV-21",
+        format("{} sink offsets committed, each after its records were written", commits_));
   }
 
  private:

@@ -48,15 +48,16 @@ class FailuresAreExplained : public Checker {
       const bool is_now = now != failed_.end() && now->second == reason;
       const auto again = times.count == 1 ? std::string() : format(" ({} times)", times.count);
       if (times.is_unexplained) {
-        findings.unknown(format("{} was FAILED from {} on{}, and no fault had struck before: {}",
-                                who, to_text(times.first), again, reason));
+        findings.unknown(format("{} FAILED at {}{}, before any fault was injected: {}", who,
+                                to_text(times.first), again, reason));
       } else if (is_now) {
-        findings.unknown(format("{} is FAILED since {}{}{}: {}", who, to_text(times.last), again,
-                                ending.healed ? ", although all has healed" : "", reason));
+        findings.unknown(format("{} has been FAILED since {}{}{}: {}", who, to_text(times.last),
+                                again, ending.healed ? ", although all faults have healed" : "",
+                                reason));
       } else {
         findings.breach({"C-TSK-1",
                          Harm::outage,
-                         format("{} was FAILED until somebody restarted it: {}", who, reason),
+                         format("{} was FAILED until it was restarted: {}", who, reason),
                          {},
                          times.count,
                          {times.fact}},
@@ -64,26 +65,26 @@ class FailuresAreExplained : public Checker {
       }
     }
     for (const auto& [connector, stall] : without_tasks_) {
-      findings.unknown(format("connector {} runs without tasks since {}: {}", connector,
+      findings.unknown(format("connector {} has had no tasks since {}: {}", connector,
                               to_text(stall.since), no_configurations));
     }
     for (const auto& [connector, stall] : stalls_) {
       findings.breach({"C-TSK-1",
                        Harm::outage,
-                       format("connector {} ran without tasks until somebody made it anew: {}",
+                       format("connector {} ran without tasks until it was recreated: {}",
                               connector, no_configurations),
                        {},
                        1,
                        {stall.fact}},
                       {&excuses::lost_task_configs});
     }
-    if (failures_.empty()) findings.promise("C-TSK-1", "no connector and no task was ever FAILED");
+    if (failures_.empty()) findings.promise("C-TSK-1", "no connector or task ever FAILED");
   }
 
  private:
   static constexpr std::string_view no_configurations =
-      "its topic commits configurations of tasks that do not stand before, for the commit was "
-      "written twice or compaction took them";
+      "the config topic has a commit record with no task configurations before it, because the "
+      "commit was written twice or compaction removed them";
   struct Stall {
     Instant since{};
     sim::EventId fact;

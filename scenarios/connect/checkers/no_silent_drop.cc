@@ -59,7 +59,7 @@ class NoSilentDrop : public Checker {
     for (const auto& [reason, skips] : skips_)
       findings.breach({"C-INV-65",
                        main_harm_of(*skips.excuse),
-                       format("records are left out: {}{}", reason.second, skips.example),
+                       format("records are skipped: {}{}", reason.second, skips.example),
                        {skips.scopes.begin(), skips.scopes.end()},
                        skips.count,
                        {skips.first}},
@@ -68,15 +68,15 @@ class NoSilentDrop : public Checker {
       const auto& [connector, partition, offset] = record;
       if (ending.healed && !has_trouble_) {
         return findings.violation("C-INV-65",
-                                  format("connector {} went on without offset {} of {}, and has "
-                                         "written no dead letter of it",
+                                  format("connector {} skipped offset {} of {} and did not write "
+                                         "it to the dead letter queue",
                                          connector, offset, partition),
                                   {letter.skipped});
       }
       findings.breach(
           {"C-INV-65",
            Harm::loss,
-           format("connector {} went on without records whose dead letters Kafka has not taken",
+           format("connector {} skipped records, and Kafka did not acknowledge their dead letters",
                   connector),
            {report::topic_scope(topic_of(partition))},
            1,
@@ -86,8 +86,7 @@ class NoSilentDrop : public Checker {
     if (!skips_.empty())
       findings.promise(
           "C-INV-65",
-          format("each record that was left out was so by a setting; {} dead letters written",
-                 written_));
+          format("records were skipped only as configured; {} dead letters written", written_));
   }
 
  private:
@@ -108,9 +107,8 @@ class NoSilentDrop : public Checker {
   void judge(const Skipped& skipped, sim::EventId fact, Findings& findings) {
     if (!skipped.error.empty() && !tolerant_.contains(skipped.connector)) {
       return findings.violation(
-          "C-INV-65",
-          format("connector {} goes on without a record although its errors.tolerance is none: {}",
-                 skipped.connector, skipped.error));
+          "C-INV-65", format("connector {} skips a record although errors.tolerance=none: {}",
+                             skipped.connector, skipped.error));
     }
     const auto excuse = excuse_for(skipped);
     auto& skips = skips_[{excuse.clause, excuse.why}];
@@ -119,7 +117,7 @@ class NoSilentDrop : public Checker {
       skips.scopes.insert(report::topic_scope(topic_of(skipped.partition)));
     if (skips.count++ > 0) return;
     skips.first = fact;
-    if (!skipped.error.empty()) skips.example = "; the first: " + skipped.error;
+    if (!skipped.error.empty()) skips.example = "; first error: " + skipped.error;
   }
 
   void judge(const connect::SinkOffsetsCommitted& committed, Findings& findings) const {
@@ -130,8 +128,8 @@ class NoSilentDrop : public Checker {
           partition != committed.partition || offset >= committed.offset)
         continue;
       return findings.violation("C-INV-21",
-                                format("connector {} commits offset {} of {}, but offset {} is "
-                                       "neither in its table nor among its dead letters",
+                                format("connector {} commits offset {} of {}, but offset {} is in "
+                                       "neither the target table nor the dead letter queue",
                                        connector, committed.offset, partition, offset),
                                 {letter.skipped});
     }

@@ -54,12 +54,11 @@ class SourceOffsetsAreStored : public Checker {
     for (const auto& [source, waiting] : waiting_) {
       if (waiting.empty() || now - waiting.front().since <= within_) continue;
       const auto& first = waiting.front();
-      return findings.violation(
-          "C-SRC-4",
-          format("{}: Kafka acknowledged the record {} of {} more than {} ago, and no offset of "
-                 "that table was stored since",
-                 source.first, first.offset, source.second, to_text(within_)),
-          {first.fact});
+      return findings.violation("C-SRC-4",
+                                format("{}: Kafka acknowledged the record {} of {} more than {} "
+                                       "ago, but no offset has been stored for that table since",
+                                       source.first, first.offset, source.second, to_text(within_)),
+                                {first.fact});
     }
   }
   void forget(const std::string& connector) {

@@ -51,30 +51,30 @@ class RowsConverge : public Checker {
     }
     if (rows_->source().empty()) {
       if (!is_asked_for_) return;
-      findings.unknown(format("no row was ever in {}: there is nothing to compare with {}",
+      findings.unknown(format("{} never had any rows, so there is nothing to compare with {}",
                               route.from, route.to));
       return;
     }
     if (!rows_->is_keyed()) {
-      findings.unknown(format("{} and {} have no common column {}, by which rows are told apart",
+      findings.unknown(format("{} and {} have no common column {} to match their rows by",
                               route.from, route.to, route.key));
       return;
     }
     if (ending.healed) check_arrival(findings);
     for (const auto& silence : obstacles_->ended_silences()) {
-      findings.breach({"C-INV-12", Harm::outage, silence.why + "; somebody had to restart it",
-                       scopes(), 1, silence.facts},
+      findings.breach({"C-INV-12", Harm::outage, silence.why + "; it had to be restarted", scopes(),
+                       1, silence.facts},
                       {&excuses::no_socket_timeout});
     }
     for (const auto& client : vanished_clients_->ended())
-      findings.breach({"C-INV-12", Harm::outage, client.why + "; somebody had to end its session",
+      findings.breach({"C-INV-12", Harm::outage, client.why + "; the session had to be killed",
                        scopes(), 1, client.facts},
                       {&excuses::vanished_client});
     check_losses(findings);
     check_copies(findings);
     check_versions(findings);
     findings.promise("C-INV-63",
-                     format("{} rows of {} and {} of {} compared", rows_->source().size(),
+                     format("{} rows of {} compared with {} rows of {}", rows_->source().size(),
                             route.from, rows_->target().size(), route.to));
   }
 
@@ -105,7 +105,7 @@ class RowsConverge : public Checker {
     for (const auto& limit : origin.limits) {
       findings.breach({"C-INV-18",
                        Harm::imprecision,
-                       format("from {} to {} {}", route.from, route.to, limit.about),
+                       format("from {} to {}, {}", route.from, route.to, limit.about),
                        scopes(),
                        1,
                        {row.fact}},
@@ -115,8 +115,8 @@ class RowsConverge : public Checker {
     if (const auto* conflict = rows_->latest_conflict(); conflict && conflict->fact == row.fact) {
       findings.breach({"C-INV-18",
                        Harm::loss,
-                       format("an upsert changed another row of {} than its own, for a unique key "
-                              "there has the value of both",
+                       format("an upsert overwrote a different row of {}, because both rows have "
+                              "the same value in a unique key",
                               route.to),
                        scopes(),
                        1,
@@ -132,8 +132,8 @@ class RowsConverge : public Checker {
   std::string versions_of(const std::string& key) const {
     const auto source = rows_->source().find(key);
     if (source == rows_->source().end() || source->second.versions.empty())
-      return format(" (it has no row {}={})", rows_->route().key, key);
-    return format(" (there it is {})", source->second.versions.back());
+      return format(" (the source has no row {}={})", rows_->route().key, key);
+    return format(" (the source has {})", source->second.versions.back());
   }
 
   void check_arrival(Findings& findings) {
@@ -146,7 +146,7 @@ class RowsConverge : public Checker {
     obstacle.facts.insert(obstacle.facts.begin(), rows_->source().at(first).fact);
     findings.violation(
         "C-INV-12",
-        format("{} row{} of {} never reached {}, the first of them {}={}: {}", count,
+        format("{} row{} of {} never reached {}, starting with {}={}: {}", count,
                count == 1 ? "" : "s", route.from, route.to, route.key, first, obstacle.why),
         std::move(obstacle.facts));
   }
@@ -164,9 +164,9 @@ class RowsConverge : public Checker {
       if (!row.is_missed() || row.is_deleted || rows_->copies().contains(key)) continue;
       findings.breach({"C-INV-12",
                        Harm::loss,
-                       format("rows of {} were committed after a query had read past their {}: "
+                       format("rows of {} were committed after a query had read past their {}, so "
                               "they are never read",
-                              route.from, has_stamps ? "time stamps" : "ids"),
+                              route.from, has_stamps ? "timestamps" : "ids"),
                        scopes(),
                        1,
                        {row.fact}},
@@ -225,12 +225,12 @@ class RowsConverge : public Checker {
       stored_again.add(by_kafka, stored.appends);
       inserted_again.add(extra - by_kafka, reasons.commits(key));
     }
-    tell(nullptr, "more than once: a task repeated records that its stored offset covers",
+    tell(nullptr, "more than once: a task repeated records from before its stored offset",
          below_stored_offset, findings);
     tell(&excuses::row_per_update,
-         "in several versions: without a key each update is inserted as a row of its own", updated,
-         findings);
-    tell(&excuses::bulk_mode, "more than once: mode bulk reads the whole table each time",
+         "in several versions: the table has no key, so each update is inserted as a new row",
+         updated, findings);
+    tell(&excuses::bulk_mode, "more than once: mode=bulk reads the whole table at every poll",
          read_again, findings);
     const auto* at_least_once = repeat_causes_->exist() ? &excuses::at_least_once : nullptr;
     tell(at_least_once, "more than once: Kafka stored one record twice, and the table has no key",
@@ -244,7 +244,7 @@ class RowsConverge : public Checker {
             Findings& findings) const {
     if (copies.count == 0) return;
     findings.breach(
-        {"C-INV-61", Harm::duplicates, format("rows stand in {} {}", rows_->route().to, how),
+        {"C-INV-61", Harm::duplicates, format("rows appear in {} {}", rows_->route().to, how),
          scopes(), copies.count, copies.facts},
         {excuse});
   }
@@ -260,17 +260,17 @@ class RowsConverge : public Checker {
     }
     if (row.is_missed()) {
       return {&excuses::late_timestamp,
-              format("rows of {} were updated with time stamps that a query had read "
-                     "past: {} keeps an earlier version",
+              format("rows of {} were updated with timestamps that a query had already read past: "
+                     "{} keeps an older version",
                      route.from, route.to)};
     }
     return {
         &excuses::unordered_versions,
         format(
-            "an earlier version of rows of {} came to {} after the last one: "
-            "their records lie in several partitions{}",
+            "an older version of rows of {} reached {} after the newest: their records are in "
+            "different partitions{}",
             route.from, route.to,
-            row.partitions.size() > 1 ? "" : ", or one was still on its way when its worker died")};
+            row.partitions.size() > 1 ? "" : ", or one was still in flight when its worker died")};
   }
 
   void check_versions(Findings& findings) const {
@@ -281,14 +281,15 @@ class RowsConverge : public Checker {
       const auto copies = arrived.find(key);
       if (copies == arrived.end() || row.rows.empty()) continue;
       if (row.is_deleted) {
-        findings.breach({"C-INV-63",
-                         Harm::staleness,
-                         format("rows deleted from {} stay in {}: no query sees a delete",
-                                route.from, route.to),
-                         scopes(),
-                         1,
-                         {row.fact}},
-                        {&excuses::unseen_delete});
+        findings.breach(
+            {"C-INV-63",
+             Harm::staleness,
+             format("rows deleted from {} stay in {}: a polling query cannot see deletes",
+                    route.from, route.to),
+             scopes(),
+             1,
+             {row.fact}},
+            {&excuses::unseen_delete});
         continue;
       }
       const auto& latest = row.rows.back();

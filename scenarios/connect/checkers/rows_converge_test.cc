@@ -314,6 +314,24 @@ TEST(RowsConverge, ExcusesWhatRetentionAndTheDeletionOfTheTopicTook) {
   EXPECT_EQ(deleted.broken(), Clauses{});
 }
 
+// The topic decides which `forbid` scopes and which of Kafka's losses apply to the rows.
+TEST(RowTracker, FollowsARouterToATopicWhoseNameExtendsTheOriginal) {
+  RowTracker rows(RowRoute{.from = source, .to = target});
+  const auto feed = [&rows]<class Fact>(const Fact& fact) {
+    rows.on_fact({.type = &sim::fact_type<Fact>, .fact = &fact});
+  };
+  connect::RecordRead read{.source_partition = R"({"table":"users"})",
+                           .value = "Struct{id=1,name=a}"};
+  read.topic = "users";
+
+  feed(inserted(source, "1", "a"));
+  feed(read);
+  EXPECT_EQ(rows.topic(), "users");
+  feed(connect::RecordProduced{.partition = "users-v2-0",
+                               .source_partition = read.source_partition});
+  EXPECT_EQ(rows.topic(), "users-v2");
+}
+
 // What the settings and the types on the way do to a row.
 TEST(RowsConverge, KnowsARowInTheColumnsThatItsRouteLetsThrough) {
   const auto arrives = [](RowRoute route, database::RowImage sent, database::RowImage found) {

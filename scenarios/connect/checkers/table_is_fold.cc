@@ -17,6 +17,7 @@
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/connect/views/skip_reasons.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 
@@ -75,10 +76,10 @@ class TableIsFold : public Checker {
     });
     if (rows != alive) {
       auto difference =
-          format("{} has {} rows, but {} keys of {} were written last, and not deleted", table_,
-                 rows, alive, topic_);
+          format("{} has {} rows, but {} keys of {} have a latest record that is not a tombstone",
+                 table_, rows, alive, topic_);
       if (!ending.healed)
-        return findings.unknown(std::move(difference) + ", and not all has healed");
+        return findings.unknown(std::move(difference) + ", and some faults have not healed");
       tell(difference, std::abs(rows - alive), findings);
     }
     findings.promise("C-INV-60",
@@ -129,7 +130,7 @@ class TableIsFold : public Checker {
   }
 
   void begin_put(const connect::SinkPut& put) {
-    if (topic_of(put.partition) != topic_) return;
+    if (!is_partition_of(put.partition, topic_)) return;
     open_puts_[{put.connector, put.task}][put.partition] = put.records;
     // Redelivered, or by a task that was given up: newer records may have been put before.
     const auto newest = newest_.find(put.partition);
@@ -165,8 +166,8 @@ class TableIsFold : public Checker {
     } else if (overlap_ && count <= lost + belated_) {
       findings.breach({"C-INV-60",
                        Harm::staleness,
-                       difference + ": a task that was given up worked on beside its successor, "
-                                    "and may have put older records last",
+                       difference + ": a cancelled task kept running alongside its replacement and "
+                                    "may have overwritten newer records",
                        {report::topic_scope(topic_), report::table_scope(table_)},
                        1,
                        {*overlap_}},

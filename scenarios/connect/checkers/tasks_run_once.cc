@@ -22,8 +22,9 @@ class TasksRunOnce : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("C-INV-40",
-                     format("{} assignments of workers, each with all else stopped", rounds_));
+    findings.promise(
+        "C-INV-40",
+        format("{} worker assignments, with no worker running an unassigned task", rounds_));
   }
 
  private:
@@ -36,12 +37,12 @@ class TasksRunOnce : public Checker {
       if (lost && start < lost.mapped()) {
         findings.violation(
             "C-INV-40",
-            format("{} has run the task {} on while it had no coordinator", event.node_name, task),
+            format("{} kept running task {} while it had no coordinator", event.node_name, task),
             {start, lost.mapped()});
       } else if (!contains(joined.tasks, task)) {
         findings.violation(
-            "C-INV-40", format("{} runs the task {}, which is not its own", event.node_name, task),
-            {start});
+            "C-INV-40",
+            format("{} runs task {}, which is not assigned to it", event.node_name, task), {start});
       }
     }
   }

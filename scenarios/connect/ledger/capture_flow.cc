@@ -143,8 +143,9 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
   const auto is_queried = [](const RowRead* read) { return !read->is_streamed; };
   if (source_->cdc &&
       (std::ranges::any_of(reads, is_queried) || !source_->cdc->signal_table.empty()))
-    return twice("a snapshot",
-                 "a snapshot read rows that were captured already, or were streamed after it");
+    return twice(
+        "a snapshot",
+        "a snapshot read rows that had already been captured, or that were also streamed after it");
   if (table_ == connect::own_query || source_->server->history(table_).was_redefined ||
       source_->server->last_loss())
     return twice("mode=" + source_->setting("mode"), "the connector's queries returned them again");
@@ -164,7 +165,8 @@ Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
     return unseen_delete(change.fact);
   }
   if (was_read && mode == "incrementing")
-    return {Column::stale, "mode=incrementing", "no query sees an updated row", change.fact};
+    return {Column::stale, "mode=incrementing", "the polling query cannot see updates",
+            change.fact};
   if (!end_->has_settled || !is_behind_queries(key)) return waiting();
   return {was_read ? Column::stale : Column::lost, "mode=" + mode,
           format("they were committed after a query had read past their {}",
@@ -207,9 +209,10 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
   const auto& mode = settings.snapshot_mode;
   if (is_initial && (!is_last || (change.removes() && !was_read))) return replaced();
   if (is_initial && !mode.starts_with("initial") && mode != "always" && mode != "when_needed")
-    return {Column::removed, "snapshot.mode=" + mode, "they are older than the connector"};
+    return {Column::removed, "snapshot.mode=" + mode,
+            "they were written before the connector started"};
   if (!is_initial && !snapshots.empty() && mode == "initial_only")
-    return {Column::removed, "snapshot.mode=" + mode, "they are newer than the snapshot"};
+    return {Column::removed, "snapshot.mode=" + mode, "they were written after the snapshot"};
   if (change.kind == KeyChange::Kind::truncate)
     return missed("TRUNCATE or DROP TABLE", "the binary log has no row events for it");
   constexpr std::array letters{"c", "u", "d"};
@@ -224,7 +227,8 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
   if (!end_->has_settled || change.commit > source_->reached) return waiting();
   if (!source_->refusal.empty()) return missed("a purged binary log", source_->refusal);
   if (source_->has_moved)
-    return missed("a failover", "the connector went on at another place of the new server's log");
+    return missed("a failover",
+                  "the connector resumed at a different position in the new server's binary log");
   if (const auto& damage = server.log_damage()) return missed(damage->allowed_by, damage->why);
   if (snapshots.size() > 1)
     return missed(mode == "initial" ? "a restart before the snapshot's offset was stored"
@@ -236,7 +240,7 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
     return missed("a restart of the connector",
                   "its stored offset was past them before Kafka had all their records");
   }
-  return missed("", "the connector is past them and never produced them");
+  return missed("", "the connector read past them without producing them");
 }
 
 Outcome Capture::waiting() const {

@@ -67,7 +67,7 @@ class Capture {
 };
 
 inline Outcome unseen_delete(sim::EventId fact) {
-  return {Column::stale, "a JDBC source, which polls", "no query sees a deleted row", fact};
+  return {Column::stale, "a polling JDBC source", "a polling query cannot see deletes", fact};
 }
 
 /// The tables that the source's settings select.

@@ -29,8 +29,8 @@ Outcome outcome_of_skip(const Skipped& skipped, sim::EventId fact) {
             format("the transformation {} of {} drops them", skipped.by, skipped.connector), fact};
   }
   return {Column::lost, "errors.tolerance=all",
-          format("they fail in {}, and {} goes on without them",
-                 skipped.by.substr(skipped.by.rfind('.') + 1), skipped.connector),
+          format("they fail in {}, and {} skips them", skipped.by.substr(skipped.by.rfind('.') + 1),
+                 skipped.connector),
           fact};
 }
 
@@ -176,7 +176,8 @@ void Connectors::on_other_fact(const sim::TraceEvent& event) {
   } else if (const auto* asked = event.as<database::LogRequested>()) {
     for (auto& [name, source] : connectors_) {
       if (source.cdc && source.cdc->server_id == asked->reader && !asked->refusal.empty())
-        source.refusal = format("the binary log of {} lacks {}", event.node_name, asked->from);
+        source.refusal =
+            format("the binary log of {} does not contain {}", event.node_name, asked->from);
     }
   } else if (const auto* recovered = event.as<database::Recovered>()) {
     const auto last = recovered->last_commit.value();

@@ -67,8 +67,8 @@ class Comparison {
         const auto* column =
             find_column(row, renamed == columns_.renamed.end() ? name : renamed->second);
         if (column == nullptr || columns_.reshaped.contains(name))
-          return format("{} does not have the key column {} as its source has it", route_.table,
-                        name);
+          return format("the key column {1} is missing from {0}, or is changed on the way there",
+                        route_.table, name);
         key +=
             (&name == &capture_.key_columns().front() ? "" : "-") + column->value.value_or("NULL");
       }
@@ -84,12 +84,13 @@ class Comparison {
         const auto type = connector->value(format("transforms.{}.type", alias));
         is_unwrapped = is_unwrapped || type.ends_with("ExtractNewRecordState");
         if (type.ends_with("EventRouter") || type.ends_with("Flatten$Value"))
-          return format("the transformation {} of {} makes records of another shape", alias,
+          return format("the transformation {} of {} changes the structure of the records", alias,
                         connector->name);
       }
     }
     if (!is_unwrapped)
-      return "the sink gets Debezium's envelopes: nobody has ExtractNewRecordState";
+      return "the sink receives Debezium envelopes, because neither connector uses "
+             "ExtractNewRecordState";
     shape(columns_, source_.placed, capture_.first_topic());
     shape(columns_, sink_.placed, *capture_.topic());
     for (const auto& column : capture_.contents().schema.columns) {
@@ -132,7 +133,7 @@ class Comparison {
     if (has_copy(false)) return copies->second.size() == 1 ? Outcome{} : why_twice(key, history);
     if (has_copy(true)) {
       return {Column::stale, "replace.null.with.default=true",
-              "the converter writes a column's default for its NULL"};
+              "the converter replaces NULL with the column's default"};
     }
     auto outcome = why_different(key, history, is_live);
     outcome.is_upstream = false;  // earlier flows count records, not rows
@@ -156,7 +157,7 @@ class Comparison {
         if (outcome.column != Column::duplicated) outcome = at_sink(*read);
       }
       outcome.is_upstream = false;
-      outcome.why += "; the sink inserts each copy, for the table has no key that stops it";
+      outcome.why += "; the sink inserts every duplicate, because no key of the table prevents it";
       if (outcome.column == Column::duplicated) return outcome;
     }
     const auto twice = [](std::string allowed_by, std::string why) {
@@ -164,15 +165,15 @@ class Comparison {
     };
     const auto mode = "insert.mode=" + sink_.setting("insert.mode", "insert");
     if (versions > 1 || !history.older.empty() || history.lost_commit)
-      return twice(mode, "each version of a row becomes a row of its own");
+      return twice(mode, "each version of a row is inserted as a new row");
     if (has_other_writers(key))
-      return twice("another writer", route_.table + " has rows of others too");
+      return twice("another writer", route_.table + " also has rows from other writers");
     if (source_.lives > 1) {
       return twice("at-least-once source offsets",
                    "the source sent them again after a restart, and the sink inserted both");
     }
     if (sink_.lives > 1 || sink_.has_retried)
-      return twice(mode, "the sink wrote a batch again whose commit it had not heard of");
+      return twice(mode, "the sink wrote a batch again because its first commit was not confirmed");
     return twice("", "the sink inserted them twice");
   }
 
@@ -186,7 +187,7 @@ class Comparison {
       if (is_live || outcome.column != Column::removed) return outcome;
       if (!source_.cdc) return unseen_delete(outcome.fact);
       return Outcome{Column::stale, outcome.allowed_by,
-                     "deleted rows stay in the copy: " + outcome.why, outcome.fact};
+                     "deleted rows stay in the target table: " + outcome.why, outcome.fact};
     };
     if (!last.outcome.has_arrived()) return undeleted(last.outcome);
     std::optional<Outcome> unwritten;
@@ -222,24 +223,24 @@ class Comparison {
       const auto fields = sink_.placed.value(fields_key);
       return because(
           fields.empty() ? "the key of " + route_.table : fields_key + "=" + fields,
-          format("{} is keyed by {}, which the source's rows share: they overwrite each other",
-                 route_.table, other));
+          format(
+              "{} is keyed by {}, which is not unique in the source, so rows overwrite each other",
+              route_.table, other));
     }
     if (sink_.changed_other_rows)
-      return because("a unique key of " + route_.table,
-                     "an upsert changed another row than its own");
+      return because("a unique key of " + route_.table, "an upsert overwrote a different row");
     if (const auto& loss = sink_.server->last_loss()) return *loss;
     if (sink_.server->history(route_.table).was_emptied)
       return because("TRUNCATE or DROP TABLE", route_.table + " was emptied");
     if (source_.server->history(capture_.table()).was_redefined ||
         capture_.table() == connect::own_query)
       return because(source_.cdc ? "ALTER TABLE" : "mode=" + source_.setting("mode"),
-                     "rows changed in a way that the source does not see");
+                     "rows changed in a way that the source connector cannot see");
     if (auto overtaken = why_overtaken(traces)) return *overtaken;
     if (has_other_writers(key))
-      return because("another writer", "others write " + route_.table + " too");
+      return because("another writer", "other clients write to " + route_.table + " too");
     if (!is_live) return because("the handling of deletes", "no tombstone reaches the sink");
-    return because("", "the sink has put their records, and the table does not show them");
+    return because("", "the sink has written their records, but the table does not reflect them");
   }
 
   std::optional<Outcome> why_overtaken(const std::vector<Capture::Trace>& traces) const {

@@ -10,10 +10,10 @@ Result<std::map<std::string, database::RowImage>> answer_of(const Server& server
                                                             const std::string& key) {
   const auto unknown = [](const std::string& why) {
     return Error{ErrorCode::invalid_argument,
-                 "the answer of the source's query is unknown: " + why};
+                 "the result of the source's query is unknown: " + why};
   };
-  if (key.empty()) return unknown("no incrementing.column.name tells its rows apart");
-  if (is_volatile(query)) return unknown("it depends on the time, or on chance");
+  if (key.empty()) return unknown("there is no incrementing.column.name to identify its rows");
+  if (is_volatile(query)) return unknown("it depends on the current time or on random values");
   QueryRows copy(database, query, key);
   std::map<std::string, database::RowImage> answer;
   const auto apply = [&]<class Fact>(const Fact& fact) {

@@ -94,7 +94,8 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
       if (call.problem) {
         text.add_problem(problems, call.problem->offset, told(call.problem->message));
       } else if (!call.is_for_registry && cluster.connect_workers == 0) {
-        text.add_problem(problems, command.offset, told("curl asks a worker: expected [connect]"));
+        text.add_problem(problems, command.offset,
+                         told("curl needs a Connect worker: expected [connect]"));
       } else if (!call.is_for_registry && !is_own_machine(call.host) &&
                  !contains(Cluster(cluster).connect_nodes(), call.host)) {
         if (call.host.starts_with("connect-") && parse_number<int>(call.host.substr(8))) {
@@ -104,7 +105,7 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
                           logquake::joined(Cluster(cluster).connect_nodes()), call.host)));
         } else {
           text.add_notice(problems, command.offset,
-                          told(format("{} is taken for connect-1", call.host)));
+                          told(format("{} is mapped to connect-1", call.host)));
         }
       }
       continue;
@@ -120,11 +121,11 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
       const auto& [named, offset] = command.words[at];
       if (!names_servers(command.words[at - 1].text) || servers_named(cluster, named)) continue;
       text.add_notice(problems, offset,
-                      told(format("{} is taken for this scenario's brokers", named)));
+                      told(format("{} is mapped to this scenario's brokers", named)));
     }
   }
   if (read.commands.empty() && read.problems.empty() && !text.text.empty())
-    text.add_problem(problems, 0, told("there is no command here"));
+    text.add_problem(problems, 0, told("expected a command, found none"));
   return std::move(read.commands);
 }
 

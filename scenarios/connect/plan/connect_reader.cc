@@ -30,7 +30,7 @@ void call_server(ClusterSettings& cluster, const PlacedConnector& connector,
   if (server == nullptr || Cluster(cluster).resolve_database(login.host_and_port)) return;
   server->aliases.push_back(login.host_and_port);
   connector.tell(problems, connector.is_log_based() ? "database.hostname" : "connection.url",
-                 format("{} is taken for {}, {}", login.host_and_port, server->node,
+                 format("{} is mapped to {}, {}", login.host_and_port, server->node,
                         takes_any ? "the only server"
                                   : format("which has the database \"{}\"", login.database)));
 }
@@ -89,7 +89,7 @@ void read_connect(TableReader& root, const ConnectDraft& plan) {
   if (table->boolean("standalone", false)) {
     plan.cluster.standalone_connectors.emplace();
     if (plan.cluster.connect_workers > 1)
-      table->fail("workers", format("expected 1 beside standalone = true, found {}",
+      table->fail("workers", format("expected 1 with standalone = true, found {}",
                                     plan.cluster.connect_workers));
   }
   plan.operations.restarts_failed = table->boolean("restarts_failed", true);
@@ -101,11 +101,11 @@ void read_connect(TableReader& root, const ConnectDraft& plan) {
   plan.lost_worker_delay = worker->is_eager ? Duration{} : worker->longest_rebalance_delay;
   if (!worker->rest_host.empty()) {
     const auto* entry = "rest.advertised.host.name";
-    properties.add_notice(root.problems(),
-                          read_properties(properties.text).find(entry)->key_place.offset,
-                          format("connect.properties: {}: all {} workers call themselves {}, so "
-                                 "that none can reach another; without it each has its own name",
-                                 entry, plan.cluster.connect_workers, worker->rest_host));
+    properties.add_notice(
+        root.problems(), read_properties(properties.text).find(entry)->key_place.offset,
+        format("connect.properties: {}: all {} workers advertise {}, so they cannot reach each "
+               "other; remove the setting and each worker advertises its own name",
+               entry, plan.cluster.connect_workers, worker->rest_host));
   }
 }
 

@@ -132,8 +132,7 @@ Mirror read_mirror(TableReader& parameters, const ConnectPlan& plan) {
   const auto dot = mirror.from.find('.');
   const auto database = mirror.from.substr(0, dot);
   const auto table = mirror.from.substr(dot + 1);
-  auto why =
-      format("no log-based connector captures \"{}\" (expected \"database.table\")", mirror.from);
+  auto why = format("no CDC connector captures \"{}\" (expected \"database.table\")", mirror.from);
   for (const auto& body : plan.operations.connectors) {
     const auto first = capture_by(posted_connector(body), plan);
     const auto source = as_last_configured(posted_connector(body), plan);

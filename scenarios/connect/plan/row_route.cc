@@ -30,8 +30,8 @@ class Shaping {
     if (const auto query = connector.value("query"); !query.empty()) {
       route_.query = query;
       if (is_volatile(query))
-        route_.obscured =
-            format("the query of {} asks for the time, or for chance", connector.name);
+        route_.obscured = format("the query of {} depends on the current time or on random values",
+                                 connector.name);
     }
     if (names_zone(connector)) route_.shifts_times = true;
     if (connector.is_source()) route_.stamps = list_value(connector.value("timestamp.column.name"));
@@ -95,7 +95,7 @@ class Shaping {
     std::vector<std::string> dropped;
     std::vector<std::string> changed;
     if (is("HoistField") || is("ExtractField")) {
-      obscure("makes records of another shape");
+      obscure("changes the structure of the records");
     } else if (is("ReplaceField")) {
       dropped = list_value(of("exclude").empty() ? of("blacklist") : of("exclude"));
       keep_only(list_value(of("include").empty() ? of("whitelist") : of("include")));
@@ -112,12 +112,11 @@ class Shaping {
     changed.insert(changed.end(), dropped.begin(), dropped.end());
     for (const auto& field : changed) {
       if (column_of(field) == route_.key)
-        obscure(format("takes {} away, by which rows are told apart", route_.key));
+        obscure(format("removes or changes {}, the column that identifies rows", route_.key));
       reshape(field);
     }
     if (!is("ReplaceField") || of("renames").empty()) return;
-    if (!is_certain && !of("predicate").empty())
-      obscure("renames the columns of some records only");
+    if (!is_certain && !of("predicate").empty()) obscure("renames columns in only some records");
     rename(list_value(of("renames")));
   }
 
@@ -169,7 +168,7 @@ RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors) {
            !carrier.connector->value("query").empty();
   };
   if (carriers.size() > 2 && std::ranges::any_of(carriers, transforms))
-    route.obscured = "they get there in several ways, with transformations or queries";
+    route.obscured = "they arrive by several routes, with transformations or queries";
   if (carriers.empty()) {
     for (const auto& connector : posted) {
       const auto& table = connector.is_source() ? route.from : route.to;

@@ -63,14 +63,14 @@ RowRoute read_row_route(TableReader& parameters, const ConnectPlan& plan) {
                (route.carriers.empty() || route.carriers.contains(connector.name));
       });
   if (!is_polled && !captures_of(plan).empty()) {
-    parameters.fail("checker",
-                    "\"rows-converge\" follows the rows of a JDBC source; for a log-based "
-                    "connector write \"table-is-mirrored\"");
+    parameters.fail(
+        "checker",
+        "\"rows-converge\" is for a JDBC source; for a CDC connector use \"table-is-mirrored\"");
   }
   if (!route.obscured.empty()) {
     parameters.fail("checker",
                     format("rows of {} cannot be compared with those of {}: {}; without this "
-                           "[[expect]] the run tells how many records each sink has put",
+                           "[[expect]] the run reports how many records each sink has written",
                            route.from, route.to, route.obscured));
   }
   return route;

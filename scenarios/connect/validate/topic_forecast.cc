@@ -129,7 +129,7 @@ std::string TopicForecast::remark_on_writing(const std::string& topic) const {
   const auto near = nearest(topic, declared);
   if (!near || *near == topic) return {};
   return format(
-      "there is no [[topic]] \"{}\", so the brokers make it with their defaults; did you "
+      "there is no [[topic]] \"{}\", so the brokers auto-create it with their defaults; did you "
       "mean \"{}\"?",
       topic, *near);
 }
@@ -145,7 +145,8 @@ std::vector<std::string> TopicForecast::names() const {
 std::string TopicForecast::trouble_with_partition(const std::string& partition) const {
   if (!is_complete_) return {};
   if (const auto topic = topics_.find(partition); topic != topics_.end()) {
-    return format("\"{}\" is a topic; write its partition too, \"{}-0\"", partition, partition);
+    return format("\"{}\" is a topic; add the partition number, as in \"{}-0\"", partition,
+                  partition);
   }
   const auto dash = partition.rfind('-');
   const auto name = partition.substr(0, std::min(dash, partition.size()));

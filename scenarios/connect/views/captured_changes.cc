@@ -42,8 +42,8 @@ void CapturedChanges::on_server_fact(const sim::TraceEvent& event) {
   const auto* asked = event.as<database::LogRequested>();
   if (asked != nullptr && asked->reader == capture_.settings.server_id && !asked->refusal.empty() &&
       !excuse_)
-    excuse_ = Excuse::by(excuses::lost_position,
-                         format("the binary log of {} lacks {}", capture_.server, asked->from));
+    excuse_ = Excuse::by(excuses::lost_position, format("the binary log of {} does not contain {}",
+                                                        capture_.server, asked->from));
   const auto* group = event.as<database::GroupLogged>();
   if (group == nullptr) return;
   std::int64_t rows = 0;
@@ -68,7 +68,7 @@ void CapturedChanges::take_up(const database::LogOpened& opened) {
     if (opened.why == "start" && last->second.gtid == opened.gtid) return;
     if (opened.why != "start" && life_ > 0) {
       excuse_ = Excuse::by(excuses::lost_position,
-                           format("the binary log of {} began anew", capture_.server));
+                           format("the binary log of {} was reset", capture_.server));
     } else if (last->first <= reached_) {
       excuse_lost_end();
     } else {
@@ -82,7 +82,8 @@ void CapturedChanges::take_up(const database::LogOpened& opened) {
 void CapturedChanges::excuse_lost_end() {
   excuse_ =
       Excuse::by(excuses::unsynced_commit,
-                 format("{} lost the end of its binary log, which had been read", capture_.server));
+                 format("{} lost the tail of its binary log, which the connector had already read",
+                        capture_.server));
 }
 
 void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
@@ -161,13 +162,14 @@ std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() co
   const auto& history = capture_.settings.history;
   const auto topic = connect::setting_in(history, "kafka.topic");
   if (const auto* lost = history_->excuse(topic + "-0"))
-    return Excuse{"its schema history is not whole: " + lost->why, lost->clause, lost->entry};
+    return Excuse{"the connector's schema history is incomplete: " + lost->why, lost->clause,
+                  lost->entry};
   if (has_unlogged_)
-    return Excuse::by(excuses::no_row_events, "a session has worked with sql_log_bin=0");
+    return Excuse::by(excuses::no_row_events, "a session made changes with sql_log_bin=0");
   if (has_struck_ && (topic.empty() || connect::setting_in(history, "producer.acks") == "1"))
-    return Excuse::by(
-        excuses::lost_schema_history,
-        "its schema history, in a file or written with acks=1, has not survived the faults");
+    return Excuse::by(excuses::lost_schema_history,
+                      "the connector's schema history, kept in a file or written with acks=1, did "
+                      "not survive the faults");
   return std::nullopt;
 }
 
@@ -202,14 +204,16 @@ std::optional<std::string> CapturedChanges::lack() const {
   const std::string& name = capture_.connector;
   if (is_at_rest_ || excuse_ || never_ran()) return std::nullopt;
   const Task& task = task_that_counts();
-  if (task.unanswered > 0) return format("Kafka has yet to acknowledge what {} has read", name);
+  if (task.unanswered > 0)
+    return format("Kafka has not yet acknowledged all changes that {} has read", name);
   if (capture_.settings.snapshot_mode == "initial_only")
-    return !snapshots_.empty() ? std::nullopt : std::optional(format("{} has no snapshot", name));
+    return !snapshots_.empty() ? std::nullopt
+                               : std::optional(format("{} has not completed its snapshot", name));
   if (!task.is_streaming)
-    return format("{} does not read the binary log of {}", name, capture_.server);
+    return format("{} is not streaming the binary log of {}", name, capture_.server);
   if (open_.empty()) return std::nullopt;
   const Group& first = groups_.at(*open_.begin());
-  return format("{} has brought {} of the {} row changes of GTID {} to Kafka", name, first.stored,
+  return format("{} has delivered {} of the {} row changes of GTID {} to Kafka", name, first.stored,
                 first.rows, first.gtid);
 }
 

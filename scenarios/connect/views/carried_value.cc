@@ -87,7 +87,7 @@ Arrival compare(const Number& sent, const Number& found) {
   const bool is_double = more > 15 && rounded(sent, 15) == rounded(found, 15);
   const bool is_float = more > 12 && fewer <= 9 && rounded(sent, 6) == rounded(found, 6);
   if (!is_double && !is_float) return {};
-  return {true, Limit{"C-JSO-62", "numbers keep the precision of a floating-point type only"}};
+  return {true, Limit{"C-JSO-62", "numbers are rounded to floating-point precision"}};
 }
 
 // ---- dates and times ----
@@ -184,17 +184,22 @@ Arrival compare(const Moment& sent, const Moment& found, bool shifts_times) {
   const auto kept = sent.micros - sent.micros % unit;
   const bool is_cut = kept != sent.micros;
   if (kept == found.micros) {
-    return {true, Limit{"C-JSI-63", unit == 1'000
-                                        ? "times arrive with milliseconds: Connect has no more"
-                                        : "times arrive with as many digits as the column has"}};
+    return {true,
+            Limit{"C-JSI-63",
+                  unit == 1'000
+                      ? "times are truncated to milliseconds, the precision of Connect's time types"
+                      : "times keep only as many fractional digits as the target column has"}};
   }
   const auto shift = found.micros - kept;  // of a time of day it may be round the clock
   if (shifts_times && shift % quarter_of_an_hour == 0 &&
       std::abs(shift / quarter_of_an_hour) <= widest) {
-    return {true, Limit{"C-JSI-63", is_cut ? "date-times are shifted by the difference of the time "
-                                             "zones in the settings, and cut to milliseconds"
-                                           : "date-times are shifted by the difference of the time "
-                                             "zones in the settings"}};
+    return {
+        true,
+        Limit{"C-JSI-63",
+              is_cut
+                  ? "date-times are shifted by the difference between the configured time zones, "
+                    "and truncated to milliseconds"
+                  : "date-times are shifted by the difference between the configured time zones"}};
   }
   return {};
 }
@@ -207,7 +212,7 @@ Arrival arrival_of(const std::optional<std::string>& sent, const std::optional<s
   if (!sent) return {};
   if (!found) {
     if (!is_zero_date(*sent)) return {};
-    return {true, Limit{"C-JSO-64", "the date of zeros arrives as NULL"}};
+    return {true, Limit{"C-JSO-64", "the zero date arrives as NULL"}};
   }
   if (is_counted_from_1970(*sent, *found)) return {.is_own = true, .limit = {}};
   const auto moment = moment_in(*sent);
@@ -216,15 +221,14 @@ Arrival arrival_of(const std::optional<std::string>& sent, const std::optional<s
   if (sent->starts_with("-00:")) {
     const auto without_sign = time_in(std::string_view(*sent).substr(1));
     if (without_sign && found_moment && compare(*without_sign, *found_moment, false).is_own)
-      return {true, Limit{"C-JSO-64", "a TIME less than an hour below zero loses its sign"}};
+      return {true, Limit{"C-JSO-64", "a negative TIME of less than an hour loses its sign"}};
   }
   if (const auto day = day_in(*sent); shifts_times && day && day_in(*found) == *day - 1)
     return {true,
-            Limit{"C-JSI-63",
-                  "dates arrive as the day before: the sink's db.timezone is west of Greenwich"}};
+            Limit{"C-JSI-63", "dates arrive one day early: the sink's db.timezone is behind UTC"}};
   // YEAR travels as the first of January.
   if (sent->size() == 4 && *found == *sent + "-01-01" && number_in(*sent))
-    return {true, Limit{"C-JSO-63", "a YEAR arrives as its first of January"}};
+    return {true, Limit{"C-JSO-63", "a YEAR arrives as 1 January of that year"}};
   const auto number = number_in(*sent);
   const auto found_number = number_in(*found);
   if (number && found_number) return compare(*number, *found_number);

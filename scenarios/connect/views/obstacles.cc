@@ -8,6 +8,7 @@
 #include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
 #include "sim/trace/kernel_facts.h"
@@ -63,8 +64,8 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     lacks_tasks.reset();
     if (committed->inconsistent) {
       lacks_tasks = Obstacle{
-          format("connector {} runs without tasks: its topic commits configurations that do not "
-                 "stand before, as where the commit was written twice",
+          format("connector {} runs without tasks: the config topic has a commit record with no "
+                 "task configurations before it, which happens if the commit is written twice",
                  committed->connector),
           {event.id}};
     }
@@ -84,10 +85,9 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     connectors_[put->connector].trouble.reset();
   } else if (const auto* written = event.as<connect::SinkRowsWritten>()) {
     if (written->without_row == 0) return;
-    connectors_[written->connector].adds_no_rows =
-        Obstacle{format("the sink {} changes only rows that are there already (insert.mode=update)",
-                        written->connector),
-                 {event.id}};
+    connectors_[written->connector].adds_no_rows = Obstacle{
+        format("the sink {} only updates existing rows (insert.mode=update)", written->connector),
+        {event.id}};
   } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
     connectors_[skipped->connector].skips = Obstacle{skipped->sentence(), {event.id}};
   } else if (const auto* dropped = event.as<connect::SourceRecordSkipped>()) {
@@ -103,12 +103,11 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     auto& rest = connectors_[status->connector].rest;
     rest.reset();
     if (status->status == "PAUSED" || status->status == "STOPPED") {
-      rest = Obstacle{
-          format("connector {} is {}, as somebody wants it", status->connector, status->status),
-          {event.id}};
+      rest = Obstacle{format("connector {} is {} on request", status->connector, status->status),
+                      {event.id}};
     }
   } else if (const auto* retried = event.as<connect::SinkPutRetried>()) {
-    troubled(retried->connector, format("task {}-{} tries in vain to put them: {}",
+    troubled(retried->connector, format("task {}-{} keeps retrying a failed write: {}",
                                         retried->connector, retried->task, retried->reason));
   } else if (const auto* unreachable = event.as<connect::DatabaseUnreachable>()) {
     troubled(unreachable->connector,
@@ -137,7 +136,7 @@ void Obstacles::on_broker_fact(const sim::TraceEvent& event) {
     refused_topics_.erase(created->topic);
   } else if (const auto* refused = event.as<kafka::ProduceRefused>()) {
     refused_[refused->partition] =
-        Obstacle{format("broker {} refuses records of {}: {}", refused->broker, refused->partition,
+        Obstacle{format("broker {} rejects records for {}: {}", refused->broker, refused->partition,
                         refused->error),
                  {event.id}};
   } else if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
@@ -152,8 +151,8 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
       states_.erase(changed->group);
     } else {
       states_[changed->group] =
-          Obstacle{format("it is in the state {} since {}{}{}", changed->to, to_text(event.at),
-                          changed->why.empty() ? "" : ": ", changed->why),
+          Obstacle{format("the group has been in state {} since {}{}{}", changed->to,
+                          to_text(event.at), changed->why.empty() ? "" : ": ", changed->why),
                    {event.id}};
     }
   } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
@@ -163,7 +162,7 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
     for (auto& [name, connector] : connectors_) {
       if (connector.reads_log) continue;  // it misses the server's heartbeats
       connector.silence =
-          Obstacle{format("connector {} waits for ever for an answer of {}, which lost its power: "
+          Obstacle{format("connector {} waits forever for a response from {}, which lost power: "
                           "its connection.url has no socketTimeout (C-DB-90)",
                           name, dark->node),
                    {event.id}};
@@ -173,7 +172,7 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
     if (started->node.starts_with("connect-")) exits_.erase(started->node);
   } else if (const auto* exited = event.as<sim::NodeExited>()) {
     exits_[exited->node] =
-        Obstacle{format("the program on {} ended: {}", exited->node, exited->why), {event.id}};
+        Obstacle{format("the process on {} exited: {}", exited->node, exited->why), {event.id}};
   }
 }
 
@@ -198,12 +197,11 @@ std::optional<Obstacle> Obstacles::of_connector(const std::string& type,
 Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const {
   const auto& route = rows.route();
   if (const auto* conflict = rows.conflict_of(key)) {
-    return {
-        format("its upsert changed the row {}={} of {} instead, which has the same {}: a unique "
-               "key there, and not only {}, says which row is meant (C-JSI-21)",
-               route.key, conflict->changed, route.to,
-               conflict->shared.empty() ? "values" : conflict->shared, route.key),
-        {conflict->fact}};
+    return {format("its upsert overwrote the row {}={} of {}, which has the same {}: an upsert "
+                   "matches on any unique key, not only on {} (C-JSI-21)",
+                   route.key, conflict->changed, route.to,
+                   conflict->shared.empty() ? "values" : conflict->shared, route.key),
+            {conflict->fact}};
   }
   const auto& places = rows.source().at(key).places;
   switch (rows.stage_of(key)) {
@@ -214,20 +212,20 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
     case RowTracker::Stage::read: {
       if (auto known = of_connector("source", std::string(table_read(route)))) return *known;
       if (auto known = of_topic(rows.topic())) return *known;
-      return {"the source connector has read it, and Kafka has not acknowledged it"};
+      return {"the source connector has read it, but Kafka has not acknowledged it"};
     }
     case RowTracker::Stage::stored: {
       const auto& place = places.back();
       if (auto known = of_connector("sink", topic_of(place.partition))) return *known;
       for (const auto& group : sink_groups()) {
         if (auto known = of_group(group)) {
-          known->why = format("the sink's group {} does not read it: {}", group, known->why);
+          known->why = format("the sink's group {} has not consumed it: {}", group, known->why);
           return *known;
         }
       }
       const auto unread = why_unread(topic_of(place.partition));
       return {format("it is at offset {} of {}, and {}", place.offset, place.partition,
-                     unread.value_or("no sink has put it")),
+                     unread.value_or("no sink has written it")),
               {place.fact},
               !unread};
     }
@@ -236,7 +234,8 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
         if (connector.adds_no_rows && connector.topics.contains(topic_of(places.back().partition)))
           return *connector.adds_no_rows;
       }
-      return {format("the sink says that it has put offset {} of {}, and the row is not there",
+      return {format("the sink reports that it has written offset {} of {}, but the row is not in "
+                     "the table",
                      places.back().offset, places.back().partition),
               {places.back().fact}};
   }
@@ -250,7 +249,7 @@ std::optional<std::string> Obstacles::why_unread(const std::string& topic) const
       read.insert(read.end(), connector.topics.begin(), connector.topics.end());
   }
   if (read.empty() || std::find(read.begin(), read.end(), topic) != read.end()) return std::nullopt;
-  return format("no sink reads that topic: they read {}", quoted_list(read));
+  return format("no sink reads that topic: the sinks read {}", quoted_list(read));
 }
 
 std::optional<Obstacle> Obstacles::of_topic(const std::string& topic) const {
@@ -258,7 +257,7 @@ std::optional<Obstacle> Obstacles::of_topic(const std::string& topic) const {
     return found->second;
   std::optional<Obstacle> latest;
   for (const auto& [partition, refusal] : refused_) {
-    if (topic_of(partition) == topic && (!latest || latest->facts < refusal.facts))
+    if (is_partition_of(partition, topic) && (!latest || latest->facts < refusal.facts))
       latest = refusal;
   }
   return latest;
@@ -311,7 +310,7 @@ std::vector<std::string> Obstacles::sink_groups() const {
 std::optional<Obstacle> Obstacles::of_group(const std::string& group) const {
   if (const auto offsets = refused_topics_.find(std::string(kafka::offsets_topic));
       offsets != refused_topics_.end()) {
-    return Obstacle{"it has no coordinator: " + offsets->second.why, offsets->second.facts};
+    return Obstacle{"the group has no coordinator: " + offsets->second.why, offsets->second.facts};
   }
   if (const auto state = states_.find(group); state != states_.end()) return state->second;
   const auto machine = machines_.find(group);
@@ -320,7 +319,7 @@ std::optional<Obstacle> Obstacles::of_group(const std::string& group) const {
         machine != machines_.end() ? machine->second == node : node.starts_with("consumer-");
     if (is_its) return exit;
   }
-  if (!groups_.contains(group)) return Obstacle{"no coordinator has ever heard of it"};
+  if (!groups_.contains(group)) return Obstacle{"the group has never reached a coordinator"};
   return std::nullopt;
 }
 

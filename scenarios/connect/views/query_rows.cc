@@ -117,8 +117,9 @@ std::vector<QueryRows::Change> QueryRows::ask() {
   is_outdated_ = false;
   const auto found = session_->execute(query_);
   trouble_ = !altered_.empty()
-                 ? format("the rows of {} cannot be followed, as after an ALTER TABLE", altered_)
-             : !found ? "it names more than tables: " + found.error().message
+                 ? format("the rows of {} cannot be tracked, for example because of an ALTER TABLE",
+                          altered_)
+             : !found ? "it refers to something other than tables: " + found.error().message
                       : "";
   if (!trouble_.empty()) return {};
   std::map<std::string, database::RowImage> answer;
@@ -132,7 +133,7 @@ std::vector<QueryRows::Change> QueryRows::ask() {
     }
     const auto* key = find_column(row, key_);
     if (key == nullptr || !answer.try_emplace(key->value.value_or("NULL"), row).second) {
-      trouble_ = format("it returns no column {} by which its rows are told apart", key_);
+      trouble_ = format("it returns no column {} that identifies its rows", key_);
       return {};
     }
   }

@@ -4,6 +4,7 @@
 
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -53,14 +54,13 @@ void Rereads::note_trouble(const sim::TraceEvent& event) {
   const auto* elected = event.as<kafka::LeaderElected>();
   const auto* status = event.as<connect::StatusWritten>();
   const auto* dark = event.as<sim::NodeLostPower>();
-  const bool may_go_back = (elected != nullptr && elected->unclean) ||
-                           (status != nullptr && status->status == "STOPPED") ||
-                           (dark != nullptr && dark->node.starts_with("broker-")) ||
-                           event.as<sim::NodeLostDisk>() != nullptr ||
-                           event.as<kafka::LogLoaded>() != nullptr ||
-                           event.as<kafka::DeletionOrdered>() != nullptr ||
-                           event.as<connect::ConnectorRemoved>() != nullptr ||
-                           event.as<connect::ConnectorConfigured>() != nullptr;
+  const bool may_go_back =
+      (elected != nullptr && elected->unclean) ||
+      (status != nullptr && status->status == "STOPPED") ||
+      (dark != nullptr && dark->node.starts_with("broker-")) ||
+      event.as<sim::NodeLostDisk>() != nullptr || event.as<kafka::LogLoaded>() != nullptr ||
+      TopicIncarnation::deleting_at(event) || event.as<connect::ConnectorRemoved>() != nullptr ||
+      event.as<connect::ConnectorConfigured>() != nullptr;
   if (may_go_back && (!covered_.empty() || fault_has_struck_)) {
     covered_.clear();
     may_write_late_ = true;

@@ -10,6 +10,7 @@
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/views/table_place.h"
 #include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -73,10 +74,10 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
                                   excuse_for(*unwritten));
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
     if (query->table == table_read(route_) && is_carrier(query->connector)) note_query(*query);
-  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-    deleted_topics_[deleted->topic] = event.id;
-  } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
-    deleted_topics_[ordered->topic] = event.id;
+  } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+    deleted_topics_[ended->name()] = event.id;
+  } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
+    deleted_topics_[deleting->name()] = event.id;
   }
 }
 
@@ -130,7 +131,7 @@ void RowTracker::note_read(const connect::RecordRead& read) {
 void RowTracker::note_produced(const connect::RecordProduced& produced, sim::EventId fact) {
   const auto read = reads_.find({produced.source_partition, produced.source_offset});
   if (read == reads_.end() || read->second.rows.empty()) return;
-  if (!produced.partition.starts_with(topic_ + "-"))
+  if (!is_partition_of(produced.partition, topic_))
     topic_ = topic_of(produced.partition);  // routed
   auto& rows = read->second.rows;
   const auto found = rows.front();
@@ -511,12 +512,13 @@ std::vector<RowTracker::LostRows> RowTracker::lost_rows() const {
   std::map<std::pair<std::string, std::string>, LostRows> by_reason;
   for (const auto& key : unread_) {
     if (source_.at(key).is_missed() || was_there(key, source_.at(key))) continue;
-    const auto excuse = !unsaved_.contains(key)
-                            ? excused(source_.at(key))
-                            : Excuse::by(excuses::unsynced_commit,
-                                         format("{} had them and lost its last commits with its "
-                                                "power, as innodb_flush_log_at_trx_commit lets it",
-                                                target_server_));
+    const auto excuse =
+        !unsaved_.contains(key)
+            ? excused(source_.at(key))
+            : Excuse::by(excuses::unsynced_commit,
+                         format("{} had them but lost its last commits in a power failure, which "
+                                "its innodb_flush_log_at_trx_commit allows",
+                                target_server_));
     if (excuse)
       ++by_reason.try_emplace({excuse->clause, excuse->why}, LostRows{*excuse}).first->second.count;
   }

@@ -14,7 +14,7 @@ CleanHistory::Excuse skip_excuse(const Skipped& skipped, const Excuse& if_droppe
         format("the transformation {} of connector {} drops them", skipped.by, skipped.connector));
   return CleanHistory::Excuse::by(
       skipped.stage == "KAFKA_PRODUCE" ? excuses::tolerated_send : excuses::tolerated_error,
-      format("they fail in {}, and connector {} goes on without them (errors.tolerance=all)",
+      format("they fail in {}, and connector {} skips them (errors.tolerance=all)",
              skipped.by.substr(skipped.by.rfind('.') + 1), skipped.connector));
 }
 

@@ -41,7 +41,7 @@ std::optional<CleanHistory::Excuse> SkippedRecords::excuse(const std::string& pa
   const auto lost = found->second.stale.find(offset);
   if (lost == found->second.stale.end()) return std::nullopt;
   return CleanHistory::Excuse{
-      "the sink had fetched other records at their offsets before " + lost->second.why,
+      "the sink had already fetched other records at their offsets when " + lost->second.why,
       lost->second.clause, lost->second.entry};
 }
 

@@ -64,7 +64,7 @@ std::vector<std::string> WorkerShares::unsettled(std::size_t workers) const {
   };
   const auto members = static_cast<std::size_t>(std::ranges::count_if(workers_, is_member));
   if (members < workers)
-    return {format("{} of {} Connect workers are in their group", members, workers)};
+    return {format("only {} of {} Connect workers are in their group", members, workers)};
   std::vector<std::string> lines;
   std::map<std::string, std::size_t> loads;
   for (const auto& [connector, count] : leader->second.tasks) {
@@ -83,8 +83,8 @@ std::vector<std::string> WorkerShares::unsettled(std::size_t workers) const {
   const auto [least, most] =
       std::ranges::minmax_element(loads, {}, [](const auto& load) { return load.second; });
   if (most->second > least->second + 1)
-    lines.push_back(format("{} has {} tasks, and {} has {}", most->first, most->second,
-                           least->first, least->second));
+    lines.push_back(format("tasks are unbalanced: {} has {} tasks, and {} has {}", most->first,
+                           most->second, least->first, least->second));
   return lines;
 }
 

@@ -13,12 +13,13 @@ namespace {
 std::vector<KeyChoice> command_keys() {
   const CommandWorkload usual;
   return {{"run", "a text, or a file's name", std::string(needed_key),
-           "the commands as people type them, such as `kafka-topics.sh --list --bootstrap-server "
-           "localhost:9092`; see [above](#commands-of-the-tutorials)"},
-          duration_key("after", usual.after, "how long after the load begins the first one comes"),
-          duration_key("every", usual.every, "from the end of a command to the next one"),
+           "the commands as typed in a shell, such as `kafka-topics.sh --list --bootstrap-server "
+           "localhost:9092`"},
+          duration_key("after", usual.after,
+                       "delay from the start of the workload to the first command"),
+          duration_key("every", usual.every, "delay from the end of one command to the next"),
           duration_key("ctrl_c", usual.ctrl_c,
-                       "after how long Ctrl-C ends a command that would go on for ever")};
+                       "how long a command that never exits runs before Ctrl-C stops it")};
 }
 
 void read_terminal(TableReader& parameters, const ConnectDraft& plan, DatabaseUsers& users) {
@@ -54,7 +55,7 @@ std::vector<LoadClient> terminals(const ConnectPlan& plan) {
 
 WorkloadSpec<ConnectPlan, const ConnectDraft> command_workload_spec() {
   return {.name = "commands",
-          .about = "somebody at a terminal types the commands of Kafka's own tools, and curl",
+          .about = "runs Kafka's command-line tools and curl in a simulated terminal",
           .keys = command_keys(),
           .client = "terminal",
           .counts = "commands run",

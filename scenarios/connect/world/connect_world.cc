@@ -8,6 +8,7 @@
 #include "scenarios/common/listening.h"
 #include "scenarios/connect/plan/mirror_reader.h"
 #include "scenarios/connect/workloads/command_workload.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
 #include "sim/injector.h"
@@ -17,7 +18,7 @@ namespace logquake::scenario {
 
 std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count) {
   const auto& route = rows.route();
-  return format("{} waits for {} row{} of {}, the first of them {}={}", route.to, count,
+  return format("{} is still missing {} row{} of {}, starting with {}={}", route.to, count,
                 count == 1 ? "" : "s", route.from, route.key, first);
 }
 
@@ -91,7 +92,7 @@ std::vector<Pending> ConnectWorld::pending() const {
                        std::string(pending_capture), changes->capture().connector});
   }
   for (const auto& [partition, line] : view_.sinks_behind(plan_.folded_topics)) {
-    const auto obstacle = obstacles_->of_sink(partition.substr(0, partition.rfind('-')));
+    const auto obstacle = obstacles_->of_sink(topic_of(partition));
     pending.push_back({line, "C-INV-60", obstacle ? obstacle->why : std::string(),
                        std::string(pending_sink), partition});
   }
@@ -108,8 +109,8 @@ std::vector<Hopeless> ConnectWorld::endless_rebalances(const World& whole) const
   std::vector<Hopeless> all;
   for (const Pending& each : whole.pending()) {
     all.push_back(dead_end(each, *lost->entry,
-                           "the workers rebalance for ever, for their config topic has lost what "
-                           "one of them has read: " +
+                           "the workers rebalance forever, because the config topic lost records "
+                           "that one of them had read: " +
                                lost->why));
   }
   return all;
@@ -129,8 +130,7 @@ std::vector<Hopeless> ConnectWorld::rows_of_busy_sinks(const World& whole) const
   for (const Pending& each : whole.pending()) {
     const bool waits_for_a_sink = each.kind == pending_sink || unput.contains(each.subject);
     if (waits_for_a_sink && sink_pace_->has_advanced_since(simulation_.now() - lately))
-      late.push_back(
-          {each.line, {}, "a sink is still catching up: `settle` has to be longer", true});
+      late.push_back({each.line, {}, "a sink is still catching up: increase `settle`", true});
   }
   return late;
 }
@@ -142,8 +142,8 @@ std::optional<std::vector<Hopeless>> ConnectWorld::delayed_rebalance(const World
     for (const Pending& each : whole.pending()) {
       all.push_back({each.line,
                      {},
-                     format("the work of a lost worker waits until {} "
-                            "(scheduled.rebalance.max.delay.ms): `settle` has to be longer",
+                     format("the tasks of a lost worker are not reassigned until {} "
+                            "(scheduled.rebalance.max.delay.ms): increase `settle`",
                             to_text(*ends)),
                      true});
     }

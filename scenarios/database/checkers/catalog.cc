@@ -22,19 +22,19 @@ bool has_binary_logs(const DatabasePlan& plan) {
 }
 
 constexpr auto checker_rows = std::to_array<CheckerRow<DatabasePlan, DatabaseDraft>>({
-    {"committed-transactions-survive", "C-DB-62: a durable commit is there after a recovery",
+    {"committed-transactions-survive", "C-DB-62: a durable commit survives crash recovery",
      has_databases, without_arguments<committed_transactions_survive>},
     {"rows-follow-their-versions",
-     "C-INV-80, 81: each change of a row begins where the last committed one ended", has_databases,
-     without_arguments<rows_follow_their_versions>},
-    {"tables-equal-their-log",
-     "C-INV-80: a server's tables are what a replay of its binary log makes", has_binary_logs,
-     without_arguments<tables_equal_their_log>},
+     "C-INV-80, 81: each change to a row starts from the row's last committed version",
+     has_databases, without_arguments<rows_follow_their_versions>},
+    {"tables-equal-their-log", "C-INV-80: a server's tables equal a replay of its binary log",
+     has_binary_logs, without_arguments<tables_equal_their_log>},
     {"replicas-follow",
-     "C-INV-82, C-DB-72: a replica has its primary's tables, and what it has acknowledged",
+     "C-INV-82, C-DB-72: a replica has the same tables as its primary, and every transaction that "
+     "it acknowledged",
      has_replicas, without_arguments<replicas_follow>},
     {.name = "ids-are-new",
-     .about = "C-DB-15: a table never has an id again that an earlier row had",
+     .about = "C-DB-15: a table never reuses the id of an earlier row",
      .keys = table_key,
      .read =
          [](TableReader& parameters, const DatabaseDraft& plan) {

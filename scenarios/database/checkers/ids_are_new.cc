@@ -30,13 +30,14 @@ class IdsAreNew : public Checker {
     if (is_new || known->second.commit == inserted->commit || known->second.image == image) return;
     findings.violation(
         "C-DB-15",
-        format("{} gave the id of the row {} to the row {}", table_, known->second.image, image),
+        format("{} reused the id of the row {} for the row {}", table_, known->second.image, image),
         {known->second.fact});
   }
   void at_end(const Ending&, Findings& findings) override {
-    if (rows_.empty()) findings.unknown(format("no row was ever in {}: no id to judge", table_));
+    if (rows_.empty())
+      findings.unknown(format("{} never had any rows, so there are no ids to check", table_));
     findings.promise("C-DB-15",
-                     format("{} rows of {}, each with an id of its own", rows_.size(), table_));
+                     format("{} rows of {}, each with a unique id", rows_.size(), table_));
   }
 
  private:

@@ -30,19 +30,21 @@ class ReplicasFollow : public Checker {
       relayed_.insert(relayed->gtid);
     } else if (const auto* released = event.as<database::CommitReleased>()) {
       if (released->acknowledged && !relayed_.contains(released->gtid)) {
-        findings.violation("C-DB-72",
-                           format("{} takes GTID {} for acknowledged, which no replica has", node(),
-                                  released->gtid));
+        findings.violation(
+            "C-DB-72", format("{} treats GTID {} as acknowledged, but no replica has it", node(),
+                              released->gtid));
       }
     } else if (const auto* switched = event.as<database::SemiSyncSwitched>()) {
       if (!switched->on) {
-        findings.breach({"C-DB-72",
-                         Harm::divergence,
-                         format("{} goes on without waiting for a replica", node()),
-                         {},
-                         1,
-                         {event.id}},
-                        {&excuses::semi_sync_timeout});
+        findings.breach(
+            {"C-DB-72",
+             Harm::divergence,
+             format("{} falls back to asynchronous replication and no longer waits for a replica",
+                    node()),
+             {},
+             1,
+             {event.id}},
+            {&excuses::semi_sync_timeout});
       }
     } else if (const auto* late = event.as<database::LogRequestedLate>()) {
       late_requests_[late->sender] = event.id;
@@ -55,7 +57,8 @@ class ReplicasFollow : public Checker {
 
   void at_end(const Ending&, Findings& findings) override {
     if (comparisons_ == 0 && !is_told_)
-      return findings.unknown("no replica ever stood where its tables could be compared");
+      return findings.unknown(
+          "no replica ever reached a position at which its tables could be compared");
     findings.promise("C-INV-82",
                      format("{} comparisons of a replica with its primary", comparisons_));
   }
@@ -75,7 +78,7 @@ class ReplicasFollow : public Checker {
       ++comparisons_;
       if (primary->second.tables == own.tables || !parted_.insert(name).second) return true;
       tell(name,
-           format("at GTID {} the tables of {} are not those of {}", replica.summed_at, name,
+           format("at GTID {} the tables of {} differ from those of {}", replica.summed_at, name,
                   replica.primary),
            {primary->second.fact, own.fact}, findings);
       return true;
@@ -109,16 +112,15 @@ class ReplicasFollow : public Checker {
     const auto lost = steered.primary.empty() ? lag_->behind(before, steered.position) : 0;
     if (lost == 0) return;
     is_told_ = true;
-    findings.breach(
-        {"C-INV-82",
-         Harm::loss,
-         format("{} leaves {} without the last transactions of its binary log, and will "
-                "give their ids again",
-                name, before),
-         {},
-         lost,
-         {fact}},
-        {&excuses::lagging_failover});
+    findings.breach({"C-INV-82",
+                     Harm::loss,
+                     format("{} stops replicating from {} before it has the last transactions, and "
+                            "will reuse their GTIDs",
+                            name, before),
+                     {},
+                     lost,
+                     {fact}},
+                    {&excuses::lagging_failover});
   }
 
   void tell(const std::string& replica, const std::string& what, std::vector<sim::EventId> facts,

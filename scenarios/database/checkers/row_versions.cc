@@ -33,8 +33,9 @@ class RowsFollowTheirVersions : public Checker {
       if (!server.is_news(inserted->commit)) return;
       auto& row = server.tables[inserted->table][inserted->key];
       if (row.exists) {
-        findings.violation("C-INV-81", format("{}: {} is inserted beside {}", inserted->table,
-                                              to_text(inserted->row), to_text(row.image)));
+        findings.violation("C-INV-81",
+                           format("{}: {} is inserted with the same key as the existing row {}",
+                                  inserted->table, to_text(inserted->row), to_text(row.image)));
       }
       row = {inserted->commit, inserted->row, true};
       ++changes_;
@@ -64,7 +65,7 @@ class RowsFollowTheirVersions : public Checker {
 
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("C-INV-80",
-                     format("{} changes of rows, each of the last committed version", changes_));
+                     format("{} row changes, each made to the last committed version", changes_));
   }
 
  private:
@@ -89,9 +90,9 @@ class RowsFollowTheirVersions : public Checker {
     if (known == table.end()) return;  // from before the run
     if (known->second.exists && is_same(known->second.image, before)) return;
     findings.violation(
-        "C-INV-80", format("{}: a change begins from {}, but {}", name, to_text(before),
+        "C-INV-80", format("{}: a change starts from {}, but {}", name, to_text(before),
                            known->second.exists
-                               ? format("commit {} had left {}", known->second.commit,
+                               ? format("commit {} had written {}", known->second.commit,
                                         to_text(known->second.image))
                                : format("commit {} had deleted that row", known->second.commit)));
   }

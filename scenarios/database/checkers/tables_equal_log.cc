@@ -37,12 +37,13 @@ class LogReplay {
     const auto [own, other] = std::ranges::mismatch(tables, replayed);
     if (own == tables.end() && other == replayed.end()) return {};
     if (own == tables.end() || (other != replayed.end() && other->table < own->table))
-      return format("only the log has the table {}", other->table);
+      return format("the table {} exists only in the binary log", other->table);
     if (other == replayed.end() || own->table != other->table)
-      return format("the log lacks the table {}", own->table);
+      return format("the table {} is missing from the binary log", own->table);
     if (own->rows == other->rows)
-      return format("{} has other contents than by the log", own->table);
-    return format("{} has {} rows, and {} by the log", own->table, own->rows, other->rows);
+      return format("{} has different contents after a replay of the log", own->table);
+    return format("{} has {} rows, but a replay of the log gives {}", own->table, own->rows,
+                  other->rows);
   }
 
  private:
@@ -114,7 +115,7 @@ class TablesEqualTheirLog : public Checker {
     if (difference.empty()) return;
     server.has_parted = true;
     const auto what =
-        format("the tables of {} are not those of its binary log: {}", event.node_name, difference);
+        format("the tables of {} do not match its binary log: {}", event.node_name, difference);
     if (server.unlogged) {
       findings.breach({"C-INV-80", Harm::loss, what, {}, 1, {*server.unlogged}},
                       {&excuses::unlogged_change});

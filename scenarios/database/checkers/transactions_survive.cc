@@ -45,7 +45,7 @@ class CommittedTransactionsSurvive : public Checker {
     } else if (const auto* recovered = event.as<database::Recovered>()) {
       const auto last = last_.find(std::string(event.node_name));
       if (last == last_.end() || recovered->last_commit >= last->second.commit) return;
-      const auto what = format("{} has recovered up to commit {}, but commit {} was durable",
+      const auto what = format("{} recovered only up to commit {}, but commit {} was durable",
                                event.node_name, recovered->last_commit, last->second.commit);
       if (damage_.has_struck(event.node_name)) {
         findings.breach({"C-DB-62", Harm::loss, what, {}, 1, {last->second.fact}},
@@ -63,10 +63,10 @@ class CommittedTransactionsSurvive : public Checker {
     const auto commits = commits_[fact.server];
     auto& known = known_[client];
     if (commits <= known) {
-      findings.violation("C-DB-61",
-                         format("{} tells {} that {} row{} changed, and has committed "
-                                "nothing since it answered it last",
-                                fact.server, client, fact.rows, fact.rows == 1 ? " is" : "s are"));
+      findings.violation(
+          "C-DB-61", format("{} reports to {} that {} row{} changed, but has committed nothing "
+                            "since its previous response to that client",
+                            fact.server, client, fact.rows, fact.rows == 1 ? " was" : "s were"));
     }
     known = commits;
   }

@@ -69,19 +69,19 @@ void Server::on_definition(const sim::TraceEvent& event) {
                                                : "";
     lose_commits_after(
         recovered->last_commit.value(),
-        {Column::lost, allowed_by, name_ + " came back without its last commits", event.id});
+        {Column::lost, allowed_by, name_ + " restarted without its last commits", event.id});
     created_.clear();
   } else if (const auto* opened = event.as<database::LogOpened>()) {
     has_binary_log_ = true;
     if (groups_.empty()) return;
     if (opened->why != "start") {
       log_damage_ = {Column::lost, "a reset of the binary log",
-                     format("the binary log of {} started over", name_), event.id};
+                     format("the binary log of {} was reset", name_), event.id};
       positions_.clear();
     } else if (sync_binlog_ != 1 || has_disk_faults_) {
       log_damage_ = {Column::lost,
                      sync_binlog_ != 1 ? format("sync_binlog={}", sync_binlog_) : "a disk fault",
-                     format("{} lost the end of its binary log in a crash", name_), event.id};
+                     format("{} lost the tail of its binary log in a crash", name_), event.id};
     }
   } else if (const auto* steered = event.as<database::ReplicaSteered>()) {
     is_replica_ = !steered->primary.empty();

@@ -99,10 +99,10 @@ Outcome ReplicaFlows::why_different(const std::string& replica, bool has_settled
     return {Column::lost, "STOP SLAVE", "replication was stopped and not started again", fact};
   if (!state.runs)
     return {Column::lost, "replication that stopped with an error", state.trouble, fact};
-  if (excuse) return {Column::lost, "a replica that left its primary's history", excuse->why};
+  if (excuse) return {Column::lost, "a replica that diverged from its primary", excuse->why};
   if (lag_->behind(state.primary, state.position) > 0)
     return pending(replica + " has not applied them yet");
-  return {Column::lost, "", "the replica has applied every transaction and differs all the same"};
+  return {Column::lost, "", "the replica has applied every transaction but still differs"};
 }
 
 }  // namespace logquake::scenario::ledger

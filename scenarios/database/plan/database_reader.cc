@@ -15,7 +15,7 @@ void read_server_settings(TableReader& table, ClusterDatabaseServer& server) {
   if (!server.my_cnf.empty()) {
     table.fail(
         "my_cnf",
-        format("{} has its my.cnf from an earlier [[database]]: expected one for each `server`",
+        format("{} already has a my.cnf from an earlier [[database]]: expected one per `server`",
                server.node));
   }
   server.my_cnf = my_cnf.text;
@@ -54,7 +54,7 @@ void read_databases(TableReader& root, const DatabaseDraft& plan, DatabaseUsers&
     const auto sql = table.placed_text("sql");
     const bool is_new = server_of(plan.cluster, name) == nullptr;
     if (!is_new && sql.text.empty() && trial.is_made_by_a_script(name)) continue;
-    if (!is_new) table.fail("name", format("database \"{}\" stands here twice", name));
+    if (!is_new) table.fail("name", format("database \"{}\" is defined twice", name));
     if (is_new) {
       for (const auto& refused : trial.create(node, name, sql.text)) {
         sql.add_problem(table.problems(), refused.offset,

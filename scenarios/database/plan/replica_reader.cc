@@ -17,7 +17,7 @@ void judge_replica(TableReader& table, const ClusterDatabaseServer& replica,
   for (const auto& other : servers) {
     names.push_back(other.node);
     if (other.node == replica.node)
-      return table.fail("server", format("there is a server \"{}\" already", replica.node));
+      return table.fail("server", format("server \"{}\" is already defined", replica.node));
   }
   const auto primary = std::ranges::find(servers, replica.primary, &ClusterDatabaseServer::node);
   if (primary == servers.end()) {
@@ -30,7 +30,7 @@ void judge_replica(TableReader& table, const ClusterDatabaseServer& replica,
     table.fail("of", format("{} needs log_slave_updates in its my_cnf", primary->node));
   const auto own = server_settings_of(replica);
   if (own.character_set != settings.character_set)
-    table.fail("my_cnf", format("expected character_set_server={}, as {} has it, found {}",
+    table.fail("my_cnf", format("expected character_set_server={}, as on {}, found {}",
                                 settings.character_set, primary->node, own.character_set));
   for (const auto& other : servers) {
     const bool is_kin = other.node == replica.primary || !other.primary.empty();

@@ -27,7 +27,7 @@ void ReplicaLag::as_primary(const sim::TraceEvent& event) {
   } else if (const auto* opened = event.as<database::LogOpened>()) {
     auto& logged = of(event).logged;
     if (opened->why != "start" && !logged.empty())
-      spoil("began its binary log anew", excuses::reset_binary_log);
+      spoil("reset its binary log", excuses::reset_binary_log);
     if (opened->why == "start" && !of(event).survives_crashes)
       spoil("crashed with innodb_flush_log_at_trx_commit=0", excuses::unsynced_commit);
     if (damage_.has_struck(event.node_name))
@@ -35,9 +35,9 @@ void ReplicaLag::as_primary(const sim::TraceEvent& event) {
     while (!logged.empty() && logged.back() != opened->gtid) logged.pop_back();
   } else if (event.as<sim::NodeLostPower>() != nullptr) {
     if (!of(event).survives_power_losses)
-      spoil("lost its power, and does not sync its logs at each commit", excuses::unsynced_commit);
+      spoil("lost power and does not sync its logs at every commit", excuses::unsynced_commit);
   } else if (event.as<database::ChangeUnlogged>() != nullptr) {
-    spoil("has changes that its binary log lacks", excuses::unlogged_change);
+    spoil("has changes that are not in its binary log", excuses::unlogged_change);
   }
 }
 
@@ -51,8 +51,9 @@ void ReplicaLag::as_replica(const sim::TraceEvent& event) {
     Server& replica = of(event);
     const bool is_new = replica.primary != steered->primary && !steered->primary.empty();
     if (is_new && (!replica.logged.empty() || !steered->position.empty()))
-      part("had data before it followed " + steered->primary, excuses::earlier_data);
-    if (steered->moved) part("was given a position by hand", excuses::edited_replica);
+      part("had data before it started replicating from " + steered->primary,
+           excuses::earlier_data);
+    if (steered->moved) part("had its position set manually", excuses::edited_replica);
     if (damage_.has_struck(event.node_name))
       part("has a damaged disk", excuses::damaged_database_disk);
     replica.primary = steered->primary;
@@ -68,7 +69,7 @@ void ReplicaLag::as_replica(const sim::TraceEvent& event) {
     of(event).trouble = failed->message;
     if (failed->stops) of(event).runs = false;
   } else if (event.as<database::ReplicaWritten>() != nullptr) {
-    part("was written to", excuses::edited_replica);
+    part("was written to directly", excuses::edited_replica);
   }
 }
 
@@ -98,11 +99,11 @@ std::vector<std::pair<std::string, std::string>> ReplicaLag::lagging(
                          groups == std::ssize(servers_.at(replica.primary).logged) &&
                          !replica.position.empty();
     if (groups > 0 && !is_lost) {
-      lines.emplace_back(
-          format("{} has yet to apply {} transactions of {}", name, groups, replica.primary),
-          replica.trouble);
+      lines.emplace_back(format("{} has a replication lag of {} transactions behind {}", name,
+                                groups, replica.primary),
+                         replica.trouble);
     } else if (replica.summed_at != replica.position && !replica.position.empty()) {
-      lines.emplace_back(format("{} has yet to be compared with {}", name, replica.primary), "");
+      lines.emplace_back(format("{} has not yet been compared with {}", name, replica.primary), "");
     }
   }
   return lines;

@@ -37,8 +37,8 @@ bool VanishedClients::is_vanished(const Name& name, const std::string& host) con
 VanishedClient VanishedClients::describe(const Name& name, const Obstruction& obstruction) const {
   return {.server = name.first,
           .connection = name.second,
-          .why = format("{} keeps {} locked for connection {} of {}, which lost its power: nothing "
-                        "tells the server that its client is gone (C-DB-91)",
+          .why = format("{} keeps {} locked for connection {} from {}, which lost power: the "
+                        "server cannot detect that the client is gone (C-DB-91)",
                         name.first, obstruction.table, name.second, obstruction.host),
           .facts = {power_losses_.at(obstruction.host), obstruction.wait}};
 }

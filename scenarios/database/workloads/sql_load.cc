@@ -19,16 +19,19 @@ std::vector<KeyChoice> sql_keys() {
       text_key("server", "the database's", "a `[[replica]]` to execute them on instead"),
       text_key("statement", needed_key,
                "the SQL of each round; `{n}` is the round's number, from 1"),
-      {"statements", "a list of texts", "", "several instead, executed one after another"},
-      number_key("count", 0, most_rounds, "0", "how many rounds; 0: until the length is over"),
-      duration_key("every", usual.every, "from the beginning of one round to that of the next"),
-      duration_key("after", usual.after, "how long after the load begins the first round comes"),
+      {"statements", "a list of texts", "",
+       "several statements per round, executed in order; replaces `statement`"},
+      number_key("count", 0, most_rounds, "0",
+                 "number of rounds; 0: until the scenario's `length` is reached"),
+      duration_key("every", usual.every, "interval between the starts of two rounds"),
+      duration_key("after", usual.after, "delay from the start of the workload to the first round"),
       duration_key("think", usual.think,
-                   "between the statements of a round, so that transactions stay open"),
+                   "pause between the statements of a round, which keeps transactions open"),
       duration_key("socket_timeout", usual.connection.socket_timeout,
-                   "how long an answer is awaited: a server that lost its power gives none"),
-      text_key("user", "root", "who logs in"),
-      text_key("password", "the user's", "as the connectors and the database's SQL have it")};
+                   "how long to wait for a response; a server that lost power never sends one"),
+      text_key("user", "root", "the user to log in as"),
+      text_key("password", "the user's",
+               "the password; by default taken from the connectors or the database's SQL")};
 }
 
 // A statement must at least parse.
@@ -44,7 +47,7 @@ void check_syntax(const PlacedText& statement, const std::string& path, Problems
   statement.add_problem(
       problems, offset,
       format("{}: {}{}", path, to_string(error),
-             is_several ? "; of several statements write a list: statements = [\"...\", \"...\"]"
+             is_several ? "; for several statements use a list: statements = [\"...\", \"...\"]"
              : is_for_a_program ? "; write the value itself, or {n} for the round's number"
                                 : ""));
 }
@@ -129,7 +132,7 @@ std::vector<LoadClient> sql_clients(const DatabasePlan& plan) {
 
 WorkloadSpec<DatabasePlan, const DatabaseDraft> sql_workload_spec() {
   return {.name = "sql",
-          .about = "a client of a database executes statements, one round `every` so often",
+          .about = "a database client executes a round of SQL statements at a fixed interval",
           .keys = sql_keys(),
           .client = "sql",
           .counts = "SQL statements executed",

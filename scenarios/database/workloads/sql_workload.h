@@ -25,7 +25,9 @@ struct ChangeAnswered {
   std::string server{};  // its machine
   std::int64_t rows = 0;
   LOGQUAKE_FIELDS(server, rows);
-  std::string sentence() const { return format("knows that {} changed {} rows", server, rows); }
+  std::string sentence() const {
+    return format("gets the response that {} changed {} rows", server, rows);
+  }
 };
 
 /// Executes a round's statements one after another, each in its own transaction, and repeats after

@@ -63,10 +63,8 @@ class AnswersComeInTime : public Checker {
 
   void at_end(const Ending&, Findings& findings) override {
     if (answer_.count > 0) judge_answer(findings);
-    findings.promise("K-REP-26",
-                     format("{} answers to producers, none later than {} after it could "
-                            "be given",
-                            answers_, to_text(times_.to_producers)));
+    findings.promise("K-REP-26", format("{} produce responses, each sent within {} of being ready",
+                                        answers_, to_text(times_.to_producers)));
   }
 
  private:
@@ -134,18 +132,17 @@ class AnswersComeInTime : public Checker {
     const bool is_awaited = is_peace_ && append != partition.appends.end();
     if (is_awaited && event.at - std::max(append->second, partition.settled_at) > times_.in_peace) {
       return findings.violation(
-          "K-REP-26", format("{}: broker {} has not committed offset {} within {}, although "
-                             "nothing is wrong",
-                             fact.partition, fact.broker, fact.last_offset,
-                             to_text(event.at - append->second)));
+          "K-REP-26",
+          format(
+              "{}: broker {} has not committed offset {} within {}, although no fault was injected",
+              fact.partition, fact.broker, fact.last_offset, to_text(event.at - append->second)));
     }
     const auto ready = passed_at(partition, fact.last_offset);
     if (ready == Instant::max() || !is_late(std::string(event.node_name), ready, event.at)) return;
-    findings.violation(
-        "K-REP-26",
-        format("{}: broker {} lets a producer's request run out of time, "
-               "although all up to offset {} was committed {} before",
-               fact.partition, fact.broker, fact.last_offset, to_text(event.at - ready)));
+    findings.violation("K-REP-26", format("{}: broker {} lets a produce request time out, although "
+                                          "everything up to offset {} was committed {} earlier",
+                                          fact.partition, fact.broker, fact.last_offset,
+                                          to_text(event.at - ready)));
   }
 
   Answer& begin_answer(const sim::TraceEvent& event) {
@@ -164,15 +161,14 @@ class AnswersComeInTime : public Checker {
     if (answer.is_partial) return;
     if (is_late(answer.node_name, answer.ready, answer.at)) {
       findings.violation(
-          "K-REP-26", format("{}: the producer of offset {} is answered {} after all "
-                             "was committed",
-                             answer.partition, answer.offset, to_text(answer.at - answer.ready)));
-    } else if (is_peace_ && answer.at - answer.appended > times_.in_peace) {
-      findings.violation(
           "K-REP-26",
-          format("{}: the producer of offset {} is answered {} after its "
-                 "records came, although nothing is wrong",
-                 answer.partition, answer.offset, to_text(answer.at - answer.appended)));
+          format("{}: the produce response for offset {} is sent {} after the batch was committed",
+                 answer.partition, answer.offset, to_text(answer.at - answer.ready)));
+    } else if (is_peace_ && answer.at - answer.appended > times_.in_peace) {
+      findings.violation("K-REP-26", format("{}: the produce response for offset {} is sent {} "
+                                            "after the append, although no fault was injected",
+                                            answer.partition, answer.offset,
+                                            to_text(answer.at - answer.appended)));
     }
   }
 
@@ -196,10 +192,11 @@ class AnswersComeInTime : public Checker {
         std::max({busy, partition->second.settled_at, passed_at(partition->second, fact.offset)});
     busy = event.at;
     if (since == Instant::max() || event.at - since <= times_.in_peace) return;
-    findings.violation("K-API-1e", format("{}: {} is given offset {} {} after it was committed, "
-                                          "although it waits and nothing is wrong",
-                                          partition->first, event.node_name, fact.offset,
-                                          to_text(event.at - since)));
+    findings.violation(
+        "K-API-1e",
+        format("{}: {} receives offset {} only {} after it was committed, although it was waiting "
+               "and no fault was injected",
+               partition->first, event.node_name, fact.offset, to_text(event.at - since)));
   }
 
   void follow_group(const kafka::GroupStateChanged& fact, Instant now, Findings& findings) {
@@ -212,10 +209,10 @@ class AnswersComeInTime : public Checker {
     const auto since = std::exchange(group.restless_since, std::nullopt);
     group.has_members = fact.to == "Stable";
     if (!since || now - *since <= times_.rebalances) return;
-    findings.violation("K-INV-67",
-                       format("group {} needs {} until generation {} is {}, although "
-                              "nothing is wrong",
-                              fact.group, to_text(now - *since), fact.generation, fact.to));
+    findings.violation(
+        "K-INV-67",
+        format("group {} takes {} until generation {} is {}, although no fault was injected",
+               fact.group, to_text(now - *since), fact.generation, fact.to));
   }
 
   void note_trouble(const sim::TraceEvent& event) {

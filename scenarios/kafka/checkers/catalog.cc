@@ -28,13 +28,14 @@ CheckerFactory by_durability(const ClusterPlan& plan) {
 
 std::vector<KeyChoice> answer_keys() {
   const AnswerTimes times;
-  return {
-      duration_key("to_producers", times.to_producers,
-                   "from the moment a batch is committed to the answer under `acks=all`"),
-      duration_key("in_peace", times.in_peace,
-                   "while no fault has struck: from the append to any answer, and to its delivery"),
-      duration_key("rebalances", times.rebalances,
-                   "likewise: from a member's coming or going to the new assignment")};
+  return {duration_key("to_producers", times.to_producers,
+                       "longest time from the commit of a batch to its `acks=all` response"),
+          duration_key("in_peace", times.in_peace,
+                       "before any fault is injected: longest time from an append to its response, "
+                       "and to its delivery"),
+          duration_key("rebalances", times.rebalances,
+                       "before any fault is injected: longest time from a member joining or "
+                       "leaving to the new assignment")};
 }
 
 CheckerFactory read_answers(TableReader& parameters, const ClusterDraft&) {
@@ -100,16 +101,18 @@ CheckerFactory read_offsets_exist(TableReader& parameters, const ClusterDraft& p
 }
 
 constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft>>({
-    {"acked-records-survive", "K-INV-1: what was acknowledged is in every later leader's log",
-     has_brokers, by_durability<acked_records_survive>},
-    {"replicas-agree", "K-INV-2, 10, 11, 17: the replicas' logs are one log", has_brokers,
-     without_arguments<replicas_agree>},
-    {"one-leader-per-epoch", "K-INV-12: one broker appends under one leader epoch", has_brokers,
-     without_arguments<one_leader_per_epoch>},
-    {"high-watermark-never-falls", "K-INV-7: within one leader epoch", has_brokers,
+    {"acked-records-survive",
+     "K-INV-1: every acknowledged record is in the log of every later leader", has_brokers,
+     by_durability<acked_records_survive>},
+    {"replicas-agree", "K-INV-2, 10, 11, 17: the logs of a partition's replicas do not diverge",
+     has_brokers, without_arguments<replicas_agree>},
+    {"one-leader-per-epoch", "K-INV-12: only one broker appends as leader in each leader epoch",
+     has_brokers, without_arguments<one_leader_per_epoch>},
+    {"high-watermark-never-falls",
+     "K-INV-7: the high watermark never decreases within a leader epoch", has_brokers,
      without_arguments<high_watermark_never_falls>},
-    {"in-sync-means-caught-up", "K-INV-15, 16: nobody joins the ISR who lags", has_brokers,
-     without_arguments<in_sync_means_caught_up>},
+    {"in-sync-means-caught-up", "K-INV-15, 16: a replica joins the ISR only after it has caught up",
+     has_brokers, without_arguments<in_sync_means_caught_up>},
     // A broker stores any offset that it is sent, and a real client may commit one on purpose.
     {"committed-offsets-exist", "K-INV-63: no group commits beyond the end of a log",
      has_only_simulated_clients, without_arguments<committed_offsets_exist>, nullptr,
@@ -117,80 +120,86 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
     {"controllers-take-turns", "K-INV-14: one controller at a time writes partition states",
      has_brokers, without_arguments<controllers_take_turns>},
     {"controller-epochs-have-one-owner",
-     "Z-INV-27: what controllers write is grouped by epoch, and each epoch is one broker's",
+     "Z-INV-27: controller writes are ordered by epoch, and each epoch belongs to one broker",
      has_brokers, without_arguments<controller_epochs_have_one_owner>},
-    {"followers-copy-their-term", "K-REP-11: no follower copies what a later term has written",
+    {"followers-copy-their-term",
+     "K-REP-11: a follower never replicates a batch from a later leader epoch than its own",
      has_brokers, without_arguments<followers_copy_their_term>},
-    {"log-start-within-watermark", "K-INV-8: no log begins beyond its high watermark", has_brokers,
-     without_arguments<log_start_within_watermark>},
+    {"log-start-within-watermark", "K-INV-8: the log start offset never exceeds the high watermark",
+     has_brokers, without_arguments<log_start_within_watermark>},
     {"promises-hold-when-made",
-     "K-REP-26, K-INV-4, 5, 6, 8, 16, 20: what is acknowledged, committed or in sync is so at that "
-     "moment, by the logs of all who matter",
+     "K-REP-26, K-INV-4, 5, 6, 8, 16, 20: at every acknowledgement, commit and ISR change, the "
+     "required replicas really have the records",
      has_brokers,
      [](const ClusterPlan& plan) {
        if (plan.is_served) return promises_hold_when_made(DurabilityProfile{}, {});
        return promises_hold_when_made(plan.durability, plan.own_min_insync);
      }},
-    {"roles-never-go-back", "K-INV-9, 13: no role of an earlier epoch, no log that begins lower",
-     has_brokers, without_arguments<roles_and_starts_never_go_back>},
+    {"roles-never-go-back",
+     "K-INV-9, 13: a replica's leader epoch and log start offset never decrease", has_brokers,
+     without_arguments<roles_and_starts_never_go_back>},
     {"groups-go-forward",
-     "K-INV-60, 61, 63, 65, 70: generations and commits rise, and are of what was delivered",
+     "K-INV-60, 61, 63, 65, 70: group generations and committed offsets only increase, and commits "
+     "cover only delivered records",
      has_brokers, without_arguments<groups_go_forward>},
-    {"every-send-ends",
-     "K-PRD-13: an application hears of each record it has sent within delivery.timeout.ms",
+    {"every-send-ends", "K-PRD-13: every send succeeds or fails within delivery.timeout.ms",
      has_brokers, [](const ClusterPlan& plan) { return every_send_ends(plan.produce); }},
     {"group-offsets-are-kept",
-     "K-INV-62, 64: offsets are stored for current generations only, and none expires in a "
-     "rebalance or too soon",
+     "K-INV-62, 64: only the current generation can commit, and offsets never expire early or "
+     "during a rebalance",
      has_brokers, watch_group_offsets},
     {.name = "commits-survive",
-     .about = "K-INV-62: a member begins no lower than its group has committed",
+     .about = "K-INV-62: a member never starts below its group's committed offset",
      .applies = has_brokers,
      .make = [](const ClusterPlan&) { return commits_survive(false); },
      .read = [](TableReader&, const ClusterDraft&) { return commits_survive(true); }},
-    {"zookeeper-writes-survive", "Z-INV-6: a write that was acknowledged is there after a recovery",
+    {"zookeeper-writes-survive", "Z-INV-6: an acknowledged ZooKeeper write survives recovery",
      has_brokers, without_arguments<acknowledged_writes_survive>},
     {"zookeeper-events-come-first",
-     "Z-INV-19: who watches what it writes hears of it before the reply", has_brokers,
-     without_arguments<events_before_replies>},
+     "Z-INV-19: a client that watches a znode gets the watch event before the reply to its own "
+     "write",
+     has_brokers, without_arguments<events_before_replies>},
     {"zookeeper-sessions-end-right",
-     "Z-INV-12, 13, Z-SE-13: sessions end after their timeout, with their ephemerals, and for no "
-     "stranger",
+     "Z-INV-12, 13, Z-SE-13: a session expires only after its timeout, its ephemeral znodes are "
+     "deleted, and a wrong password cannot disconnect it",
      has_brokers, without_arguments<sessions_end_right>},
     {.name = "answers-come-in-time",
-     .about = "K-REP-26, K-API-1e: whom a leader could answer it answers, and in time",
+     .about =
+         "K-REP-26, K-API-1e: a leader responds promptly to every request that it can complete",
      .keys = answer_keys,
      .read = read_answers},
     {.name = "commits-follow-processing",
      .about = "K-INV-65: a group commits only what it has processed",
      .read = without_arguments<commits_follow_processing>},
     {.name = "orders-fit-lives",
-     .about = "K-CTL-9: no broker obeys what was ordered in its earlier life",
+     .about = "K-CTL-9: a broker ignores controller requests from before its restart",
      .read = without_arguments<orders_fit_lives>},
     {.name = "epochs-match",
      .about =
-         "K-INV-3: the same offset and leader epoch mean the same record, and the same before it",
+         "K-INV-3: logs with the same leader epoch at an offset are identical up to that offset",
      .read = without_arguments<epochs_match>},
     {.name = "sequences-go-on",
-     .about = "K-INV-19, 42: a leader takes the sequence that comes next by its log, and no other",
+     .about = "K-INV-19, 42: a leader accepts only the next sequence number of a producer, "
+              "according to its log",
      .read = read_sequences},
     {.name = "shares-are-even",
-     .about = "K-INV-68: of members that read alike none has two partitions more than another",
+     .about = "K-INV-68: assignments of members with the same subscription differ in size by at "
+              "most one partition",
      .read = read_shares},
     {.name = "replaced-members-stay-gone",
-     .about = "K-INV-64: a static member that has been replaced is never a member again",
+     .about = "K-INV-64: a replaced static member never returns to its group",
      .read = read_replacements},
     {.name = "order-per-key",
-     .about = "K-INV-18, 40, 41: read once, in the order of sending, unchanged",
+     .about =
+         "K-INV-18, 40, 41: the records of a key are read once, in the order sent, and unchanged",
      .read =
          [](TableReader&, const ClusterDraft& plan) {
            plan.judges_order = true;
            return order_per_key(plan.durability);
          }},
     {.name = "history",
-     .about =
-         "K-ANO-1, 3, 4, 7, 11, 14, K-INV-43, 66, 69: what clients saw fits what a fresh consumer "
-         "reads in the end",
+     .about = "K-ANO-1, 3, 4, 7, 11, 14, K-INV-43, 66, 69: what the clients observed matches what "
+              "a fresh consumer reads at the end",
      .read =
          [](TableReader& parameters, const ClusterDraft& plan) {
            plan.reads_in_the_end = plan.cluster.brokers > 0;

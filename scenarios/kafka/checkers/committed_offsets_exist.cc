@@ -22,13 +22,14 @@ class CommittedOffsetsExist : public Checker {
       if (committed->offset > known) {
         findings.violation(
             "K-INV-63",
-            format("group {} commits offset {} of {}, whose log never reached beyond {}",
+            format("group {} commits offset {} of {}, but the log end offset never exceeded {}",
                    committed->group, committed->offset, committed->partition, known));
       }
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-INV-63", format("{} commits of groups, each within its log", commits_));
+    findings.promise("K-INV-63",
+                     format("{} offset commits, none beyond the end of its log", commits_));
   }
 
  private:

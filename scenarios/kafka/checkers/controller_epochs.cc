@@ -30,9 +30,9 @@ class ControllerEpochs : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-27", format("{} writes under {} controller epochs, each epoch one "
-                                        "broker's",
-                                        judged_, epochs_));
+    findings.promise("Z-INV-27",
+                     format("{} writes in {} controller epochs, each epoch owned by one broker",
+                            judged_, epochs_));
   }
 
  private:
@@ -70,13 +70,12 @@ class ControllerEpochs : public Checker {
       return;
     }
     if (epoch == term_.epoch && broker == term_.broker) return;
-    findings.violation(
-        "Z-INV-27",
-        format("{} is {} by broker-{} for controller epoch {}, although the epoch is {}, and "
-               "broker-{} has it",
-               write.path, write.deed, *broker, epoch, term_.epoch,
-               term_.broker.value_or(kafka::no_broker)),
-        {term_.fact});
+    findings.violation("Z-INV-27",
+                       format("{} is {} by broker-{} for controller epoch {}, but the current "
+                              "epoch is {} and belongs to broker-{}",
+                              write.path, write.deed, *broker, epoch, term_.epoch,
+                              term_.broker.value_or(kafka::no_broker)),
+                       {term_.fact});
   }
 
   sim::SharedView<ControllerWrites> writes_;

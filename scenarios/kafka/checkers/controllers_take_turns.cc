@@ -27,7 +27,7 @@ class ControllersTakeTurns : public Checker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "K-INV-14",
-        format("{} writes of controllers, each by the one of the highest epoch", judged_));
+        format("{} controller writes, each by the controller with the highest epoch", judged_));
   }
 
  private:

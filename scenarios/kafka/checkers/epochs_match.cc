@@ -35,9 +35,9 @@ class EpochsMatch : public Checker {
   }
 
   void at_end(const Ending&, Findings& findings) override {
-    if (copies_ == 0) findings.unknown("no follower has copied a batch: there is nothing to match");
-    findings.promise(
-        "K-INV-3", format("{} copied batches stand behind what their leaders had there", copies_));
+    if (copies_ == 0)
+      findings.unknown("no follower replicated a batch, so there is nothing to compare");
+    findings.promise("K-INV-3", format("{} replicated batches match the leader's log", copies_));
   }
 
  private:
@@ -80,10 +80,10 @@ class EpochsMatch : public Checker {
     std::string what;
     if (copy.digest != written.digest &&
         !history_->logs().is_compacted(copy.partition, copy.base_offset, copy.epoch)) {
-      what = format("is another than broker {} wrote", written.leader);
+      what = format("differs from the batch that broker {} wrote", written.leader);
     } else if (before && written.before && *before != *written.before && !is_retired_before(copy)) {
-      what = format("follows one of epoch {}, and on broker {} one of epoch {}", *before,
-                    written.leader, *written.before);
+      what = format("follows a batch of epoch {}, but on broker {} it follows one of epoch {}",
+                    *before, written.leader, *written.before);
       excuse = history_->excuse(copy.partition, copy.base_offset - 1, *before);
       if (excuse == nullptr)
         excuse = history_->excuse(copy.partition, copy.base_offset - 1, *written.before);
@@ -92,13 +92,15 @@ class EpochsMatch : public Checker {
     }
     if (excuse == nullptr) excuse = history_->excuse(copy.partition, copy.base_offset, copy.epoch);
     if (excuse != nullptr) {
-      findings.breach({"K-INV-3",
-                       Harm::divergence,
-                       format("{}: one offset and epoch have two histories", copy.partition),
-                       {report::topic_scope(topic_of(copy.partition))},
-                       1,
-                       {written.fact}},
-                      excuse->grant());
+      findings.breach(
+          {"K-INV-3",
+           Harm::divergence,
+           format("{}: replicas diverge although they have the same epoch at the same offset",
+                  copy.partition),
+           {report::topic_scope(topic_of(copy.partition))},
+           1,
+           {written.fact}},
+          excuse->grant());
     } else {
       findings.violation("K-INV-3",
                          format("{} on broker {}: the batch at offset {} of epoch {} {}",

@@ -11,6 +11,7 @@
 #include "models/groups/assignors.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/replica_logs.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -23,8 +24,8 @@ class SharesAreEven : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
       partitions_[topic_of(elected->partition)].insert(elected->partition);
-    } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-      partitions_.erase(deleted->topic);
+    } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+      partitions_.erase(ended->name());
     } else if (const auto* assigned = event.as<kafka::GroupAssigned>()) {
       const auto group = std::ranges::find(groups_, assigned->group, &EvenGroup::group);
       if (group != groups_.end()) judge(*group, *assigned, findings);
@@ -33,8 +34,8 @@ class SharesAreEven : public Checker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (judged_ == 0 && ending.pending.empty())
-      findings.unknown("no group of members that read alike has shared its partitions out");
-    findings.promise("K-INV-68", format("{} assignments, each as even as can be", judged_));
+      findings.unknown("no group whose members have the same subscription completed an assignment");
+    findings.promise("K-INV-68", format("{} assignments, all balanced", judged_));
   }
 
  private:
@@ -64,7 +65,7 @@ class SharesAreEven : public Checker {
                       Findings& findings) {
     const auto size_of = [&topic](const kafka::AssignedShare& share) {
       return std::ranges::count_if(share.partitions, [&topic](const std::string& partition) {
-        return topic.empty() || topic_of(partition) == topic;
+        return topic.empty() || is_partition_of(partition, topic);
       });
     };
     const auto [least, most] = std::ranges::minmax_element(fact.shares, {}, size_of);

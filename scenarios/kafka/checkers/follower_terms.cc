@@ -20,16 +20,19 @@ class FollowersCopyTheirTerm : public Checker {
       ++copies_;
       const auto term = terms_.find({appended->partition, appended->broker});
       if (term == terms_.end() || appended->epoch <= term->second.epoch) return;
-      findings.violation("K-REP-11",
-                         format("{}: broker {}, which follows in epoch {}, copies offset {} of "
-                                "epoch {}",
-                                appended->partition, appended->broker, term->second.epoch,
-                                appended->base_offset, appended->epoch),
-                         {term->second.fact});
+      findings.violation(
+          "K-REP-11",
+          format(
+              "{}: broker {}, a follower in epoch {}, replicates offset {} of the later epoch {}",
+              appended->partition, appended->broker, term->second.epoch, appended->base_offset,
+              appended->epoch),
+          {term->second.fact});
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-REP-11", format("{} batches copied, each of a known term", copies_));
+    findings.promise(
+        "K-REP-11",
+        format("{} batches replicated, none from a later epoch than the follower's", copies_));
   }
 
  private:

@@ -19,6 +19,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/doomed_topics.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "sim/base/format.h"
 #include "sim/faults/clock_faults.h"
@@ -41,11 +42,10 @@ class GroupOffsetsAreKept : public Checker {
       if (admitted->generation == admitted->group_generation ||
           admitted->generation < kafka::Generation{0})
         return;
-      findings.violation("K-INV-64",
-                         format("group {}, which is in generation {}, stores a commit of {}, a "
-                                "member of generation {}",
-                                admitted->group, admitted->group_generation, admitted->member,
-                                admitted->generation));
+      findings.violation("K-INV-64", format("group {} is in generation {} but accepts a commit "
+                                            "from {}, a member of generation {}",
+                                            admitted->group, admitted->group_generation,
+                                            admitted->member, admitted->generation));
     } else if (const auto* expired = event.as<kafka::OffsetExpired>()) {
       judge(*expired, event.at, findings);
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {
@@ -55,7 +55,8 @@ class GroupOffsetsAreKept : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-INV-64", format("{} commits, each of a current generation", commits_));
+    findings.promise("K-INV-64",
+                     format("{} offset commits, each from the current generation", commits_));
   }
 
  private:
@@ -99,15 +100,16 @@ class CommitsSurvive : public Checker {
     history_.on_fact(event);
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
       // Who creates the topic may die before it says so.
-      if (topic_of(elected->partition) == kafka::offsets_topic) places_.insert(elected->partition);
+      if (is_partition_of(elected->partition, kafka::offsets_topic))
+        places_.insert(elected->partition);
     } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
       if (advanced->partition.starts_with(kafka::offsets_topic))
         watermarks_[{advanced->partition, advanced->leader}] = advanced->offset;
-    } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
-      forget(ordered->topic);
+    } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
+      forget(*deleting);
       doomed_.on_fact(event);
-    } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-      forget(deleted->topic);
+    } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+      forget(*ended);
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
       // A coordinator may hear of a deletion at any time after it.
       if (!doomed_.ever_had(topic_of(committed->partition))) store(*committed, event.id);
@@ -141,20 +143,17 @@ class CommitsSurvive : public Checker {
   }
   void at_end(const Ending&, Findings& findings) override {
     if (positions_ == 0 && must_judge_) {
-      findings.unknown(
-          "no member of a group ever took up a partition whose position had been stored");
+      findings.unknown("no group member was ever assigned a partition with a committed offset");
     }
     findings.promise("K-INV-62",
-                     format("{} positions taken up, none below its commit", positions_));
+                     format("{} starting positions, none below the committed offset", positions_));
   }
 
  private:
   /// Its offsets go with it (K-OFS-9).
-  void forget(const std::string& topic) {
-    const auto is_gone = [&](const auto& entry) { return topic_of(entry.first.second) == topic; };
-    std::erase_if(stored_, is_gone);
-    std::erase_if(awaited_, is_gone);
-    if (topic == kafka::offsets_topic) places_.clear();
+  void forget(const TopicIncarnation& topic) {
+    topic.erase_from<1>(stored_, awaited_);
+    if (topic.name() == kafka::offsets_topic) places_.clear();
   }
 
   // One machine may have members of several groups, as a Connect worker with two sinks has.
@@ -205,8 +204,8 @@ class CommitsSurvive : public Checker {
     if (stored.expired) {
       findings.breach({"K-INV-62",
                        harm,
-                       format("group {} begins {} anew ({}): its position had expired, unused for "
-                              "offsets.retention.minutes",
+                       format("group {} resets its position in {} ({}): its committed offset "
+                              "expired after offsets.retention.minutes without use",
                               set.group, to_string(set.partition), set.why),
                        scopes,
                        1,
@@ -219,7 +218,7 @@ class CommitsSurvive : public Checker {
       findings.breach(
           {"K-INV-62",
            harm,
-           format("group {} begins {} {} its stored position: {}", set.group,
+           format("group {} resumes {} {} the committed offset that it had stored in {}", set.group,
                   to_string(set.partition), harm == Harm::loss ? "above" : "below", stored.place),
            scopes,
            1,
@@ -229,7 +228,8 @@ class CommitsSurvive : public Checker {
     }
     findings.violation(
         "K-INV-62",
-        format("{} begins {} at {} ({}), but group {} had offset {} stored before it was assigned",
+        format("{} starts {} at offset {} ({}), but group {} had committed offset {} before the "
+               "assignment",
                machine, to_string(set.partition), set.offset, set.why, set.group, stored.offset),
         {stored.fact});
   }
@@ -271,8 +271,9 @@ class CommitsFollowProcessing : public Checker {
   }
   void at_end(const Ending&, Findings& findings) override {
     if (commits_ == 0)
-      findings.unknown("no group whose processing takes time ever stored a position");
-    findings.promise("K-INV-65", format("{} commits, each after the processing", commits_));
+      findings.unknown("no group with a `processing` time ever committed an offset");
+    findings.promise("K-INV-65",
+                     format("{} offset commits, each after its records were processed", commits_));
   }
 
  private:
@@ -285,11 +286,12 @@ class CommitsFollowProcessing : public Checker {
     ++commits_;
     const auto& [fact, end] = commit;
     if (fact.offset <= end) return;
-    findings.violation("K-INV-65",
-                       format("group {} stores offset {} of {}, but has processed its records "
-                              "only below {}",
-                              fact.group, fact.offset, fact.partition, end),
-                       {id});
+    findings.violation(
+        "K-INV-65",
+        format(
+            "group {} commits offset {} of {}, but has processed only the records below offset {}",
+            fact.group, fact.offset, fact.partition, end),
+        {id});
   }
 
   std::map<GroupPartition, kafka::Offset> processed_;  // below it all is processed

@@ -49,7 +49,7 @@ class GroupsGoForward : public Checker {
 
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("K-INV-65",
-                     format("{} commits of members, each of what they had been given", commits_));
+                     format("{} offset commits, each covering only delivered records", commits_));
   }
 
  private:
@@ -68,8 +68,7 @@ class GroupsGoForward : public Checker {
     const auto& committed = committed_[to_string(fact.partition)];
     if (fact.offset < committed) return;
     findings.violation("K-INV-70",
-                       format("{}: {} is given offset {}, but no high watermark was "
-                              "ever beyond {}",
+                       format("{}: {} receives offset {}, but the high watermark never exceeded {}",
                               to_string(fact.partition), event.node_name, fact.offset, committed));
   }
 
@@ -82,8 +81,7 @@ class GroupsGoForward : public Checker {
     if (fact.offset > reading.end) {
       if (fact.offset <= reading.under_way) return;
       findings.violation(
-          "K-INV-65", format("{}: {} commits offset {}, but was given nothing beyond "
-                             "{}",
+          "K-INV-65", format("{}: {} commits offset {}, but has consumed only up to offset {}",
                              to_string(fact.partition), event.node_name, fact.offset, reading.end));
     } else if (fact.offset < reading.committed) {
       // Stored in their order, the answers to two commits may reach the application in the other.
@@ -111,8 +109,9 @@ class GroupsGoForward : public Checker {
         const auto [owner, is_new] = owners.try_emplace(partition, share.member);
         if (is_new) continue;
         findings.violation(
-            "K-INV-60", format("group {}, generation {}: {} is given to {} and to {}", fact.group,
-                               fact.generation, partition, owner->second, share.member));
+            "K-INV-60",
+            format("group {}, generation {}: {} is assigned to both {} and {}", fact.group,
+                   fact.generation, partition, owner->second, share.member));
       }
     }
   }

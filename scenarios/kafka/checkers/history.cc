@@ -12,6 +12,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/views/version_order.h"
 #include "scenarios/kafka/workloads/final_read.h"
 #include "sim/base/format.h"
@@ -63,8 +64,8 @@ class ClientHistory : public Checker {
       judge_skips(partition, order, findings);
     }
     if (records == 0 && ending.pending.empty())
-      findings.unknown("in the end no record was there to be read: there is no history to judge");
-    findings.promise("K-ANO-3", format("{} records that a fresh consumer read in the end are those "
+      findings.unknown("there were no records to read at the end, so there is no history to check");
+    findings.promise("K-ANO-3", format("{} records read by a fresh consumer at the end match those "
                                        "that were acknowledged and polled",
                                        records));
   }
@@ -89,10 +90,9 @@ class ClientHistory : public Checker {
       orders_[moved->partition].begin_at(moved->log_start);
     } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
       orders_[cleaned->partition].compact_below(cleaned->end);
-    } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-      std::erase_if(orders_,
-                    [&](const auto& each) { return topic_of(each.first) == deleted->topic; });
-      deleted_.insert(deleted->topic);
+    } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+      ended->erase_from(orders_);
+      deleted_.insert(ended->name());
     }
   }
 
@@ -123,10 +123,10 @@ class ClientHistory : public Checker {
     if (fact.offset > send.after || fact.acks != -1 ||
         may_have_changed(send.partition, fact.offset))
       return;
-    findings.violation(
-        "K-ANO-11", format("{}: {} was told of offset {}, sent record {} after that, and is told "
-                           "of offset {} for it",
-                           send.partition, fact.client, send.after, fact.send, fact.offset));
+    findings.violation("K-ANO-11",
+                       format("{}: {} had offset {} acknowledged and then sent record {}, which is "
+                              "acknowledged out of order at offset {}",
+                              send.partition, fact.client, send.after, fact.send, fact.offset));
   }
 
   void fail(const client::RecordFailed& fact, sim::EventId id) {
@@ -154,8 +154,8 @@ class ClientHistory : public Checker {
                           event.node_name.starts_with("consumer-");
     if (!is_reset || before < order.start || may_have_changed(partition, before - 1)) return;
     findings.violation("K-INV-69",
-                       format("{}: {} leaves offset {} for the {} one, {}, although the "
-                              "log has lost nothing and begins at {}",
+                       format("{}: {} resets from offset {} to the {} offset, {}, although the log "
+                              "has lost nothing and starts at {}",
                               partition, fact.client, before, fact.why, fact.offset, order.start));
   }
 
@@ -173,9 +173,11 @@ class ClientHistory : public Checker {
     if (fact.offset > next)
       order.skips.emplace(next, VersionOrder::Skip{fact.offset, fact.client, event.id});
     if (fact.offset >= next) return;
-    findings.violation("K-INV-66", format("{}: {} is given offset {} after offset {}, and nothing "
-                                          "has set its position back",
-                                          partition, fact.client, fact.offset, next - 1));
+    findings.violation(
+        "K-INV-66",
+        format(
+            "{}: {} receives offset {} after offset {}, although its position was never moved back",
+            partition, fact.client, fact.offset, next - 1));
   }
 
   // ---- after the final read ----
@@ -189,10 +191,10 @@ class ClientHistory : public Checker {
           (is_there ? found->second == write.version : order.is_outdated(write.version, offset)))
         continue;
       const auto [clause, fate] =
-          is_there              ? std::pair("K-ANO-1", "other records stand at their offsets")
-          : offset < *order.end ? std::pair("K-ANO-3", "a fresh consumer reads past them")
+          is_there              ? std::pair("K-ANO-1", "their offsets now hold other records")
+          : offset < *order.end ? std::pair("K-ANO-3", "a fresh consumer does not receive them")
                                 : std::pair("K-ANO-4", "the log ends before them");
-      const auto what = format("{}: records were acknowledged, and {}", partition, fate);
+      const auto what = format("{}: records were acknowledged, but {}", partition, fate);
       if (const auto* excuse = excuse_of_loss(partition, order, offset, is_there)) {
         findings.breach(
             {clause, Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {write.fact}},
@@ -200,7 +202,7 @@ class ClientHistory : public Checker {
       } else if (write.acks != -1) {
         findings.breach({clause,
                          Harm::loss,
-                         what + ": acks=1 promises no more than the leader's own log",
+                         what + ": acks=1 guarantees only that the leader has written them",
                          {report::topic_scope(topic_of(partition))},
                          1,
                          {write.fact}},
@@ -208,13 +210,13 @@ class ClientHistory : public Checker {
       } else if (deleted_.contains(topic_of(partition))) {
         findings.breach({clause,
                          Harm::loss,
-                         what + ": the topic was deleted meanwhile",
+                         what + ": the topic has since been deleted",
                          {report::topic_scope(topic_of(partition))},
                          1,
                          {write.fact}},
                         {&excuses::deleted_topic});
       } else {
-        return findings.violation(clause, format("{}, the first at offset {}", what, offset),
+        return findings.violation(clause, format("{}, starting at offset {}", what, offset),
                                   {write.fact});
       }
     }
@@ -241,8 +243,8 @@ class ClientHistory : public Checker {
       const auto refusal = refused.find(version);
       if (refusal == refused.end() || offset < order.start) continue;
       return findings.violation("K-ANO-14",
-                                format("{}: the record at offset {} is one that its "
-                                       "producer was told is not stored",
+                                format("{}: the record at offset {} is in the log, although its "
+                                       "producer got an error saying that it was not stored",
                                        partition, offset),
                                 {refusal->second});
     }
@@ -257,13 +259,13 @@ class ClientHistory : public Checker {
       });
       if (passed == end) continue;
       const auto what =
-          format("{}: {} passed over records that a fresh consumer reads", partition, skip.client);
+          format("{}: {} skipped records that a fresh consumer reads", partition, skip.client);
       const auto* excuse = losses_->excuse_of_hole(partition, passed->first, passed->first + 1);
       if (excuse == nullptr)
         excuse = losses_->excuse_from(partition, passed->first);  // it read another log
       if (excuse == nullptr)
         return findings.violation(
-            "K-ANO-7", format("{}, the first at offset {}", what, passed->first), {skip.fact});
+            "K-ANO-7", format("{}, starting at offset {}", what, passed->first), {skip.fact});
       findings.breach(
           {"K-ANO-7", Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {skip.fact}},
           excuse->grant());

@@ -8,6 +8,7 @@
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/replica_logs.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -16,10 +17,8 @@ namespace {
 class OneLeaderPerEpoch : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
-    if (const auto* deleted = event.as<kafka::TopicDeleted>()) {  // its name may come again
-      std::erase_if(leaders_, [&](const auto& entry) {
-        return topic_of(entry.first.first) == deleted->topic;
-      });
+    if (const auto ended = TopicIncarnation::ended_at(event)) {  // its name may come again
+      ended->erase_from(leaders_);
     }
     const auto* appended = event.as<kafka::BatchAppended>();
     if (appended == nullptr || !appended->as_leader) return;
@@ -61,14 +60,12 @@ class HighWatermarkNeverFalls : public Checker {
       // A new life of the broker begins with what its checkpoint knew (K-LOG-31).
       std::erase_if(highest_,
                     [&](const auto& entry) { return std::get<1>(entry.first) == started->broker; });
-    } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-      std::erase_if(highest_, [&](const auto& entry) {
-        return topic_of(std::get<0>(entry.first)) == deleted->topic;
-      });
+    } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+      ended->erase_from(highest_);
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-INV-7", format("{} moves of high watermarks, none downward", moves_));
+    findings.promise("K-INV-7", format("{} high watermark updates, none backwards", moves_));
   }
 
  private:
@@ -111,7 +108,7 @@ class InSyncMeansCaughtUp : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-INV-16", format("{} changes of leaders and in-sync replicas", changes_));
+    findings.promise("K-INV-16", format("{} leader and ISR changes", changes_));
   }
 
  private:

@@ -17,13 +17,12 @@ class LogStartWithinWatermark : public Checker {
     if (moved->log_start <= moved->high_watermark) return;
     findings.violation(
         "K-INV-8",
-        format("{}: the log of broker {} begins at {} now, beyond its high "
-               "watermark {}",
+        format("{}: the log start offset of broker {} moves to {}, beyond its high watermark {}",
                moved->partition, moved->broker, moved->log_start, moved->high_watermark));
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("K-INV-8",
-                     format("{} moves of log starts, none beyond a high watermark", moves_));
+                     format("{} log start offset updates, none beyond the high watermark", moves_));
   }
 
  private:
@@ -31,7 +30,7 @@ class LogStartWithinWatermark : public Checker {
     if (fact.log_start <= fact.high_watermark && fact.high_watermark <= fact.log_end) return;
     findings.violation(
         "K-INV-8",
-        format("{}: broker {} begins with the high watermark {} in a log from {} up to {}",
+        format("{}: broker {} starts with high watermark {}, outside its log (offsets {} to {})",
                fact.partition, fact.broker, fact.high_watermark, fact.log_start, fact.log_end));
   }
 

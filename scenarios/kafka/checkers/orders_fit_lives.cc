@@ -52,9 +52,11 @@ class OrdersFitLives : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    if (orders_ == 0) findings.unknown("no broker was ever told to lead");
-    findings.promise("K-CTL-9",
-                     format("{} orders to lead obeyed, each by the life it was for", orders_));
+    if (orders_ == 0) findings.unknown("no broker ever became a partition leader");
+    findings.promise(
+        "K-CTL-9",
+        format("{} leader changes applied, none decided before the broker's last restart",
+               orders_));
   }
 
  private:
@@ -70,11 +72,11 @@ class OrdersFitLives : public Checker {
     if (election == partition->second.end() || election->second > life->second) return;
     // Whoever has found it alive as it is now repeats to it what was decided before (K-CTL-6).
     if (found_alive_.contains(fact.leader)) return;
-    findings.violation("K-CTL-9",
-                       format("broker {} leads {} under epoch {}, which was decided before it "
-                              "started again",
-                              fact.leader, fact.partition, fact.epoch),
-                       {election->second, life->second});
+    findings.violation(
+        "K-CTL-9",
+        format("broker {} leads {} in epoch {}, which was decided before the broker restarted",
+               fact.leader, fact.partition, fact.epoch),
+        {election->second, life->second});
   }
 
   // When its process started last. Whoever only registers anew, after its session has expired, may

@@ -48,8 +48,7 @@ class PromisesHoldWhenMade : public Checker {
         if (advanced->offset <= advanced->log_end) return;
         findings.violation(
             "K-INV-8",
-            format("{}: leader {} takes its high watermark to {}, but its "
-                   "log ends at {}",
+            format("{}: leader {} advances its high watermark to {}, but its log ends at {}",
                    advanced->partition, advanced->leader, advanced->offset, advanced->log_end));
       } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
         note_replicas(*elected);
@@ -62,7 +61,7 @@ class PromisesHoldWhenMade : public Checker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "K-REP-26",
-        format("{} answers under acks=all, each for what all replicas in sync had", answers_));
+        format("{} acks=all responses, each for records that all in-sync replicas had", answers_));
   }
 
  private:
@@ -95,7 +94,7 @@ class PromisesHoldWhenMade : public Checker {
     if (!partition.counts(fact.epoch) || found == partition.replicas.end()) return;
     const auto& leader = found->second;
     const auto what = [&fact] {
-      return format("{}: leader {} acknowledges offset {} under acks=all", fact.partition,
+      return format("{}: leader {} acknowledges offset {} with acks=all", fact.partition,
                     fact.leader, fact.last_offset);
     };
     // An answer waits for the slowest partition of its request: this one may have moved by then.
@@ -115,16 +114,15 @@ class PromisesHoldWhenMade : public Checker {
     const int usual = few == few_replicas_.end() ? least_ : few->second;
     const int least = own == own_least_.end() ? usual : own->second;
     if (holders < least) {
-      findings.violation("K-REP-26",
-                         format("{}, which {} of at least {} logs hold", what(), holders, least));
+      findings.violation("K-REP-26", format("{}, but only {} of the required {} replicas have it",
+                                            what(), holders, least));
       return;
     }
     for (const auto member : leader.isr) {
       const auto log = partition.replicas.find(member);
       if (log != partition.replicas.end() && log->second.has(fact.last_offset)) continue;
       findings.violation("K-REP-26",
-                         format("{}, which the log of broker {}, in sync by its account, does not "
-                                "hold",
+                         format("{}, but broker {}, which is in the leader's ISR, does not have it",
                                 what(), member));
       return;
     }
@@ -140,13 +138,11 @@ class PromisesHoldWhenMade : public Checker {
   void judge_log(const kafka::LogLoaded& fact, Findings& findings) {
     const auto loss = ends_.load(fact);
     if (!loss) return;
-    findings.violation(
-        "K-INV-20",
-        format("{}: the log of broker {} ends at {} after its {}, but all below {} was committed "
-               "and {}",
-               fact.partition, fact.broker, fact.log_end,
-               loss->lost_power ? "power was lost" : "process has ended", loss->expected,
-               loss->lost_power ? "synced" : "written"));
+    findings.violation("K-INV-20", format("{}: the log of broker {} ends at {} after its {}, but "
+                                          "everything below offset {} was committed and {}",
+                                          fact.partition, fact.broker, fact.log_end,
+                                          loss->lost_power ? "power failure" : "process restart",
+                                          loss->expected, loss->lost_power ? "synced" : "written"));
   }
 
   void judge_heir(const std::string& name, kafka::BrokerId heir, kafka::LeaderEpoch epoch,
@@ -155,11 +151,12 @@ class PromisesHoldWhenMade : public Checker {
     if (!partition.counts(epoch) || epoch < partition.led_in) return;
     const auto end = reach_of(partition, heir);
     if (end >= partition.highest_watermark) return;
-    findings.violation(std::string(clause),
-                       format("{}: the log of broker {}, which {} epoch {}, ends at {}, but all "
-                              "below {} was committed",
-                              name, heir, clause == "K-INV-4" ? "leads in" : "is in sync in", epoch,
-                              end, partition.highest_watermark));
+    findings.violation(
+        std::string(clause),
+        format("{}: the log of broker {}, which {} epoch {}, ends at {}, but everything below "
+               "offset {} was committed",
+               name, heir, clause == "K-INV-4" ? "is the leader in" : "is in the ISR in", epoch,
+               end, partition.highest_watermark));
   }
 
   void judge_members(const kafka::IsrExpanded& fact, Findings& findings) {
@@ -170,9 +167,10 @@ class PromisesHoldWhenMade : public Checker {
       const auto end = reach_of(partition, member);
       const auto needed = std::max(fact.high_watermark, fact.epoch_start);
       if (end >= needed) continue;
-      findings.violation("K-INV-16", format("{}: broker {} joins the ISR with a log that ends at "
-                                            "{}, although {} is needed",
-                                            fact.partition, member, end, needed));
+      findings.violation(
+          "K-INV-16",
+          format("{}: broker {} joins the ISR with log end offset {}, but needs at least {}",
+                 fact.partition, member, end, needed));
     }
   }
 
@@ -189,8 +187,8 @@ class PromisesHoldWhenMade : public Checker {
       if (log != partition.replicas.end() && log->second.has(fact.offset - 1)) continue;
       return findings.violation(
           "K-INV-6",
-          format("{}: leader {} commits all below {}, but the log of broker {}, which the "
-                 "controller has in sync, ends at {}",
+          format("{}: leader {} advances its high watermark to {}, but the log of broker {}, which "
+                 "is in the controller's ISR, ends at {}",
                  fact.partition, fact.leader, fact.offset, member, reach_of(partition, member)),
           {id});
     }
@@ -216,10 +214,9 @@ class RolesAndStarts : public Checker {
     } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
       auto& start = replicas_[{moved->broker, moved->partition}].start;
       if (moved->log_start < start) {
-        findings.violation("K-INV-9",
-                           format("{}: the log of broker {} begins at {}, after it had "
-                                  "begun at {}",
-                                  moved->partition, moved->broker, moved->log_start, start));
+        findings.violation(
+            "K-INV-9", format("{0}: the log start offset of broker {1} moves back from {3} to {2}",
+                              moved->partition, moved->broker, moved->log_start, start));
       }
       start = moved->log_start;
     } else if (const auto* truncated = event.as<kafka::LogTruncated>()) {
@@ -232,7 +229,9 @@ class RolesAndStarts : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-INV-13", format("{} roles taken up, none of an earlier epoch", roles_));
+    findings.promise(
+        "K-INV-13",
+        format("{} transitions to leader or follower, none to an earlier epoch", roles_));
   }
 
  private:
@@ -246,10 +245,10 @@ class RolesAndStarts : public Checker {
     ++roles_;
     auto& known = replicas_[{broker, partition}].epoch;
     if (epoch < known) {
-      findings.violation("K-INV-13",
-                         format("{}: broker {} takes up a role of epoch {} after one of "
-                                "epoch {}",
-                                partition, broker, epoch, known));
+      findings.violation(
+          "K-INV-13",
+          format("{}: broker {} becomes leader or follower in epoch {} after it was in epoch {}",
+                 partition, broker, epoch, known));
     }
     known = epoch;
   }

@@ -11,6 +11,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/replica_logs.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 
@@ -24,7 +25,8 @@ class ReplacedMembersStayGone : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
-      if (topic_of(elected->partition) == kafka::offsets_topic) places_.insert(elected->partition);
+      if (is_partition_of(elected->partition, kafka::offsets_topic))
+        places_.insert(elected->partition);
     } else if (const auto* replaced = event.as<kafka::GroupMemberReplaced>()) {
       // Where the old id comes back, the replacement could not be stored.
       gone_.erase(replaced->member);
@@ -47,8 +49,9 @@ class ReplacedMembersStayGone : public Checker {
     if (predecessor.empty()) return;
     const auto [earlier, is_first] = gone_.try_emplace(predecessor.mapped(), id);
     if (is_first) return;
-    const auto what = format("group {} had its member {} again, which another had replaced",
-                             fact.group, earlier->first);
+    const auto what =
+        format("group {} has the static member {} again, although it had been replaced", fact.group,
+               earlier->first);
     if (const auto* excuse = excuse_of(fact.group, replaced_at_.at(earlier->first)))
       return findings.breach({"K-INV-64",
                               Harm::loss,

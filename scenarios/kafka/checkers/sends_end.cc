@@ -47,9 +47,9 @@ class EverySendEnds : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     if (ending.healed && ending.pending.empty() && ending.excused.empty()) {
       for (const auto& [name, timeout] : timeouts_)
-        tell_forgotten(name, "the load is over", findings);
+        tell_forgotten(name, "the workload has ended", findings);
     }
-    findings.promise("K-PRD-13", format("{} records sent, each acknowledged or given up", ended_));
+    findings.promise("K-PRD-13", format("{} records sent, each acknowledged or failed", ended_));
   }
 
  private:
@@ -77,10 +77,11 @@ class EverySendEnds : public Checker {
     ++ended_;
     const auto timeout = timeouts_.at(name);
     if (taken <= timeout + tolerance || excused_.contains(name)) return;
-    findings.violation("K-PRD-13",
-                       format("{}: the fate of record {} is known only after {}, with a "
-                              "delivery.timeout.ms of {}",
-                              name, send.second, to_text(taken), to_text(timeout)));
+    findings.violation(
+        "K-PRD-13",
+        format(
+            "{}: the send of record {} completed only after {}, although delivery.timeout.ms is {}",
+            name, send.second, to_text(taken), to_text(timeout)));
   }
 
   void tell_forgotten(const std::string& name, std::string_view since, Findings& findings) {
@@ -88,10 +89,10 @@ class EverySendEnds : public Checker {
     if (producer == producers_.end()) return;
     const auto open = std::exchange(producer->second.open, {});
     if (open.empty() || excused_.contains(name)) return;
-    findings.violation("K-PRD-13",
-                       format("{}: {}, and nobody has told what became of {} records, the first of "
-                              "them {}",
-                              name, since, open.size(), open.begin()->first.second));
+    findings.violation(
+        "K-PRD-13",
+        format("{}: {}, but {} sends have neither succeeded nor failed, starting with record {}",
+               name, since, open.size(), open.begin()->first.second));
   }
 
   std::map<std::string, Duration> timeouts_;  // by client

@@ -45,7 +45,7 @@ class SequencesGoOn : public Checker {
   void at_end(const Ending&, Findings& findings) override {
     if (judged_ == 0) findings.unknown("no idempotent producer has written two batches to a log");
     findings.promise("K-INV-42",
-                     format("{} batches go on where the last of their producer ended", judged_));
+                     format("{} batches, each continuing its producer's sequence", judged_));
   }
 
  private:
@@ -77,16 +77,17 @@ class SequencesGoOn : public Checker {
     if (fact.producer_epoch >= last.epoch && fact.base_sequence == expected) return;
     if (const auto* excuse =
             history_->excuse_of_hole(fact.partition, last.base_offset, last.base_offset + 1)) {
-      return findings.breach({"K-INV-42",
-                              Harm::loss,
-                              format("{}: a producer's sequence jumps", fact.partition),
-                              {report::topic_scope(topic_of(fact.partition))}},
-                             excuse->grant());
+      return findings.breach(
+          {"K-INV-42",
+           Harm::loss,
+           format("{}: a producer's sequence numbers have a gap", fact.partition),
+           {report::topic_scope(topic_of(fact.partition))}},
+          excuse->grant());
     }
     const bool is_gap = fact.producer_epoch >= last.epoch && fact.base_sequence > expected;
     findings.violation(is_gap ? "K-INV-42" : "K-INV-19",
-                       format("{}: leader {} takes sequence {} in epoch {} of producer {}, but by "
-                              "its log {} in epoch {} comes next",
+                       format("{}: leader {} accepts sequence {} in epoch {} of producer {}, but "
+                              "according to its log the next is sequence {} in epoch {}",
                               fact.partition, fact.broker, fact.base_sequence, fact.producer_epoch,
                               fact.producer_id, last.next_sequence, last.epoch),
                        {last.fact});

@@ -26,8 +26,7 @@ class AcknowledgedWritesSurvive : public Checker {
       if (is_ensemble_ || recovered->zxid >= last_) return;
       findings.violation(
           "Z-INV-6",
-          format("{} has recovered up to zxid {}, but the write to {} at zxid {} was "
-                 "acknowledged",
+          format("{} recovered only up to zxid {}, but the write to {} at zxid {} was acknowledged",
                  event.node_name, recovered->zxid, path_, last_),
           {last_fact_});
     }
@@ -56,14 +55,14 @@ class EventsBeforeReplies : public Checker {
       if (fired->session != last_.session || fired->zxid != last_.zxid || event.at != last_.at)
         return;
       findings.violation("Z-INV-19",
-                         format("session {} was sent the event of {} after the reply to its own "
-                                "write at zxid {}",
+                         format("session {} was sent the watch event for {} after the reply to its "
+                                "own write at zxid {}",
                                 zookeeper::hex_of(fired->session), fired->path, fired->zxid),
                          {last_.fact});
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-19", format("{} events of watches", events_));
+    findings.promise("Z-INV-19", format("{} watch events", events_));
   }
 
  private:
@@ -83,16 +82,16 @@ class SessionsEndRight : public Checker {
     if (const auto* expired = event.as<zookeeper::SessionExpired>()) {
       ++ends_;
       if (expired->silence >= expired->timeout) return;
-      findings.violation("Z-INV-13", format("session {} expired after a silence of {}, before its "
-                                            "timeout of {}",
-                                            zookeeper::hex_of(expired->session),
-                                            to_text(expired->silence), to_text(expired->timeout)));
+      findings.violation(
+          "Z-INV-13",
+          format("session {} expired after {} without a heartbeat, before its timeout of {}",
+                 zookeeper::hex_of(expired->session), to_text(expired->silence),
+                 to_text(expired->timeout)));
     } else if (const auto* closed = event.as<zookeeper::SessionClosed>()) {
       ++ends_;
       if (closed->left_behind == 0) return;
       findings.violation("Z-INV-12",
-                         format("session {} is closed, and {} of its ephemerals are "
-                                "still there",
+                         format("session {} is closed, but {} of its ephemeral znodes still exist",
                                 zookeeper::hex_of(closed->session), closed->left_behind));
     } else if (const auto* broken = event.as<zookeeper::ConnectionClosed>()) {
       if (broken->why == "replaced") replaced_ = Replaced{broken->session, event.at, event.id};
@@ -105,15 +104,15 @@ class SessionsEndRight : public Checker {
       if (refused->why != "bad-password" || !replaced || replaced->at != event.at) return;
       // After a freeze it serves several connections at one instant, each in an event of its own.
       if (event.id != replaced->fact + 1) return;
-      findings.violation("Z-SE-13",
-                         format("{} came with a wrong password for session {}, and its owner was "
-                                "disconnected for that",
-                                refused->client, zookeeper::hex_of(replaced->session)),
-                         {replaced->fact});
+      findings.violation(
+          "Z-SE-13",
+          format("{} sent a wrong password for session {}, which disconnected the session's owner",
+                 refused->client, zookeeper::hex_of(replaced->session)),
+          {replaced->fact});
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-12", format("{} ends of ZooKeeper sessions", ends_));
+    findings.promise("Z-INV-12", format("{} ZooKeeper sessions ended", ends_));
   }
 
  private:

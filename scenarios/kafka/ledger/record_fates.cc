@@ -171,7 +171,8 @@ Outcome RecordFates::outcome(RecordNumber number) const {
   if (copies == 1) return {};
   if (fate == Fate::leaderless) return pending("the partition has no leader");
   if (fate == Fate::compacted)
-    return {Column::removed, "cleanup.policy=compact", "compaction removed them for a newer value"};
+    return {Column::removed, "cleanup.policy=compact",
+            "compaction removed them because their keys have newer values"};
   if (fate == Fate::deleted) return {Column::removed, "topic deletion", "the topic was deleted"};
   return why_lost(number);
 }
@@ -180,8 +181,9 @@ Outcome RecordFates::outcome(const UnstoredSend& send, Instant now) const {
   if (records_->is_deleted || (records_->follows_deleted && send.acks != 0))
     return {Column::removed, "topic deletion", "the topic was deleted"};
   if (send.acks != 0) return {Column::lost, "", "no broker ever appended them", send.fact};
-  if (now - send.at < time_in_flight) return pending("they are on their way to the broker");
-  return {Column::lost, "acks=0", "the producer waits for no answer, and no broker appended them",
+  if (now - send.at < time_in_flight) return pending("they are in flight to the broker");
+  return {Column::lost, "acks=0",
+          "the producer does not wait for acknowledgements, and no broker appended them",
           send.fact};
 }
 
@@ -212,7 +214,8 @@ Outcome RecordFates::why_stored_twice(RecordNumber number) const {
   const auto& copy = (*records_)[retries_of(number).front()];
   if (record.producer < 0) {
     return {Column::duplicated, "enable.idempotence=false",
-            "the producer got no answer and sent them again; both copies are stored", copy.fact};
+            "the producer got no acknowledgement and sent them again; both copies are stored",
+            copy.fact};
   }
   if (record.producer != copy.producer) {
     return {Column::duplicated, "a new producer id or epoch",
@@ -221,7 +224,7 @@ Outcome RecordFates::why_stored_twice(RecordNumber number) const {
             copy.fact};
   }
   return {Column::duplicated, "producer.id.expiration.ms or retention",
-          "the broker had forgotten the producer when its retry came", copy.fact};
+          "the broker no longer had the producer's state when the retry arrived", copy.fact};
 }
 
 void count_produced(report::Flow& flow, const RecordFates& fates) {

@@ -105,7 +105,8 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
   const bool is_fetched = seen(records, number).is_fetched;
   if (is_fetched && !has_settled) return pending("they are being processed");
   if (fates[number] == Fate::compacted)
-    return {Column::removed, "cleanup.policy=compact", "compaction removed them for a newer value"};
+    return {Column::removed, "cleanup.policy=compact",
+            "compaction removed them because their keys have newer values"};
   if (fates[number] == Fate::deleted)
     return {Column::lost, "topic deletion", "the topic was deleted before they were read"};
   const auto progress = partitions_.find(records.id);
@@ -134,7 +135,8 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
   }
   // The replica that it fetched from had compacted them; the present leader has not.
   if (record.was_compacted)
-    return {Column::removed, "cleanup.policy=compact", "compaction removed them for a newer value"};
+    return {Column::removed, "cleanup.policy=compact",
+            "compaction removed them because their keys have newer values"};
   if (record.replaces >= records.begin()) {
     auto lost = fates.why_lost(record.replaces);
     if (!lost.allowed_by.empty()) {
@@ -148,7 +150,7 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
   }
   if (was_reset_)
     return {Column::removed, "an offset reset", "an administrator moved the group past them"};
-  return {Column::lost, "", "the group is past their offsets and never processed them",
+  return {Column::lost, "", "the group moved past their offsets without processing them",
           record.fact};
 }
 
@@ -163,18 +165,18 @@ Outcome TopicReader::why_repeated(const Progress& progress, std::int64_t offset)
               jump.fact};
     }
     if (jump.why == "earliest" && !progress.has_committed) {
-      return {
-          Column::duplicated, "at-least-once offset commits",
-          "after a restart or a rebalance the group read them again, for it had not committed yet",
-          jump.fact};
+      return {Column::duplicated, "at-least-once offset commits",
+              "after a restart or a rebalance the group read them again, because it had not "
+              "committed yet",
+              jump.fact};
     }
     if (jump.why == "truncation")
-      return {Column::duplicated, "log truncation", "the consumer went back after it", jump.fact};
+      return {Column::duplicated, "log truncation",
+              "the consumer rewound after the log was truncated", jump.fact};
     return {Column::duplicated, "auto.offset.reset=" + jump.why,
             "the group had no valid committed offset, and read them again", jump.fact};
   }
-  return {Column::duplicated, "",
-          "they were processed again although the position never went back"};
+  return {Column::duplicated, "", "they were processed again although the consumer never rewound"};
 }
 
 void TopicReader::retire(const RecordFates& fates) {

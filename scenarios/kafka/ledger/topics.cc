@@ -5,6 +5,7 @@
 #include "models/broker/facts.h"
 #include "scenarios/common/served_facts.h"
 #include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {
@@ -80,13 +81,12 @@ void Topics::on_replication_fact(const sim::TraceEvent& event) {
     records->replicas = static_cast<std::int16_t>(elected->replicas.size());
     if (elected->epoch > records->epoch && elected->leader != records->leader)
       records->is_led = false;
-  } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
-    for (auto& records : partitions_) records.is_deleted |= records.topic == ordered->topic;
-  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-    for (auto& records : partitions_) records.is_deleted |= records.topic == deleted->topic;
-    std::erase_if(current_,
-                  [&](const auto& each) { return topic_of(each.first) == deleted->topic; });
-    once_deleted_.insert(deleted->topic);
+  } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
+    for (auto& records : partitions_) records.is_deleted |= deleting->has_partition(records.name);
+  } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+    for (auto& records : partitions_) records.is_deleted |= ended->has_partition(records.name);
+    ended->erase_from(current_);
+    once_deleted_.insert(ended->name());
   } else if (const auto* crashed = event.as<sim::NodeCrashed>()) {
     stop_leading(crashed->node);
   } else if (const auto* dark = event.as<sim::NodeLostPower>()) {

@@ -21,7 +21,7 @@ std::vector<sim::Address> bootstrap_servers(const ClusterSettings& settings,
     if (!found) {
       properties.add_notice(
           problems, entry->value_place.offset,
-          format("{}: bootstrap.servers: {} is taken for this scenario's brokers", path, each));
+          format("{}: bootstrap.servers: {} is mapped to this scenario's brokers", path, each));
       return cluster.bootstrap_servers();
     }
     for (const auto& address : *found) {

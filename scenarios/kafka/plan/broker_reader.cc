@@ -61,10 +61,9 @@ void read_brokers(TableReader& root, const ClusterDraft& plan) {
   for (auto& table : tables) {
     const auto number = static_cast<int>(
         table.integer("id", std::ssize(seen) + 1, 1, std::max(cluster.brokers, 1)));
-    if (!seen.insert(number).second)
-      table.fail("id", format("broker {} stands here twice", number));
+    if (!seen.insert(number).second) table.fail("id", format("broker {} is defined twice", number));
     if (!table.has("id") && number > cluster.brokers && cluster.brokers > 0)
-      table.fail("id", format("expected no more than {} brokers, as cluster.brokers says",
+      table.fail("id", format("expected at most {} brokers, the value of cluster.brokers",
                               cluster.brokers));
     read_own_settings(table, shared ? *shared : kafka::BrokerConfig{},
                       cluster.own_broker_properties[number]);

@@ -28,8 +28,9 @@ void read_zookeeper(TableReader& table, ClusterSettings& cluster) {
     if (!line.starts_with("server.")) {
       cluster.zoo_cfg += line;
     } else if (line.find("observer") != std::string::npos) {
-      placed.add_problem(table.problems(), begin,
-                         "cluster.zoo_cfg: observers are for scenarios with [zookeeper]");
+      placed.add_problem(
+          table.problems(), begin,
+          "cluster.zoo_cfg: observers are supported only in scenarios with [zookeeper]");
     } else {
       ++listed;
     }
@@ -38,7 +39,7 @@ void read_zookeeper(TableReader& table, ClusterSettings& cluster) {
   const auto servers =
       table.integer("zookeeper", std::max<std::int64_t>(listed, 1), 1, most_zookeeper_servers);
   if (listed > 0 && servers != listed) {
-    table.fail("zookeeper", format("expected {}, as many as zoo_cfg has server.N lines, found {}",
+    table.fail("zookeeper", format("expected {}, the number of server.N lines in zoo_cfg, found {}",
                                    listed, servers));
   }
   cluster.zookeeper_servers = static_cast<int>(servers);

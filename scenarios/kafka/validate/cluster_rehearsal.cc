@@ -52,8 +52,8 @@ void rehearse_groups(const ClusterPlan& plan, const kafka::BrokerConfig& config,
   if (replicas <= plan.cluster.brokers || (plan.consume.empty() && !has_sink)) return;
   fail_setting(
       cluster, Container::broker, setting, "brokers",
-      format("cluster: no consumer group will ever start: {} for __consumer_offsets; "
-             "write {}={} in its properties",
+      format("cluster: no consumer group will ever start: {} for __consumer_offsets; set {}={} in "
+             "the cluster's properties",
              too_many_replicas(replicas, plan.cluster.brokers), setting, plan.cluster.brokers),
       problems);
 }

@@ -7,6 +7,7 @@
 #include "models/broker/storage_facts.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -43,9 +44,8 @@ void CleanHistory::on_fact(const sim::TraceEvent& event) {
     lose(wiped->node, &Replica::lost_disk);
   } else if (const auto* gone = event.as<kafka::ReplicaDeleted>()) {
     partitions_[gone->partition].replicas.erase(gone->broker);
-  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-    std::erase_if(partitions_,
-                  [&](const auto& entry) { return topic_of(entry.first) == deleted->topic; });
+  } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+    ended->erase_from(partitions_);
   }
 }
 
@@ -172,10 +172,9 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
         replica.hollow ? std::min(replica.hollow_from, replica.durable) : replica.durable;
     replica.hollow_to = fact.log_end;
     replica.hollow = std::make_shared<Excuse>(Excuse::by(
-        excuses::lost_segment,
-        format("broker {} lost its power before offsets {} to {} were synced, and may have lost a "
-               "whole segment of them",
-               fact.broker, replica.hollow_from, fact.log_end)));
+        excuses::lost_segment, format("broker {} lost power before offsets {} to {} were synced, "
+                                      "and may have lost a whole segment of them",
+                                      fact.broker, replica.hollow_from, fact.log_end)));
   }
   replica.leads_in.reset();
   replica.lost_power = false;
@@ -218,11 +217,11 @@ void CleanHistory::lead(const kafka::BecameLeader& fact) {
   if (taken.empty()) return;
   auto why = std::exchange(partition.replicas[fact.leader].miscounted, nullptr);
   if (why == nullptr) {
-    why = std::make_shared<const Excuse>(Excuse::by(
-        excuses::unsynced_power_loss,
-        format("broker {} lost unsynced records below offset {} with its power and was elected "
-               "before it had them again",
-               fact.leader, std::prev(taken.end())->second.last_offset + 1)));
+    why = std::make_shared<const Excuse>(
+        Excuse::by(excuses::unsynced_power_loss,
+                   format("broker {} lost unsynced records below offset {} in a power failure and "
+                          "was elected leader before it had fetched them again",
+                          fact.leader, std::prev(taken.end())->second.last_offset + 1)));
   }
   partition.lose(taken, why);
   partition.lost_at = now_;
@@ -249,11 +248,10 @@ void CleanHistory::count_on_cut_logs(Partition& partition, const kafka::BecameLe
     const auto end = own->first_cut_at(follower.cut.to);
     if (first >= end) continue;
     follower.taken.insert(first, end);
-    follower.miscounted = std::make_shared<const Excuse>(
-        Excuse::by(excuses::missed_leader,
-                   format("broker {} never heard that another had led, and counts on records that "
-                          "broker {} has cut off for the other",
-                          fact.leader, member)));
+    follower.miscounted = std::make_shared<const Excuse>(Excuse::by(
+        excuses::missed_leader, format("broker {} missed another leader's epoch, and relies on "
+                                       "records that broker {} truncated during that epoch",
+                                       fact.leader, member)));
     miscounts_.push_back({member, std::prev(end)->second.last_offset + 1, follower.miscounted});
   }
 }
@@ -261,9 +259,9 @@ void CleanHistory::count_on_cut_logs(Partition& partition, const kafka::BecameLe
 // What any other replica has or had, and the new leader has not.
 void CleanHistory::lead_uncleanly(Partition& partition, const kafka::BecameLeader& fact) const {
   partition.unclean.reset();
-  const auto why = std::make_shared<Excuse>(
-      Excuse::by(excuses::unclean_election,
-                 format("broker {} was elected although it was not in sync", fact.leader)));
+  const auto why = std::make_shared<Excuse>(Excuse::by(
+      excuses::unclean_election,
+      format("broker {} was elected leader although it was not in the ISR", fact.leader)));
   const auto* own = logs_.find(fact.partition, fact.leader);
   const auto is_missing = [&](const auto& entry) {
     if (entry.second.epoch >= fact.epoch) return false;

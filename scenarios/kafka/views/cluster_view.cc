@@ -10,6 +10,7 @@
 #include "models/protocol/internal_topics.h"
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/facts.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -64,10 +65,10 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     note_isr(expanded->partition, expanded->epoch, expanded->isr);
   } else if (const auto* created = event.as<kafka::TopicCreated>()) {
     replicas_[created->topic] = created->replicas;
-  } else if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
+  } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
     doomed_.on_fact(event);
-    settings_.forget(kafka::topic_entity(ordered->topic));
-  } else if (event.as<kafka::TopicDeleted>() != nullptr) {
+    settings_.forget(kafka::topic_entity(deleting->name()));
+  } else if (TopicIncarnation::ended_at(event)) {
     doomed_.on_fact(event);
   } else if (const auto* controller = event.as<kafka::ControllerElected>()) {
     controller_ = controller->broker;
@@ -146,10 +147,9 @@ void ClusterView::note_isr(const std::string& name, kafka::LeaderEpoch epoch,
 std::map<kafka::TopicPartition, kafka::Offset> ClusterView::partitions_of_users() const {
   std::map<kafka::TopicPartition, kafka::Offset> partitions;
   for (const auto& [name, partition] : partitions_) {
-    const auto dash = name.rfind('-');
-    const auto topic = name.substr(0, dash);
+    const auto topic = topic_of(name);
     if (partition.epoch < kafka::LeaderEpoch{0} || kafka::is_internal(topic)) continue;
-    partitions[{topic, *parse_number<std::int32_t>(name.substr(dash + 1))}] =
+    partitions[{topic, *parse_number<std::int32_t>(name.substr(topic.size() + 1))}] =
         partition.high_watermark;
   }
   return partitions;
@@ -232,13 +232,14 @@ std::map<std::string, std::string> ClusterView::sinks_behind(
   std::map<std::string, std::string> behind;
   if (topics.empty()) return behind;
   for (const auto& [partition, state] : partitions_) {
-    const auto topic = partition.substr(0, partition.rfind('-'));
+    const auto topic = topic_part(partition);
     const auto next = put(partition);
     if (next >= state.high_watermark ||
         std::find(topics.begin(), topics.end(), topic) == topics.end())
       continue;
     behind[partition] =
-        format("the sink has put {} up to {} of {}", partition, next, state.high_watermark);
+        format("the sink is at offset {} of {} in {} (consumer lag {})", next, state.high_watermark,
+               partition, state.high_watermark.value() - next.value());
   }
   return behind;
 }
@@ -306,7 +307,7 @@ void ClusterView::take_back(const kafka::BecameLeader& fact) {
 std::int32_t ClusterView::replicas_of(const std::string& partition) const {
   if (const auto assigned = assigned_.find(partition); assigned != assigned_.end())
     return static_cast<std::int32_t>(assigned->second.target.size());
-  const auto found = replicas_.find(partition.substr(0, partition.rfind('-')));
+  const auto found = replicas_.find(topic_of(partition));
   return found == replicas_.end() ? 0 : found->second;
 }
 
@@ -325,12 +326,13 @@ std::map<std::string, std::string> ClusterView::unsettled_partitions(
     if (partition.leader < kafka::BrokerId{0}) {
       unsettled[name] = format("{} has no leader", name);
     } else if (gone.contains(partition.leader)) {
-      unsettled[name] = format("{} is led by broker-{}, which is gone", name, partition.leader);
+      unsettled[name] = format("the leader of {} is broker-{}, which is permanently down", name,
+                               partition.leader);
     } else if (static_cast<std::int32_t>(partition.isr.size()) < partition.replicas - away) {
       unsettled[name] = format("{} has {} of {} replicas in sync", name, partition.isr.size(),
                                partition.replicas - away);
     } else if (is_under_way(name, gone)) {
-      unsettled[name] = format("{} is on its way to other brokers", name);
+      unsettled[name] = format("{} is still being reassigned", name);
     }
   }
   return unsettled;
@@ -350,13 +352,12 @@ bool ClusterView::can_spare(const std::set<kafka::BrokerId>& gone, int min_insyn
 }
 
 bool ClusterView::coordinates(const std::string& partition, const std::string& group) const {
-  const auto prefix = std::string(kafka::offsets_topic) + "-";
-  const auto count = std::count_if(partitions_.begin(), partitions_.end(), [&](const auto& entry) {
-    return entry.first.starts_with(prefix);
+  const auto count = std::count_if(partitions_.begin(), partitions_.end(), [](const auto& entry) {
+    return is_partition_of(entry.first, kafka::offsets_topic);
   });
   if (count == 0) return false;
   const auto number = kafka::partition_of_group(group, static_cast<std::int32_t>(count));
-  return partition == format("{}{}", prefix, number);
+  return partition == format("{}-{}", kafka::offsets_topic, number);
 }
 
 std::map<std::string, std::vector<kafka::BrokerId>> ClusterView::orphaned_by(

@@ -203,6 +203,16 @@ TEST(ClusterView, KnowsWhereAGroupIsCoordinated) {
   EXPECT_FALSE(f.view.coordinates("t-0", "readers"));
 }
 
+TEST(ClusterView, DoesNotCountASimilarlyNamedTopicAsTheOffsetsTopic) {
+  Fixture f;
+  for (const auto* partition : {"__consumer_offsets-0", "__consumer_offsets-backup-0"})
+    f.simulation.record(kafka::LeaderElected{.partition = partition, .epoch = LeaderEpoch(0)});
+
+  // With two partitions these groups would hash to different ones.
+  EXPECT_TRUE(f.view.coordinates("__consumer_offsets-0", "a"));
+  EXPECT_TRUE(f.view.coordinates("__consumer_offsets-0", "b"));
+}
+
 // K-CON-13
 TEST(ClusterView, KnowsWhichClientsCanFindNobodyAnyMore) {
   Fixture f;

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "models/broker/topic_facts.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -14,17 +15,17 @@ namespace logquake::scenario {
 class DoomedTopics {
  public:
   void on_fact(const sim::TraceEvent& event) {
-    if (const auto* ordered = event.as<kafka::DeletionOrdered>()) {
-      topics_.insert(ordered->topic);
-      ever_.insert(ordered->topic);
-    } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-      topics_.erase(deleted->topic);
+    if (const auto deleting = TopicIncarnation::deleting_at(event)) {
+      topics_.insert(deleting->name());
+      ever_.insert(deleting->name());
+    } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+      topics_.erase(ended->name());
     }
   }
   bool is_empty() const { return topics_.empty(); }
   /// Whether "orders-0" is of such a topic.
   bool has_partition(std::string_view partition) const {
-    return !topics_.empty() && topics_.contains(partition.substr(0, partition.rfind('-')));
+    return !topics_.empty() && topics_.contains(topic_part(partition));
   }
   /// Also where another topic has its name now.
   bool ever_had(std::string_view topic) const { return ever_.contains(topic); }

@@ -59,8 +59,8 @@ std::optional<std::string> Handovers::revoke(const client::PartitionsRevoked& fa
       if (std::find(share.partitions.begin(), share.partitions.end(), name) ==
           share.partitions.end())
         continue;
-      return format("group {}: generation {} gives {} to {}, which {} had until it heard of that",
-                    fact.group, fact.generation, name, share.member, fact.member);
+      return format("group {}: generation {} assigns {} to {} before {} has revoked it", fact.group,
+                    fact.generation, name, share.member, fact.member);
     }
   }
   return std::nullopt;
@@ -72,7 +72,7 @@ std::optional<std::string> Handovers::deliver(const client::RecordDelivered& fac
   if (found == readings_.end() || !found->second.is_given_up ||
       found->second.session != fact.session)
     return std::nullopt;
-  return format("group {}: {} is given offset {} of {}, which it has given up", fact.group,
+  return format("group {}: {} receives offset {} of {} after revoking that partition", fact.group,
                 fact.client, fact.offset, to_string(fact.partition));
 }
 

@@ -18,21 +18,22 @@ Hold hold_by(const Excuse& excuse, std::string why) {
 std::optional<Hold> hold_of_client(const kafka::ConsumerConfig& config) {
   if (config.client.request_timeout < too_short) {
     return hold_by(excuses::group_timeouts,
-                   format("request.timeout.ms is {}, and no broker answers so soon",
+                   format("request.timeout.ms is {}, and no broker responds that quickly",
                           to_text(config.client.request_timeout)));
   }
   if (config.client.retry_backoff > too_long) {
-    return hold_by(excuses::group_timeouts, format("retry.backoff.ms lets it wait for {}",
+    return hold_by(excuses::group_timeouts, format("retry.backoff.ms makes the group wait for {}",
                                                    to_text(config.client.retry_backoff)));
   }
   if (config.max_poll_interval < too_short) {
-    return hold_by(excuses::short_poll_interval,
-                   format("with a max.poll.interval.ms of {} its members are taken for dead",
-                          to_text(config.max_poll_interval)));
+    return hold_by(
+        excuses::short_poll_interval,
+        format("with a max.poll.interval.ms of {}, the group's members are considered failed",
+               to_text(config.max_poll_interval)));
   }
   if (config.auto_offset_reset == kafka::OffsetReset::none)
     return hold_by(excuses::no_offset_reset,
-                   "it has no position, and auto.offset.reset=none gives it none");
+                   "the group has no committed offset, and auto.offset.reset=none forbids a reset");
   return std::nullopt;
 }
 
@@ -43,7 +44,7 @@ std::optional<Hold> hold_on_followers(const ClusterSettings& cluster) {
   const auto broker = kafka::BrokerConfig::from(properties ? *properties : kafka::Properties{});
   if (!broker || broker->replica_fetch_backoff <= too_long) return std::nullopt;
   return hold_by(excuses::long_fetch_backoff,
-                 format("replica.fetch.backoff.ms lets followers wait for {}",
+                 format("replica.fetch.backoff.ms makes followers wait for {}",
                         to_text(broker->replica_fetch_backoff)));
 }
 
@@ -55,25 +56,26 @@ std::optional<Hold> hold_on_group(const kafka::Config& consumer, const ClusterSe
   if (auto hold = hold_of_client(*client)) return hold;
   const auto session = client->session_timeout;
   if (session < broker->group_min_session_timeout || session > broker->group_max_session_timeout) {
-    return hold_by(excuses::refused_session_timeout,
-                   format("its session.timeout.ms of {} is refused: brokers take {} to {}",
-                          to_text(session), to_text(broker->group_min_session_timeout),
-                          to_text(broker->group_max_session_timeout)));
+    return hold_by(
+        excuses::refused_session_timeout,
+        format("the group's session.timeout.ms of {} is rejected: the brokers accept {} to {}",
+               to_text(session), to_text(broker->group_min_session_timeout),
+               to_text(broker->group_max_session_timeout)));
   }
   if (broker->group_initial_rebalance_delay > too_long) {
     return hold_by(excuses::group_timeouts,
-                   format("group.initial.rebalance.delay.ms lets it wait for {}",
+                   format("group.initial.rebalance.delay.ms makes the group wait for {}",
                           to_text(broker->group_initial_rebalance_delay)));
   }
   if (broker->offsets_topic_replication_factor > cluster.brokers) {
     return hold_by(excuses::no_offsets_topic,
-                   format("it has no coordinator: __consumer_offsets is to have {} replicas, and "
-                          "there are {} brokers",
+                   format("the group has no coordinator: __consumer_offsets needs {} replicas, but "
+                          "there are only {} brokers",
                           broker->offsets_topic_replication_factor, cluster.brokers));
   }
   if (broker->offsets_topic_segment_bytes < least_segment) {
     return hold_by(excuses::small_offsets_segment,
-                   format("offsets.topic.segment.bytes={} has no room for its records",
+                   format("offsets.topic.segment.bytes={} is too small for the group's records",
                           broker->offsets_topic_segment_bytes));
   }
   return std::nullopt;

@@ -20,8 +20,8 @@ std::optional<std::string> hold_on_brokers(const ClusterSettings& cluster) {
   const auto config = broker_config_of(cluster);
   if (!config || config->zookeeper_connection_timeout >= soon) return std::nullopt;
   return format(
-      "a broker waits for ZooKeeper no longer than {} (zookeeper.connection.timeout.ms, or "
-      "else zookeeper.session.timeout.ms)",
+      "a broker waits at most {} for ZooKeeper (zookeeper.connection.timeout.ms, which defaults to "
+      "zookeeper.session.timeout.ms)",
       to_text(config->zookeeper_connection_timeout));
 }
 
@@ -32,7 +32,7 @@ std::optional<std::string> hold_on_topic(const kafka::NewTopic& topic,
   const bool is_default = topic.replication <= 0;
   const int replicas = is_default ? config->default_replication_factor : topic.replication;
   if (replicas <= cluster.brokers) return std::nullopt;
-  return format("{} asks for {} replicas, and there are {} brokers",
+  return format("{} asks for {} replicas, but there are only {} brokers",
                 is_default ? "default.replication.factor" : "the topic", replicas, cluster.brokers);
 }
 

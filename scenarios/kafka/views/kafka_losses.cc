@@ -8,6 +8,7 @@
 #include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
 #include "scenarios/common/nodes.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -29,7 +30,7 @@ Grant KafkaLosses::grant_in(const std::set<std::string>& topics) const {
   for (const auto& partition : partitions_) {
     const auto is_meant = [&partition](const std::string& topic) {
       return topic.ends_with('-') ? partition.starts_with(topic)
-                                  : topic_part(partition) == topic || partition == topic;
+                                  : is_partition_of(partition, topic) || partition == topic;
     };
     if (std::ranges::none_of(topics, is_meant)) continue;
     if (auto grant = grant_at(partition, 0)) return grant;
@@ -39,7 +40,7 @@ Grant KafkaLosses::grant_in(const std::set<std::string>& topics) const {
 
 void KafkaLosses::judge(Findings& findings, Breach breach, const Grant& grant) {
   if (!grant) return findings.breach(std::move(breach), grant);
-  breach.message = format("{} cannot be kept, for {}", breach.clause, grant.why);
+  breach.message = format("{} cannot be guaranteed, because {}", breach.clause, grant.why);
   findings.breach(std::move(breach), {grant.excuse});
 }
 

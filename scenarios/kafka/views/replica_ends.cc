@@ -5,6 +5,7 @@
 
 #include "models/broker/storage_facts.h"
 #include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -53,8 +54,9 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event, const ReplicaLogs& logs)
   } else if (const auto* gone = event.as<kafka::ReplicaDeleted>()) {
     auto& replica = partition(gone->partition).replicas[gone->broker];
     replica = {.deleted_end = std::max({replica.end, replica.excused_end, replica.deleted_end})};
-  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-    forget_topic(deleted->topic);
+  } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+    last_name_ = nullptr;
+    ended->erase_from(partitions_);
     doomed_.on_fact(event);
   } else {
     note_trouble(event);
@@ -175,11 +177,6 @@ kafka::Offset ReplicaEnds::Partition::kept_since(kafka::LeaderEpoch epoch,
   for (auto loss = losses.upper_bound(epoch); loss != losses.end(); ++loss)
     end = std::min(end, loss->second);
   return end;
-}
-
-void ReplicaEnds::forget_topic(const std::string& topic) {
-  last_name_ = nullptr;
-  std::erase_if(partitions_, [&](const auto& entry) { return topic_of(entry.first) == topic; });
 }
 
 }  // namespace logquake::scenario

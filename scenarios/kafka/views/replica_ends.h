@@ -89,7 +89,6 @@ class ReplicaEnds {
 
  private:
   void note_trouble(const sim::TraceEvent& event);
-  void forget_topic(const std::string& topic);
 
   std::map<std::string, Partition, std::less<>> partitions_;
   std::set<kafka::BrokerId> lost_power_;   // since they loaded all their logs last

@@ -6,10 +6,6 @@
 
 namespace logquake::scenario {
 
-std::string topic_of(const std::string& partition) {
-  return partition.substr(0, partition.rfind('-'));
-}
-
 void ReplicaLogs::on_fact(const sim::TraceEvent& event) {
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     append(*appended, event.id);
@@ -30,9 +26,8 @@ void ReplicaLogs::on_fact(const sim::TraceEvent& event) {
     clean(*cleaned);
   } else if (const auto* gone = event.as<kafka::ReplicaDeleted>()) {
     partitions_[gone->partition].replicas.erase(gone->broker);
-  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-    std::erase_if(partitions_,
-                  [&](const auto& entry) { return topic_of(entry.first) == deleted->topic; });
+  } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+    ended->erase_from(partitions_);
   }
 }
 

@@ -11,6 +11,7 @@
 
 #include "models/broker/facts.h"
 #include "models/broker/storage_facts.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -22,9 +23,6 @@ struct LoggedBatch {
   std::uint32_t digest = 0;
   sim::EventId fact;  // that told of it
 };
-
-/// The topic of "orders-0".
-std::string topic_of(const std::string& partition);
 
 /// By base offset. Flat, because nearly all are added at the end, once for each replica and checker.
 using LoggedBatches = boost::container::flat_map<kafka::Offset, LoggedBatch>;

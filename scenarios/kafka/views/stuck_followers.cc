@@ -4,6 +4,7 @@
 
 #include "models/broker/facts.h"
 #include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -36,9 +37,8 @@ void StuckFollowers::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     auto& start = partitions_[moved->partition].starts[moved->broker];
     start = std::max(start, moved->log_start);
-  } else if (const auto* deleted = event.as<kafka::TopicDeleted>()) {
-    std::erase_if(partitions_,
-                  [&](const auto& entry) { return topic_of(entry.first) == deleted->topic; });
+  } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+    ended->erase_from(partitions_);
   }
 }
 
@@ -49,7 +49,7 @@ void StuckFollowers::give_up(const kafka::PartitionFailed& fact) {
   if (partition.led_again_from && *partition.led_again_from < fact.log_end) {
     stuck.excuse = CleanHistory::Excuse::by(
         excuses::reused_epoch,
-        stuck.said + ": a leader came back in its own epoch and gave offsets out anew");
+        stuck.said + ": a leader restarted within its own epoch and reused offsets");
   } else if (fact.log_end < partition.starts[fact.leader]) {
     stuck.excuse = CleanHistory::Excuse::by(
         excuses::dropped_epochs,
@@ -64,7 +64,8 @@ void StuckFollowers::give_up(const kafka::IsrChangeAbandoned& fact) {
   // The one in office knows every partition that has a leader.
   if (fact.controller != controller_)
     partition.abandoned->excuse = CleanHistory::Excuse::by(
-        excuses::deposed_controller, fact.sentence() + ": it was deposed and had not noticed");
+        excuses::deposed_controller,
+        fact.sentence() + ": that controller had been replaced and had not noticed");
 }
 
 std::string StuckFollowers::why(const std::string& partition) const {

@@ -65,7 +65,8 @@ std::vector<std::string> UnheardSettings::lines() const {
   std::vector<std::string> lines;
   lines.reserve(unheard_.size());
   for (const auto& [broker, entity] : unheard_)
-    lines.push_back(format("broker-{} has not heard of the settings of {}", broker, entity));
+    lines.push_back(
+        format("broker-{} has not yet applied the configuration change of {}", broker, entity));
   return lines;
 }
 

@@ -13,23 +13,24 @@ namespace {
 
 std::vector<KeyChoice> consume_keys() {
   const ConsumeWorkload usual;
-  return {{"topics", "a list of texts", std::string(needed_key), "what the group reads"},
+  return {{"topics", "a list of texts", std::string(needed_key),
+           "the topics that the group subscribes to"},
           text_key("group", "group-N", "the group's name, `group.id`"),
           number_key("members", 1, most_members, "1", "how many consumers the group has"),
           duration_key("processing", usual.processing,
-                       "how long a consumer works on what one poll has returned"),
+                       "how long a consumer takes to process the records of one poll"),
           boolean_key("commits_after_each_poll", usual.commits_after_each_poll,
-                      "whether it commits what it has processed before it polls again; for "
+                      "whether a consumer commits the processed records before it polls again; for "
                       "`enable.auto.commit=false`"),
           boolean_key("in_background", usual.in_background,
-                      "whether a thread of its own does the processing: the consumer polls on, and "
-                      "may commit what is not done yet"),
+                      "whether a separate thread processes the records: the consumer keeps polling "
+                      "and may commit unprocessed records"),
           duration_key("stay", usual.stay,
-                       "how long a member stays before it leaves and a new one comes; 0: for ever"),
+                       "how long a member stays before a new one replaces it; 0: forever"),
           boolean_key("awaited", true,
-                      "whether the run waits at its end until the group has read everything"),
+                      "whether the run waits at the end until the group's consumer lag is 0"),
           file_key("properties",
-                   "consumer.properties; `auto.offset.reset` is `earliest` where it is missing")};
+                   "consumer.properties; `auto.offset.reset` defaults to `earliest` here")};
 }
 
 void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers&) {
@@ -52,14 +53,14 @@ void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers
   workload.commits_after_each_poll = parameters.boolean("commits_after_each_poll", false);
   workload.in_background = parameters.boolean("in_background", false);
   if (workload.in_background && workload.processing <= Duration::zero())
-    parameters.fail("in_background", "expected a processing that takes time, found none");
+    parameters.fail("in_background", "expected a `processing` time above 0, found none");
   workload.stay = parameters.duration("stay", workload.stay);
   workload.config = read_client_settings(parameters, plan.cluster, kafka::check_consumer_settings,
                                          {{"group.id", name}, {"auto.offset.reset", "earliest"}});
   if (group.members > 1 && workload.config.contains("group.instance.id")) {
     parameters.fail("members",
-                    "members with one group.instance.id fence one another for ever: expected one "
-                    "member, or a [[workload]] for each");
+                    "members with the same group.instance.id fence each other forever: expected "
+                    "one member, or a [[workload]] for each");
   }
   plan.consume.push_back(std::move(group));
 }

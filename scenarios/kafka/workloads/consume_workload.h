@@ -25,7 +25,7 @@ struct RecordProcessed {
   kafka::Offset offset{};
   LOGQUAKE_FIELDS(group, partition, offset);
   std::string sentence() const {
-    return format("group {} has done with offset {} of {}", group, offset, partition);
+    return format("group {} has processed offset {} of {}", group, offset, partition);
   }
 };
 

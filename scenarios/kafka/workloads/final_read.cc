@@ -31,9 +31,9 @@ kafka::Outcome<PartitionEnds> read_to_the_end(kafka::Consumer& consumer,
     bool is_read = true;
     for (const auto& [partition, end] : *ends) {
       if (end < committed.at(partition)) {
-        return kafka::Error{
-            kafka::ErrorCode::offset_not_available,
-            format("{} is said to end at {}, below {}", partition, end, committed.at(partition))};
+        return kafka::Error{kafka::ErrorCode::offset_not_available,
+                            format("the reported end offset of {} is {}, below {}", partition, end,
+                                   committed.at(partition))};
       }
       const auto position = consumer.position(partition);
       is_read = is_read && position && *position >= end;

@@ -28,7 +28,7 @@ struct PartitionRead {
   kafka::Offset end{};
   LOGQUAKE_FIELDS(partition, end);
   std::string sentence() const {
-    return format("a fresh consumer has read {} to its end, {}", partition, end);
+    return format("a fresh consumer has read {} up to its end offset {}", partition, end);
   }
 };
 

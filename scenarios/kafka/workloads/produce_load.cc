@@ -13,24 +13,24 @@ namespace {
 std::vector<KeyChoice> produce_keys() {
   const ProduceWorkload usual;
   return {
-      text_key("topic", needed_key, "where the records go"),
-      number_key("count", 0, most_rounds, "0", "how many rounds; 0: until the length is over"),
-      duration_key("every", usual.every, "from one round to the next"),
-      duration_key("after", usual.after, "how long after the load begins the first record comes"),
+      text_key("topic", needed_key, "the topic to produce to"),
+      number_key("count", 0, most_rounds, "0",
+                 "number of rounds; 0: until the scenario's `length` is reached"),
+      duration_key("every", usual.every, "interval between rounds"),
+      duration_key("after", usual.after,
+                   "delay from the start of the workload to the first record"),
       number_key("keys", 0, most_keys, format("{}", usual.keys),
-                 "how many different keys the records have in turn; 0: none has a key"),
-      number_key("value_bytes", 0, most_value_bytes, "0", "how long a value is at least, in bytes"),
+                 "number of distinct keys, used in rotation; 0: records have no key"),
+      number_key("value_bytes", 0, most_value_bytes, "0", "minimum size of a value, in bytes"),
       {"values", "a list of texts", "",
-       "what each round sends instead of values of its own; `{n}` is the round's number, \"null\" "
-       "a "
-       "tombstone"},
+       "the values to send in each round instead of generated ones; `{n}` is the round's number, "
+       "\"null\" a tombstone"},
       text_key("key", "", "the key of those `values`"),
       number_key("burst", 0, most_rounds, "0",
-                 "after how many rounds the application rests; 0: never"),
-      duration_key("pause", usual.pause, "how long it rests then"),
-      duration_key(
-          "life", usual.life,
-          "how long a producer is used before the application takes a new one; 0: for ever"),
+                 "number of rounds after which the producer pauses; 0: never"),
+      duration_key("pause", usual.pause, "length of the pause after a `burst`"),
+      duration_key("life", usual.life,
+                   "how long a producer is used before the application replaces it; 0: forever"),
       file_key("properties", "producer.properties, such as `acks=1`")};
 }
 
@@ -79,14 +79,13 @@ std::vector<LoadClient> producers(const ClusterPlan& plan) {
 }  // namespace
 
 WorkloadSpec<ClusterPlan, const ClusterDraft> produce_workload_spec() {
-  return {
-      .name = "produce",
-      .about = "an application sends records with unique values to a topic, one `every` so often",
-      .keys = produce_keys(),
-      .client = "producer",
-      .counts = "records acknowledged",
-      .read = read_produce,
-      .clients = producers};
+  return {.name = "produce",
+          .about = "a producer sends records with unique values to a topic at a fixed interval",
+          .keys = produce_keys(),
+          .client = "producer",
+          .counts = "records acknowledged",
+          .read = read_produce,
+          .clients = producers};
 }
 
 }  // namespace logquake::scenario

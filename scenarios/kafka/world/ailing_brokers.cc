@@ -13,7 +13,7 @@ namespace logquake::scenario {
 void AilingBrokers::on_fact(const sim::TraceEvent& event) {
   if (const auto* failed = event.as<kafka::LogDirectoryFailed>()) {
     ailments_[std::string(event.node_name)].line =
-        format("{} of {} is offline", failed->directory, event.node_name);
+        format("log directory {} of {} is offline", failed->directory, event.node_name);
   } else if (const auto* differs = event.as<kafka::TopicIdDiffers>()) {
     auto& ailment = ailments_[std::string(event.node_name)];
     ailment.line = differs->sentence();

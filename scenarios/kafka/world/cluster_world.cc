@@ -8,6 +8,7 @@
 #include "scenarios/common/listening.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "scenarios/kafka/views/held_start.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/final_read.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
@@ -71,7 +72,7 @@ std::optional<Hopeless> ClusterWorld::never_ready(const std::string& refused) co
   for (const auto& topic : plan_.operations.topics) {
     if (!refused.starts_with(format("create topic {}:", topic.name))) continue;
     if (const auto hold = hold_on_topic(topic, plan_.cluster))
-      return Hopeless{"the operator was refused: " + refused, {}, *hold};
+      return Hopeless{"an admin operation was rejected: " + refused, {}, *hold};
   }
   constexpr Duration patience = 60s;  // chosen: several starts of every broker
   const auto serving = view_->serving().size();
@@ -81,7 +82,7 @@ std::optional<Hopeless> ClusterWorld::never_ready(const std::string& refused) co
   const auto hold = hold_on_brokers(plan_.cluster);
   if (broker_exit_->empty() || !hold) return std::nullopt;
   return Hopeless{
-      format("{} of {} brokers serve: {}", serving, plan_.cluster.brokers, *broker_exit_),
+      format("{} of {} brokers are serving: {}", serving, plan_.cluster.brokers, *broker_exit_),
       {},
       *hold};
 }
@@ -163,7 +164,7 @@ std::vector<Pending> ClusterWorld::pending() const {
   for (auto& line : view_->unheard_settings()) pending.push_back({std::move(line), "K-OPS-41"});
   const auto expected = static_cast<std::size_t>(plan_.cluster.brokers) - gone_.size();
   if (const auto serving = brokers_serving(); serving < expected)
-    pending.push_back({format("{} of {} brokers serve", serving, expected), "K-INV-80"});
+    pending.push_back({format("{} of {} brokers are serving", serving, expected), "K-INV-80"});
   for (auto& line : degraded_brokers_->lines(gone_))
     pending.push_back({std::move(line), "K-INV-80"});
   return pending;
@@ -178,14 +179,14 @@ std::vector<Pending> ClusterWorld::pending_consumers() const {
                        std::string(pending_group),
                        format("{}/{}", each.group, each.partition)});
   if (std::ranges::any_of(consumers(), [](const auto& client) { return client->is_processing; }))
-    pending.push_back({"a consumer processes what it was given", "K-INV-81"});
+    pending.push_back({"a consumer is still processing records", "K-INV-81"});
   return pending;
 }
 
 std::vector<Pending> ClusterWorld::pending_last() const {
   std::vector<Pending> pending;
   if (brokers_serving() > 0 && !view_->has_controller())
-    pending.push_back({"no broker is the controller", "K-INV-80"});
+    pending.push_back({"the cluster has no active controller", "K-INV-80"});
   if (plan_.reads_in_the_end && !final_read_->is_finished && can_be_read())
     pending.push_back({std::string(unfinished_final_read), "K-INV-81", final_read_->trouble,
                        std::string(pending_final_read)});
@@ -198,14 +199,15 @@ std::vector<GroupBehind> ClusterWorld::groups_behind(std::size_t most) const {
     if (!group.is_awaited) continue;
     const auto& name = group.workload.config.find("group.id")->second;
     for (const auto& [partition, state] : view_->partitions()) {
-      const auto topic = std::string_view(partition).substr(0, partition.rfind('-'));
+      const auto topic = topic_part(partition);
       const auto& topics = group.workload.topics;
       if (std::find(topics.begin(), topics.end(), topic) == topics.end()) continue;
       const auto next = view_->delivered(name, partition);
       if (next < state.high_watermark) {
-        behind.push_back({name, partition,
-                          format("group {} has read {} up to {} of {}", name, partition, next,
-                                 state.high_watermark)});
+        behind.push_back(
+            {name, partition,
+             format("group {} is at offset {} of {} in {} (consumer lag {})", name, next,
+                    state.high_watermark, partition, state.high_watermark.value() - next.value())});
         if (behind.size() == most) return behind;
       }
     }

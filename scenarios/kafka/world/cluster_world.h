@@ -34,9 +34,9 @@ inline constexpr std::string_view pending_producers = "producers";
 inline constexpr std::string_view pending_final_read = "final-read";
 
 inline constexpr std::string_view unfinished_producer =
-    "a producer waits for its last records to be acknowledged";
+    "a producer is still waiting for its last records to be acknowledged";
 inline constexpr std::string_view unfinished_final_read =
-    "a fresh consumer has not read everything";
+    "a fresh consumer has not yet read all records";
 
 /// The names of the consumers' nodes, group after group: "consumer-1" ...
 std::vector<std::string> consumer_nodes(const ClusterPlan& plan);

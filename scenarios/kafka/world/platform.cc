@@ -10,6 +10,7 @@
 
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -61,11 +62,12 @@ std::string Platform::behind(const std::string& group, const std::string& topic)
   for (auto at = partitions.lower_bound(topic);
        at != partitions.end() && at->first.starts_with(topic); ++at) {
     const auto& [name, state] = *at;
-    if (topic_part(name) != topic) continue;
+    if (!is_partition_of(name, topic)) continue;
     const auto done = std::max({state.log_start.value(), watch_->committed[{group, name}],
                                 watch_->handled[{group, name}]});
     if (done < state.log_end.value())
-      return format("group {} has committed {} up to {} of {}", group, name, done, state.log_end);
+      return format("group {} has committed offset {} of {} in {} (consumer lag {})", group, done,
+                    state.log_end, name, state.log_end.value() - done);
   }
   return {};
 }

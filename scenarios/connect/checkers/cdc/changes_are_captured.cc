@@ -27,19 +27,19 @@ class ChangesAreCaptured : public Checker {
       const auto scopes = view->scopes();
       if (const auto& excuse = view->excuse())
         findings.breach(
-            {"C-INV-15", Harm::loss, format("changes may never get to {}", name), scopes, 1},
+            {"C-INV-15", Harm::loss, format("changes may never reach {}", name), scopes, 1},
             excuse->grant());
       if (view->lack() || view->captured() == 0) continue;
       if (const auto count = view->half_told(); count > 0 && ending.healed) {
         findings.breach({"C-INV-15", Harm::loss,
-                         format("{} stored the offset of a deletion, and ended before Kafka had "
-                                "the tombstone or the new key",
+                         format("{} stored the offset of a delete and stopped before Kafka had the "
+                                "tombstone or the record with the new key",
                                 name),
                          scopes, count},
                         {&excuses::half_a_change});
       }
       findings.promise("C-INV-15",
-                       format("{} has brought {} row changes of the binary log to Kafka", name,
+                       format("{} delivered {} row changes from the binary log to Kafka", name,
                               view->captured()));
     }
   }

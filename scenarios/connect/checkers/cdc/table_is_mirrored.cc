@@ -21,6 +21,7 @@
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/views/table_place.h"
 #include "scenarios/kafka/views/redeliveries.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -85,31 +86,30 @@ class TableIsMirrored : public Checker {
     if (changes_->never_ran()) return;
     losses_.clear();
     if (source_.keys().empty())
-      return findings.unknown(format("no row was ever in {}", mirror_.from));
+      return findings.unknown(format("{} never had any rows", mirror_.from));
     const auto& mode = mirror_.capture.settings.snapshot_mode;
     if (mode != "initial" && mode != "always" && mode != "when_needed" && !was_read_whole_) {
       return findings.unknown(
-          format("{} has snapshot.mode={}, and no signal has had it read all of {}",
+          format("{} has snapshot.mode={}, and no signal triggered a full snapshot of {}",
                  mirror_.capture.connector, mode, mirror_.from));
     }
     if (types_.empty()) {
       return findings.unknown(
-          format("the binary log of {} has nothing of {}; a replica logs what it applies only with "
-                 "log_slave_updates",
+          format("the binary log of {} has no events for {}; a replica logs the changes it applies "
+                 "only with log_slave_updates",
                  mirror_.capture.server, mirror_.from));
     }
     if (key_columns_.empty()) {
-      return findings.unknown(
-          format("{} has no primary key of whole numbers or texts, by which rows are told apart",
-                 mirror_.from));
+      return findings.unknown(format(
+          "{} has no integer or string primary key, so its rows cannot be compared", mirror_.from));
     }
     auto copies = copies_by_key();
     if (!copies) {
-      return findings.unknown(format("the rows of {} are not told apart by {}, as those of {} are",
+      return findings.unknown(format("the rows of {} cannot be identified by {}, the key of {}",
                                      mirror_.to, logquake::joined(key_columns_), mirror_.from));
     }
     if (mirror_.only_updates && copies->empty()) {
-      return findings.unknown(format("{} has no row, and {} makes none with insert.mode=update",
+      return findings.unknown(format("{} is empty, and {} inserts no rows with insert.mode=update",
                                      mirror_.to, mirror_.sink));
     }
     constexpr Duration quiet = std::chrono::seconds(10);  // chosen: many polls of both connectors
@@ -138,7 +138,7 @@ class TableIsMirrored : public Checker {
     }
     std::string aside;
     for (const auto& name : route_.reshaped)
-      aside += (aside.empty() ? ", without the columns " : ", ") + name;
+      aside += (aside.empty() ? ", excluding the columns " : ", ") + name;
     findings.promise("C-INV-64", format("{} keys of {} compared with {}{}", source_.keys().size(),
                                         mirror_.from, mirror_.to, aside));
   }
@@ -302,26 +302,26 @@ class TableIsMirrored : public Checker {
       if (rows > 1)
         findings.breach({"C-INV-61",
                          Harm::duplicates,
-                         format("rows stand in {} {}", mirror_.to, how),
+                         format("rows appear in {} {}", mirror_.to, how),
                          scopes(),
                          static_cast<std::int64_t>(rows) - 1,
                          {fact}},
                         {excuse});
     };
     tell(&excuses::row_per_update,
-         "in several versions: without a key each update is a row of its own", by_version.size(),
-         copies.back()->fact);
+         "in several versions: the table has no key, so each update is inserted as a new row",
+         by_version.size(), copies.back()->fact);
     for (const auto& [version, same] : by_version) {
       if (is_in_snapshot_and_log(*version)) {
         tell(&excuses::snapshot_overlap,
-             "more than once: committed after a snapshot's position and before it read, they are "
-             "in it and in the log",
+             "more than once: they were committed after a snapshot recorded its position and "
+             "before it read them, so they are in both the snapshot and the binary log",
              same.size(), version->fact);
       } else {
         const bool may_repeat =
             repeat_causes_->exist() && !redeliveries_->has_any("connect-" + mirror_.sink);
         tell(may_repeat ? &excuses::at_least_once : nullptr,
-             "more than once: each event that comes is a row of its own", same.size(),
+             "more than once: each delivered event is inserted as a new row", same.size(),
              same.back()->fact);
       }
     }
@@ -342,7 +342,7 @@ class TableIsMirrored : public Checker {
       if (!is_one_lost || found == nullptr) return;
       return findings.breach({"C-INV-64",
                               Harm::loss,
-                              format("{} has changes that {} lost with its power",
+                              format("{} has changes that {} lost in a power failure",
                                      last.is_lost ? mirror_.to : mirror_.from,
                                      last.is_lost ? mirror_.from : mirror_.to),
                               scopes(),
@@ -354,15 +354,15 @@ class TableIsMirrored : public Checker {
     std::vector<sim::EventId> facts{last.fact};
     if (found != nullptr) facts.push_back(found->fact);
     if (const auto excuse = excuse_for(key, versions, found)) {
-      const auto* how = !is_there  ? "lacks rows of"
-                        : last.row ? "has other values than"
-                                   : "keeps rows that are gone from";
+      const auto* how = !is_there  ? "is missing rows of"
+                        : last.row ? "has values that differ from"
+                                   : "still has rows that were deleted from";
       return findings.breach(
           {"C-INV-64", main_harm_of(*excuse->entry),
            format("{} {} {}", mirror_.to, how, mirror_.from), scopes(), 1, facts},
           excuse->grant());
     }
-    auto what = format("of the key {}, {} has {}, and {} has {}", key, mirror_.from,
+    auto what = format("for key {}, {} has {}, but {} has {}", key, mirror_.from,
                        last.row ? to_text(*last.row) : "no row", mirror_.to,
                        is_there ? to_text(*found->row) : "none");
     if (!may_be_behind_) return findings.violation("C-INV-64", std::move(what), std::move(facts));
@@ -377,10 +377,12 @@ class TableIsMirrored : public Checker {
     if (is_copy(without_defaulted(last, found), found))
       return Excuse::by(
           excuses::default_for_null,
-          "the converter writes a column's default for its NULL (replace.null.with.default)");
+          "the converter replaces NULL with the column's default (replace.null.with.default)");
     if (source_.has_lost(key) || target_.has_lost(key))
-      return Excuse::by(excuses::unsynced_commit, "a server lost its last commits with its power");
-    if (target_.emptied()) return Excuse::by(excuses::no_row_events, "somebody emptied the copy");
+      return Excuse::by(excuses::unsynced_commit,
+                        "a server lost its last commits in a power failure");
+    if (target_.emptied())
+      return Excuse::by(excuses::no_row_events, "the target table was emptied");
     // Nothing below makes up a row: the copy has what the source had once.
     const auto is_found = [&](const Version& each) {
       return is_copy(without_defaulted(each, found), found);
@@ -388,31 +390,28 @@ class TableIsMirrored : public Checker {
     if (found != nullptr && found->row && std::ranges::none_of(versions, is_found))
       return std::nullopt;
     if (mirror_.only_updates && last.row && (found == nullptr || !found->row))
-      return Excuse::by(excuses::update_only, "a sink with insert.mode=update makes no rows");
+      return Excuse::by(excuses::update_only, "a sink with insert.mode=update inserts no rows");
     if (last.fact == source_.emptied())
-      return Excuse::by(excuses::no_row_events,
-                        "no event tells of the rows that TRUNCATE or DROP takes");
+      return Excuse::by(excuses::no_row_events, "TRUNCATE and DROP produce no row events");
     if (last.is_renamed)
-      return Excuse::by(excuses::no_row_events,
-                        "no event tells of the rows that RENAME TABLE brings");
+      return Excuse::by(excuses::no_row_events, "RENAME TABLE produces no row events");
     const auto logged = logged_.find(last.commit);
     if (logged == logged_.end() || logged->second < source_.changed_by(last.commit)) {
       if (unlogged_.contains(last.commit))
-        return Excuse::by(
-            excuses::no_row_events,
-            "the binary log has no rows of what a session with sql_log_bin=0 changes");
+        return Excuse::by(excuses::no_row_events,
+                          "changes made with sql_log_bin=0 are not in the binary log");
       if (has_foreign_keys_)
         return Excuse::by(excuses::no_row_events,
-                          "the binary log has no rows of what a foreign key's action changes");
+                          "changes made by a foreign key action are not in the binary log");
       if (has_source_crashed_ && !places_.contains(last.commit))
         return Excuse::by(excuses::unsynced_commit,
-                          "their change went with the end of the binary log");
+                          "their changes were lost with the tail of the binary log");
       if (!places_.contains(last.commit)) return changes_->excuse();
     }
     if (!last.row && !mirror_.carries_deletes)
-      return Excuse::by(
-          excuses::dropped_delete,
-          "deletions do not get through ExtractNewRecordState to a sink with delete.enabled");
+      return Excuse::by(excuses::dropped_delete,
+                        "deletes arrive only if ExtractNewRecordState passes them on and the sink "
+                        "has delete.enabled=true");
     return excuse_by_faults(key, last);
   }
 
@@ -422,17 +421,19 @@ class TableIsMirrored : public Checker {
       return changes_->excuse();
     if (!changes_->is_logged(place))
       return Excuse::by(excuses::unsynced_commit,
-                        "their change went with the end of the binary log");
+                        "their changes were lost with the tail of the binary log");
     if (const auto* lost = loss_in_kafka(key, place)) return *lost;
     if (!last.row && changes_->has_gap())
       return Excuse::by(excuses::between_snapshots, "they were deleted between two snapshots");
     if (changes_->is_half_told(place))
-      return Excuse::by(excuses::half_a_change, "the task ended between the records of one change");
+      return Excuse::by(excuses::half_a_change,
+                        "the task stopped between two records of the same change");
     if (changes_->may_overlap() && was_overtaken(key))
-      return Excuse::by(excuses::zombie_source,
-                        "records of a task's earlier life may have come behind newer ones");
+      return Excuse::by(
+          excuses::zombie_source,
+          "records that a task sent before its restart may have arrived after newer ones");
     if (sinks_may_overlap_ && was_overtaken(key))
-      return Excuse::by(excuses::zombie_sink, "an older batch was written behind a newer one");
+      return Excuse::by(excuses::zombie_sink, "an older batch was written after a newer one");
     return std::nullopt;
   }
 
@@ -454,7 +455,7 @@ class TableIsMirrored : public Checker {
     if (known->second != nullptr) return known->second;
     if (!was_overtaken(key)) return nullptr;
     for (const auto& [partition, logs] : history_->logs().partitions()) {
-      if (topic_of(partition) != mirror_.topic) continue;
+      if (!is_partition_of(partition, mirror_.topic)) continue;
       if (const auto* lost = history_->excuse_since(partition, source_.keys().at(key).back().fact))
         return lost;
     }

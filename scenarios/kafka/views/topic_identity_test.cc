@@ -1,0 +1,60 @@
+#include "scenarios/kafka/views/topic_identity.h"
+
+#include <gtest/gtest.h>
+
+#include "scenarios/kafka/views/doomed_topics.h"
+
+namespace logquake::scenario {
+namespace {
+
+template <class Fact>
+sim::TraceEvent topic_event(const Fact& fact) {
+  return {.type = &sim::fact_type<Fact>, .fact = &fact};
+}
+
+TEST(TopicIdentity, SplitsAPartitionNameAtItsLastDash) {
+  EXPECT_EQ(topic_of("orders-1"), "orders");
+  EXPECT_EQ(topic_of("orders-1-0"), "orders-1");
+  EXPECT_EQ(topic_of("orders--0"), "orders-");
+  EXPECT_TRUE(is_partition_of("orders-10", "orders"));
+  EXPECT_FALSE(is_partition_of("orders-10", "orders-1"));
+  EXPECT_FALSE(is_partition_of("orders-1", "orders-1"));
+  EXPECT_FALSE(is_partition_of("orders-1-0", "orders"));
+}
+
+TEST(TopicIdentity, ErasesOnlyThePartitionsOfTheEndedTopic) {
+  using ByName = std::map<std::string, int>;
+  using ByEpoch = std::map<std::tuple<std::string, int>, int>;
+  using ByGroup = std::map<std::pair<std::string, std::string>, int>;
+  ByName names{{"orders-0", 1}, {"orders-1", 2}, {"orders-1-0", 3}, {"orders2-0", 4}};
+  ByEpoch epochs{{{"orders-1", 7}, 1}, {{"orders-1-0", 7}, 2}};
+  ByGroup groups{{{"g", "orders-0"}, 1}, {{"orders-0", "payments-0"}, 2}};
+  const kafka::TopicDeleted deleted{.topic = "orders"};
+
+  const auto ended = TopicIncarnation::ended_at(topic_event(deleted));
+  ASSERT_TRUE(ended.has_value());
+  ended->erase_from(names, epochs);
+  ended->erase_from<1>(groups);
+
+  EXPECT_EQ(names, (ByName{{"orders-1-0", 3}, {"orders2-0", 4}}));
+  EXPECT_EQ(epochs, (ByEpoch{{{"orders-1-0", 7}, 2}}));
+  EXPECT_EQ(groups, (ByGroup{{{"orders-0", "payments-0"}, 2}}));
+}
+
+TEST(TopicIdentity, KeepsATopicUntilItsDeletionIsComplete) {
+  const kafka::DeletionOrdered ordered{.topic = "orders-1"};
+  EXPECT_FALSE(TopicIncarnation::ended_at(topic_event(ordered)).has_value());
+  DoomedTopics topics;
+
+  topics.on_fact(topic_event(ordered));
+  topics.on_fact(topic_event(kafka::TopicDeleted{.topic = "orders"}));
+  EXPECT_TRUE(topics.has_partition("orders-1-0"));
+  EXPECT_FALSE(topics.has_partition("orders-1"));
+
+  topics.on_fact(topic_event(kafka::TopicDeleted{.topic = "orders-1"}));
+  EXPECT_FALSE(topics.has_partition("orders-1-0")) << "the name now means another topic";
+  EXPECT_TRUE(topics.ever_had("orders-1"));
+}
+
+}  // namespace
+}  // namespace logquake::scenario
