@@ -7,7 +7,7 @@ target_link_libraries(logquake_cluster
   PRIVATE logquake::warnings)
 
 logquake_test(cluster
-  SOURCES client_tools_test.cc clients_and_brokers_test.cc operations_test.cc
+  SOURCES client_tools_test.cc clients_and_brokers_test.cc operations_test.cc release_test.cc
   LIBRARIES logquake::cluster logquake::sim_testing)
 
 logquake_test(cluster

@@ -100,8 +100,8 @@ Result<std::string> edit(Brokers& brokers, std::string_view argument) {
 /// Errors: invalid_argument, where the settings are unfit.
 Result<Brokers> brokers_of(const Cluster& cluster) {
   const auto& settings = cluster.settings();
-  auto shared =
-      kafka::BrokerConfig::from(kafka::parse_properties(settings.broker_properties).value());
+  auto shared = kafka::BrokerConfig::of_release(
+      settings.release, kafka::parse_properties(settings.broker_properties).value());
   if (!shared) return shared.error();
   shared->zookeeper_connect.clear();
   for (const auto& node : cluster.zookeeper_nodes()) {
@@ -206,8 +206,8 @@ std::vector<std::string> Cluster::problems() const {
     problems.push_back("cluster.zoo_cfg: " + config.error().message);
   } else if (!config->servers.empty()) {
     problems.push_back(
-        "cluster.zoo_cfg: server.N lines are not for here, cluster.zookeeper says how many there "
-        "are");
+        "cluster.zoo_cfg: server.N lines are not allowed; set the number of servers with "
+        "cluster.zookeeper");
   }
   if (settings_.connect_workers > 0) {
     for (const auto& problem : connect::check_worker(worker_settings())) {

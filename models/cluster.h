@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/broker/release.h"
 #include "sim/base/result.h"
 #include "sim/network/connection.h"
 #include "sim/simulation.h"
@@ -66,6 +67,8 @@ struct ClusterSettings {
   /// Where the one worker is standalone: what it creates at each start.
   std::optional<std::vector<std::string>> standalone_connectors{};
   bool has_schema_registry = false;
+  /// The API versions, setting defaults and features of every broker.
+  kafka::Release release = kafka::kafka_3_7();
 };
 
 /// What `invoke` calls to stop a broker's process in order; its argument is the broker's node.

@@ -86,7 +86,7 @@ Recording read_recording(const std::string& path) {
   Recording recording;
   std::string word;
   if (!(in >> word >> recording.seed >> word >> recording.operations >> std::ws))
-    throw std::runtime_error(path + " is no recording");
+    throw std::runtime_error(path + " is not a recording");
   for (std::string line; std::getline(in, line);) recording.lines.push_back(line);
   return recording;
 }

@@ -30,7 +30,7 @@ std::optional<sim::Payload> Session::await(const Asked& asked) {
 void Session::until(std::string_view what, const std::function<bool()>& holds) {
   Duration waited{};
   for (Duration pause = 1ms; !holds(); pause = std::min<Duration>(pause * 2, 100ms)) {
-    if (waited > 60s) throw std::runtime_error(format("waited in vain until {}", what));
+    if (waited > 60s) throw std::runtime_error(format("timed out waiting until {}", what));
     platform_.wait(pause);
     waited += pause;
   }

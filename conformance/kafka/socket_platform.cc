@@ -73,7 +73,8 @@ void SocketPlatform::wait(Duration length) { ::poll(nullptr, 0, static_cast<int>
 void SocketPlatform::order(std::string_view deed, BrokerId broker) {
   std::cout << deed << ' ' << broker.value() << std::endl;
   std::string done;
-  if (!std::getline(std::cin, done)) throw std::runtime_error("nobody looks after the brokers");
+  if (!std::getline(std::cin, done))
+    throw std::runtime_error("the script that starts and stops the brokers does not respond");
 }
 
 }  // namespace logquake::kafka::conformance

@@ -6,6 +6,7 @@ add_library(logquake_broker
   controller/controller.cc
   zookeeper/isr_changes.cc
   zookeeper/leaving_broker.cc
+  metadata/control_plane.cc
   metadata/metadata_image.cc
   zookeeper/offline_replicas.cc
   metadata/placement.cc
@@ -65,7 +66,7 @@ add_library(logquake_broker
   server/produce_handler.cc
   server/records_handler.cc
   server/request_dispatcher.cc
-  server/settings_listener.cc
+  zookeeper/settings_listener.cc
   cluster_facts.cc
   config.cc
   config_table.cc
@@ -75,6 +76,7 @@ add_library(logquake_broker
   group_facts.cc
   own_settings.cc
   protocol_level.cc
+  release.cc
   replication_facts.cc
   storage_facts.cc
   topic_facts.cc

@@ -25,8 +25,12 @@ std::string RegistrationRefused::state() const { return "refused by ZooKeeper"; 
 
 std::string LeadershipsMoved::sentence() const {
   if (why_not.empty())
-    return format("broker {} is about to stop and leads nothing any more", broker);
-  return format("broker {} stops although others could not take over: {}", broker, why_not);
+    return format("broker {} has moved all its leaderships for a controlled shutdown", broker);
+  // The recorded reason is part of fingerprints, so it is reworded only for output.
+  std::string reason = why_not;
+  if (const auto at = reason.find("nobody else to lead them"); at != std::string::npos)
+    reason = reason.substr(0, at) + "no other eligible leader";
+  return format("broker {} shuts down without moving all its leaderships: {}", broker, reason);
 }
 std::string LeadershipsMoved::subject() const { return of_broker(broker); }
 std::string LeadershipsMoved::state() const { return "stopping"; }
@@ -34,7 +38,7 @@ std::string LeadershipsMoved::state() const { return "stopping"; }
 std::string BrokerStarted::sentence() const {
   if (partitions == 0) return format("broker {} starts with an empty disk", broker);
   return format("broker {} starts {} with {} partitions on its disk", broker,
-                clean ? "after a clean stop" : "after an unclean stop", partitions);
+                clean ? "after a clean shutdown" : "after an unclean shutdown", partitions);
 }
 std::string BrokerStarted::subject() const { return of_broker(broker); }
 std::string BrokerStarted::state() const { return "serving"; }
@@ -48,7 +52,7 @@ std::string ControllerElected::state() const {
 }
 
 std::string ControllerResigned::sentence() const {
-  return format("broker {} gives up being the controller of epoch {}: {}", broker, epoch, why);
+  return format("broker {} resigns as the controller of epoch {}: {}", broker, epoch, why);
 }
 std::string ControllerResigned::subject() const { return of_broker(broker); }
 std::string ControllerResigned::state() const { return "no longer controller"; }
@@ -58,7 +62,7 @@ std::string LiveBrokersChanged::sentence() const {
 }
 
 std::string ProducerIdAssigned::sentence() const {
-  return format("broker {} calls a producer {}, epoch {}", broker, producer_id, producer_epoch);
+  return format("broker {} assigns producer id {}, epoch {}", broker, producer_id, producer_epoch);
 }
 
 }  // namespace logquake::kafka

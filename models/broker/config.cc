@@ -147,7 +147,8 @@ void check_partition_counts(SettingsReport& report, const PropertiesText& text) 
       continue;
     report.problems.push_back(
         {Kind::refused, key, entry->value_place,
-         format("a run has no room for more than {} partitions", partition_limit), entry->value});
+         format("logquake supports at most {} partitions per topic", partition_limit),
+         entry->value});
   }
 }
 
@@ -353,8 +354,18 @@ ProtocolLevel BrokerConfig::protocol_level() const {
 Properties TopicConfig::to_properties() const { return print(*this); }
 
 Result<BrokerConfig> BrokerConfig::from(const Properties& properties) {
-  auto config = BrokerConfig().with(properties);
-  if (config && !properties.contains("zookeeper.connection.timeout.ms"))
+  return of_release(kafka_3_7(), properties);
+}
+
+Result<BrokerConfig> BrokerConfig::of_release(const Release& release,
+                                              const Properties& properties) {
+  Result<BrokerConfig> defaults = BrokerConfig{.release = release};
+  if (!release.defaults.empty()) defaults = defaults->with(release.defaults);
+  if (!defaults) return defaults;
+  defaults->written = {};
+  auto config = defaults->with(properties);
+  const std::string timeout = "zookeeper.connection.timeout.ms";
+  if (config && !properties.contains(timeout) && !release.defaults.contains(timeout))
     config->zookeeper_connection_timeout = config->zookeeper_session_timeout;
   return config;
 }

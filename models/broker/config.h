@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "models/broker/protocol_level.h"
+#include "models/broker/release.h"
 #include "models/protocol/ids.h"
 #include "models/protocol/wire/compression.h"
 #include "sim/base/result.h"
@@ -163,6 +164,8 @@ struct BrokerConfig {
   std::string replica_selector{};  // a class; empty: leaders serve all consumers
 
   ProtocolLevel protocol_level() const;
+  /// The features of the release that inter.broker.protocol.version enables.
+  Release::Features features() const { return release.features_at(protocol_level()); }
   /// Those of `log_dirs`, each once; at least one.
   std::vector<std::string> directories() const;
   /// Whether consumers are sent to a replica in their own rack (K-REP-50).
@@ -175,11 +178,15 @@ struct BrokerConfig {
     bool operator==(const Written&) const { return true; }
   };
   Written written{};
+  /// Set by of_release(), which also applies its defaults.
+  Release release = kafka_3_7();
 
   /// The defaults with `properties` on top. Errors: invalid_argument, naming setting, expectation
   /// and finding. An unknown name is an error too: Kafka itself only warns, but a misspelt setting
   /// is never what somebody wanted from an experiment.
   static Result<BrokerConfig> from(const Properties& properties);
+  /// As from(), for a broker of `release` instead of Kafka 3.7.
+  static Result<BrokerConfig> of_release(const Release& release, const Properties& properties);
   /// This configuration with `overrides` on top. Errors: as from().
   Result<BrokerConfig> with(const Properties& overrides) const;
   /// Every setting as text.

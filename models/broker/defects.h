@@ -11,15 +11,16 @@ namespace logquake::kafka {
 inline constexpr sim::Defect marker_delete_late{
     .name = "recovery.marker-delete-late",
     .about =
-        "The marker of a clean shutdown stays until the first checkpoint of recovery points "
-        "instead of "
-        "being removed before loading.",
+        "The clean shutdown marker is removed at the first recovery point checkpoint instead of "
+        "before the logs are loaded.",
     .source = "KAFKA-10471 (D-K36)",
     .breaks = "K-INV-20, K-INV-2, K-REC-3",
     .needs = "clean stop, start, appends, then a power loss within a minute"};
 inline constexpr sim::Defect marker_write_unloaded{
     .name = "recovery.marker-write-unloaded",
-    .about = "A shutdown before loading has finished writes the marker of a clean shutdown.",
+    .about =
+        "A broker that shuts down before its logs are loaded still writes the clean shutdown "
+        "marker.",
     .source = "KAFKA-15375 (D-K36)",
     .breaks = "K-INV-20, K-INV-2, K-REC-3",
     .needs = "power loss, start, a shutdown while the logs are being recovered, start"};
@@ -32,14 +33,16 @@ inline constexpr sim::Defect retention_ignores_high_watermark{
 inline constexpr sim::Defect recovery_skips_crc{
     .name = "recovery.skip-crc",
     .about =
-        "Recovery after an unclean stop looks at the structure of batches only, not at their "
+        "Log recovery after an unclean shutdown checks the structure of batches but not their "
         "checksums.",
     .source = "logquake",
     .breaks = "K-REC-4, K-INV-2",
     .needs = "a power loss that loses pages inside an unsynced batch"};
 inline constexpr sim::Defect sequences_unchecked{
     .name = "log.skip-sequence-check",
-    .about = "The leader appends whatever an idempotent producer sends, repetitions included.",
+    .about =
+        "The leader skips the sequence check and appends duplicate batches from idempotent "
+        "producers.",
     .source = "logquake",
     .breaks = "K-INV-40, K-INV-42, K-LOG-41, K-LOG-43",
     .needs = "a response that is lost after the append"};
@@ -47,8 +50,8 @@ inline constexpr sim::Defect sequences_unchecked{
 inline constexpr sim::Defect cleaning_ignores_high_watermark{
     .name = "cleaner.ignore-high-watermark",
     .about =
-        "Compaction goes up to the active segment: records that are not committed yet take the "
-        "place of committed ones with the same key.",
+        "Compaction ignores the high watermark and runs up to the active segment, so uncommitted "
+        "records replace committed records with the same key.",
     .source = "KAFKA-13194 (D-K30: cleaner.bound=NO_HW)",
     .breaks = "K-INV-21, K-INV-1, K-RET-3",
     .needs = "a compacted topic whose segments roll while a follower lags"};
@@ -56,10 +59,11 @@ inline constexpr sim::Defect cleaning_ignores_high_watermark{
 inline constexpr sim::Defect high_watermark_unclamped{
     .name = "recovery.unclamped-high-watermark",
     .about =
-        "A log begins with the high watermark of its checkpoint, also where it ends before that.",
+        "A recovered log keeps its checkpointed high watermark even if that is beyond the log end "
+        "offset.",
     .source = "after KAFKA-3978 (D-K12: hw.clamp=false)",
     .breaks = "K-INV-8, K-REC-5",
-    .needs = "a power loss that takes committed records from a replica"};
+    .needs = "a power loss in which a replica loses committed records"};
 
 inline constexpr std::array log_defects{
     marker_delete_late,      marker_write_unloaded, retention_ignores_high_watermark,
@@ -69,16 +73,16 @@ inline constexpr std::array log_defects{
 // ---- groups ----
 inline constexpr sim::Defect offsets_acknowledged_early{
     .name = "offsets.acknowledge-before-append",
-    .about = "The coordinator answers a commit before its record is replicated.",
+    .about = "The group coordinator acknowledges an offset commit before it is replicated.",
     .source = "logquake",
     .breaks = "K-INV-62, K-OFS-5",
-    .needs = "the coordinator dies between the answer and the replication"};
+    .needs = "the coordinator crashes after the response and before replication"};
 inline constexpr sim::Defect stale_generation_accepted{
     .name = "group.accept-stale-generation",
-    .about = "Offsets of members of an older generation are stored.",
+    .about = "The group coordinator accepts offset commits from an older generation.",
     .source = "logquake",
     .breaks = "K-INV-64, K-API-8",
-    .needs = "a member that pauses beyond its session and then commits"};
+    .needs = "a member that pauses for longer than its session timeout and then commits"};
 inline constexpr sim::Defect offsets_expire_when_unstable{
     .name = "offsets.expire-when-unstable",
     .about =
@@ -89,29 +93,30 @@ inline constexpr sim::Defect offsets_expire_when_unstable{
 inline constexpr sim::Defect instance_forgotten{
     .name = "group.forget-instance",
     .about =
-        "A member that comes back with its group.instance.id joins as a new one, and the group "
-        "waits for the old one.",
+        "A static member that rejoins with its group.instance.id is treated as a new member, and "
+        "the group waits for the old one.",
     .source = "as all members did before KIP-345",
     .breaks = "K-GRP-15, K-INV-81",
-    .needs = "a static member with a long session whose process restarts"};
+    .needs = "a restart of a static member with a long session timeout"};
 inline constexpr sim::Defect loads_nothing{
     .name = "group.load-nothing",
-    .about = "A new coordinator begins without what its partition of __consumer_offsets says.",
+    .about = "A new group coordinator does not load its partition of __consumer_offsets.",
     .source = "logquake",
     .breaks = "K-INV-62, K-OFS-6, K-GRP-17",
-    .needs = "a coordinator that dies while its group has members"};
+    .needs = "a coordinator that crashes while its group has members"};
 inline constexpr sim::Defect no_expiry_taken_for_one{
     .name = "offsets.default-expire-as-value",
-    .about = "A new coordinator takes an offset without a time of expiry for one that is long due.",
+    .about = "A new group coordinator treats an offset without an expiry time as already expired.",
     .source = "KAFKA-8069 (D-K81)",
     .breaks = "K-INV-62, K-OFS-7",
-    .needs = "a coordinator that dies, and a group without members at the next expiry check"};
+    .needs = "a coordinator crash, and an empty group at the next expiry check"};
 inline constexpr sim::Defect replacement_unstored{
     .name = "group.unstored-replacement",
-    .about = "That a static member has come back under a new id is kept in memory only.",
+    .about =
+        "The group coordinator does not persist the new member id of a static member that rejoins.",
     .source = "KAFKA-10284 (D-K84)",
     .breaks = "K-INV-64, K-GRP-15",
-    .needs = "a static member restarts, and its coordinator dies before the next rebalance"};
+    .needs = "a static member restarts, and its coordinator crashes before the next rebalance"};
 
 inline constexpr std::array group_defects{offsets_acknowledged_early,
                                           stale_generation_accepted,

@@ -18,7 +18,7 @@ std::string GroupMemberJoined::sentence() const {
 }
 
 std::string GroupMemberReplaced::sentence() const {
-  return logquake::format("in group {} member {} takes the place of {}", group, member, before);
+  return logquake::format("in group {}, static member {} replaces {}", group, member, before);
 }
 
 std::string GroupMemberRemoved::sentence() const {
@@ -27,7 +27,7 @@ std::string GroupMemberRemoved::sentence() const {
 
 std::string GroupAssigned::sentence() const {
   std::string text =
-      logquake::format("group {} shares its partitions in generation {}:", group, generation);
+      logquake::format("group {} assigns its partitions in generation {}:", group, generation);
   for (const auto& share : shares) {
     text += logquake::format(" {} has", share.client_id);
     for (const auto& partition : share.partitions) text += " " + partition;
@@ -43,17 +43,19 @@ std::string GroupsLoaded::sentence() const {
 }
 
 std::string OffsetExpired::sentence() const {
-  return logquake::format("group {} loses its position {} in {}: unused for too long", group,
-                          offset, partition);
+  return logquake::format("group {} loses its committed offset {} of {}: the offset has expired",
+                          group, offset, partition);
 }
 
 std::string OffsetDeleted::sentence() const {
-  return logquake::format("group {} loses its position {} in {}: the topic is deleted", group,
-                          offset, partition);
+  return logquake::format(
+      "group {} loses its committed offset {} of {}: the topic, the group or the offset was "
+      "deleted",
+      group, offset, partition);
 }
 
 std::string OffsetCommitted::sentence() const {
-  return logquake::format("group {} will go on at offset {} of {}", group, offset, partition);
+  return logquake::format("group {} commits offset {} of {}", group, offset, partition);
 }
 
 std::string GroupsUnloaded::sentence() const {
@@ -61,13 +63,14 @@ std::string GroupsUnloaded::sentence() const {
 }
 
 std::string OffsetCommitAdmitted::sentence() const {
-  return logquake::format("group {} takes a commit of {}", group,
-                          member.empty() ? "somebody who is no member" : member);
+  return logquake::format("group {} accepts an offset commit from {}", group,
+                          member.empty() ? "a client outside the group" : member);
 }
 
 std::string OffsetCommitRefused::sentence() const {
-  return logquake::format("group {} refuses a commit of {}, generation {}: {}", group,
-                          member.empty() ? "somebody who is no member" : member, generation, error);
+  return logquake::format("group {} rejects an offset commit from {}, generation {}: {}", group,
+                          member.empty() ? "a client outside the group" : member, generation,
+                          error);
 }
 
 }  // namespace logquake::kafka

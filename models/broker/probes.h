@@ -24,18 +24,18 @@ inline constexpr std::array log_yield_sites{
     between_clean_and_swap};
 
 inline constexpr sim::Probe torn_tail_cut{"log.torn-tail-cut",
-                                          "recovery found bytes that are no batch and cut them"};
+                                          "log recovery truncated an incomplete or corrupt batch"};
 inline constexpr sim::Probe recovered_below_high_watermark{
     "log.recovered-below-high-watermark",
-    "a log came back shorter than its own high watermark checkpoint"};
+    "a recovered log ended below its checkpointed high watermark"};
 inline constexpr sim::Probe duplicate_recognised{
-    "log.duplicate-recognised", "a producer's repeated batch was answered, not appended"};
-inline constexpr sim::Probe sequence_refused{"log.sequence-refused",
-                                             "a producer's batch came out of order"};
-inline constexpr sim::Probe segment_rolled{"log.segment-rolled", "a log began another segment"};
+    "log.duplicate-recognised", "a duplicate batch was acknowledged without being appended again"};
+inline constexpr sim::Probe sequence_refused{
+    "log.sequence-refused", "a batch arrived with an out-of-order sequence number"};
+inline constexpr sim::Probe segment_rolled{"log.segment-rolled", "a log rolled a new segment"};
 inline constexpr sim::Probe segment_expired{"log.segment-expired", "retention removed a segment"};
-inline constexpr sim::Probe flush_straddled_truncation{
-    "log.flush-straddled-truncation", "a log was cut while an older end was being synced"};
+inline constexpr sim::Probe flush_straddled_truncation{"log.flush-straddled-truncation",
+                                                       "a log was truncated during a flush"};
 inline constexpr sim::Probe directory_offline{"log.directory-offline",
                                               "an I/O error took the logs offline"};
 
@@ -57,15 +57,17 @@ inline constexpr std::array group_yield_sites{between_check_and_commit, between_
                                               between_store_and_answer};
 
 inline constexpr sim::Probe session_expired{"group.session-expired",
-                                            "a member was silent for too long"};
-inline constexpr sim::Probe commit_of_stale_member{
-    "group.commit-of-stale-member", "a member that the group has left behind tried to commit"};
+                                            "a group member's session timed out"};
+inline constexpr sim::Probe commit_of_stale_member{"group.commit-of-stale-member",
+                                                   "a stale group member tried to commit offsets"};
 inline constexpr sim::Probe unloaded_while_storing{
-    "group.unloaded-while-storing", "leadership went while an assignment or a commit was written"};
-inline constexpr sim::Probe loaded_with_members{"group.loaded-with-members",
-                                                "a new coordinator took a live group over"};
-inline constexpr sim::Probe stale_load{"group.stale-load",
-                                       "an order to load was overtaken by a newer leadership"};
+    "group.unloaded-while-storing",
+    "a coordinator lost leadership while writing an assignment or an offset commit"};
+inline constexpr sim::Probe loaded_with_members{
+    "group.loaded-with-members", "a new coordinator loaded a group that has members"};
+inline constexpr sim::Probe stale_load{
+    "group.stale-load",
+    "a coordinator's load of its groups was superseded by a newer leader epoch"};
 
 inline constexpr std::array group_probes{session_expired, commit_of_stale_member,
                                          unloaded_while_storing, loaded_with_members, stale_load};

@@ -16,6 +16,12 @@ TEST(ProtocolLevel, OfAReleaseIsItsLastStep) {
     EXPECT_FALSE(ProtocolLevel::of(text)) << text;
 }
 
+TEST(ProtocolLevel, EnablesOnlyFeaturesThatTheReleaseHas) {
+  EXPECT_EQ(kafka_3_7().features_at({}), (Release::Features{true, true, true}));
+  EXPECT_EQ(kafka_3_7().features_at({2, 7, 1}), (Release::Features{.truncates_by_fetch = true}));
+  EXPECT_EQ(Release().features_at({}), Release::Features());
+}
+
 TEST(ProtocolLevel, ChangesTruncationAndIsrChangesOneAfterTheOther) {  // K-OPS-92
   EXPECT_FALSE(ProtocolLevel::of("2.7-IV0")->truncates_by_fetch());
   EXPECT_TRUE(ProtocolLevel::of("2.7-IV1")->truncates_by_fetch());

@@ -12,6 +12,14 @@ std::string leadership(BrokerId leader, LeaderEpoch epoch, const std::vector<Bro
                 epoch, text_of_list(isr));
 }
 
+/// The recorded reasons are part of fingerprints, so they are put in Kafka's terms only for output.
+std::string_view truncation_reason(std::string_view why) {
+  if (why == "its leader's log parts from its own") return "its log diverges from the leader's";
+  if (why == "no epoch tells what its leader has of it")
+    return "no leader epoch is available, so it falls back to its high watermark";
+  return why;
+}
+
 }  // namespace
 
 std::string text_of_list(const std::vector<BrokerId>& brokers) {
@@ -45,7 +53,7 @@ std::string BecameFollower::sentence() const {
 }
 
 std::string IsrAltered::sentence() const {
-  return format("the controller stores {} as the in-sync replicas of {}, as broker {} asks",
+  return format("the controller stores {} as the in-sync replicas of {}, as requested by broker {}",
                 text_of_list(isr), partition, leader);
 }
 
@@ -57,7 +65,7 @@ std::string IsrShrank::subject() const { return of_partition(partition); }
 std::string IsrShrank::state() const { return leadership(leader, epoch, isr); }
 
 std::string IsrExpanded::sentence() const {
-  return format("broker {} takes {} back into the in-sync replicas of {}, which are now {}", leader,
+  return format("broker {} adds {} to the in-sync replicas of {}, which are now {}", leader,
                 text_of_list(added), partition, text_of_list(isr));
 }
 std::string IsrExpanded::subject() const { return of_partition(partition); }
@@ -67,13 +75,13 @@ std::string HighWatermarkAdvanced::subject() const { return of_partition(partiti
 std::string HighWatermarkAdvanced::state() const { return format("committed up to {}", offset); }
 
 std::string FollowerHighWatermarkMoved::sentence() const {
-  return format("broker {} learns that {} is committed up to {}, its own log ends at {}", broker,
+  return format("follower {} moves its high watermark of {} to {}; its log ends at {}", broker,
                 partition, offset, log_end);
 }
 
 std::string LogTruncated::sentence() const {
-  return format("broker {} cuts its log of {} from {} back to {}: {}", broker, partition, from, to,
-                why);
+  return format("broker {} truncates its log of {} from offset {} to {}: {}", broker, partition,
+                from, to, truncation_reason(why));
 }
 std::string LogTruncated::subject() const {
   return format("log {} of broker {}", partition, broker);
@@ -90,12 +98,12 @@ std::string ReplicaDeleted::sentence() const {
 }
 
 std::string HighWatermarkAdvanced::sentence() const {
-  return format("leader {} says that {} is committed up to {}; its log ends at {}", leader,
+  return format("leader {} advances the high watermark of {} to {}; its log ends at {}", leader,
                 partition, offset, log_end);
 }
 
 std::string ProduceRefused::sentence() const {
-  return format("broker {} answers a producer of {} with {}{}", broker, partition, error,
+  return format("broker {} fails a produce request for {} with {}{}", broker, partition, error,
                 appended ? format(", although offset {} is in its log", last_offset) : "");
 }
 

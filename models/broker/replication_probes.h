@@ -27,41 +27,44 @@ inline constexpr std::array replication_yield_sites{
     before_controller_write};
 
 inline constexpr sim::BuggifySite small_fetch{
-    .name = "fetch.small", .about = "a fetch reads the first batch only, whatever it may carry"};
+    .name = "fetch.small", .about = "a fetch returns only the first batch, even if more would fit"};
 
 inline constexpr std::array<sim::BuggifySite, 1> replication_buggify_sites{small_fetch};
 
 inline constexpr sim::Probe isr_shrank_to_one{"replica.isr-shrank-to-one",
-                                              "a leader was alone in sync"};
-inline constexpr sim::Probe follower_diverged{"replica.follower-diverged",
-                                              "a leader told a follower where its log parts"};
+                                              "the ISR shrank to only the leader"};
+inline constexpr sim::Probe follower_diverged{
+    "replica.follower-diverged", "a leader reported to a follower where their logs diverge"};
 inline constexpr sim::Probe truncated_below_high_watermark{
     "replica.truncated-below-high-watermark",
-    "a replica cut below its own high watermark (K-REP-34)"};
+    "a replica truncated below its own high watermark (K-REP-34)"};
 inline constexpr sim::Probe fetch_fenced{"replica.fetch-fenced",
-                                         "a fetch of another leader epoch was refused"};
+                                         "a fetch with the wrong leader epoch was rejected"};
 inline constexpr sim::Probe fetch_session_refused{
-    "fetch.session-refused", "a fetch named a session or an epoch that its broker does not know"};
-inline constexpr sim::Probe produce_timed_out{"replica.produce-timed-out",
-                                              "acks=all were not there in time (K-REP-26)"};
-inline constexpr sim::Probe too_few_after_append{"replica.too-few-after-append",
-                                                 "NOT_ENOUGH_REPLICAS_AFTER_APPEND was answered"};
+    "fetch.session-refused", "a fetch had an unknown session id or the wrong session epoch"};
+inline constexpr sim::Probe produce_timed_out{
+    "replica.produce-timed-out",
+    "an acks=all request timed out waiting for replication (K-REP-26)"};
+inline constexpr sim::Probe too_few_after_append{
+    "replica.too-few-after-append", "a leader returned NOT_ENOUGH_REPLICAS_AFTER_APPEND"};
 inline constexpr sim::Probe isr_write_conflicted{
     "isr.write-conflicted", "a leader lost the race for the state znode (K-ISR-8)"};
 inline constexpr sim::Probe isr_write_repeated{
     "isr.write-repeated", "a leader found its own earlier write in the state znode"};
 inline constexpr sim::Probe follower_out_of_range{
     "replica.follower-out-of-range", "a follower's offset was outside its leader's log (K-REP-35)"};
-inline constexpr sim::Probe controller_fenced{"controller.fenced",
-                                              "a controller found a newer epoch when it wrote"};
+inline constexpr sim::Probe controller_fenced{
+    "controller.fenced", "a controller's write was fenced by a newer controller epoch"};
 inline constexpr sim::Probe stale_broker_epoch_refused{
-    "control.stale-broker-epoch", "a broker refused an order meant for its earlier life"};
+    "control.stale-broker-epoch",
+    "a broker rejected a controller request with a stale broker epoch"};
 inline constexpr sim::Probe stale_controller_epoch_refused{
-    "control.stale-controller-epoch", "a broker refused an order of a past controller"};
+    "control.stale-controller-epoch", "a broker rejected a request with a stale controller epoch"};
 inline constexpr sim::Probe broker_bounced{"controller.broker-bounced",
                                            "a broker had restarted before its controller noticed"};
-inline constexpr sim::Probe election_was_won_after_all{"controller.election-won-after-all",
-                                                       "the answer to a won election was lost"};
+inline constexpr sim::Probe election_was_won_after_all{
+    "controller.election-won-after-all",
+    "a broker won the controller election, but the response was lost"};
 
 inline constexpr std::array replication_probes{isr_shrank_to_one,
                                                follower_diverged,

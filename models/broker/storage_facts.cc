@@ -7,7 +7,7 @@ namespace logquake::kafka {
 std::string BatchAppended::sentence() const {
   return logquake::format(
       "broker {} {} offsets {} to {} of {}, written in leader epoch {} (digest {:08x})", broker,
-      as_leader ? "appends" : "copies", base_offset, last_offset, partition, epoch, digest);
+      as_leader ? "appends" : "replicates", base_offset, last_offset, partition, epoch, digest);
 }
 
 std::string BatchAppended::subject() const {
@@ -17,15 +17,21 @@ std::string BatchAppended::state() const { return logquake::format("up to {}", l
 
 std::string LogRecovered::sentence() const {
   if (dropped_bytes == 0) {
-    return logquake::format("broker {} checked {} from offset {} on: complete up to {}", broker,
-                            partition, recovery_point, log_end);
+    return logquake::format("broker {} recovered {} from offset {}: the log is intact up to {}",
+                            broker, partition, recovery_point, log_end);
   }
   return logquake::format("broker {} lost the tail of {} ({} bytes: {}); it now ends at {}", broker,
                           partition, dropped_bytes, why, log_end);
 }
 
 std::string LogDirectoryFailed::sentence() const {
-  return logquake::format("broker {} takes {} offline: {}: {}", broker, directory, deed, error);
+  // The recorded operation is part of fingerprints, so it is reworded only for output.
+  std::string_view operation = deed;
+  if (deed == "remember the producers") operation = "write the producer snapshot";
+  if (deed == "read the producers") operation = "read the producer snapshot";
+  if (deed == "empty the trash") operation = "remove deleted logs";
+  return logquake::format("broker {} takes log directory {} offline: {}: {}", broker, directory,
+                          operation, error);
 }
 
 std::string TopicIdDiffers::sentence() const {
@@ -35,16 +41,16 @@ std::string TopicIdDiffers::sentence() const {
 }
 
 std::string SegmentDeleted::sentence() const {
-  return logquake::format("broker {} deletes {} from {} to {} ({})", broker, partition, base_offset,
-                          end_offset, why);
+  return logquake::format("broker {} deletes the segment of {} from offset {} to {} ({})", broker,
+                          partition, base_offset, end_offset, why);
 }
 
 std::string LogCleaned::sentence() const {
   std::int64_t gone = 0;
   for (const auto& range : removed) gone += range.last - range.first + 1;
   return logquake::format(
-      "broker {} compacts {} below offset {}: {} offsets go, {} bytes become {}", broker, partition,
-      end, gone, bytes_before, bytes_after);
+      "broker {} compacts {} below offset {}: {} offsets are removed, {} bytes shrink to {}",
+      broker, partition, end, gone, bytes_before, bytes_after);
 }
 
 std::string LogUncleanable::sentence() const {
@@ -53,33 +59,33 @@ std::string LogUncleanable::sentence() const {
 
 std::string LogsClosed::sentence() const {
   return logquake::format("broker {} closed its logs {}", broker,
-                          marker ? "cleanly" : "without saying that they are clean");
+                          marker ? "cleanly" : "without writing the clean shutdown marker");
 }
 
 std::string LogLoaded::sentence() const {
-  return logquake::format("broker {} finds {} on its disk, from offset {} up to {}", broker,
+  return logquake::format("broker {} loads {} from disk, from offset {} up to {}", broker,
                           partition, log_start, log_end);
 }
 
 std::string LogStartMoved::sentence() const {
-  return logquake::format("broker {} no longer gives out offsets below {} of {}", broker, log_start,
+  return logquake::format("broker {} moves the log start offset to {} in {}", broker, log_start,
                           partition);
 }
 
 std::string SegmentRolled::sentence() const {
-  return logquake::format("broker {} begins another file for {} at offset {}", broker, partition,
+  return logquake::format("broker {} rolls a new segment of {} at offset {}", broker, partition,
                           base_offset);
 }
 
 std::string LogFlushed::sentence() const {
-  return logquake::format("broker {} has all of {} below offset {} safe on its disk", broker,
-                          partition, recovery_point);
+  return logquake::format("broker {} has flushed {} to disk up to offset {}", broker, partition,
+                          recovery_point);
 }
 
 std::string DuplicateBatch::sentence() const {
   return logquake::format(
-      "broker {} knows the batch of producer {} from sequence {} on: it is in {} at offset {} "
-      "already",
+      "broker {} detects a duplicate batch from producer {} with sequence {}: it is already in {} "
+      "at offset {}",
       broker, producer_id, base_sequence, partition, base_offset);
 }
 

@@ -12,14 +12,14 @@ std::string of_topic(const std::string& topic) { return format("topic {}", topic
 }  // namespace
 
 std::string TopicCreated::sentence() const {
-  return format("topic {} is created{} with {} partitions of {} replicas", topic,
+  return format("topic {} is created{} with {} partitions and replication factor {}", topic,
                 automatic ? " automatically" : "", partitions, replicas);
 }
 std::string TopicCreated::subject() const { return of_topic(topic); }
 std::string TopicCreated::state() const { return "created"; }
 
 std::string DeletionOrdered::sentence() const {
-  return format("the controller has the replicas of topic {} deleted", topic);
+  return format("the controller starts deleting the replicas of topic {}", topic);
 }
 std::string DeletionOrdered::subject() const { return of_topic(topic); }
 
@@ -34,8 +34,8 @@ std::string TopicGrown::state() const { return format("{} partitions", partition
 
 std::string ReplicasAssigned::sentence() const {
   if (adding.empty() && removing.empty())
-    return format("{} is on brokers {}, and nowhere else", partition, text_of_list(replicas));
-  return format("{} moves: brokers {} have it, {} are new, {} will lose it", partition,
+    return format("{} is now assigned to brokers {}", partition, text_of_list(replicas));
+  return format("{} is being reassigned: replicas {}, adding {}, removing {}", partition,
                 text_of_list(replicas), text_of_list(adding), text_of_list(removing));
 }
 std::string ReplicasAssigned::subject() const { return format("replicas of {}", partition); }
@@ -45,13 +45,14 @@ std::string ReplicasAssigned::state() const {
 }
 
 std::string SettingsChanged::sentence() const {
-  return format("{} is to obey {}", entity, settings.empty() ? "its defaults" : settings);
+  return format("the dynamic configuration of {} is set to {}", entity,
+                settings.empty() ? "its defaults" : settings);
 }
 std::string SettingsChanged::subject() const { return format("settings of {}", entity); }
 std::string SettingsChanged::state() const { return settings.empty() ? "defaults" : settings; }
 
 std::string SettingsObeyed::sentence() const {
-  return format("broker {} obeys the settings of {}: {}", broker, entity,
+  return format("broker {} applies the dynamic configuration of {}: {}", broker, entity,
                 settings.empty() ? "defaults" : settings);
 }
 

@@ -66,6 +66,7 @@ struct ApiRange {
   bool advertised = true;  // false: between brokers only
 };
 
+/// The versions that handlers implement; a Release says which of them a broker offers.
 /// Sorted by key. Source: column "Adv" of K-API 4.0, without the versions whose form simulated
 /// clients and brokers do not use: ListOffsets 0, OffsetFetch 8, FindCoordinator 4, LeaveGroup 0 to
 /// 2, and lookups by topic id (Metadata 12, DeleteTopics 6). Inter-broker ones: newest only. What

@@ -18,7 +18,7 @@ struct RequestEnvelope {
   CorrelationId correlation_id{};
   std::string client_id{};
   sim::Payload body{};  // the request struct whose api_key this is
-  /// In which its fields are meant (versions.h); -1: the newest that its range has. Not described:
+  /// In which its fields are meant (versions.h); -1: the newest that the broker has. Not described:
   /// whoever writes bytes writes this header itself.
   std::int16_t api_version = -1;
 

@@ -9,7 +9,7 @@ namespace logquake::kafka {
 
 inline constexpr sim::BuggifySite early_timeout{
     .name = "request.early-timeout",
-    .about = "a request is given up after a tenth of its time",
+    .about = "a request times out after a tenth of its timeout",
     .fires = {1, 128}};
 
 inline constexpr std::array<sim::BuggifySite, 1> protocol_buggify_sites{early_timeout};

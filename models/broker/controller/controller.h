@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "models/broker/metadata/cluster_metadata.h"
 #include "models/broker/metadata/placement.h"
 #include "models/broker/metadata/reassignment.h"
-#include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/protocol/control.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/errors.h"

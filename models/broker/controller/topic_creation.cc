@@ -10,7 +10,7 @@
 #include "models/broker/metadata/metadata_image.h"
 #include "models/broker/metadata/size_limits.h"
 #include "models/broker/topic_facts.h"
-#include "models/broker/zookeeper/zookeeper_schema.h"
+#include "models/protocol/uuid_text.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
@@ -111,8 +111,7 @@ Outcome<TopicSettings> TopicCreation::check_settings(const CreatableTopic& wante
   }
   const auto judged = config_.topic_defaults.with(settings);
   if (!judged) return Error{ErrorCode::invalid_config, judged.error().message};
-  if (auto fits = check_znode_size(znode::write_config(settings), ErrorCode::invalid_config); !fits)
-    return fits.error();
+  if (auto fits = control_plane_.check_settings_size(settings); !fits) return fits.error();
   return settings;
 }
 
@@ -233,10 +232,7 @@ Outcome<CreatedTopic> TopicCreation::try_to_make(const CreatableTopic& wanted, b
   const auto high = random_.next();
   const auto low = random_.next();
   assignment->topic_id = {high, low};
-  if (auto fits =
-          check_znode_size(znode::write_topic(*assignment), ErrorCode::invalid_replica_assignment);
-      !fits)
-    return fits.error();
+  if (auto fits = control_plane_.check_assignment_size(*assignment); !fits) return fits.error();
   const CreatedTopic created{.id = assignment->topic_id,
                              .partitions = static_cast<std::int32_t>(assignment->partitions.size()),
                              .replication_factor = static_cast<std::int16_t>(
@@ -249,7 +245,7 @@ Outcome<CreatedTopic> TopicCreation::try_to_make(const CreatableTopic& wanted, b
                             .partitions = created.partitions,
                             .replicas = created.replication_factor,
                             .automatic = automatic,
-                            .topic_id = znode::base64_of(created.id),
+                            .topic_id = base64_of(created.id),
                             .configs = described_settings(config_, *settings)});
   return created;
 }

@@ -1,5 +1,5 @@
-// Creates topics: judges what is asked for, places the replicas, writes the znodes that the
-// controller watches. Source: K-API-19, K-CTL-16, K-CTL-18.
+// Creates topics: judges what is asked for, places the replicas, stores them in the
+// control plane. Source: K-API-19, K-CTL-16, K-CTL-18.
 #pragma once
 
 #include <cstdint>
@@ -31,7 +31,7 @@ class TopicCreation {
  public:
   TopicCreation(sim::Node& node, const BrokerConfig& config, ControlPlane& control_plane);
 
-  /// Blocks for ZooKeeper. Errors: those of K-API-19; UNKNOWN_SERVER_ERROR where ZooKeeper fails.
+  /// Blocks. Errors: those of K-API-19; UNKNOWN_SERVER_ERROR if the control plane fails.
   Outcome<CreatedTopic> create(const CreatableTopic& wanted, bool validate_only);
   /// With the broker's defaults, or those of an internal topic. Errors: as create().
   Outcome<CreatedTopic> create_by_default(const std::string& topic);

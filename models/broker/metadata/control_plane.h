@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "models/broker/metadata/cluster_metadata.h"
 #include "models/broker/metadata/placement.h"
-#include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
 
@@ -74,6 +74,12 @@ class ControlPlane {
   // ---- producers ----
   /// The next block of a thousand ids (K-API-22).
   virtual Outcome<ProducerIdBlock> allocate_producer_ids(BrokerId self) = 0;
+
+  // ---- size limits of the store: none by default. These calls do not block. ----
+  /// Errors: INVALID_REPLICA_ASSIGNMENT.
+  virtual Outcome<> check_assignment_size(const TopicAssignment&) const { return {}; }
+  /// Errors: INVALID_CONFIG.
+  virtual Outcome<> check_settings_size(const TopicSettings&) const { return {}; }
 };
 
 }  // namespace logquake::kafka

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "models/broker/zookeeper/zookeeper_schema.h"
+#include "models/broker/metadata/cluster_metadata.h"
 #include "models/protocol/control.h"
 #include "models/protocol/ids.h"
 #include "models/protocol/internal_topics.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "models/broker/zookeeper/zookeeper_schema.h"
+#include "models/broker/metadata/cluster_metadata.h"
 #include "models/protocol/errors.h"
 
 namespace logquake::kafka {

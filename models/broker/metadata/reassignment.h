@@ -5,7 +5,7 @@
 #include <optional>
 #include <span>
 
-#include "models/broker/zookeeper/zookeeper_schema.h"
+#include "models/broker/metadata/cluster_metadata.h"
 #include "models/protocol/ids.h"
 
 namespace logquake::kafka {

@@ -19,11 +19,4 @@ Outcome<> check_partitions_of_request(std::int64_t added) {
                       partition_limit, added)};
 }
 
-Outcome<> check_znode_size(std::string_view data, ErrorCode code) {
-  constexpr std::size_t most_bytes = 1'040'000;  // jute.maxbuffer, less the rest of the request
-  if (data.size() <= most_bytes) return {};
-  return Error{code,
-               format("This needs a znode of {} bytes; at most {} fit.", data.size(), most_bytes)};
-}
-
 }  // namespace logquake::kafka

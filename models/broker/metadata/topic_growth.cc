@@ -98,10 +98,6 @@ Outcome<TopicAssignment> grown(const TopicAssignment& existing, const CreatePart
   TopicAssignment after = existing;
   for (std::int32_t i = 0; i < added; ++i)
     after.partitions[before + i] = (*placed)[static_cast<std::size_t>(i)];
-  if (auto fits =
-          check_znode_size(znode::write_topic(after), ErrorCode::invalid_replica_assignment);
-      !fits)
-    return fits.error();
   return after;
 }
 

@@ -3,8 +3,8 @@
 // AdminZkClient.createNewPartitionsAssignment().
 #pragma once
 
+#include "models/broker/metadata/cluster_metadata.h"
 #include "models/broker/metadata/placement.h"
-#include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/errors.h"
 

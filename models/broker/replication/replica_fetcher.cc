@@ -353,7 +353,7 @@ void ReplicaFetchers::follow(Partition& partition, LeaderEpoch epoch, BrokerId l
         .socket_timeout = config_.replica_socket_timeout,
         .sends_leader_epoch = !node_.has(no_fetch_fencing),
         .truncates = !node_.has(skip_truncation) && !node_.has(truncate_to_high_watermark),
-        .truncates_by_fetch = config_.protocol_level().truncates_by_fetch()};
+        .truncates_by_fetch = config_.features().truncates_by_fetch};
     fetcher = std::make_unique<ReplicaFetcher>(node_, settings, endpoint);
     node_.spawn(format("replica-fetcher-{}-{}", key.leader, key.number),
                 [&body = *fetcher] { body.run(); });

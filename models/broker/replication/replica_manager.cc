@@ -161,7 +161,7 @@ Outcome<Partition*> ReplicaManager::get_or_create(const TopicPartition& partitio
   const auto log =
       config ? logs_.get_or_create_following(partition, *config) : logs_.get_or_create(partition);
   if (!log) return log.error();
-  if (config_.protocol_level().stores_topic_ids()) {
+  if (config_.features().stores_topic_ids) {
     if (const auto belongs = (*log)->belong_to(topic_id); !belongs) return belongs.error();
   }
   const std::size_t key = context_.keys->of(partition).value();

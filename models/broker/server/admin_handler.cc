@@ -11,7 +11,7 @@
 namespace logquake::kafka {
 
 AdminHandler::AdminHandler(const BrokerConfig& config, const MetadataImage& metadata,
-                           sim::Signal& metadata_changed, const ZookeeperController& controller,
+                           sim::Signal& metadata_changed, const LocalController& controller,
                            TopicCreation& creation, ControlPlane& control_plane)
     : config_(config),
       metadata_(metadata),

@@ -4,8 +4,8 @@
 #include "models/broker/config.h"
 #include "models/broker/controller/topic_creation.h"
 #include "models/broker/metadata/control_plane.h"
+#include "models/broker/metadata/local_controller.h"
 #include "models/broker/metadata/metadata_image.h"
-#include "models/broker/zookeeper/zookeeper_controller.h"
 #include "models/protocol/admin.h"
 #include "sim/schedule/sync.h"
 
@@ -14,7 +14,7 @@ namespace logquake::kafka {
 class AdminHandler {
  public:
   AdminHandler(const BrokerConfig& config, const MetadataImage& metadata,
-               sim::Signal& metadata_changed, const ZookeeperController& controller,
+               sim::Signal& metadata_changed, const LocalController& controller,
                TopicCreation& creation, ControlPlane& control_plane);
 
   /// Only the controller creates and deletes. Blocks until this broker has heard of the outcome,
@@ -31,7 +31,7 @@ class AdminHandler {
   const BrokerConfig& config_;
   const MetadataImage& metadata_;
   sim::Signal& metadata_changed_;
-  const ZookeeperController& controller_;
+  const LocalController& controller_;
   TopicCreation& creation_;
   ControlPlane& control_plane_;
 };

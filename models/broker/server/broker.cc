@@ -32,7 +32,7 @@
 #include "models/broker/server/produce_handler.h"
 #include "models/broker/server/records_handler.h"
 #include "models/broker/server/request_dispatcher.h"
-#include "models/broker/server/settings_listener.h"
+#include "models/broker/zookeeper/settings_listener.h"
 #include "models/broker/zookeeper/zookeeper_controller.h"
 #include "models/broker/zookeeper/zookeeper_store.h"
 #include "models/zookeeper/client/zookeeper_client.h"
@@ -64,7 +64,7 @@ class BrokerProcess {
         current_(settings.config, {.forgets_overrides = node.has(overrides_forgotten)}),
         config_(current_.broker()),
         follows_settings_(settings.follows_settings),
-        asks_controller_(config_.protocol_level().alters_through_controller()),
+        asks_controller_(config_.features().alters_through_controller),
         stop_switch_(settings.stop_switch),
         client_(
             node,
@@ -93,7 +93,8 @@ class BrokerProcess {
         admin_(config_, metadata_, metadata_changed_, controller_, creation_, store_),
         configs_(current_, metadata_, store_),
         partitions_(metadata_, metadata_changed_, controller_),
-        records_(node, replicas_, metadata_) {
+        records_(node, replicas_, metadata_),
+        dispatcher_(config_.release) {
     stop_switch_->stop = [this] { stop(); };
   }
   BrokerProcess(const BrokerProcess&) = delete;
@@ -331,9 +332,10 @@ class BrokerProcess {
       if (!message || is_closed_) return;
       const auto* request = message->as<RequestEnvelope>();
       if (request == nullptr) return;
-      Answer answer = dispatcher_.dispatch(*request, {.client_id = request->client_id,
-                                                      .client_host = host,
-                                                      .api_version = version_of(*request)});
+      Answer answer =
+          dispatcher_.dispatch(*request, {.client_id = request->client_id,
+                                          .client_host = host,
+                                          .api_version = dispatcher_.negotiated_version(*request)});
       if (answer.kind == Answer::Kind::close) return;
       if (answer.kind == Answer::Kind::silent) continue;
       const auto sent = connection.send(ResponseEnvelope{.correlation_id = request->correlation_id,

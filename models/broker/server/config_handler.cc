@@ -29,6 +29,19 @@ SettingTable table_of(ConfigResourceType type) {
   return type == ConfigResourceType::topic ? topic_settings() : broker_settings();
 }
 
+/// A broker of the same release with an empty server.properties.
+BrokerConfig unconfigured(const BrokerConfig& broker) {
+  return BrokerConfig::of_release(broker.release, {}).value();
+}
+
+/// The default of a broker or topic setting.
+std::string_view default_in(const Release& release, const SettingRow& row) {
+  const auto inherited_names = inherited_from(row.name);
+  const auto found = release.defaults.find(
+      std::string(inherited_names.empty() ? row.name : inherited_names.front()));
+  return found == release.defaults.end() ? row.otherwise : std::string_view(found->second);
+}
+
 /// What is in `list` and not in `without`.
 std::vector<std::string> words_without(const std::vector<std::string>& list,
                                        const std::vector<std::string>& without) {
@@ -41,7 +54,7 @@ std::vector<std::string> words_without(const std::vector<std::string>& list,
 
 /// One step of an incremental change. Errors: K-API-32/44.
 Outcome<> apply(const IncrementallyAlterableConfig& change, SettingTable table,
-                Properties& settings) {
+                const Release& release, Properties& settings) {
   if (change.config_operation == ConfigOperation::set) {
     settings[change.name] = *change.value;
     return {};
@@ -62,8 +75,8 @@ Outcome<> apply(const IncrementallyAlterableConfig& change, SettingTable table,
                         appends ? "append" : "subtract", change.name)};
   }
   const auto found = settings.find(change.name);
-  const auto before =
-      list_value(found != settings.end() ? std::string_view(found->second) : row->otherwise);
+  const auto before = list_value(found != settings.end() ? std::string_view(found->second)
+                                                         : default_in(release, *row));
   const auto named = list_value(*change.value);
   auto after = appends ? before : words_without(before, named);
   if (appends) std::ranges::copy(words_without(named, before), std::back_inserter(after));
@@ -137,7 +150,7 @@ std::vector<DescribedConfig> ConfigHandler::topic_entries(const Properties& over
   std::vector<DescribedConfig> entries;
   const auto effective = config_.broker().topic_defaults.with(overrides);
   if (!effective) return entries;
-  const auto defaults = TopicConfig().to_properties();
+  const auto defaults = unconfigured(config_.broker()).topic_defaults.to_properties();
   for (const auto& [name, value] : effective->to_properties()) {
     const auto is_set_in = [inherited = inherited_from(name)](const Properties& settings) {
       return std::ranges::any_of(inherited, [&settings](std::string_view broker_setting) {
@@ -180,11 +193,13 @@ void ConfigHandler::add_synonyms(DescribeConfigsResult& result) const {
     const bool is_own = !is_of_all && add(config_.own(), from_this_broker);
     const bool is_dynamic = add(config_.of_all(), from_all_brokers) || is_own;
     const auto* row = find_setting(broker_settings(), name);
-    if (is_of_all || row == nullptr || row->otherwise.empty() || row->otherwise == "null") continue;
+    if (is_of_all || row == nullptr) continue;
+    const auto usual = default_in(config_.broker().release, *row);
+    if (usual.empty() || usual == "null") continue;
     const auto found = in_force.find(name);
-    if (!is_dynamic && found != in_force.end() && found->second != row->otherwise)
+    if (!is_dynamic && found != in_force.end() && found->second != usual)
       add(in_force, from_broker_file);
-    entry.synonyms.push_back({name, std::string(row->otherwise), from_default});
+    entry.synonyms.push_back({name, std::string(usual), from_default});
   }
 }
 
@@ -199,7 +214,7 @@ void ConfigHandler::describe_broker(const DescribeConfigsResource& resource,
   }
   // The empty name asks for what was set for all brokers.
   const bool is_default = resource.resource_name.empty();
-  const auto defaults = BrokerConfig().to_properties();
+  const auto defaults = unconfigured(config_.broker()).to_properties();
   for (const auto& [name, value] :
        is_default ? config_.of_all() : config_.broker().to_properties()) {
     if (!is_wanted(resource, name)) continue;
@@ -316,7 +331,9 @@ Outcome<> ConfigHandler::alter(const IncrementalAlterConfigsResource& resource,
   auto settings = control_plane_.settings_at(*entity);
   if (!settings) return settings.error();
   for (const auto& config : resource.configs) {
-    if (auto applied = apply(config, table_of(resource.resource_type), *settings); !applied)
+    if (auto applied =
+            apply(config, table_of(resource.resource_type), config_.broker().release, *settings);
+        !applied)
       return applied;
   }
   return store(resource.resource_type, resource.resource_name, *settings, validate_only);

@@ -7,7 +7,7 @@
 namespace logquake::kafka {
 
 ControlHandler::ControlHandler(sim::Node& node, ReplicaManager& replicas, MetadataImage& metadata,
-                               const ZookeeperController& controller, sim::Signal& metadata_changed)
+                               const LocalController& controller, sim::Signal& metadata_changed)
     : node_(node),
       replicas_(replicas),
       metadata_(metadata),

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "models/broker/metadata/local_controller.h"
 #include "models/broker/replication/replica_manager.h"
-#include "models/broker/zookeeper/zookeeper_controller.h"
 #include "models/protocol/control.h"
 #include "sim/schedule/sync.h"
 
@@ -17,7 +17,7 @@ class ControlHandler {
  public:
   /// `metadata_changed` is notified after every UpdateMetadata.
   ControlHandler(sim::Node& node, ReplicaManager& replicas, MetadataImage& metadata,
-                 const ZookeeperController& controller, sim::Signal& metadata_changed);
+                 const LocalController& controller, sim::Signal& metadata_changed);
 
   /// Hears of partitions whose topics are being deleted; must not block.
   using DeletionListener = std::function<void(const std::vector<TopicPartition>&)>;
@@ -38,7 +38,7 @@ class ControlHandler {
   sim::Node& node_;
   ReplicaManager& replicas_;
   MetadataImage& metadata_;
-  const ZookeeperController& controller_;
+  const LocalController& controller_;
   sim::Signal& metadata_changed_;
   DeletionListener on_deleted_;
   const Mistakes mistakes_;

@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
+#include "models/broker/metadata/local_controller.h"
 #include "models/broker/metadata/metadata_image.h"
-#include "models/broker/zookeeper/zookeeper_controller.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/partition_reassignments.h"
@@ -19,7 +19,7 @@ namespace logquake::kafka {
 class PartitionHandler {
  public:
   PartitionHandler(const MetadataImage& metadata, sim::Signal& metadata_changed,
-                   ZookeeperController& controller)
+                   LocalController& controller)
       : metadata_(metadata), metadata_changed_(metadata_changed), controller_(controller) {}
 
   /// These two block until this broker has heard of the outcome, for at most the request's timeout.
@@ -35,7 +35,7 @@ class PartitionHandler {
 
   const MetadataImage& metadata_;
   sim::Signal& metadata_changed_;
-  ZookeeperController& controller_;
+  LocalController& controller_;
 };
 
 }  // namespace logquake::kafka

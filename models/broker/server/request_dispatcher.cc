@@ -32,9 +32,10 @@ ApiVersionsResponse unsupported_version(const ApiRange& range) {
 
 Answer RequestDispatcher::dispatch(const RequestEnvelope& request,
                                    const RequestContext& context) const {
-  const ApiRange* range = range_of(request.api_key);
-  const auto version = version_of(request);
-  const bool is_spoken = range != nullptr && range->min <= version && version <= range->max;
+  const auto range = release_.handled_versions(request.api_key);
+  if (!range) return {Answer::Kind::close, {}};
+  const auto version = request.api_version;
+  const bool is_spoken = version < 0 || (range->min <= version && version <= range->max);
   if (request.api_key == ApiKey::api_versions) {
     if (!is_spoken) return {Answer::Kind::respond, sim::Payload(unsupported_version(*range))};
     const auto* body = request.body.as<ApiVersionsRequest>();
@@ -53,12 +54,19 @@ ApiVersionsResponse RequestDispatcher::api_versions(const ApiVersionsRequest& re
     response.error_code = ErrorCode::invalid_request;
     return response;
   }
-  for (const auto& range : api_ranges) {
-    const bool is_served = range.key == ApiKey::api_versions || handlers_.contains(range.key);
-    if (range.advertised && is_served)
-      response.api_keys.push_back({range.key, range.min, range.max});
+  for (const auto& api : release_.apis) {
+    const auto range = release_.handled_versions(api.key);
+    const bool is_served = api.key == ApiKey::api_versions || handlers_.contains(api.key);
+    if (range && range->advertised && is_served)
+      response.api_keys.push_back({api.key, range->min, range->max});
   }
   return response;
+}
+
+std::int16_t RequestDispatcher::negotiated_version(const RequestEnvelope& request) const {
+  if (request.api_version >= 0) return request.api_version;
+  const auto range = release_.handled_versions(request.api_key);
+  return range ? range->max : std::int16_t{-1};
 }
 
 }  // namespace logquake::kafka

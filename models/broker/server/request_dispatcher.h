@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "models/broker/release.h"
 #include "models/protocol/api_versions.h"
 #include "models/protocol/envelope.h"
 #include "sim/payload.h"
@@ -31,6 +32,9 @@ struct Answer {
 
 class RequestDispatcher {
  public:
+  RequestDispatcher() = default;
+  explicit RequestDispatcher(Release release) : release_(std::move(release)) {}
+
   /// `handle` answers every `Request`; it may block.
   template <class Request>
   void serve(
@@ -52,7 +56,12 @@ class RequestDispatcher {
   /// The versions of what is served, without requests between brokers.
   ApiVersionsResponse api_versions(const ApiVersionsRequest& request) const;
 
+  /// Simulated clients name no version and get the newest, as after negotiation. -1 if the release
+  /// does not have the request.
+  std::int16_t negotiated_version(const RequestEnvelope& request) const;
+
  private:
+  Release release_ = kafka_3_7();
   std::map<ApiKey, RawHandler> handlers_;
 };
 

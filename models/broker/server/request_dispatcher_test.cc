@@ -7,8 +7,9 @@
 namespace logquake::kafka {
 namespace {
 
-Answer ask(std::int16_t version, sim::Payload body, ApiKey key) {
-  RequestDispatcher dispatcher;
+Answer ask(std::int16_t version, sim::Payload body, ApiKey key,
+           const Release& release = kafka_3_7()) {
+  RequestDispatcher dispatcher(release);
   dispatcher.serve<HeartbeatRequest>(
       [](const HeartbeatRequest&, const RequestContext&) { return HeartbeatResponse{}; });
   RequestEnvelope request;
@@ -26,6 +27,18 @@ TEST(RequestDispatcher, ClosesWhereAVersionIsOutOfRange) {
   EXPECT_EQ(kind_in(-1), Answer::Kind::respond) << "the newest";
   EXPECT_EQ(kind_in(4), Answer::Kind::respond);
   EXPECT_EQ(kind_in(5), Answer::Kind::close);
+}
+
+TEST(RequestDispatcher, AcceptsOnlyTheVersionsOfItsRelease) {
+  const Release narrow{.apis = {{ApiKey::heartbeat, 2, 3}}};
+  const auto kind_in = [&narrow](std::int16_t version) {
+    return ask(version, HeartbeatRequest{}, ApiKey::heartbeat, narrow).kind;
+  };
+  EXPECT_EQ(kind_in(1), Answer::Kind::close);
+  EXPECT_EQ(kind_in(2), Answer::Kind::respond);
+  EXPECT_EQ(kind_in(3), Answer::Kind::respond);
+  EXPECT_EQ(kind_in(4), Answer::Kind::close);
+  EXPECT_EQ(RequestDispatcher(narrow).negotiated_version({.api_key = ApiKey::heartbeat}), 3);
 }
 
 // K-API-18.

@@ -57,6 +57,7 @@ Outcome<std::int32_t> ZookeeperController::grow_now(const CreatePartitionsTopic&
   if (!existing) return answer_to(existing.error());
   auto after = grown(*existing, wanted, active_->rules.racks());
   if (!after) return after.error();
+  if (auto fits = store_.check_assignment_size(*after); !fits) return fits.error();
   const auto count = static_cast<std::int32_t>(after->partitions.size());
   if (validate_only) return count;
   if (const auto stored = store_.store_assignment(active_->term, wanted.name, *after); !stored)

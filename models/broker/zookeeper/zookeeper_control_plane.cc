@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "models/broker/metadata/size_limits.h"
 #include "models/broker/zookeeper/zookeeper_store.h"
 #include "sim/base/format.h"
 
@@ -19,11 +18,22 @@ Error translated(const zookeeper::Error& error, ErrorCode if_it_exists = ErrorCo
   return {ErrorCode::unknown_server_error, to_string(error)};
 }
 
+/// ZooKeeper closes the connection on an oversized write, and the broker would retry it forever.
+Outcome<> check_znode_size(std::string_view data, ErrorCode code) {
+  constexpr std::size_t most_bytes = 1'040'000;  // jute.maxbuffer, less the rest of the request
+  if (data.size() <= most_bytes) return {};
+  return Error{code,
+               format("This needs a znode of {} bytes; at most {} fit.", data.size(), most_bytes)};
+}
+
 }  // namespace
 
-std::string topic_entity(std::string_view topic) { return format("topics/{}", topic); }
-std::string broker_entity(std::optional<BrokerId> broker) {
-  return broker ? format("brokers/{}", *broker) : "brokers/<default>";
+Outcome<> ZookeeperStore::check_assignment_size(const TopicAssignment& assignment) const {
+  return check_znode_size(znode::write_topic(assignment), ErrorCode::invalid_replica_assignment);
+}
+
+Outcome<> ZookeeperStore::check_settings_size(const TopicSettings& settings) const {
+  return check_znode_size(znode::write_config(settings), ErrorCode::invalid_config);
 }
 
 Outcome<BrokerEpoch> ZookeeperStore::enroll(BrokerId self, const BrokerEndpoint& endpoint) {
@@ -81,8 +91,7 @@ Outcome<TopicSettings> ZookeeperStore::settings_at(const std::string& entity) {
 
 Outcome<> ZookeeperStore::change_settings(const std::string& entity,
                                           const TopicSettings& settings) {
-  if (auto fits = check_znode_size(znode::write_config(settings), ErrorCode::invalid_config); !fits)
-    return fits;
+  if (auto fits = check_settings_size(settings); !fits) return fits;
   if (const auto stored = store_settings(entity, settings); !stored)
     return translated(stored.error());
   return {};

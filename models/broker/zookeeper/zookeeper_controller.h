@@ -13,6 +13,7 @@
 
 #include "models/broker/config.h"
 #include "models/broker/controller/controller.h"
+#include "models/broker/metadata/local_controller.h"
 #include "models/broker/zookeeper/control_channels.h"
 #include "models/broker/zookeeper/zookeeper_store.h"
 #include "models/protocol/alter_partition.h"
@@ -25,7 +26,7 @@
 namespace logquake::kafka {
 
 /// Owned by the broker's main task, which outlives the tasks that start() spawns.
-class ZookeeperController {
+class ZookeeperController : public LocalController {
  public:
   struct Settings {
     BrokerId self;
@@ -54,19 +55,12 @@ class ZookeeperController {
   ControlledShutdownResponse shut_down(const ControlledShutdownRequest& request);
   /// Stores the ISRs that a leader asks for, and tells all brokers (K-ISR-6). Blocks likewise.
   AlterPartitionResponse alter(const AlterPartitionRequest& request);
-  // ---- what administrators ask for: administration.cc. Each blocks until its turn has come. ----
-  /// Gives the topic more partitions; how many it has then. Errors: NOT_CONTROLLER,
-  /// UNKNOWN_TOPIC_OR_PARTITION, INVALID_TOPIC_EXCEPTION (it is being deleted), those of grown().
-  Outcome<std::int32_t> grow(const CreatePartitionsTopic& wanted, bool validate_only);
-  /// Who leads each partition now. Errors: NOT_CONTROLLER, those of Controller::elect().
-  using Elections = std::map<TopicPartition, Outcome<BrokerId>>;
-  Elections elect(ElectionType type, const std::set<TopicPartition>& partitions);
-  /// Sends partitions to other brokers, or, without a target, back. Empty where this is no
-  /// controller. Errors: those of Controller::reassigned().
+  // ---- admin operations: administration.cc ----
+  Outcome<std::int32_t> grow(const CreatePartitionsTopic& wanted, bool validate_only) override;
+  Elections elect(ElectionType type, const std::set<TopicPartition>& partitions) override;
   std::map<TopicPartition, Outcome<>> reassign(
-      const std::map<TopicPartition, std::optional<Replicas>>& targets);
-  /// All that is on its way; nothing where this is no controller.
-  std::optional<std::map<TopicPartition, ReplicaAssignment>> reassignments();
+      const std::map<TopicPartition, std::optional<Replicas>>& targets) override;
+  std::optional<std::map<TopicPartition, ReplicaAssignment>> reassignments() override;
 
   /// This broker has heard of new settings of a topic, or, without a name, of all: if it is the
   /// controller, it elects by them (K-REP-41). Does not block.
@@ -74,11 +68,11 @@ class ZookeeperController {
   /// What the ZooKeeper client's watcher is to call. Blocks while an expired session is replaced.
   void on_watch_event(const zookeeper::WatchEvent& event);
 
-  bool is_active() const { return active_.has_value(); }
+  bool is_active() const override { return active_.has_value(); }
   /// Whom this broker believes to be the controller; -1 for nobody.
   BrokerId controller_id() const { return controller_id_; }
   /// The czxid of the last registration (K-CTL-3).
-  BrokerEpoch broker_epoch() const { return broker_epoch_; }
+  BrokerEpoch broker_epoch() const override { return broker_epoch_; }
 
  private:
   enum class Kind : std::uint8_t {

@@ -9,51 +9,12 @@
 #include <string_view>
 #include <vector>
 
+#include "models/broker/metadata/cluster_metadata.h"
 #include "models/protocol/ids.h"
 #include "models/protocol/uuid_text.h"
 #include "sim/base/time.h"
 
 namespace logquake::kafka {
-
-/// One partition's replicas, in order of preference.
-using Replicas = std::vector<BrokerId>;
-
-/// The content of a partition's state znode; `version` is the znode's own (the partition epoch).
-struct LeaderAndIsr {
-  BrokerId leader = no_broker;
-  LeaderEpoch leader_epoch;
-  std::vector<BrokerId> isr;
-  ControllerEpoch controller_epoch;
-  std::int32_t version = 0;
-  bool operator==(const LeaderAndIsr&) const = default;
-};
-
-/// A broker as it registers.
-struct BrokerEndpoint {
-  std::string host;
-  std::int32_t port = 0;
-  std::string rack{};  // empty: none
-  bool operator==(const BrokerEndpoint&) const = default;
-};
-
-/// A topic's znode.
-struct TopicAssignment {
-  Uuid topic_id;
-  std::map<std::int32_t, Replicas> partitions;
-  // Of partitions that are on their way to other brokers (K-REP-43): who is new there, and who will
-  // lose it.
-  std::map<std::int32_t, Replicas> adding{};
-  std::map<std::int32_t, Replicas> removing{};
-  bool operator==(const TopicAssignment&) const = default;
-};
-
-/// A block of producer ids, both ends included (K-API-22).
-struct ProducerIdBlock {
-  BrokerId broker;
-  ProducerId first;
-  ProducerId last;
-  bool operator==(const ProducerIdBlock&) const = default;
-};
 
 namespace znode {
 

@@ -154,6 +154,8 @@ class ZookeeperStore : public ControlPlane {
                                                        const LeaderAndIsr& state) override;
   Outcome<> announce_altered(const std::vector<TopicPartition>& partitions) override;
   Outcome<ProducerIdBlock> allocate_producer_ids(BrokerId self) override;
+  Outcome<> check_assignment_size(const TopicAssignment& assignment) const override;
+  Outcome<> check_settings_size(const TopicSettings& settings) const override;
 
  private:
   /// Defects; right as they stand.

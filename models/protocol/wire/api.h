@@ -21,7 +21,7 @@ struct BodyCodec {
   bool (*equal)(const sim::Payload& one, const sim::Payload& other);
 };
 
-/// All have version 0. `api_ranges` says which of the versions a simulated broker offers.
+/// Codecs exist from version 0 to `newest`. A Release says which versions a broker offers.
 struct Api {
   ApiKey key{};
   std::int16_t newest = 0;

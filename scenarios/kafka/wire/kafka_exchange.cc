@@ -12,7 +12,6 @@
 #include "models/protocol/init_producer_id.h"
 #include "models/protocol/list_offsets.h"
 #include "models/protocol/produce.h"
-#include "models/protocol/wire/api.h"
 #include "scenarios/kafka/wire/old_records.h"
 #include "sim/base/format.h"
 
@@ -45,10 +44,11 @@ void advertise_in(Endpoint& endpoint, const Advertise& advertise) {
   endpoint.port = outside.port;
 }
 
-KafkaExchange versions(const ApiVersionsRequest& request) {
-  return one(request, [](ApiVersionsResponse& response) {
+KafkaExchange versions(const ApiVersionsRequest& request, const Release& release) {
+  return one(request, [release](ApiVersionsResponse& response) {
     for (auto& range : response.api_keys) {
-      if (const auto* api = wire::api_of(range.api_key)) range = {api->key, 0, api->newest};
+      if (const auto* api = release.api(range.api_key))
+        range = {api->key, api->oldest, api->newest};
     }
   });
 }
@@ -250,19 +250,19 @@ bool needs_ids(const RequestEnvelope& request, const TopicIds& ids) {
          std::ranges::any_of(asked->topics, [](const auto& topic) { return !topic.name; });
 }
 
-Outcome<KafkaExchange> exchange(const RequestEnvelope& request, TopicIds& ids,
-                                const Advertise& advertise) {
+Outcome<KafkaExchange> exchange(const Release& release, const RequestEnvelope& request,
+                                TopicIds& ids, const Advertise& advertise) {
   const auto& body = request.body;
   const auto version = request.api_version;
-  const auto* range = range_of(request.api_key);
-  if (range == nullptr || !range->advertised) {
+  const auto range = release.handled_versions(request.api_key);
+  if (!range || !range->advertised) {
     return Error{
         ErrorCode::invalid_request,
         format("{} is not among the requests that it was offered", name_of(request.api_key))};
   }
   if (const auto* asked = body.as<ProduceRequest>()) return produce(*asked, version);
   if (const auto* asked = body.as<FetchRequest>()) return fetch(*asked, version, ids);
-  if (const auto* asked = body.as<ApiVersionsRequest>()) return versions(*asked);
+  if (const auto* asked = body.as<ApiVersionsRequest>()) return versions(*asked, release);
   if (const auto* asked = body.as<MetadataRequest>())
     return metadata(*asked, version, ids, advertise);
   if (const auto* asked = body.as<ListOffsetsRequest>()) return offsets(*asked, version);
@@ -294,7 +294,13 @@ bool needs_topic_ids(const kafka::RequestEnvelope& request, const TopicIds& ids)
 
 kafka::Outcome<KafkaExchange> exchange_for(const kafka::RequestEnvelope& request, TopicIds& ids,
                                            const Advertise& advertise) {
-  return kafka::door::exchange(request, ids, advertise);
+  return exchange_in(kafka::kafka_3_7(), request, ids, advertise);
+}
+
+kafka::Outcome<KafkaExchange> exchange_in(const kafka::Release& release,
+                                          const kafka::RequestEnvelope& request, TopicIds& ids,
+                                          const Advertise& advertise) {
+  return kafka::door::exchange(release, request, ids, advertise);
 }
 
 std::optional<KafkaExchange> refuse_librdkafka_transaction(const kafka::RequestEnvelope& request,

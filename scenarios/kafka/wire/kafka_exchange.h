@@ -1,4 +1,4 @@
-// A request in any version that Kafka 3.7.0 takes, as requests in the one form that simulated
+// A request in any version that the release has, as requests in the one form that simulated
 // brokers know; and their answers as the one that the client expects.
 #pragma once
 
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/serve/endpoint/door.h"
+#include "models/broker/release.h"
 #include "models/protocol/envelope.h"
 #include "scenarios/kafka/wire/topic_ids.h"
 
@@ -21,8 +22,12 @@ struct KafkaExchange {
 /// Whether the request names a topic by an id that must be looked up first.
 bool needs_topic_ids(const kafka::RequestEnvelope& request, const TopicIds& ids);
 
-/// `ids` and `advertise` must outlive the exchange. Errors: INVALID_REQUEST, for what only brokers
-/// may ask each other and for records that are none.
+/// `ids` and `advertise` must outlive the exchange. Errors: INVALID_REQUEST, for requests
+/// that the release does not offer to clients and for malformed records.
+kafka::Outcome<KafkaExchange> exchange_in(const kafka::Release& release,
+                                          const kafka::RequestEnvelope& request, TopicIds& ids,
+                                          const Advertise& advertise);
+/// The same for Kafka 3.7.
 kafka::Outcome<KafkaExchange> exchange_for(const kafka::RequestEnvelope& request, TopicIds& ids,
                                            const Advertise& advertise);
 

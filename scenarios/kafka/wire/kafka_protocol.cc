@@ -1,5 +1,7 @@
 // Kafka's protocol for real clients: frames, and answers in the order of the requests.
 // Source: K-WIRE-1, 7 to 9, K-API-18.
+#include "scenarios/kafka/wire/kafka_protocol.h"
+
 #include <algorithm>
 #include <deque>
 #include <utility>
@@ -7,8 +9,8 @@
 #include "models/protocol/api_versions.h"
 #include "models/protocol/group_membership.h"
 #include "models/protocol/produce.h"
-#include "models/protocol/wire/api.h"
 #include "models/protocol/wire/frame.h"
+#include "models/protocol/wire/primitives.h"
 #include "scenarios/common/interpreters.h"
 #include "scenarios/common/served_facts.h"
 #include "scenarios/kafka/wire/kafka_exchange.h"
@@ -19,7 +21,8 @@ namespace {
 
 class KafkaInterpreter : public Interpreter {
  public:
-  explicit KafkaInterpreter(Advertise advertise) : advertise_(std::move(advertise)) {}
+  KafkaInterpreter(kafka::Release release, Advertise advertise)
+      : release_(std::move(release)), advertise_(std::move(advertise)) {}
 
   std::size_t on_bytes(ByteView bytes, Passage& passage) override {
     if (bytes.size() < prefix || is_full()) return 0;
@@ -71,9 +74,16 @@ class KafkaInterpreter : public Interpreter {
   /// False where it is to be offered again.
   bool take_frame(ByteView frame, Passage& passage) {
     constexpr std::size_t most_questions = 10'000;  // chosen: groups in one request
+    if (reject_api_versions(frame, passage)) return true;
     const auto request = kafka::wire::decode_request(frame);
     if (!request) {
-      if (!tell_versions(frame, passage)) passage.hang_up = request.error().message;
+      passage.hang_up = request.error().message;
+      return true;
+    }
+    if (const auto* api = release_.api(request->api_key);
+        api != nullptr && !api->accepts(request->api_version)) {
+      passage.hang_up = format("{} version {} is not supported; the broker accepts {} to {}",
+                               name_of(api->key), request->api_version, api->oldest, api->newest);
       return true;
     }
     if (needs_topic_ids(*request, ids_) && !std::exchange(has_asked_for_ids_, true)) {
@@ -102,7 +112,7 @@ class KafkaInterpreter : public Interpreter {
       ask(*request, std::move(*refusal), passage);
       return true;
     }
-    auto exchange = exchange_for(*request, ids_, advertise_);
+    auto exchange = exchange_in(release_, *request, ids_, advertise_);
     if (!exchange) {
       passage.hang_up = exchange.error().message;
     } else if (exchange->questions.size() > most_questions) {
@@ -113,16 +123,17 @@ class KafkaInterpreter : public Interpreter {
     return true;
   }
 
-  /// A client that is too new learns in version 0 how to ask.
-  bool tell_versions(ByteView frame, Passage& passage) {
+  /// Answers an ApiVersions request of an unsupported version, in version 0. False for other frames.
+  bool reject_api_versions(ByteView frame, Passage& passage) {
     kafka::wire::Reader in(frame);
     const auto key = static_cast<kafka::ApiKey>(in.int16());
     const auto version = in.int16();
     const kafka::CorrelationId correlation(in.int32());
-    if (!in.ok() || key != kafka::ApiKey::api_versions || kafka::wire::api_of(key)->speaks(version))
-      return false;
+    if (!in.ok() || key != kafka::ApiKey::api_versions) return false;
+    const auto* api = release_.api(key);
+    if (api == nullptr || api->accepts(version)) return false;
     kafka::ApiVersionsResponse response{kafka::ErrorCode::unsupported_version,
-                                        {{key, 0, kafka::wire::api_of(key)->newest}}};
+                                        {{key, api->oldest, api->newest}}};
     ask({.api_key = key, .correlation_id = correlation, .api_version = 0},
         {{kafka::ApiVersionsRequest{}}, [response](const auto&) { return sim::Payload(response); }},
         passage);
@@ -134,10 +145,11 @@ class KafkaInterpreter : public Interpreter {
       // Another request's answer may be made from metadata.
       const auto key = question.as<kafka::MetadataRequest>() != nullptr ? kafka::ApiKey::metadata
                                                                         : request.api_key;
-      const auto* range = kafka::range_of(key);
+      // Without a range, the broker closes the connection.
+      const auto range = release_.handled_versions(key);
       passage.inward.emplace_back(kafka::RequestEnvelope{
           key, request.correlation_id, request.client_id, std::move(question),
-          std::clamp(request.api_version, range->min, range->max)});
+          range ? std::clamp(request.api_version, range->min, range->max) : request.api_version});
     }
     if (!exchange.answer) return;
     open_.push_back(
@@ -180,6 +192,7 @@ class KafkaInterpreter : public Interpreter {
     }
   }
 
+  const kafka::Release release_;
   Advertise advertise_;
   std::string client_;  // as it calls itself
   TopicIds ids_;
@@ -191,7 +204,11 @@ class KafkaInterpreter : public Interpreter {
 }  // namespace
 
 std::unique_ptr<Interpreter> kafka_interpreter(Advertise advertise) {
-  return std::make_unique<KafkaInterpreter>(std::move(advertise));
+  return kafka_interpreter_for(kafka::kafka_3_7(), std::move(advertise));
+}
+
+std::unique_ptr<Interpreter> kafka_interpreter_for(kafka::Release release, Advertise advertise) {
+  return std::make_unique<KafkaInterpreter>(std::move(release), std::move(advertise));
 }
 
 }  // namespace logquake::scenario

@@ -1,3 +1,5 @@
+#include "scenarios/kafka/wire/kafka_protocol.h"
+
 #include <gtest/gtest.h>
 
 #include "models/protocol/api_versions.h"
@@ -7,6 +9,7 @@
 #include "models/protocol/metadata.h"
 #include "models/protocol/wire/frame.h"
 #include "scenarios/common/interpreters.h"
+#include "scenarios/kafka/wire/kafka_exchange.h"
 
 namespace logquake::kafka::kafka_door_test {
 namespace {
@@ -51,6 +54,11 @@ class KafkaDoor : public ::testing::Test {
     return *response.body.template as<typename Request::Response>();
   }
 
+  void narrow_release() {
+    door_ = scenario::kafka_interpreter_for(
+        {.apis = {{ApiKey::fetch, 4, 13}, {ApiKey::api_versions, 0, 2}}}, {});
+  }
+
  private:
   std::unique_ptr<scenario::Interpreter> door_ =
       scenario::kafka_interpreter([](const sim::Address& inside) {
@@ -67,6 +75,40 @@ TEST_F(KafkaDoor, TellsAClientThatIsTooNewHowToAsk) {  // K-API-18
 
   EXPECT_EQ(response.error_code, ErrorCode::unsupported_version);
   EXPECT_EQ(response.api_keys, (std::vector<ApiVersionRange>{{ApiKey::api_versions, 0, 3}}));
+}
+
+TEST_F(KafkaDoor, AdvertisesTheVersionsOfItsRelease) {
+  narrow_release();
+  const auto offered = [this](std::int16_t version) {
+    hear(frame_of(ApiVersionsRequest{}, version));
+    return told<ApiVersionsRequest>(
+               answer(ApiVersionsResponse{.api_keys = {{ApiKey::fetch, 4, 12}}}), 0)
+        .api_keys;
+  };
+
+  EXPECT_EQ(offered(0), (std::vector<ApiVersionRange>{{ApiKey::fetch, 4, 13}}));
+  EXPECT_EQ(offered(3), (std::vector<ApiVersionRange>{{ApiKey::api_versions, 0, 2}}));
+}
+
+TEST_F(KafkaDoor, RefusesWhatItsReleaseDoesNotHave) {
+  narrow_release();
+
+  EXPECT_EQ(hear(frame_of(FetchRequest{}, 3)).hang_up,
+            "Fetch version 3 is not supported; the broker accepts 4 to 13");
+  EXPECT_TRUE(hear(frame_of(FetchRequest{}, 14)).hang_up);
+  EXPECT_TRUE(hear(frame_of(HeartbeatRequest{}, 4)).hang_up);
+  EXPECT_EQ(hear(frame_of(FetchRequest{}, 13)).inward.size(), 1U);
+}
+
+TEST_F(KafkaDoor, TranslatesForKafka37WhenNoReleaseIsNamed) {
+  scenario::TopicIds ids;
+  const scenario::Advertise unused;
+  const auto exchange = scenario::exchange_for(
+      {.api_key = ApiKey::api_versions, .body = ApiVersionsRequest{}}, ids, unused);
+  const auto body = exchange->answer({ApiVersionsResponse{.api_keys = {{ApiKey::fetch, 0, 12}}}});
+
+  EXPECT_EQ(body.as<ApiVersionsResponse>()->api_keys,
+            (std::vector<ApiVersionRange>{{ApiKey::fetch, 0, 16}}));
 }
 
 TEST_F(KafkaDoor, AsksForEachCoordinatorByItselfAndAdvertisesIt) {  // K-API-10

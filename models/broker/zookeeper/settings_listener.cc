@@ -1,4 +1,4 @@
-#include "models/broker/server/settings_listener.h"
+#include "models/broker/zookeeper/settings_listener.h"
 
 #include <utility>
 

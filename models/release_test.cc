@@ -1,0 +1,120 @@
+// A cluster follows the Release in its settings.
+#include "models/broker/release.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "models/broker/facts.h"
+#include "models/cluster.h"
+#include "models/protocol/admin.h"
+#include "models/protocol/api_versions.h"
+#include "models/protocol/channel.h"
+#include "models/protocol/config_source.h"
+#include "models/protocol/describe_cluster.h"
+#include "models/protocol/metadata.h"
+#include "models/protocol/wire/api.h"
+#include "sim/testing/run_program.h"
+
+namespace logquake::kafka::release_test {
+namespace {
+
+class ClusterRelease : public ::testing::Test {
+ protected:
+  void run(const std::function<void(sim::Node&, Channel&)>& client) {
+    const Cluster cluster(settings_);
+    cluster.place(simulation_);
+    sim::testing::run_program(simulation_, [&](sim::Node& node) {
+      node.sleep_for(10s);
+      Channel broker(node, {.address = {"broker-1", 9092}, .client_id = "test"});
+      client(node, broker);
+    });
+  }
+
+  ClusterSettings settings_{.brokers = 1};
+  sim::Simulation simulation_;
+};
+
+TEST(Kafka37, HasEveryVersionThatIsImplemented) {
+  const auto release = kafka_3_7();
+  EXPECT_EQ(release.apis.size(), api_ranges.size());
+  for (const auto& implemented : api_ranges) {
+    const auto key = implemented.key;
+    const auto handled = release.handled_versions(key);
+    ASSERT_TRUE(handled) << name_of(key);
+    EXPECT_EQ(handled->min, implemented.min) << name_of(key);
+    EXPECT_EQ(handled->max, implemented.max) << name_of(key);
+    EXPECT_EQ(*release.api(key), (Release::Api{key, 0, wire::api_of(key)->newest}));
+  }
+}
+
+TEST_F(ClusterRelease, DecidesWhichRequestsAreAdvertisedAndAnswered) {
+  auto& apis = settings_.release.apis;
+  *std::ranges::find(apis, ApiKey::metadata, &Release::Api::key) = {ApiKey::metadata, 4, 8};
+  std::erase_if(apis, [](const auto& api) { return api.key == ApiKey::describe_cluster; });
+
+  run([](sim::Node&, Channel& broker) {
+    const auto offered = broker.call(ApiVersionsRequest{}, 5s).value().api_keys;
+    EXPECT_EQ(std::ranges::count(offered, ApiVersionRange{ApiKey::metadata, 4, 8}), 1);
+    EXPECT_EQ(std::ranges::count(offered, ApiKey::describe_cluster, &ApiVersionRange::api_key), 0);
+    EXPECT_TRUE(broker.call(MetadataRequest{}, 5s));
+    EXPECT_FALSE(broker.call(DescribeClusterRequest{}, 5s));
+  });
+}
+
+TEST_F(ClusterRelease, SuppliesDefaultsThatTheBrokersFileOverrides) {
+  settings_.release.defaults = {
+      {"num.partitions", "4"}, {"message.max.bytes", "5000"}, {"min.insync.replicas", "2"}};
+  settings_.broker_properties = "min.insync.replicas=1";
+
+  run([](sim::Node&, Channel& broker) {
+    const auto describe = [&](ConfigResourceType type, const char* name, const std::string& key) {
+      const DescribeConfigsRequest request{{{type, name, std::vector{key}}}, true};
+      return broker.call(request, 5s).value().results.at(0).configs.at(0);
+    };
+    CreateTopicsRequest create;
+    create.topics.push_back({.name = "t", .num_partitions = -1, .replication_factor = -1});
+    create.timeout_ms = 5000;
+    EXPECT_EQ(broker.call(create, 10s).value().topics.at(0).num_partitions, 4);
+
+    const auto inherited = describe(ConfigResourceType::topic, "t", "max.message.bytes");
+    EXPECT_EQ(inherited.value, "5000");
+    EXPECT_EQ(inherited.config_source, from_default);
+    EXPECT_EQ(inherited.synonyms,
+              (std::vector<ConfigSynonym>{{"message.max.bytes", "5000", from_default}}));
+    const auto overridden = describe(ConfigResourceType::broker, "1", "min.insync.replicas");
+    EXPECT_EQ(overridden.value, "1");
+    EXPECT_EQ(overridden.config_source, from_broker_file);
+  });
+}
+
+TEST_F(ClusterRelease, WithoutAlterPartitionLeadersStoreTheIsrThemselves) {  // K-ISR-8
+  settings_.brokers = 2;
+  settings_.broker_properties = "default.replication.factor=2";
+  settings_.release.features.alters_through_controller = false;
+  int expansions = 0;
+  int through_controller = 0;
+  simulation_.trace().subscribe([&](const sim::TraceEvent& event) {
+    if (event.as<IsrExpanded>() != nullptr) ++expansions;
+    if (event.as<IsrAltered>() != nullptr) ++through_controller;
+  });
+
+  run([this](sim::Node& node, Channel& broker) {
+    MetadataRequest create;
+    create.topics.emplace().push_back({"t"});
+    create.allow_auto_topic_creation = true;
+    ASSERT_TRUE(broker.call(create, 5s));
+    node.sleep_for(5s);
+    const auto other = simulation_.node("broker-2").id();
+    simulation_.crash_process(other);
+    node.sleep_for(40s);
+    simulation_.restart(other);
+    node.sleep_for(20s);
+  });
+
+  EXPECT_GT(expansions, 0);
+  EXPECT_EQ(through_controller, 0);
+}
+
+}  // namespace
+}  // namespace logquake::kafka::release_test
