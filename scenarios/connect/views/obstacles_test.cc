@@ -62,14 +62,15 @@ class Waiting {
 TEST(Obstacles, SayHowFarARowCameWhereNobodyNamesAReason) {
   EXPECT_EQ(Waiting().why(), "no query of the source connector has returned it");
   EXPECT_EQ(Waiting().read().why(),
-            "the source connector has read it, and Kafka has not acknowledged it");
-  EXPECT_EQ(Waiting().stored().why(), "it is at offset 7 of items-0, and no sink has put it");
-  EXPECT_EQ(Waiting()
-                .stored()
-                .state(connect::SinkPutCompleted{
-                    .connector = "sink", .partition = "items-0", .first = 7, .last = 7})
-                .why(),
-            "the sink says that it has put offset 7 of items-0, and the row is not there");
+            "the source connector has read it, but Kafka has not acknowledged it");
+  EXPECT_EQ(Waiting().stored().why(), "it is at offset 7 of items-0, and no sink has written it");
+  EXPECT_EQ(
+      Waiting()
+          .stored()
+          .state(connect::SinkPutCompleted{
+              .connector = "sink", .partition = "items-0", .first = 7, .last = 7})
+          .why(),
+      "the sink reports that it has written offset 7 of items-0, but the row is not in the table");
 }
 
 TEST(Obstacles, NameTheFailureOfTheConnectorThatTheRowWaitsFor) {
@@ -79,7 +80,7 @@ TEST(Obstacles, NameTheFailureOfTheConnectorThatTheRowWaitsFor) {
   EXPECT_EQ(Waiting().state(of_sink).state(of_source).why(),
             "task source-0 is FAILED: Unknown column 'x'");
   EXPECT_EQ(Waiting().state(of_source).stored().state(of_sink).why(),
-            "task sink-0 tries in vain to put them: without a key length");
+            "task sink-0 keeps retrying a failed write: without a key length");
 }
 
 TEST(Obstacles, ForgetWhatWasOvercome) {
@@ -87,7 +88,7 @@ TEST(Obstacles, ForgetWhatWasOvercome) {
   const connect::SinkPutCompleted put{.connector = "sink", .partition = "other-0"};
 
   EXPECT_EQ(Waiting().stored().state(failed).state(put).why(),
-            "it is at offset 7 of items-0, and no sink has put it");
+            "it is at offset 7 of items-0, and no sink has written it");
 }
 
 TEST(Obstacles, SayThatTheGroupOfTheSinkIsNotReady) {
@@ -95,8 +96,9 @@ TEST(Obstacles, SayThatTheGroupOfTheSinkIsNotReady) {
 
   const auto why = Waiting().stored().state(emptied).why();
 
-  EXPECT_TRUE(why.starts_with(
-      "the sink's group connect-sink does not read it: it is in the state Empty since "))
+  EXPECT_TRUE(
+      why.starts_with("the sink's group connect-sink has not consumed it: the group has been in "
+                      "state Empty since "))
       << why;
 }
 
@@ -108,9 +110,9 @@ TEST(Obstacles, SayWhyAGroupReadsNothing) {
       .topic = "__consumer_offsets",
       .message = "Replication factor: 3 larger than available brokers: 1."};
 
-  EXPECT_EQ(Waiting().why_of_group(), "no coordinator has ever heard of it");
+  EXPECT_EQ(Waiting().why_of_group(), "the group has never reached a coordinator");
   EXPECT_EQ(Waiting().state(refused).why_of_group(),
-            "it has no coordinator: topic __consumer_offsets cannot be created: Replication "
+            "the group has no coordinator: topic __consumer_offsets cannot be created: Replication "
             "factor: 3 larger than available brokers: 1.");
   EXPECT_NE(Waiting().state(rebalances).why_of_group().find("PreparingRebalance"),
             std::string::npos);
@@ -125,7 +127,7 @@ TEST(Obstacles, SayThatAConnectorHasNoTasks) {
   EXPECT_TRUE(
       Waiting().stored().state(twice).why().starts_with("connector sink runs without tasks"));
   EXPECT_EQ(Waiting().stored().state(twice).state(anew).why(),
-            "it is at offset 7 of items-0, and no sink has put it");
+            "it is at offset 7 of items-0, and no sink has written it");
 }
 
 }  // namespace

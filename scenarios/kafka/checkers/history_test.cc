@@ -114,7 +114,7 @@ TEST_F(History, LetsCompactionTakeAllButTheNewestOfAKey) {  // K-INV-21
   write(2, 12);
   witness.state(kafka::LogCleaned{.partition = "t-0"});
 
-  EXPECT_TRUE(find({{2, 12}}, 3).told().ends_with("the first at offset 1\n")) << witness.told();
+  EXPECT_TRUE(find({{2, 12}}, 3).told().ends_with("starting at offset 1\n")) << witness.told();
 }
 
 TEST_F(History, FindsARecordThatWasRefused) {
@@ -138,7 +138,7 @@ TEST_F(History, FindsAPollThatSkipsWhatIsThere) {
   read("consumer-1", 1, 11);
   read("consumer-1", 3, 13);
 
-  EXPECT_TRUE(find({{1, 11}, {2, 12}, {3, 13}}, 4).told().ends_with("the first at offset 2\n"));
+  EXPECT_TRUE(find({{1, 11}, {2, 12}, {3, 13}}, 4).told().ends_with("starting at offset 2\n"));
   EXPECT_EQ(witness.broken(), Clauses{"K-ANO-7"});
 }
 

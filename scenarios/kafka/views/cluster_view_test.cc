@@ -237,7 +237,7 @@ TEST(ClusterView, WaitsForPartitionsThatMove) {  // K-REP-43
   f.simulation.record(kafka::ReplicasAssigned{
       .partition = "t-0", .replicas = {two, one, three}, .adding = {}, .removing = {one, three}});
 
-  EXPECT_EQ(f.view.unsettled_partitions().at("t-0"), "t-0 is on its way to other brokers");
+  EXPECT_EQ(f.view.unsettled_partitions().at("t-0"), "t-0 is still being reassigned");
   EXPECT_TRUE(f.view.unsettled_partitions({two}).empty()) << "it cannot arrive";
 
   f.elect(2, {two});
@@ -278,7 +278,8 @@ TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
   f.simulation.record(kafka::SettingsObeyed{one, "topics/t", "retention.ms=1"});
 
   EXPECT_EQ(f.view.unheard_settings(),
-            std::vector<std::string>{"broker-2 has not heard of the settings of topics/t"});
+            std::vector<std::string>{
+                "broker-2 has not yet applied the configuration change of topics/t"});
   f.simulation.record(kafka::DeletionOrdered{.topic = "t"});
   EXPECT_TRUE(f.view.unheard_settings().empty());
 }

@@ -7,7 +7,6 @@
 
 #include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
-#include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 
@@ -27,10 +26,15 @@ Grant KafkaLosses::grant_at(const std::string& partition, std::int64_t offset) c
 }
 
 Grant KafkaLosses::grant_in(const std::set<std::string>& topics) const {
+  const auto is_topic = [this](const std::string& name) {
+    return std::ranges::any_of(partitions_,
+                               [&](const auto& each) { return is_partition_of(each, name); });
+  };
   for (const auto& partition : partitions_) {
-    const auto is_meant = [&partition](const std::string& topic) {
-      return topic.ends_with('-') ? partition.starts_with(topic)
-                                  : is_partition_of(partition, topic) || partition == topic;
+    const auto is_meant = [&](const std::string& topic) {
+      return topic.ends_with('-')
+                 ? partition.starts_with(topic)
+                 : is_partition_of(partition, topic) || (partition == topic && !is_topic(topic));
     };
     if (std::ranges::none_of(topics, is_meant)) continue;
     if (auto grant = grant_at(partition, 0)) return grant;

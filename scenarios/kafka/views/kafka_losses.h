@@ -19,7 +19,8 @@ class KafkaLosses {
   /// For one record: why its partition may have lost it, or a reader may have skipped its offset.
   Grant grant_at(const std::string& partition, std::int64_t offset) const;
   /// For a result that rests on every record of `topics`: why one of them has lost records. A name
-  /// that ends in '-' stands for all that begin so; "orders-0" stands for that partition.
+  /// that ends in '-' stands for all that begin so; "orders-0" means that partition,
+  /// unless a topic has that name.
   Grant grant_in(const std::set<std::string>& topics) const;
   /// States a broken promise of an application: a violation, unless Kafka's loss explains it.
   static void judge(Findings& findings, Breach breach, const Grant& grant);

@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/kafka/views/doomed_topics.h"
+#include "scenarios/kafka/views/kafka_losses.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 namespace {
@@ -54,6 +56,26 @@ TEST(TopicIdentity, KeepsATopicUntilItsDeletionIsComplete) {
   topics.on_fact(topic_event(kafka::TopicDeleted{.topic = "orders-1"}));
   EXPECT_FALSE(topics.has_partition("orders-1-0")) << "the name now means another topic";
   EXPECT_TRUE(topics.ever_had("orders-1"));
+}
+
+TEST(TopicIdentity, ALossExcusesNeitherASimilarlyNamedTopicNorTheNextIncarnation) {
+  KafkaLosses losses;
+  const auto feed = [&losses](const auto& fact) { losses.on_fact(topic_event(fact)); };
+  const kafka::BrokerId broker(1);
+  feed(kafka::BatchAppended{.partition = "orders-1", .broker = broker});
+  feed(sim::NodeLostPower{.node = "broker-1"});
+  feed(kafka::LogLoaded{.broker = broker, .partition = "orders-1"});
+  feed(kafka::BecameLeader{
+      .partition = "orders-1", .leader = broker, .epoch = kafka::LeaderEpoch(1)});
+  EXPECT_TRUE(losses.grant_in({"orders-1"})) << "the partition";
+
+  feed(kafka::BecameLeader{.partition = "orders-1-0", .leader = broker});
+  EXPECT_FALSE(losses.grant_in({"orders-1"})) << "the topic, which has lost nothing";
+
+  feed(kafka::TopicDeleted{.topic = "orders-1"});
+  EXPECT_TRUE(losses.grant_in({"orders"}));
+  feed(kafka::TopicDeleted{.topic = "orders"});
+  EXPECT_FALSE(losses.grant_in({"orders"}));
 }
 
 }  // namespace

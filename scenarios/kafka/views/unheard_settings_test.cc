@@ -47,7 +47,7 @@ class Cluster {
 };
 
 Lines only_second(const std::string& entity = "topics/t") {
-  return {"broker-2 has not heard of the settings of " + entity};
+  return {"broker-2 has not yet applied the configuration change of " + entity};
 }
 
 TEST(UnheardSettings, AreThoseThatZookeeperStoredLast) {  // K-OPS-41
