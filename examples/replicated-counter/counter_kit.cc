@@ -77,17 +77,17 @@ class CounterSetup : public scenario::Setup {
 class CounterKit : public scenario::Kit {
  public:
   std::string_view name() const override { return "counter"; }
-  std::string_view about() const override { return "a counter on one primary and two copies"; }
+  std::string_view about() const override { return "a counter on one primary and two replicas"; }
   std::vector<scenario::Choice> keys() const override { return {{"counter", "[counter]"}}; }
   std::unique_ptr<scenario::Setup> read(scenario::TableReader& root) const override {
     root.table("counter");
     return std::make_unique<CounterSetup>();
   }
   std::vector<scenario::Choice> workloads() const override {
-    return {{"steps", "a client that counts `steps` steps"}};
+    return {{"steps", "a client that increments the counter `steps` times"}};
   }
   std::vector<scenario::Choice> checkers() const override {
-    return {{"steps-survive", "R-INV-1: a step that was acknowledged is never forgotten"}};
+    return {{"steps-survive", "R-INV-1: an acknowledged step is never lost"}};
   }
   std::vector<sim::Defect> defects() const override {
     return {counter_defects.begin(), counter_defects.end()};

@@ -9,10 +9,10 @@ namespace counter {
 
 inline constexpr logquake::sim::Defect trust_own_disk{
     .name = "counter.trust-own-disk",
-    .about = "a primary that starts again believes its own disk and asks no copy",
+    .about = "a restarted primary trusts its own disk and does not query the replicas",
     .source = "this example",
     .breaks = "R-INV-1",
-    .needs = "the primary loses power after both copies kept a step and before its own disk did"};
+    .needs = "the primary loses power after both replicas stored a step and before it synced"};
 
 inline constexpr std::array<logquake::sim::Defect, 1> counter_defects{trust_own_disk};
 

@@ -25,7 +25,7 @@ struct PrimaryRecovered {
   std::int64_t value = 0;  // what it goes on with
   LOGQUAKE_FIELDS(own, value);
   std::string sentence() const {
-    return logquake::format("goes on counting at {}; its own disk held {}", value, own);
+    return logquake::format("resumes counting at {}; its own disk held {}", value, own);
   }
 };
 
@@ -35,7 +35,7 @@ struct ValueKept {
   std::string node;
   std::int64_t value = 0;
   LOGQUAKE_FIELDS(node, value);
-  std::string sentence() const { return logquake::format("{} keeps {}", node, value); }
+  std::string sentence() const { return logquake::format("{} stores {}", node, value); }
 };
 
 }  // namespace counter

@@ -19,7 +19,7 @@ class StepsSurvive : public scenario::Checker {
       ++recoveries_;
       if (recovered->value >= highest_) return;
       findings.violation("R-INV-1",
-                         format("step {} was acknowledged, and the primary goes on at {}", highest_,
+                         format("step {} was acknowledged, but the primary resumes at {}", highest_,
                                 recovered->value),
                          {acknowledged_by_, event.id});
     }

@@ -9,10 +9,10 @@ namespace atomic_register {
 
 inline constexpr logquake::sim::Defect skip_write_back{
     .name = "register.skip-write-back",
-    .about = "a reader returns what it found without making sure that a majority has it",
+    .about = "a reader returns a value without writing it back to a majority",
     .source = "Attiya, Bar-Noy, Dolev: Sharing memory robustly in message-passing systems (1995)",
     .breaks = "R-REG-1",
-    .needs = "a write that has reached one replica when two reads follow each other"};
+    .needs = "two consecutive reads while a write has reached only one replica"};
 
 inline constexpr std::array<logquake::sim::Defect, 1> register_defects{skip_write_back};
 

@@ -31,8 +31,8 @@ const scenario::Catalog& catalog() {
 // Up to 150 values in up to eight seconds, over a network and under a schedule of their own.
 Value drawn_register() {
   const auto text = format(
-      "name = \"drawn register\"\n"
-      "about = \"reads are as new as all that was known before\"\n"
+      "name = \"random register\"\n"
+      "about = \"no read returns a stale value\"\n"
       "length = \"{}s\"\n"
       "strategy = \"{}\"\n"
       "[network]\n"

@@ -27,7 +27,7 @@ class RegisterIsAtomic : public scenario::Checker {
   }
 
   void at_end(const scenario::Ending&, scenario::Findings& findings) override {
-    findings.promise("R-REG-1", format("{} reads, each as new as what was known before", reads_));
+    findings.promise("R-REG-1", format("{} reads, none of them stale", reads_));
   }
 
  private:
@@ -45,12 +45,12 @@ class RegisterIsAtomic : public scenario::Checker {
     const Known& before = at_least_[read.reader];
     if (read.value < before.value) {
       findings.violation("R-REG-1",
-                         format("{} reads {}, although {} was known before it began", read.reader,
+                         format("{} reads {}, although {} was written or read earlier", read.reader,
                                 read.value, before.value),
                          {before.fact, fact});
     } else if (read.value > highest_begun_) {
       findings.violation("R-REG-1",
-                         format("{} reads {}, which nobody wrote", read.reader, read.value));
+                         format("{} reads {}, which was never written", read.reader, read.value));
     }
   }
 

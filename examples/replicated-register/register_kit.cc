@@ -80,8 +80,8 @@ class RegisterKit : public scenario::Kit {
     return {{"register", "one writer of `writes` values, and two readers"}};
   }
   std::vector<scenario::Choice> checkers() const override {
-    return {{"register-is-atomic", "R-REG-1: reads are as new as all that was known before"},
-            {"register-is-linearizable", "R-REG-2: operations take effect one after another"}};
+    return {{"register-is-atomic", "R-REG-1: no read returns a stale value"},
+            {"register-is-linearizable", "R-REG-2: reads and writes are linearizable"}};
   }
   std::vector<sim::Defect> defects() const override {
     return {register_defects.begin(), register_defects.end()};

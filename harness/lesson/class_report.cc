@@ -34,7 +34,7 @@ class Solutions {
       auto& why = whys_.at(*owners_[at]);
       const auto& report = shown[at].report;
       if (why.empty() && report.verdict != report::Verdict::passed)
-        why = format("with seed {} {}", report.seed, reason_of(report));
+        why = format("it fails with seed {}: {}", report.seed, reason_of(report));
     }
   }
 
@@ -52,7 +52,7 @@ class Solutions {
     const auto* lesson = find_lesson(lessons_, key.first);
     if (lesson == nullptr) return "this program has no such lesson";
     if (name->scenario != lesson->name) return format("it is a run of {}", name->scenario);
-    if (!name->defects.empty()) return "it has defects switched on";
+    if (!name->defects.empty()) return "it enables injected bugs";
     Problems problems(lesson->name);
     const auto start = scenario_of(*lesson, {}, catalog_, problems);
     if (!start) return problems.sorted().front().message;

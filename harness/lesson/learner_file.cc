@@ -96,7 +96,7 @@ std::string learner_file(std::string_view file, const Value& document, const Les
     }
     const auto end = std::min(part.find('\n', start), part.size() - 1) + 1;
     if (marked.contains(line))
-      text += is_korean ? "# 여기를 바꿔 보세요:\n" : "# Yours to change:\n";
+      text += is_korean ? "# 여기를 바꿔 보세요:\n" : "# You may change this:\n";
     text += part.substr(start, end - start);
     start = end;
   }

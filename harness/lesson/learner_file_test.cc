@@ -28,18 +28,18 @@ Value document() {
 TEST(LearnerFile, HoldsTheScenarioWithMarksAndNoAnswers) {
   Lesson lesson;
   lesson.number = 3;
-  lesson.task = {"Mend it.", "고쳐 보세요."};
+  lesson.task = {"Fix it.", "고쳐 보세요."};
   lesson.may_change = {"topic.partitions", "topic.properties/b"};
 
-  EXPECT_EQ(learner_file(file, document(), lesson, Language::english), R"(# Mend it.
+  EXPECT_EQ(learner_file(file, document(), lesson, Language::english), R"(# Fix it.
 # Change the marked lines only, then check: logquake lesson 3 --check
 
 [topic]
-# Yours to change:
+# You may change this:
 partitions = 1
 properties = '''
 a=1
-# Yours to change:
+# You may change this:
 b=2
 '''
 )");

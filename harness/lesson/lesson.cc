@@ -47,7 +47,7 @@ std::vector<LessonAnswer> read_answers_of(TableReader& lesson) {
   const auto right = std::count_if(answers.begin(), answers.end(),
                                    [](const LessonAnswer& answer) { return answer.is_right; });
   if (answers.size() < 2 || answers.size() > most || right != 1) {
-    lesson.fail("answers", format("expected two to {} answers, one of them with right = true, "
+    lesson.fail("answers", format("expected 2 to {} answers, one of them with right = true, "
                                   "found {}, {} of them right",
                                   most, answers.size(), right));
   }
@@ -92,7 +92,7 @@ std::vector<LessonStation> read_stations(TableReader& lesson,
     station.say = read_text(table, "say");
     stations.push_back(std::move(station));
   }
-  if (stations.empty()) lesson.fail("station", "missing; expected some [[lesson.station]]");
+  if (stations.empty()) lesson.fail("station", "missing; expected at least one [[lesson.station]]");
   return stations;
 }
 
@@ -102,6 +102,13 @@ char Lesson::right_answer() const {
   const auto right = std::find_if(answers.begin(), answers.end(),
                                   [](const LessonAnswer& answer) { return answer.is_right; });
   return static_cast<char>('a' + (right - answers.begin()));
+}
+
+const LessonNote* Lesson::note_on(std::string_view message) const {
+  for (const auto& note : notes) {
+    if (message.find(note.finding) != std::string_view::npos) return &note;
+  }
+  return nullptr;
 }
 
 Lesson read_lesson(const Value& table, const std::vector<std::string>& fact_kinds,
@@ -134,6 +141,8 @@ Lesson read_lesson(const Value& table, const std::vector<std::string>& fact_kind
   lesson.solution = read_needed(reader, "solution", "workload.0.properties/acks=all");
   lesson.wrong = read_wrong(reader);
   lesson.stations = read_stations(reader, fact_kinds);
+  for (auto& note : reader.tables("note"))
+    lesson.notes.push_back({note.required_text("finding"), read_text(note, "say")});
   return lesson;
 }
 

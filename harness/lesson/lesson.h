@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "harness/document/problems.h"
@@ -25,6 +26,12 @@ struct LessonStation {
   Bilingual say;
 };
 
+/// Explains in the lesson's own terms a finding that a wrong fix leads to.
+struct LessonNote {
+  std::string finding;  // a part of the finding's English message
+  Bilingual say;
+};
+
 struct Lesson {
   std::int64_t number = 0;
   Bilingual track;  // lessons of one track have the same
@@ -39,9 +46,12 @@ struct Lesson {
   std::vector<std::string> solution;            // assignments that mend it together
   std::vector<std::vector<std::string>> wrong;  // repairs that do not
   std::vector<LessonStation> stations;
+  std::vector<LessonNote> notes{};
 
   /// "b".
   char right_answer() const;
+  /// The first note that matches the message, or null.
+  const LessonNote* note_on(std::string_view message) const;
 };
 
 /// Stands where a new lesson's texts are still to be written.

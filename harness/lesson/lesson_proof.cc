@@ -20,8 +20,8 @@ void check_order(const Scenario& scenario, Problems& problems) {
   const auto line = scenario.lesson->place.line;
   const auto check = [&](const std::string& key, Place place) {
     if (place.line > line)
-      problems.add(place, format("{}: stands behind [lesson], which must be the last table: "
-                                 "learners get what is above it",
+      problems.add(place, format("{}: comes after [lesson], which must be the last table: "
+                                 "a learner's copy contains only what is above it",
                                  key));
   };
   for (const auto& entry : scenario.document.entries()) {
@@ -36,7 +36,7 @@ void check_clauses(const Scenario& scenario, const Lesson& lesson, Problems& pro
   for (const auto& clause : lesson.clauses) {
     if (look_up(*folder, {clause}).empty())
       problems.add(scenario.lesson->find("clauses")->place,
-                   format("lesson.clauses: the rule book has no {}", clause));
+                   format("lesson.clauses: the specification has no rule {}", clause));
   }
 }
 
@@ -85,23 +85,25 @@ void judge_trial(const Trial& trial, const ShownRun& shown, const Lesson& lesson
   switch (trial.kind) {
     case Trial::Kind::start: {
       if (verdict != report::Verdict::violated)
-        fail(format("the start must break its promise with seed {}; it is {}", seed, found));
+        fail(format(
+            "the unchanged scenario must violate an invariant with seed {}; the verdict is {}",
+            seed, found));
       std::set<std::size_t> seen;
       for (const auto& sighting : shown.sightings) seen.insert(sighting.station);
       for (std::size_t at = 0; at < lesson.stations.size(); ++at) {
         if (!seen.contains(at))
-          fail(format("station {} is not in the start's run: {}", at,
+          fail(format("station {} matches no trace event of the unchanged scenario: {}", at,
                       to_string(lesson.stations[at].fact)));
       }
       break;
     }
     case Trial::Kind::solution:
       if (verdict != report::Verdict::passed)
-        fail(format("the solution must pass with seed {}; it is {}", seed, found));
+        fail(format("the solution must pass with seed {}; the verdict is {}", seed, found));
       break;
     case Trial::Kind::wrong:
       if (verdict == report::Verdict::passed)
-        fail(format("a wrong repair passes with seed {}: {}", seed, trial.what));
+        fail(format("a fix listed in `wrong` passes with seed {}: {}", seed, trial.what));
       break;
   }
 }
@@ -146,9 +148,20 @@ std::vector<LessonProof> prove_lessons(const std::vector<ShelvedLesson>& lessons
       proofs.back().failures.push_back(to_string(problem));
   }
   const auto shown = run_all(runs, jobs);
+  std::set<const LessonNote*> used;
   for (std::size_t at = 0; at < shown.size(); ++at) {
     const auto& trial = trials[at];
-    judge_trial(trial, shown[at], lessons[trial.lesson].lesson, proofs[trial.lesson]);
+    const auto& lesson = lessons[trial.lesson].lesson;
+    judge_trial(trial, shown[at], lesson, proofs[trial.lesson]);
+    if (trial.kind == Trial::Kind::wrong) used.insert(lesson.note_on(reason_of(shown[at].report)));
+  }
+  // A note matches on wording, so it would go stale unnoticed.
+  for (std::size_t at = 0; at < lessons.size(); ++at) {
+    for (const auto& note : lessons[at].lesson.notes) {
+      if (used.contains(&note)) continue;
+      proofs[at].failures.push_back(
+          format("lesson.note: no fix listed in `wrong` fails with \"{}\"", note.finding));
+    }
   }
   return proofs;
 }

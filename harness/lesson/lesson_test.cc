@@ -7,6 +7,7 @@
 #include "harness/document/document.h"
 #include "harness/lesson/class_report.h"
 #include "harness/lesson/lesson_proof.h"
+#include "harness/lesson/lesson_text.h"
 #include "harness/lesson/progress.h"
 #include "harness/scenario/trial_kit.h"
 #include "sim/testing/scratch_folder.h"
@@ -53,23 +54,41 @@ TEST_F(LessonTest, ProvesASoundOne) { EXPECT_EQ(failures_of(sound), Texts{}); }
 
 TEST_F(LessonTest, FindsAStartThatDoesNotFail) {
   EXPECT_EQ(failures_of(with("least   = 60", "least   = 40")),
-            (Texts{"the start must break its promise with seed 1; it is passed: the load is done "
+            (Texts{"the unchanged scenario must violate an invariant with seed 1; the verdict is "
+                   "passed: the load is done "
                    "and everything has converged",
-                   "a wrong repair passes with seed 1: trial.note/colour=green"}));
+                   "a fix listed in `wrong` passes with seed 1: trial.note/colour=green"}));
 }
 
 TEST_F(LessonTest, FindsASolutionThatDoesNotPass) {
   const auto failures = failures_of(with("least   = 60", "least   = 61"));
 
   ASSERT_EQ(failures.size(), 2U);  // one for each seed
-  EXPECT_EQ(failures.back(),
-            "the solution must pass with seed 2; it is violated: 60 trial.ticked, expected at "
-            "least 61");
+  EXPECT_EQ(
+      failures.back(),
+      "the solution must pass with seed 2; the verdict is violated: 60 trial.ticked, expected at "
+      "least 61");
 }
 
 TEST_F(LessonTest, FindsAStationThatTheRunNeverReaches) {
   EXPECT_EQ(failures_of(with("occurrence = 40", "occurrence = 41")),
-            Texts{"station 1 is not in the start's run: trial.ticked"});
+            Texts{"station 1 matches no trace event of the unchanged scenario: trial.ticked"});
+}
+
+TEST_F(LessonTest, FindsANoteThatNoWrongFixReaches) {
+  EXPECT_EQ(failures_of(with("20 trial.ticked", "no ticks")),
+            Texts{"lesson.note: no fix listed in `wrong` fails with \"no ticks\""});
+}
+
+TEST_F(LessonTest, ShowsANoteInsteadOfItsFinding) {
+  Problems problems(sound);
+  const auto shelf = lessons_of(catalog_, problems);
+  report::RunReport failure;
+  failure.violations.emplace_back().message = "20 trial.ticked, expected at least 60";
+
+  const auto text = told_check(shelf, shelf.at(0), {}, 1, &failure, Language::english);
+
+  EXPECT_NE(text.find(":  One node ticks even less.\n"), std::string::npos) << text;
 }
 
 TEST_F(LessonTest, FindsASolutionThatChangesTooMuch) {
@@ -85,7 +104,7 @@ TEST_F(LessonTest, FindsAClauseThatNobodyWrote) {
   const auto failures = failures_of(with("K-INV-1", "T-9"));
 
   ASSERT_EQ(failures.size(), 1U);
-  EXPECT_TRUE(failures.front().ends_with("the rule book has no T-9")) << failures.front();
+  EXPECT_TRUE(failures.front().ends_with("the specification has no rule T-9")) << failures.front();
 }
 
 TEST_F(LessonTest, SaysWhereItsTextsAreWrong) {
@@ -101,7 +120,7 @@ TEST_F(LessonTest, SaysWhereItsTextsAreWrong) {
             "34:73: lesson.why.ko: expected the same settings and commands in backticks as in "
             "`en`\n");
   EXPECT_EQ(problem_of("right = true", "right = false"),
-            "30:14: lesson.answers: expected two to 5 answers, one of them with right = true, "
+            "30:14: lesson.answers: expected 2 to 5 answers, one of them with right = true, "
             "found 2, 0 of them right\n");
 }
 

@@ -48,7 +48,7 @@ std::string told_next(const std::vector<ShelvedLesson>& lessons, const LearnerPr
   if (lessons.empty()) {
     return is_korean
                ? "레슨을 찾지 못했습니다. LOGQUAKE_LIBRARY에 레슨이 있는 폴더를 적어 주세요.\n"
-               : "No lessons were found. LOGQUAKE_LIBRARY may name a folder that has some.\n";
+               : "No lessons were found. Set LOGQUAKE_LIBRARY to a folder of lessons.\n";
   }
   if (next == nullptr) return is_korean ? "모든 레슨을 마쳤습니다.\n" : "All lessons are done.\n";
   return format("{} {}\n", is_korean ? "다음 레슨:" : "Next:", command_of(next->lesson));
@@ -75,7 +75,7 @@ std::string told_shelf(const std::vector<ShelvedLesson>& lessons, const LearnerP
     return progress.has_solved(one.name);
   });
   std::string text = at_both_ends(is_korean ? "예상하고, 확인하고, 직접 고쳐 보세요."
-                                            : "Predict what happens, see it, mend it.",
+                                            : "Predict what happens, see it, fix it.",
                                   is_korean ? format("{}개 중 {}개 완료", lessons.size(), done)
                                             : format("{} of {} done", done, lessons.size()),
                                   page_columns) +
@@ -140,10 +140,10 @@ std::string told_explanation(const ShelvedLesson& lesson, const ShownRun& shown,
   std::string text = "\n";
   if (answer == right) {
     text += is_korean ? format("맞습니다. 답은 {}입니다.\n\n", right)
-                      : format("Right, it is {}.\n\n", right);
+                      : format("Correct: the answer is {}.\n\n", right);
   } else {
     text += is_korean ? format("예상과 다릅니다. 답은 {}입니다.\n\n", right)
-                      : format("Not what you expected: it is {}.\n\n", right);
+                      : format("Not quite: the answer is {}.\n\n", right);
   }
   for (const auto& sighting : shown.sightings) {
     text += line_of_run(false, sighting.at,
@@ -156,11 +156,11 @@ std::string told_explanation(const ShelvedLesson& lesson, const ShownRun& shown,
   }
   const auto places = LessonPlaces::of(lesson);
   text += "\n" + labelled(is_korean ? "왜 그럴까요?" : "Why?", said.why.in(language));
-  text += "\n" + labelled(is_korean ? "이제 고쳐 보세요:" : "Now mend it:", said.task.in(language));
+  text += "\n" + labelled(is_korean ? "이제 고쳐 보세요:" : "Now fix it:", said.task.in(language));
   text += pointed(is_korean ? "고칠 파일" : "edit", places.file);
-  text += pointed(is_korean ? "그림으로 보기" : "see it", places.start + "/report.html");
+  text += pointed(is_korean ? "그림으로 보기" : "report", places.start + "/report.html");
   text += pointed(is_korean ? "확인하기" : "check", command_of(said, "--check"));
-  return text + pointed(is_korean ? "힌트" : "a hint", command_of(said, "--hint"));
+  return text + pointed(is_korean ? "힌트" : "hint", command_of(said, "--hint"));
 }
 
 std::string told_check(const std::vector<ShelvedLesson>& lessons, const ShelvedLesson& lesson,
@@ -168,36 +168,37 @@ std::string told_check(const std::vector<ShelvedLesson>& lessons, const ShelvedL
                        const report::RunReport* failure, Language language) {
   const bool is_korean = language == Language::korean;
   if (failure == nullptr) {
-    return (is_korean ? format("해결했습니다. 시드 {}개에서 모두 약속을 지켰습니다.\n", seeds)
-                      : format("Solved: with {} seeds every promise is kept.\n", seeds)) +
+    return (is_korean ? format("해결했습니다. 시드 {}개에서 모든 불변식이 지켜졌습니다.\n", seeds)
+                      : format("Solved: all invariants hold with {} seeds.\n", seeds)) +
            told_next(lessons, progress, language, &lesson);
   }
   const auto seed = failure->seed;
+  const auto* note = lesson.lesson.note_on(reason_of(*failure));
   auto text = labelled(
       is_korean ? format("아직입니다. 시드 {}에서:", seed) : format("Not yet. With seed {}:", seed),
-      told_reason(*failure, language));
+      note != nullptr ? note->say.in(language) : told_reason(*failure, language));
   const auto page = LessonPlaces::of(lesson).own + "/report.html";
-  text += pointed(is_korean ? "그림으로 보기" : "see it", page);
-  return text + pointed(is_korean ? "힌트" : "a hint", command_of(lesson.lesson, "--hint"));
+  text += pointed(is_korean ? "그림으로 보기" : "report", page);
+  return text + pointed(is_korean ? "힌트" : "hint", command_of(lesson.lesson, "--hint"));
 }
 
 std::string told_foreign(const Lesson& lesson, const std::vector<SettingDifference>& foreign,
                          Language language) {
   const bool is_korean = language == Language::korean;
-  std::string text = is_korean ? "표시하지 않은 곳도 바뀌었습니다. 상황은 그대로 두세요.\n"
-                               : "You also changed what is not marked. The bad day stays:\n";
+  std::string text = is_korean ? "표시한 줄만 바꿀 수 있습니다. 다음 변경을 되돌리세요:\n"
+                               : "Only the marked lines may change. Undo these edits:\n";
   for (const auto& each : foreign) {
-    const auto was = each.first.empty() ? std::string(is_korean ? "없음" : "nothing") : each.first;
-    const auto is = each.second.empty() ? std::string(is_korean ? "없음" : "nothing") : each.second;
+    const auto was = each.first.empty() ? std::string(is_korean ? "없음" : "not set") : each.first;
+    const auto is = each.second.empty() ? std::string(is_korean ? "없음" : "not set") : each.second;
     text += format("  {}: {} -> {}\n", each.what, report::clipped(report::readable(was), 60),
                    report::clipped(report::readable(is), 60));
   }
-  return text +
-         pointed(is_korean ? "마음대로 실험" : "play freely", command_of(lesson, "--check --free"));
+  return text + pointed(is_korean ? "마음대로 실험" : "run it anyway",
+                        command_of(lesson, "--check --free"));
 }
 
 std::string told_solution(const Lesson& lesson, Language language) {
-  std::string text = language == Language::korean ? "이렇게 바꾸면 됩니다:\n" : "This mends it:\n";
+  std::string text = language == Language::korean ? "이렇게 바꾸면 됩니다:\n" : "Solution:\n";
   for (const auto& assignment : lesson.solution) {
     const auto equals = assignment.find('=');
     text += format("  {} = {}\n", assignment.substr(0, equals),
@@ -214,21 +215,21 @@ std::string told(Phrase phrase, const ShelvedLesson& lesson, Language language) 
       return is_korean ? format("아직 바뀐 것이 없습니다. {} 파일을 고쳐 보세요.\n", file)
                        : format("Nothing has changed yet: edit {}.\n", file);
     case Phrase::check_first:
-      return is_korean ? format("먼저 한 번 고쳐서 확인해 보세요: {}\n",
-                                command_of(lesson.lesson, "--check"))
-                       : format("Try a repair of your own first: {}\n",
-                                command_of(lesson.lesson, "--check"));
+      return is_korean
+                 ? format("먼저 한 번 고쳐서 확인해 보세요: {}\n",
+                          command_of(lesson.lesson, "--check"))
+                 : format("Try your own fix first: {}\n", command_of(lesson.lesson, "--check"));
     case Phrase::was_reset:
       return is_korean ? format("{} 파일을 처음 상태로 되돌렸습니다.\n", file)
-                       : format("{} is as it was in the beginning.\n", file);
+                       : format("{} was reset to its original content.\n", file);
     case Phrase::free_play_holds:
-      return is_korean ? "약속을 모두 지켰습니다. 자유 실험은 해결로 치지 않습니다.\n"
-                       : "Every promise is kept. Free play does not count as a solution.\n";
+      return is_korean ? "모든 불변식이 지켜졌습니다. 자유 실험은 해결로 치지 않습니다.\n"
+                       : "All invariants hold. A run with --free does not count as a solution.\n";
     case Phrase::no_file:
       return is_korean
                  ? format("{} 파일이 없습니다. 먼저 시작하세요: {}\n", file,
                           command_of(lesson.lesson))
-                 : format("There is no {} yet. Begin with: {}\n", file, command_of(lesson.lesson));
+                 : format("There is no {} yet. Start with: {}\n", file, command_of(lesson.lesson));
   }
   return {};
 }

@@ -5,25 +5,25 @@ namespace {
 
 // "..." stands where something is still to be written: `logquake lesson test` names each of them.
 constexpr std::string_view blank = R"(
-# Learners get what stands above this line. The scenario must fail as it is, and pass with `solution`.
+# A learner's copy ends above this line. The scenario must fail as it is, and pass with `solution`.
 [lesson]
 number     = 100
-seed       = 1                          # of the run that is shown
-track      = { en = "...", ko = "..." }  # lessons of one track have the same
+seed       = 1                          # the seed of the run that the learner sees
+track      = { en = "...", ko = "..." }  # the heading under which the lesson is listed
 question   = { en = "...", ko = "..." }
 answers    = [
   { en = "...", ko = "..." },
   { en = "...", ko = "...", right = true },
 ]
 why        = { en = "...", ko = "..." }  # at most six sentences; settings and commands in `backticks`
-task       = { en = "...", ko = "..." }  # what to reach, by changing what
+task       = { en = "...", ko = "..." }  # the goal, and what to change
 hint       = { en = "...", ko = "..." }
-clauses    = []                         # what it rests on, as `logquake explain` names them
+clauses    = []                         # the rules it teaches; see `logquake explain`
 may-change = []                         # "workload.0.properties/acks"
 solution   = []                         # "workload.0.properties/acks=all"
-wrong      = []                         # plausible repairs that fail
+wrong      = []                         # plausible fixes that must fail
 
-# What the learner is shown of the run, in its order: a fact, and one sentence about it.
+# One line of the timeline that the learner sees: a trace event and a sentence about it.
 [[lesson.station]]
 fact = { fact = "run.phase-began", where = { phase = "load" } }
 say  = { en = "...", ko = "..." }

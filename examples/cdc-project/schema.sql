@@ -1,0 +1,5 @@
+CREATE TABLE orders (
+  id       INT AUTO_INCREMENT PRIMARY KEY,
+  customer VARCHAR(50) NOT NULL,
+  quantity INT NOT NULL
+);
