@@ -79,7 +79,7 @@ RunReport base(const char* scenario, std::uint64_t seed) {
 RunReport sample_violated_run() {
   RunReport report = base("counter-survives", 17);
   report.verdict = Verdict::violated;
-  report.stop = "a promise was broken";
+  report.stop = "an invariant was violated";
   report.defects = {"counter.answer-before-sync"};
   start(report);
   append(report, 20, 1s, 40, "node-1");

@@ -33,10 +33,10 @@ std::string element_for(const CarriedFile& file, std::string_view about, bool is
              name, is_open ? " open" : "", name,
              about.empty() ? std::string() : format(R"( <span class="soft">{}</span>)", about));
   // HTML drops the first line break.
-  text += file.text.size() > most_carried
-              ? "<p class=\"soft\">Too long for a page: it lies beside this file.</p>"
-              : format("<pre class=\"drawing\">\n{}</pre>",
-                       xml_escaped(secrets.hide_in_file(file.text)));
+  text += file.text.size() > most_carried ? "<p class=\"soft\">Too long to include. The file is in "
+                                            "the same folder as this report.</p>"
+                                          : format("<pre class=\"drawing\">\n{}</pre>",
+                                                   xml_escaped(secrets.hide_in_file(file.text)));
   return text + "</details>\n";
 }
 
@@ -46,7 +46,7 @@ std::string scenario_section(const RunReport& report, const std::vector<CarriedF
   if (files.empty()) return {};
   auto text = format(R"(<h2 id="scenario">Scenario and settings</h2>
 <div class="card scenario">
-<p>Save these files in one folder to run it again. Passwords are stars: only the fingerprint differs.</p>
+<p>Save these files in one folder to reproduce the run. Passwords are masked, which changes only the fingerprint.</p>
 <code class="again">{}</code>
 )",
                      html_escaped(command_for(report, files.front().name)));
@@ -55,8 +55,9 @@ std::string scenario_section(const RunReport& report, const std::vector<CarriedF
   const Secrets secrets(texts);
   for (const auto& file : files) {
     const bool is_plan = file.name == "plan.toml";
-    text += element_for(file, is_plan ? "what the seed drew, and when it struck" : "",
-                        &file == &files.front(), secrets);
+    text += element_for(
+        file, is_plan ? "the faults that this seed picked, and when they were injected" : "",
+        &file == &files.front(), secrets);
   }
   return text + "</div>\n";
 }

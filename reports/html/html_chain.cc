@@ -56,8 +56,7 @@ class Chain {
 
   std::string write() const {
     if (links_.empty()) return {};
-    std::string text =
-        "<p class=\"soft\">How it came to that, step by step.</p>\n<ol class=\"chain\">\n";
+    std::string text = "<p class=\"soft\">The events that led to it:</p>\n<ol class=\"chain\">\n";
     const sim::RecordedFact* before = nullptr;
     for (std::size_t at = 0; at < links_.size();) {
       const auto next = end_of_alike(at);
@@ -107,7 +106,7 @@ class Chain {
            format(
                R"(<li class="{}"{}><span class="soft">{}{} · {} · <code>{}</code></span><span class="said">{}{}</span></li>)",
                role, mark_of_(fact.id), seconds_text(fact.at), later,
-               fact.node.empty() ? "the world" : html_escaped(fact.node), html_escaped(fact.kind),
+               fact.node.empty() ? "simulator" : html_escaped(fact.node), html_escaped(fact.kind),
                html_escaped(said(fact)), more) +
            "\n";
   }
@@ -125,7 +124,7 @@ class Chain {
                       html_escaped(fact->node), html_escaped(said(*fact)));
     }
     if (items.empty()) return {};
-    return "<p class=\"soft\">Further facts that prove it:</p>\n<ul>\n" + items + "</ul>\n";
+    return "<p class=\"soft\">More evidence:</p>\n<ul>\n" + items + "</ul>\n";
   }
 
   const RunReport& report_;

@@ -46,7 +46,7 @@ std::string clause_mark(const ClauseTexts& clauses, std::string_view name) {
 
 std::string clauses_section(const ClauseTexts& clauses) {
   if (clauses.empty()) return {};
-  std::string out = "<h2 id=\"clauses\">What the clauses say</h2>\n<div class=\"card\">\n";
+  std::string out = "<h2 id=\"clauses\">Rules cited</h2>\n<div class=\"card\">\n";
   for (const auto& clause : clauses) {
     out += format(R"(<details id="{0}"><summary><span class="clause">{0}</span> {1}</summary>
 )",

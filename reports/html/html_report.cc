@@ -41,7 +41,7 @@ class Page {
         clauses_(clauses),
         options_(options),
         is_whole_(options.size == PageSize::whole),
-        story_(tell(report, story_limit)),
+        story_(tell_after_startup(report, story_limit)),
         timeline_(lay_out(report, story_, subject_limit, views.ends_with_node)) {
     if (is_whole_) pack(views);
   }
@@ -59,10 +59,10 @@ class Page {
     flows();
     if (!options_.other && !options_.lesson) picture();
     time_line();
+    anomalies();
+    list("pending", "Still pending at the end", report_.pending);
     story();
     promises();
-    anomalies();
-    list("pending", "Still missing at the end", report_.pending);
     faults();
     out_ += scenario_section(report_, options_.scenario);
     out_ += clauses_section(clauses_);
@@ -139,25 +139,30 @@ class Page {
         e(report_.scenario));
     if (has_passed_with_harm(report_)) put("<p><b>{}</b></p>", e(passed_text(outcome_of(report_))));
     if (report_.changed_from) put(R"(<p id="changed"><b>{}</b></p>)", e(change_text(report_)));
+    if (report_.verdict == Verdict::violated && !report_.violations.empty()) {
+      const auto& first = report_.violations.front();
+      put(R"(<p id="finding"><a href="#broken">{}</a>: <b>{}</b></p>)", e(first.checker),
+          e(first.message));
+    } else if (report_.verdict != Verdict::passed && !report_.stop.empty()) {
+      put(R"(<p id="finding"><b>{}</b></p>)", e(report_.stop));
+    }
     if (!report_.about.empty()) put("<p>{}</p>", e(report_.about));
-    if (report_.verdict != Verdict::passed && !report_.stop.empty())
-      put(R"(<p class="soft">Ended: {}</p>)", e(report_.stop));
     out_ += "<dl class=\"figures\">\n";
     figure("seed", format("{}", report_.seed));
     figure("simulated time", rounded_text(report_.simulated));
     figure("real time", rounded_text(report_.wall));
     figure("events", grouped(report_.events));
     if (!was_cut_off(report_)) {
-      figure("machines", format("{}", report_.nodes.size()));
+      figure("nodes", format("{}", report_.nodes.size()));
       figure("faults", format("{}", report_.faults.size()));
     }
     figure("strategy", report_.strategy);
-    for (const auto& defect : report_.defects) figure("defect switched on", defect);
-    for (const auto& setting : report_.settings) figure("setting drawn", setting);
+    for (const auto& defect : report_.defects) figure("injected bug", defect);
+    for (const auto& setting : report_.settings) figure("randomized setting", setting);
     for (const auto& [what, count] : report_.counts) figure(what, grouped(count));
     put(R"(<div><dt>fingerprint</dt><dd class="mono">{}</dd></div>)", hex(report_.fingerprint));
     out_ += "</dl>\n";
-    put(R"(<code class="again" title="brings this run back">{}</code>)", e(report_.replay_command));
+    put(R"(<code class="again" title="reproduces this run">{}</code>)", e(report_.replay_command));
     if (!options_.scenario.empty())
       out_ += "<p class=\"soft\"><a href=\"#scenario\">Scenario and settings</a></p>\n";
     out_ += "</header>\n";
@@ -180,19 +185,19 @@ class Page {
   }
 
   void time_line() {
-    out_ += "<section id=\"timeline\">\n<h2>Time line</h2>\n<div class=\"card wide\">\n";
+    out_ += "<section id=\"timeline\">\n<h2>Nodes over time</h2>\n<div class=\"card wide\">\n";
     out_ += timeline_svg(timeline_);
     out_ +=
         R"(<ul class="legend" aria-hidden="true"><li><i class="k-up"></i>up</li><li><i class="k-paused"></i>paused</li>
-<li><i class="k-down"></i>down</li><li><i class="k-act"></i>facts stated</li><li><i class="k-dot k-event"></i>key fact</li>
-<li><i class="k-dot k-fault"></i>fault</li><li><i class="k-dot k-proof"></i>proof of a violation</li></ul>
+<li><i class="k-down"></i>down</li><li><i class="k-act"></i>activity</li><li><i class="k-dot k-event"></i>key event</li>
+<li><i class="k-dot k-fault"></i>fault</li><li><i class="k-dot k-proof"></i>evidence of a violation</li></ul>
 </div>
 </section>
 )";
   }
 
   void story() {
-    section("story", "Story");
+    section("story", "Timeline");
     out_ += "<ol class=\"card story\">\n";
     for (const auto& mark : timeline_.marks) moment(mark);
     out_ += "</ol>\n";
@@ -209,7 +214,7 @@ class Page {
 
   void violations() {
     if (report_.violations.empty()) return;
-    section("broken", "What broke, and why");
+    section("broken", "Violations");
     // Of equal ones the first is told: it stands for all.
     std::vector<std::pair<std::size_t, std::int64_t>> kinds;
     for (std::size_t index = 0; index < report_.violations.size(); ++index) {
@@ -267,7 +272,7 @@ class Page {
     if (!table.empty()) section("flows", "Data flows");
     out_ += table;
     list("not-checked", "Not checked", not_checked_of(report_));
-    list("refusals", "Requests of clients that were refused", report_.refusals);
+    list("refusals", "Rejected client requests", report_.refusals);
   }
 
   void list(std::string_view id, std::string_view title, const std::vector<std::string>& lines) {
@@ -282,7 +287,7 @@ class Page {
 
   void promises() {
     if (report_.promises.empty()) return;
-    section("promises", "Promises");
+    section("promises", "Invariants");
     out_ += "<ul class=\"card plain\">\n";
     for (const auto& promise : report_.promises) {
       const bool broken = is_broken(promise);
@@ -295,7 +300,7 @@ class Page {
 
   void anomalies() {
     if (report_.anomalies.empty()) return;
-    section("anomalies", "Surprising, but allowed");
+    section("anomalies", "Allowed by this configuration");
     out_ += "<ul class=\"card plain\">\n";
     const auto shown = std::min(report_.anomalies.size(), row_limit);
     for (std::size_t index = 0; index < shown; ++index) {
@@ -313,9 +318,9 @@ class Page {
 
   void faults() {
     if (report_.faults.empty()) return;
-    section("faults", "Faults that struck");
+    section("faults", "Injected faults");
     out_ +=
-        R"(<div class="card wide"><table><thead><tr><th scope="col" class="num">time</th><th scope="col">machine</th><th scope="col">fault</th><th scope="col">when it was to strike</th></tr></thead><tbody>
+        R"(<div class="card wide"><table><thead><tr><th scope="col" class="num">time</th><th scope="col">node</th><th scope="col">fault</th><th scope="col">trigger</th></tr></thead><tbody>
 )";
     const auto shown = std::min(report_.faults.size(), row_limit);
     for (std::size_t index = 0; index < shown; ++index) {
@@ -352,13 +357,13 @@ class Page {
 
   void facts() {
     const auto chosen = chosen_facts();
-    section("all-facts", "Facts");
-    put(R"(<details class="card facts"><summary>{} of {} facts: those above and the first and last that a person follows</summary>)",
+    section("all-facts", "Trace events");
+    put(R"(<details class="card facts"><summary>{} of {} trace events: those cited above, and the first and last of level info or higher</summary>)",
         grouped(std::ssize(chosen)), grouped(report_.facts_stated));
     out_ +=
-        R"(<label><input id="filter" type="search" placeholder="filter: broker-2 leader" aria-label="filter the facts" hidden></label>
-<div class="wide"><table id="facts"><caption>All facts with all fields are in trace.jsonl beside this file.</caption>
-<thead><tr><th scope="col" class="num">fact</th><th scope="col" class="num">cause</th><th scope="col" class="num">time</th><th scope="col">machine</th><th scope="col">kind</th><th scope="col">what</th></tr></thead><tbody>
+        R"(<label><input id="filter" type="search" placeholder="filter: broker-2 leader" aria-label="filter the trace events" hidden></label>
+<div class="wide"><table id="facts"><caption>The full trace is in trace.jsonl, next to this file.</caption>
+<thead><tr><th scope="col" class="num">id</th><th scope="col" class="num">cause</th><th scope="col" class="num">time</th><th scope="col">node</th><th scope="col">kind</th><th scope="col">what</th></tr></thead><tbody>
 )";
     for (const auto id : chosen) {
       if (const auto* fact = find_fact(report_, id)) row(*fact);

@@ -38,6 +38,12 @@ std::string first_unbalanced(const std::string& page) {
   return open.empty() ? std::string() : open.back();
 }
 
+TEST(HtmlReport, NamesTheViolationInItsCard) {
+  const auto page = html_report(sample_violated_run());
+
+  EXPECT_LT(page.find("steps-survive</a>: <b>step 59 was acknowledged"), page.find("</header>"));
+}
+
 TEST(HtmlReport, FetchesNothing) {
   const auto page = html_report(sample_violated_run());
 

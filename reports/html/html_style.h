@@ -28,6 +28,7 @@ a { color:var(--accent); }
 .soft { color:var(--soft); }
 .card { background:var(--paper); border:1px solid var(--line); border-radius:10px; padding:1.1rem 1.3rem; }
 .banner { border-left:10px solid var(--tone); padding:1.4rem 1.6rem; }
+.banner p { max-width:110ch; overflow-wrap:anywhere; }
 .verdict { color:var(--tone); font-weight:700; letter-spacing:.08em; text-transform:uppercase; }
 .tone-good { --tone:var(--good); } .tone-bad { --tone:var(--bad); } .tone-warn { --tone:var(--warn); }
 .figures { display:flex; flex-wrap:wrap; gap:.9rem 2.2rem; margin:1.1rem 0 0; }

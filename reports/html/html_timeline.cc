@@ -54,8 +54,8 @@ class Drawing {
               (timeline_.subjects_left_out > 0 ? 20 : 4);
     put(R"(<svg class="timeline" viewBox="0 0 {} {}" role="img" aria-labelledby="timeline-title timeline-desc">)",
         width, height_);
-    put(R"(<title id="timeline-title">Time line of the run</title>)");
-    put(R"(<desc id="timeline-desc">One line per machine with the times it was up, paused or down, and the numbered moments of the story, which follows as text.</desc>)");
+    put(R"(<title id="timeline-title">Timeline of the run</title>)");
+    put(R"(<desc id="timeline-desc">One line per node, showing when it was up, paused or down. The numbers refer to the timeline below.</desc>)");
     patterns();
     axis();
     strikes();
@@ -130,7 +130,7 @@ class Drawing {
 
   void world() {
     const auto middle = axis_height + activity_height + bar_height / 2;
-    name("the world", middle + 4);
+    name("simulator", middle + 4);
     put(R"(<line class="world" x1="{}" x2="{}" y1="{}" y2="{}"/>)", left, width - right, middle,
         middle);
     marks(-1, middle);

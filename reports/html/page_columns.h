@@ -1,5 +1,5 @@
 // The columns of a page's data block: rows of numbers, each written as small as it is, and every
-// text once. docs/page-data.md has the format.
+// text once. reports/page/data-format.md has the format.
 #pragma once
 
 #include <cstdint>

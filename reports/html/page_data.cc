@@ -290,7 +290,16 @@ class Packer {
             {"promises", promises_json()},
             {"violations", violations_json()},
             {"anomalies", anomalies_json()},
+            {"scopes", scopes_json()},
             {"columns", columns_json()}};
+  }
+
+  Json scopes_json() const {
+    Json out = Json::array();
+    for (const auto& flow : report_.flows) {
+      for (const auto& scope : flow.scopes) out.push_back(scope);
+    }
+    return out;
   }
 
   Json run_json() const {

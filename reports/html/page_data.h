@@ -1,5 +1,5 @@
 // The data block of a run's page: facts and messages of the whole run in columns, for the page's
-// script. docs/page-data.md has the format.
+// script. reports/page/data-format.md has the format.
 #pragma once
 
 #include <cstddef>

@@ -42,7 +42,7 @@ std::string inflated(ByteView bytes) {
   return out;
 }
 
-/// The block as a reader of docs/page-data.md opens it.
+/// The block as a reader of reports/page/data-format.md opens it.
 struct Unpacked {
   Json header;
   std::map<std::string, std::vector<std::int64_t>> columns;
@@ -303,7 +303,7 @@ TEST(PageData, StandsBehindTheStaticPage) {
   EXPECT_NE(page.find(" data-fact=\""), std::string::npos);
   EXPECT_EQ(small.find("octet-stream"), std::string::npos);
   // All that can be read without script is in both.
-  for (const auto* part : {"What broke, and why", "Time line", "Story", "Promises"}) {
+  for (const auto* part : {"Violations", "Nodes over time", "Timeline", "Invariants"}) {
     EXPECT_NE(page.find(part), std::string::npos) << part;
     EXPECT_NE(small.find(part), std::string::npos) << part;
   }

@@ -25,8 +25,8 @@ struct LessonWords {
   std::string_view task;
 };
 constexpr LessonWords english_words{
-    "Lesson",    "your answer",     "the right one", "This does not happen in this run:",
-    "Your run:", "does not happen", "Why?",          "Now mend it:"};
+    "Lesson",    "your answer",     "correct answer", "This does not happen in this run:",
+    "Your run:", "does not happen", "Why?",           "Now fix it:"};
 constexpr LessonWords korean_words{
     "레슨",     "내 답",         "정답",         "이 실행에서는 일어나지 않습니다:",
     "내 실행:", "일어나지 않음", "왜 그럴까요?", "이제 고쳐 보세요:"};

@@ -34,7 +34,7 @@ TEST(PageLesson, TellsTheAnswersAndEachStation) {
 
   EXPECT_TRUE(holds(text, "<h2>Is <code>a&lt;b</code> kept?</h2>"));
   EXPECT_TRUE(holds(text, "✗</span>yes <span class=\"soft\">(your answer)</span>")) << text;
-  EXPECT_TRUE(holds(text, "✓</span>no <span class=\"soft\">(the right one)</span>")) << text;
+  EXPECT_TRUE(holds(text, "✓</span>no <span class=\"soft\">(correct answer)</span>")) << text;
   EXPECT_TRUE(holds(text, "<b>5.000s</b> leader<br>It dies.")) << text;
   EXPECT_TRUE(holds(text, "This does not happen in this run:</span><br>It &lt;b&gt;lives")) << text;
 }

@@ -156,7 +156,7 @@ TEST(MarkdownSummary, IsTablesThatNoMessageBreaks) {
 |---|---:|---:|---:|---:|---:|---:|
 | gossip | 6 | 3 | 2 | 1 | 0 | 0 |
 
-| runs | scenario | promise | what happened | bring it back |
+| runs | scenario | invariant | what happened | reproduce |
 |---:|---|---|---|---|
 | 2 | gossip | rumours-reach-all | 1 of 2 \<lost\> & gone \| 100% | `logquake run gossip` |
 | 1 | gossip | crash | abort | `logquake run gossip --seed 5` |

@@ -49,7 +49,7 @@ std::string markdown_summary(const CampaignSummary& summary) {
   for (const auto& scenario : summary.scenarios) {
     for (const auto& failure : scenario.failures) {
       if (failures++ == 0) {
-        text += "\n| runs | scenario | promise | what happened | bring it back |\n";
+        text += "\n| runs | scenario | invariant | what happened | reproduce |\n";
         text += "|---:|---|---|---|---|\n";
       }
       if (failures > most_failures) continue;

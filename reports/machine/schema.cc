@@ -21,42 +21,42 @@ constexpr std::string_view result_schema = R"json({
     "seed": {"type": "integer", "minimum": 0, "maximum": 18446744073709551615},
     "strategy": {"type": "string", "description": "fifo, random:SLACK or pct:DEPTH:SLACK"},
     "defects": {"type": "array", "items": {"type": "string"}},
-    "settings": {"type": "array", "items": {"type": "string"}, "description": "that the seed drew: KEY = VALUE"},
-    "name": {"type": "string", "description": "the token by which `logquake replay` finds the run again"},
-    "content_hash": {"type": "string", "description": "of the effective scenario"},
+    "settings": {"type": "array", "items": {"type": "string"}, "description": "settings that the seed picked at random: KEY = VALUE"},
+    "name": {"type": "string", "description": "the run's identifier for `logquake replay`"},
+    "content_hash": {"type": "string", "description": "hash of the effective scenario"},
     "fingerprint": {"type": "string", "pattern": "^[0-9a-f]{16}$"},
     "stop": {"type": "string", "description": "why the run ended"},
     "doubts": {"type": "array", "items": {"type": "string"},
-               "description": "why a run that broke nothing has proved nothing: the verdict is unknown"},
+               "description": "why a run without violations is inconclusive (verdict unknown)"},
     "events": {"type": "integer", "minimum": 0},
     "facts": {"type": "integer", "minimum": 0},
     "simulated_ns": {"type": "integer", "minimum": 0},
     "wall_ns": {"type": "integer", "minimum": 0, "description": "real time; differs from run to run"},
     "counts": {"type": "object", "additionalProperties": {"type": "integer"}},
-    "headline": {"type": "string", "description": "the verdict with what happened to the data, for a person"},
+    "headline": {"type": "string", "description": "human-readable verdict, with any data loss or duplicates"},
     "harms": {"type": "array", "description": "what happened to the data, also in a run that passed", "items": {
       "type": "object", "required": ["harm", "counts", "allowed_by"],
       "properties": {
-        "harm": {"type": "string", "description": "as --forbid names it"},
+        "harm": {"type": "string", "description": "the anomaly class, as in --forbid"},
         "counts": {"type": "object", "additionalProperties": {"type": "integer"}, "description": "by unit"},
-        "allowed_by": {"type": "array", "items": {"type": "string"}, "description": "settings and faults"}}}},
-    "flows": {"type": "array", "description": "the ledger: total is the sum of the six columns after it", "items": {
+        "allowed_by": {"type": "array", "items": {"type": "string"}, "description": "the settings and faults that allow it"}}}},
+    "flows": {"type": "array", "description": "record counts per data flow: total is the sum of the six columns after it", "items": {
       "type": "object", "required": ["kind", "from", "to", "total"],
       "properties": {
         "kind": {"type": "string"}, "from": {"type": "string"}, "to": {"type": "string"}, "unit": {"type": "string"},
         "scopes": {"type": "array", "items": {"type": "string"}, "description": "for --forbid HARM:SCOPE"},
         "total": {"type": "integer"}, "delivered": {"type": "integer", "description": "exactly once"},
         "duplicated": {"type": "integer"}, "lost": {"type": "integer"}, "stale": {"type": "integer"},
-        "pending": {"type": "integer"}, "removed": {"type": "integer", "description": "on purpose"},
+        "pending": {"type": "integer"}, "removed": {"type": "integer", "description": "removed on purpose, for example by a filter or compaction"},
         "causes": {"type": "array", "items": {"type": "object", "properties": {
           "harm": {"type": "string"}, "count": {"type": "integer"}, "allowed_by": {"type": "string"},
           "why": {"type": "string"}, "facts": {"type": "array", "items": {"type": "integer"}},
           "upstream": {"type": "boolean", "description": "another flow counts the same items"}}}},
-        "not_checked": {"type": "string", "description": "why the counts mean nothing; empty where they do"}}}},
-    "changed_from": {"type": "object", "description": "only of a replay that differs: what was recorded",
+        "not_checked": {"type": "string", "description": "why this flow could not be checked; empty if the counts are valid"}}}},
+    "changed_from": {"type": "object", "description": "the recorded result; present only if a replay differs from it",
       "properties": {"verdict": {"type": "string"}, "fingerprint": {"type": "string"},
         "other_scenario": {"type": "boolean"}, "message": {"type": "string"}}},
-    "refusals": {"type": "array", "items": {"type": "string"}, "description": "what real clients asked for in vain"},
+    "refusals": {"type": "array", "items": {"type": "string"}, "description": "requests of real clients that were rejected"},
     "nodes": {"type": "array", "items": {
       "type": "object", "required": ["name", "group"],
       "properties": {"name": {"type": "string"}, "group": {"type": "string"}}}},
@@ -65,9 +65,9 @@ constexpr std::string_view result_schema = R"json({
       "properties": {
         "sentence": {"type": "string"}, "when": {"type": "string"}, "at_ns": {"type": "integer"},
         "node": {"type": "string"}, "fact": {"type": "integer"},
-        "trigger": {"enum": ["instant", "fact", "step", "healing"], "description": "what it waited for"},
+        "trigger": {"enum": ["instant", "fact", "step", "healing"], "description": "what triggered the fault"},
         "where": {"type": "object", "additionalProperties": {"type": "string"},
-                  "description": "the fields of the fact that it waited for"}}}},
+                  "description": "the field values that the triggering trace event had to match"}}}},
     "promises": {"type": "array", "items": {
       "type": "object", "required": ["checker", "summary"],
       "properties": {"checker": {"type": "string"}, "clause": {"type": "string"}, "summary": {"type": "string"}}}},
@@ -77,7 +77,7 @@ constexpr std::string_view result_schema = R"json({
         "checker": {"type": "string"}, "clause": {"type": "string"}, "message": {"type": "string"},
         "at_ns": {"type": "integer"},
         "facts": {"type": "array", "items": {"type": "integer"}, "description": "ids in trace.jsonl"},
-        "detail": {"type": "string", "description": "lines to be shown as they are; absent where there are none"}}}},
+        "detail": {"type": "string", "description": "optional preformatted text"}}}},
     "anomalies": {"type": "array", "items": {
       "type": "object", "required": ["checker", "clause", "message", "count"],
       "properties": {
@@ -85,10 +85,10 @@ constexpr std::string_view result_schema = R"json({
         "count": {"type": "integer", "minimum": 1},
         "harm": {"type": "string"}, "excuse": {"type": "string", "description": "see `logquake list excuses`"},
         "allowed_by": {"type": "string"}, "scopes": {"type": "array", "items": {"type": "string"}},
-        "internal": {"type": "boolean", "description": "about the platform's own topics"},
+        "internal": {"type": "boolean", "description": "concerns internal topics only"},
         "facts": {"type": "array", "items": {"type": "integer"}}}}},
     "pending": {"type": "array", "items": {"type": "string"}},
-    "reproduce": {"type": "string", "description": "the command that brings the run back"}
+    "reproduce": {"type": "string", "description": "the command that reproduces the run"}
   }
 }
 )json";
@@ -96,27 +96,27 @@ constexpr std::string_view result_schema = R"json({
 constexpr std::string_view trace_schema = R"json({
   "$schema": "https://json-schema.org/draft/2020-12/schema",
   "$id": "urn:logquake:trace:1",
-  "title": "trace.jsonl: one fact or (with --trace) one event of the kernel a line, in the order they happened",
+  "title": "trace.jsonl: one trace event or (with --trace) scheduler event per line, in the order they happened",
   "type": "object",
   "required": ["id", "at_ns"],
   "oneOf": [
-    {"title": "a fact", "required": ["cause", "node", "kind", "level", "sentence", "fields"]},
-    {"title": "an event of the kernel, told before it takes effect", "required": ["event"]}
+    {"title": "a trace event", "required": ["cause", "node", "kind", "level", "sentence", "fields"]},
+    {"title": "a scheduler event, recorded before it takes effect", "required": ["event"]}
   ],
   "properties": {
-    "id": {"type": "integer", "minimum": 1, "description": "ascending; facts and events of the kernel are numbered as one, so without --trace ids have gaps"},
+    "id": {"type": "integer", "minimum": 1, "description": "ascending; trace events and scheduler events share one sequence, so without --trace ids have gaps"},
     "at_ns": {"type": "integer", "minimum": 0, "description": "simulated time since the start"},
-    "cause": {"type": "integer", "minimum": 0, "description": "the fact or event that led to it; 0 for none"},
-    "node": {"type": "string", "description": "empty for the world outside the nodes"},
+    "cause": {"type": "integer", "minimum": 0, "description": "the id of the event that caused it; 0 for none"},
+    "node": {"type": "string", "description": "empty for events of the simulator itself"},
     "kind": {"type": "string", "description": "area.kebab-case"},
     "level": {"enum": ["trace", "debug", "info", "warn", "error"], "description": "trace is written with --trace or --keep trace"},
     "sentence": {"type": "string"},
-    "subject": {"type": "string", "description": "whose state it tells"},
+    "subject": {"type": "string", "description": "the entity whose state changed"},
     "state": {"type": "string", "description": "the state it moved to"},
     "fields": {"type": "object"},
-    "event": {"enum": ["wake", "control", "delivery", "datagram"], "description": "a task goes on; something outside all nodes; a message or a datagram arrives"},
-    "task": {"type": "string", "description": "of wake: node/task"},
-    "connection": {"type": "integer", "description": "of delivery: the number of the connection"}
+    "event": {"enum": ["wake", "control", "delivery", "datagram"], "description": "a task resumes; the simulator acts; a message or a datagram arrives"},
+    "task": {"type": "string", "description": "for wake: node/task"},
+    "connection": {"type": "integer", "description": "for delivery: the number of the connection"}
   }
 }
 )json";
@@ -124,19 +124,19 @@ constexpr std::string_view trace_schema = R"json({
 constexpr std::string_view messages_schema = R"json({
   "$schema": "https://json-schema.org/draft/2020-12/schema",
   "$id": "urn:logquake:messages:1",
-  "title": "messages.jsonl: one message between machines a line, in the order they arrived or were lost",
+  "title": "messages.jsonl: one message between nodes per line, in the order they arrived or were lost",
   "type": "object",
   "required": ["id", "sent_ns", "at_ns", "from", "to", "name", "text", "fate", "connection"],
   "properties": {
-    "id": {"type": "integer", "minimum": 0, "description": "the event of the kernel that brought it, numbered as one with the facts; of a lost one the last event before"},
+    "id": {"type": "integer", "minimum": 0, "description": "the id of the scheduler event that delivered it; for a lost message, the id of the preceding event"},
     "sent_ns": {"type": "integer", "minimum": 0, "description": "simulated time since the start"},
     "at_ns": {"type": "integer", "minimum": 0, "description": "when it arrived or was lost"},
     "from": {"type": "string"},
     "to": {"type": "string"},
-    "name": {"type": "string", "description": "of an answer that of its request"},
-    "text": {"type": "string", "description": "a line about what is in it; secrets are left out"},
+    "name": {"type": "string", "description": "the message type; a response has the name of its request"},
+    "text": {"type": "string", "description": "a one-line summary, without secrets"},
     "answers": {"type": "integer", "description": "the id of the message that it answers"},
-    "fate": {"enum": ["arrived", "arrived late", "unexpected", "lost", "under way"], "description": "unexpected: it came, but nobody there knew the connection any more"},
+    "fate": {"enum": ["arrived", "arrived late", "unexpected", "lost", "under way"], "description": "unexpected: it arrived on a connection that the receiver no longer had"},
     "connection": {"type": "integer", "minimum": 0, "description": "numbered in a run; 0 for datagrams"}
   }
 }

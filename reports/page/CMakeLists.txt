@@ -5,4 +5,5 @@ if(LOGQUAKE_BUILD_TESTS)
     COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/test/real_run_test.py $<TARGET_FILE:logquake>)
   set_tests_properties(page.WorksInABrowser page.ShowsARealRun
     PROPERTIES LABELS "page;slow" SKIP_RETURN_CODE 77 TIMEOUT 1800)
+  set_tests_properties(page.WorksInABrowser PROPERTIES LABELS "page;release")
 endif()

@@ -26,7 +26,7 @@ struct Candidate {
   bool is_of_interest = false;
   bool is_triggered = false;  // a fault that waited for a fact or another step, not for its time
   bool is_on_way = false;     // of the thing that a violation is about
-  bool is_asked_for = false;  // what a command printed
+  bool is_asked_for = false;  // what a command printed, and the folded start-up
 };
 
 std::string_view area_of(std::string_view kind) { return kind.substr(0, kind.find('.')); }
@@ -102,7 +102,7 @@ class Candidates {
       proofs_.insert(violation.facts.begin(), violation.facts.end());
   }
 
-  std::vector<Candidate> gather() && {
+  std::vector<Candidate> gather(sim::EventId fold_before) && {
     for (std::size_t index = 0; index < report_.facts.size(); ++index) {
       const auto& fact = report_.facts[index];
       add_unstated_until(fact.at);
@@ -113,6 +113,8 @@ class Candidates {
       } else if (is_transcript(fact.sentence)) {
         list_.push_back(
             {.moment = moment_of(fact, Role::event), .order = list_.size(), .is_asked_for = true});
+      } else if (fact.id < fold_before && is_routine(fact)) {
+        add_to_startup(fact);
       } else if (fact.level >= sim::Level::info && !stated_.repeats(fact)) {
         add_to_burst(fact);
       }
@@ -137,6 +139,21 @@ class Candidates {
     list_.push_back({.moment = moment_of(fault),
                      .order = list_.size(),
                      .is_triggered = tells_its_trigger(fault)});
+  }
+
+  static bool is_routine(const sim::RecordedFact& fact) {
+    return fact.level == sim::Level::info && !fact.kind.ends_with("failed") &&
+           !fact.kind.ends_with("refused");
+  }
+
+  void add_to_startup(const sim::RecordedFact& fact) {
+    if (startup_ == no_startup) {
+      startup_ = list_.size();
+      list_.push_back({.moment = moment_of(fact, Role::event), .is_asked_for = true});
+    } else {
+      ++list_[startup_].moment.folded;
+      list_[startup_].moment.folded_until = fact.at;
+    }
   }
 
   void add_unstated_until(Instant at) {
@@ -178,6 +195,8 @@ class Candidates {
   std::set<sim::EventId> proofs_;
   std::map<std::string_view, Burst> bursts_;  // the open one of each kind
   std::size_t next_fault_ = 0;
+  static constexpr std::size_t no_startup = SIZE_MAX;
+  std::size_t startup_ = no_startup;  // index into list_
   std::vector<Candidate> list_;
 };
 
@@ -374,12 +393,7 @@ std::vector<Moment> told(const std::vector<Candidate>& candidates, const Choice&
   return with_folded_proofs(std::move(story));
 }
 
-}  // namespace
-
-bool is_transcript(std::string_view sentence) { return sentence.starts_with("$ "); }
-
-std::vector<Moment> tell(const RunReport& report, std::size_t limit) {
-  const auto candidates = Candidates(report).gather();
+std::vector<Moment> most_telling(const std::vector<Candidate>& candidates, std::size_t limit) {
   Choice choice(limit);
   choice.take(ends_first(of_role(candidates, Role::proof)), limit);
   choice.take(faults_by_weight(candidates), limit / 3);
@@ -397,6 +411,22 @@ std::vector<Moment> tell(const RunReport& report, std::size_t limit) {
   choice.take(firsts_in_turn(candidates), limit);
   choice.take(faults_by_weight(candidates), limit);
   return told(candidates, choice);
+}
+
+}  // namespace
+
+bool is_transcript(std::string_view sentence) { return sentence.starts_with("$ "); }
+
+std::vector<Moment> tell(const RunReport& report, std::size_t limit) {
+  return most_telling(Candidates(report).gather(sim::EventId()), limit);
+}
+
+std::vector<Moment> tell_after_startup(const RunReport& report, std::size_t limit) {
+  // If the workload never started, the start-up is what the reader needs to see.
+  const auto start = std::ranges::find_if(
+      report.facts, [](const auto& fact) { return fact.kind == "run.phase-began"; });
+  return most_telling(
+      Candidates(report).gather(start == report.facts.end() ? sim::EventId() : start->id), limit);
 }
 
 std::vector<Moment> tell_violation(const RunReport& report, const Violation& violation,

@@ -39,6 +39,9 @@ bool is_transcript(std::string_view sentence);
 /// report always gives the same story.
 std::vector<Moment> tell(const RunReport& report, std::size_t limit);
 
+/// Like tell(), but the routine events before the workload starts are folded into one moment.
+std::vector<Moment> tell_after_startup(const RunReport& report, std::size_t limit);
+
 /// How it came to the violation: the facts that prove it and the way of the thing that they deal
 /// with, the faults that struck before and what ended them, and, of level info and above, what the
 /// models said of the things that the violation names, or the faults' triggers where it names none

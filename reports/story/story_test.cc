@@ -56,6 +56,21 @@ TEST(Story, KeepsEachCommandWithItsLines) {
   EXPECT_NE(text_report(report).find("$ kafka-topics.sh --list\n"), std::string::npos);
 }
 
+TEST(Story, FoldsTheStartUpButNotItsFailures) {
+  auto report = sample_passed_run();
+  const auto election = report.facts[3].id.value();
+  EXPECT_TRUE(tells(tell_after_startup(report, 18), election));  // the workload never started
+  report.facts[2].kind = "counter.start-failed";
+  report.facts[4].kind = "run.phase-began";
+
+  const auto story = tell_after_startup(report, 18);
+
+  EXPECT_EQ(story.front().folded, 2);
+  EXPECT_FALSE(tells(story, election));
+  EXPECT_TRUE(tells(story, report.facts[2].id.value()));
+  EXPECT_TRUE(tells(tell(report, 18), election));
+}
+
 TEST(Story, LeavesDetailsBelowInfoOut) {
   EXPECT_FALSE(tells(tell(sample_violated_run(), 40), 102));
 }

@@ -245,7 +245,7 @@ std::string way_text(const std::vector<Stop>& stops, const WayTextOptions& optio
   for (const auto& stop : stops) {
     if (stop.skipped > 0)
       text += format("{}…{} more {}\n", margin, grouped(stop.skipped),
-                     stop.skipped == 1 ? "stop" : "stops");
+                     stop.skipped == 1 ? "step" : "steps");
     if (stop.wait) {
       text += paragraph(format("{}{}{}", margin, rounded_text(stop.wait->length),
                                stop.wait->why.empty() ? " later" : ": "),

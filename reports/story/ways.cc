@@ -32,7 +32,7 @@ struct Named {
   std::string word;              // else
 };
 
-// What a field of a naming says: see docs/why.md.
+// What a field of a naming says: see docs/debugging.md.
 std::optional<std::string> part_at(const sim::RecordedFact& fact, std::string_view field) {
   constexpr std::string_view content = "{}";
   const bool is_bare = field.starts_with('.');

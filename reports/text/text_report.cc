@@ -59,13 +59,13 @@ class TextWriter {
 
   std::string write() && {
     heading();
-    flows();
-    story();
-    promises();
     violations();
     doubts();
-    anomalies();
     pending();
+    flows();
+    anomalies();
+    story();
+    promises();
     line();
     line(format("reproduce: {}", readable(report_.replay_command)));
     return std::move(out_);
@@ -131,8 +131,8 @@ class TextWriter {
       return format("{}{}", first, lines.substr(used));
     }
     const auto whole = readable(text);
-    return beside(first, 0, is_whole ? whole : without_middle(whole, room * most_lines),
-                  std::string(used, ' '));
+    return wrapped_with(first, is_whole ? whole : without_middle(whole, room * most_lines),
+                        std::string(used, ' '));
   }
 
   Colour verdict_colour() const {
@@ -144,7 +144,7 @@ class TextWriter {
     if (report_.events == 0) return format("no trace was kept, strategy {}", report_.strategy);
     return format("its trace has {} simulated, {}, {}, strategy {}",
                   rounded_text(report_.simulated), counted(report_.events, "event"),
-                  counted(report_.facts_stated, "fact"), report_.strategy);
+                  counted(report_.facts_stated, "trace event"), report_.strategy);
   }
 
   void heading() {
@@ -168,7 +168,7 @@ class TextWriter {
                      rounded_text(report_.simulated),
                      report_.wall > Duration::zero() ? " in " + rounded_text(report_.wall)
                                                      : std::string(),
-                     counted(report_.events, "event"), counted(report_.facts_stated, "fact"),
+                     counted(report_.events, "event"), counted(report_.facts_stated, "trace event"),
                      counted(std::ssize(report_.nodes), "node"),
                      counted(std::ssize(report_.faults), "fault"), report_.strategy,
                      hex(report_.fingerprint));
@@ -186,7 +186,7 @@ class TextWriter {
     if (!table.empty()) section("Data flows");
     out_ += table;
     list("Not checked", not_checked_of(report_));
-    list("Requests of clients that were refused", report_.refusals);
+    list("Rejected client requests", report_.refusals);
   }
 
   void list(std::string_view title, const std::vector<std::string>& lines) {
@@ -208,7 +208,7 @@ class TextWriter {
   std::string defects() const {
     std::string out;
     for (const auto& defect : report_.defects)
-      out += format("{}{}", out.empty() ? "  defect " : ", ", readable(defect));
+      out += format("{}{}", out.empty() ? "  injected bug " : ", ", readable(defect));
     return out;
   }
 
@@ -227,9 +227,10 @@ class TextWriter {
   }
 
   void story() {
-    const auto moments = tell(report_, limited(options_.story_lines));
+    const auto moments = options_.is_full ? tell(report_, limited(options_.story_lines))
+                                          : tell_after_startup(report_, options_.story_lines);
     if (moments.empty()) return;
-    section("What happened  (! a fault strikes, X proves a violation)");
+    section("Timeline  (! injected fault, X evidence of a violation)");
     std::size_t widest = 5;
     for (const auto& moment : moments) widest = std::max(widest, length_of(readable(moment.node)));
     widest = std::min<std::size_t>(widest, 16);
@@ -272,18 +273,18 @@ class TextWriter {
       if (!is_broken(promise)) held.push_back(&promise);
     }
     if (held.empty()) return;
-    section("What held");
+    section("Invariants that held");
     for (std::size_t index = 0; index < std::min(held.size(), limited(promise_lines)); ++index) {
       const auto& promise = *held[index];
       paragraph("  + ", format("{}{}: {}", promise.checker, clause_suffix(promise.clause),
                                promise.summary));
     }
-    rest(held.size(), limited(promise_lines), "promise");
+    rest(held.size(), limited(promise_lines), "invariant");
   }
 
   void violations() {
     if (report_.violations.empty()) return;
-    section("What broke");
+    section("Violations");
     for (std::size_t index = 0;
          index < std::min(report_.violations.size(), limited(text_violation_limit)); ++index) {
       const auto& violation = report_.violations[index];
@@ -308,7 +309,7 @@ class TextWriter {
 
   void doubts() {
     if (report_.doubts.empty()) return;
-    section("What broke the test, so that nothing is proved");
+    section("Why the run is inconclusive");
     for (std::size_t index = 0; index < std::min(report_.doubts.size(), limited(doubt_lines));
          ++index)
       paragraph("  ? ", report_.doubts[index]);
@@ -324,14 +325,14 @@ class TextWriter {
     const auto stops = teller_->stops_to(facts, limited(way_limit));
     if (stops.size() > 1) {
       const auto& way = *teller_->ways().with_most_of(facts);
-      line(painted(Colour::dim, format("    the way of {}:", readable(way.title))));
+      line(painted(Colour::dim, format("    trace of {}:", readable(way.title))));
       out_ += way_text(stops, {.columns = options_.columns, .indent = "    "});
       if (const auto where = repetitions_of(way); !where.empty()) paragraph("    ", where);
       return;
     }
     const auto causes = causes_of(report_, proof->id, limited(limit));
     if (causes.size() < 2) return;
-    line(painted(Colour::dim, "    how it came to that, each caused by the one before:"));
+    line(painted(Colour::dim, "    chain of causes:"));
     for (const auto& [fact, skipped] : causes) {
       if (skipped > 0) line(format("                 …{} like it", counted(skipped, "step")));
       const auto where = fact->node.empty() ? std::string() : format("{} ", fact->node);
@@ -359,12 +360,14 @@ class TextWriter {
         distinct[at->second].alike += anomaly.count;
       }
     }
+    std::ranges::stable_sort(distinct, {},
+                             [](const Anomalies& each) { return each.first->is_internal; });
     return distinct;
   }
 
   void anomalies() {
     if (report_.anomalies.empty()) return;
-    section("What surprises but is allowed");
+    section("Allowed by this configuration");
     const auto distinct = distinct_anomalies();
     const auto shown = std::min(distinct.size(), limited(anomaly_lines));
     for (std::size_t index = 0; index < shown; ++index) {
@@ -373,21 +376,21 @@ class TextWriter {
       const auto others = alike > 0 ? format(" …and {} more like it", grouped(alike)) : "";
       paragraph("  ~ ", format("{}{}: {}{}{}", anomaly->checker, clause_suffix(anomaly->clause),
                                anomaly->message, times, others));
-      chain(anomaly->facts, anomaly_chain_limit);
+      if (index == 0 || options_.is_full) chain(anomaly->facts, anomaly_chain_limit);
     }
     rest(distinct.size(), shown, "anomaly");
     if (const auto* clause = find_clause(options_.clauses, report_.anomalies.front().clause))
-      paragraph("    ", format("What a clause says: {}", clause->command));
+      paragraph("    ", format("To read a rule: {}", clause->command));
   }
 
   void pending() {
     if (report_.pending.empty()) return;
-    section("What was still missing at the end");
+    section("Still pending at the end");
     for (std::size_t index = 0; index < std::min(report_.pending.size(), limited(pending_lines));
          ++index) {
       paragraph("  ? ", report_.pending[index]);
     }
-    rest(report_.pending.size(), limited(pending_lines), "thing");
+    rest(report_.pending.size(), limited(pending_lines), "item");
   }
 
   void rest(std::size_t all, std::size_t shown, std::string_view noun) {

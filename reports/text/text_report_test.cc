@@ -35,8 +35,7 @@ TEST(TextReport, SaysWhatABrokenClauseMeans) {  // K-SIM-13
 TEST(TextReport, SaysWhereToLookAnExcuseUp) {
   const auto text = text_report(sample_passed_run(), {.clauses = sample_clauses()});
 
-  EXPECT_NE(text.find("    What a clause says: logquake explain X-INV-9\n"), std::string::npos)
-      << text;
+  EXPECT_NE(text.find("    To read a rule: logquake explain X-INV-9\n"), std::string::npos) << text;
 }
 
 TEST(TextReport, EndsWithTheCommandThatBringsTheRunBack) {

@@ -117,7 +117,7 @@ class PageTest(unittest.TestCase):
 
         self.browser.click(".chosen .follow")
 
-        self.assertEqual(self.browser.text(".way h3 span, .way h3").split("\n")[0], "The way of mydb.orders id=1")
+        self.assertEqual(self.browser.text(".way h3 span, .way h3").split("\n")[0], "Trace of mydb.orders id=1")
         self.assertEqual(len(self.browser.driver.find_elements("css selector", ".way li")), 3)
         self.browser.press("..")
         self.assertIn("holds offset 0", self.browser.text(".chosen"))
@@ -127,7 +127,7 @@ class PageTest(unittest.TestCase):
 
         self.assertEqual(
             self.browser.text(".way .wait").split("\n"),
-            ["nothing happens to it for 801 ms", "connect-1 → broker-3: Produce, no answer (8×)", "broker-3 is down, since 20.000 s",
+            ["no progress for 801 ms", "connect-1 → broker-3: Produce, no response (8×)", "broker-3 is down, since 20.000 s",
              "21.010 s broker 2 leads orders-0, in sync [2 1]"])
 
     def test_the_address_brings_the_place_back(self):
@@ -171,8 +171,8 @@ class PageTest(unittest.TestCase):
         self.open("#lang=ko")
 
         self.assertIn("이벤트", self.browser.text(".events h3"))
-        self.assertEqual(self.browser.text("#story"), "이야기")
-        self.assertIn("약속 위반", self.browser.text(".banner"))
+        self.assertEqual(self.browser.text("#story"), "타임라인")
+        self.assertIn("불변식 위반", self.browser.text(".banner"))
         self.assertEqual(self.browser.run("return document.getElementById('picture').lang"), "ko")
 
     def test_leads_through_a_lesson(self):
@@ -217,7 +217,7 @@ class PageTest(unittest.TestCase):
 
         self.browser.click(".run-title b + button")
 
-        self.assertEqual(self.browser.text(".run-title b + button"), "20.000 s: here they part")
+        self.assertEqual(self.browser.text(".run-title b + button"), "20.000 s: the runs diverge here")
         self.assertEqual(self.browser.text(".chosen h3 span"), "At 20.000 s")
         self.browser.run("document.querySelectorAll('.run-title button')[1].click()")
         self.browser.settle()

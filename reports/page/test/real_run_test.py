@@ -8,6 +8,7 @@ import base64
 import json
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -18,7 +19,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import browser
 
 root = pathlib.Path(__file__).resolve().parents[3]
-sentences = [root / "reports/page/src/machines.ko.json", *sorted(root.glob("scenarios/*/korean.json"))]
+sentences = [root / "reports/page/src/machines.ko.json", root / "harness/korean.json", *sorted(root.glob("scenarios/*/korean.json"))]
 
 
 class RealRunTest(unittest.TestCase):
@@ -69,6 +70,37 @@ class RealRunTest(unittest.TestCase):
             lines[0], r"^Topic: connect-offsets\tTopicId: [\w-]{22}\tPartitionCount: 25\tReplicationFactor: 3\t"
             r"Configs: min.insync.replicas=2,cleanup.policy=compact$")
         self.assertRegex("\n".join(lines[1:]), r"^\tTopic: connect-offsets\tPartition: 1\tLeader: \d\tReplicas: [\d,]+\tIsr: [\d,]+$")
+
+    def test_lists_the_users_data_before_internals(self) -> None:
+        self.open("#t=999999999&tab=partitions")
+
+        self.assertRegex(self.browser.text(".table pre"), r"^Topic: my_topic_users\s")
+        checkers = self.browser.text("#promises + ul b").split()
+        self.assertLess(checkers.index("committed-transactions-survive"), checkers.index("replicas-agree"))
+
+    def test_names_a_statement_once(self) -> None:
+        self.open("#find=sql-1+insert")
+
+        self.assertRegex(self.browser.text(".events"), "(?i)INSERT INTO")
+        self.assertNotRegex(self.browser.text(".events"), r"(?i)INSERT\s+INSERT")
+
+    def test_card_and_diagram_have_one_width(self) -> None:
+        for width in (390, 1440):
+            self.browser.resize(width, 900)
+            self.open()
+            card, diagram = self.browser.run("return [...document.querySelectorAll('.banner, #picture')].map(one => one.offsetWidth)")
+            self.assertEqual(card, diagram)
+
+    def test_says_in_korean_that_a_verdict_changed(self) -> None:
+        old, new = (pathlib.Path(self.folder.name) / name for name in ("old", "new"))
+        shutil.copytree(self.page.parent, old)
+        (old / "result.json").write_text(json.dumps({**self.result, "verdict": "violated", "fingerprint": "1" * 16}))
+        subprocess.run([program, "replay", old, "--out", new], check=False, capture_output=True)
+
+        self.browser.open(new / "report.html", "#lang=ko")
+
+        self.assertIn("판정이 바뀌었습니다", self.browser.text("#changed"))
+        self.assertNotRegex(self.browser.text("#changed"), "The |That ")
 
     def legend(self, address):
         self.open(address + "&tab=figures")

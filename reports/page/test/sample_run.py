@@ -195,7 +195,7 @@ def write(path, block, other=None):
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:">
 <link rel="icon" href="data:,"><title>sample</title><style>{style}{(page / "page.css").read_text()}</style></head><body><main>
 <header class="card banner tone-bad"><div class="verdict">violated</div><h1>sample</h1><p>An invented run.</p></header>
-<div id="picture"></div><h2 id="story">Story</h2>
+<div id="picture"></div><h2 id="story">Timeline</h2>
 <p data-fact="0">0.001s broker-3 leads</p><p id="told">What happened stands here without script. <a class="clause" href="#K-1">K-1</a></p>
 <details id="K-1"><summary><span class="clause">K-1</span> Leaders lead.</summary><p>And followers follow.</p></details></main>{carried}<script>{(page / "page.js").read_text()}</script></body></html>""")
 

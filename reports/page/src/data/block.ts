@@ -128,6 +128,8 @@ export interface Header {
   lesson?: Lesson | null;
   violations: Finding[];
   anomalies: Finding[];
+  /** What the user's data flows through: "topic=orders". */
+  scopes?: string[];
   columns: Column[];
 }
 

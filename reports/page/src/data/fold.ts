@@ -60,8 +60,11 @@ export function views_of(run: Run): View[] {
 export class Views {
   private readonly states = new Map<string, State>();
   readonly all: View[];
+  /** The topics, tables, groups and queues that carry the user's data. */
+  readonly user_data: Set<string>;
 
   constructor(private readonly run: Run) {
+    this.user_data = new Set(run.header.scopes?.map((scope) => scope.slice(scope.indexOf("=") + 1)));
     this.all = run.header.views ?? [];
   }
 

@@ -56,9 +56,16 @@ export class Printer {
       if (known) known.push(row);
       else parts.set(part, [row]);
     }
-    return internal_last([...parts], ([name]) => name).map(([, part]) =>
+    return this.internal_last([...parts], ([name]) => name).map(([, part]) =>
       print.as === "box" ? this.box(print, part) : this.columns(print, part),
     );
+  }
+
+  /** The user's data comes first; the internal topics of Kafka and Connect come last. */
+  private internal_last<T>(all: T[], name: (one: T) => string): T[] {
+    const rank = (one: T) =>
+      this.views.user_data.has(name(one)) ? 0 : /^_|^connect-(configs|offsets|status)$/.test(name(one)) ? 2 : 1;
+    return [...all].sort((a, b) => rank(a) - rank(b));
   }
 
   private name(row: TableRow, column: number | string): string {
@@ -87,7 +94,7 @@ export class Printer {
     if (!groups || !other) return rows.length ? [{ head: [], rows: broken(joined(rows)), foot: [] }] : [];
     const heads = new Printer(this.views, other, this.until);
     const key = (group: TableRow) => shown(group.cells[other.key[0]]?.value);
-    return internal_last(this.views.at(other, this.until), key).map((group) => {
+    return this.internal_last(this.views.at(other, this.until), key).map((group) => {
       const head = heads.laid_out(groups.head, group);
       const foot = heads.laid_out(groups.foot, group);
       const own = joined(rows.filter((row) => shown(row.cells[groups.by]?.value) === key(group)));
@@ -148,12 +155,6 @@ export class Printer {
       foot: [rule],
     };
   }
-}
-
-/** What begins with an underscore is a system's own, such as __consumer_offsets: few look for it. */
-function internal_last<T>(all: T[], name: (one: T) => string): T[] {
-  const is_internal = (one: T) => name(one).startsWith("_");
-  return [...all.filter((one) => !is_internal(one)), ...all.filter(is_internal)];
 }
 
 /** Texts of a layout may end lines. */

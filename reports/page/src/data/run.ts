@@ -230,7 +230,10 @@ export class Run {
       return this.told("fact.sentence", event) || [this.kind_name(event), ...fields()].join(" ");
     }
     const text = this.header.texts[this.messages.text[~event]];
-    return text ? `${this.message_name(~event)}  ${text}` : this.message_name(~event);
+    const name = this.message_name(~event);
+    // An SQL statement already begins with its name.
+    if (text.split(/[\s;(]/, 1)[0].toUpperCase() === name) return text;
+    return text ? `${name}  ${text}` : name;
   }
 
   /** "up", "frozen" or "down", and since when. */
