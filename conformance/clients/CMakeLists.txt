@@ -6,6 +6,7 @@ if(LOGQUAKE_BUILD_TESTS)
       WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
     # They mostly wait, so others run beside them from the start.
     set_tests_properties(clients.${part} PROPERTIES
-      LABELS "clients;slow" TIMEOUT 900 COST 1000 ENVIRONMENT LOGQUAKE=$<TARGET_FILE:logquake>)
+      LABELS "clients;release" TIMEOUT 900 COST 1000 ENVIRONMENT LOGQUAKE=$<TARGET_FILE:logquake>)
   endforeach()
+  set_tests_properties(clients.ledger clients.live_page clients.sessions PROPERTIES LABELS "clients;slow")
 endif()

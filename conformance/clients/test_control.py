@@ -71,7 +71,7 @@ def test_listens_where_it_is_told_and_warns(serve, tmp_path):
     with Terminal(platform.addresses, tmp_path) as terminal:
         assert terminal.run("kcat -b $KAFKA -L | grep -c 'broker . at 127.0.0.2:'") == "3\n"
     done = run_logquake("serve", "--bind", "192.0.2.1", cwd=tmp_path)  # of no machine
-    assert (done.returncode, "warning: whoever reaches" in done.stderr, "cannot listen" in done.stderr) == (4, True, True)
+    assert (done.returncode, "warning: anyone who can reach" in done.stderr, "cannot listen" in done.stderr) == (4, True, True)
 
 
 def test_hurries_while_nobody_is_connected(serve):
@@ -83,7 +83,7 @@ def test_hurries_while_nobody_is_connected(serve):
 
 def test_a_session_without_clients_proves_nothing(tmp_path):
     verdict = logquake.start(out=tmp_path / "session").end()
-    assert (verdict.name, "no client came" in verdict.why) == ("unknown", True)
+    assert (verdict.name, "no client connected" in verdict.why) == ("unknown", True)
 
 
 def test_other_sites_cannot_strike(serve):
@@ -160,10 +160,9 @@ def test_an_ensemble_is_served_by_itself(serve, tmp_path):
         assert terminal.run("echo a | python3 $PROGRAMS/with_kazoo.py produce $ZOOKEEPER /t") == "a\n"
 
 
-@pytest.mark.parametrize("page", ["README.md", "README.ko.md"])
-def test_the_tutorial_works_as_written(page, tmp_path):
+def test_the_tutorial_works_as_written(tmp_path):
     """But for the ports: the usual ones may be somebody else's."""
-    block = re.search(r"<!-- second terminal -->\n\n((?:    .*\n|\n)+)", (ROOT / page).read_text())[1]
+    block = re.search(r"<!-- second terminal -->\n\n((?:    .*\n|\n)+)", (ROOT / "docs/real-clients.md").read_text())[1]
     (tmp_path / "logquake").symlink_to(os.environ["LOGQUAKE"])
     with subprocess.Popen([os.environ["LOGQUAKE"], "serve", "--ports", "free", "--speed", "10x", "--format", "json"], cwd=tmp_path,
                           stdout=subprocess.PIPE, text=True) as server:

@@ -28,7 +28,7 @@ def test_pytest(tmp_path):
 def test_pytest_fails_with_the_verdict(tmp_path):
     (tmp_path / "test_idle.py").write_text("def test_nothing(logquake_platform):\n    pass\n")
     done = run_pytest("test_idle.py", tmp_path)
-    assert (done.returncode, "no client came" in done.stdout, "logquake replay" in done.stdout) == (1, True, True)
+    assert (done.returncode, "no client connected" in done.stdout, "logquake replay" in done.stdout) == (1, True, True)
 
 
 def test_junit(tmp_path):

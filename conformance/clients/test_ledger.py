@@ -81,4 +81,4 @@ def test_does_not_pass_a_ban_without_data(start: Start) -> None:
     platform = start(forbid="loss")
     kcat(platform, "-L")
     ended = platform.end()
-    assert (ended.name, "had nothing to judge" in ended.why) == ("unknown", True), str(ended)
+    assert (ended.name, "had nothing to check" in ended.why) == ("unknown", True), str(ended)

@@ -246,6 +246,7 @@ class OneRun {
       return !violated_ && (is_deadlocked() || !stop_.is_crash()) &&
              stop_.reason != Reason::max_events;
     });
+    stage.set_findings(all_findings());
     if (host_) {
       host_(stage);
     } else {
@@ -484,6 +485,12 @@ class OneRun {
       report.promises.insert(report.promises.end(), found->promises().begin(),
                              found->promises().end());
     }
+    std::stable_partition(
+        report.promises.begin(), report.promises.end(), [this](const report::Promise& held) {
+          const auto made =
+              std::ranges::find(scenario_.checkers, held.checker, &CheckerFactory::name);
+          return made == scenario_.checkers.end() || !made->is_internal;
+        });
     report.pending = pending_lines();
     if (!recorder_) return;
     report.facts = recorder_->take();

@@ -5,6 +5,8 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "harness/scenario/scenario.h"
 #include "harness/serve/endpoint/journal.h"
@@ -41,6 +43,9 @@ class Stage {
   sim::Simulation& simulation() const { return simulation_; }
   const World& world() const { return world_; }
   Visitors& visitors() const { return *visitors_; }
+  /// What the checkers have found so far. The runner lends them.
+  const std::vector<const Findings*>& findings() const { return findings_; }
+  void set_findings(std::vector<const Findings*> findings) { findings_ = std::move(findings); }
 
  private:
   Result<std::string> strike(const std::string& words);
@@ -55,6 +60,7 @@ class Stage {
   std::shared_ptr<std::string> last_miss_ = std::make_shared<std::string>();
   bool goes_on_ = true;
   std::string cut_short_;
+  std::vector<const Findings*> findings_;
 };
 
 }  // namespace logquake::scenario

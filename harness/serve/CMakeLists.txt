@@ -7,9 +7,11 @@ add_library(logquake_gateway
   control_client.cc
   control_server.cc
   entrance.cc
+  forked_query.cc
   gateway.cc
   listening_port.cc
   live_page.cc
+  live_verdict.cc
   pace.cc
   port_wishes.cc
   served_platform.cc
@@ -26,6 +28,7 @@ target_link_libraries(logquake_gateway
 logquake_test(campaign
   SOURCES
     condition_test.cc
+    live_verdict_test.cc
     pace_test.cc
     port_wishes_test.cc
     stop_signals_test.cc

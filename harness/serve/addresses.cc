@@ -86,7 +86,7 @@ std::string Addresses::welcome(const std::string& program) const {
                           control_port == usual_control_port ? "" : " --at " + at(control_port));
   text += format("In another terminal:\n\n  {0} status\n  {0} kill {1}\n  {0} heal\n\n", ctl,
                  doors.front().door.inside.host);
-  return text + "Ctrl-C ends the session and tells the verdict.\n";
+  return text + "Ctrl-C ends the session and prints the verdict.\n";
 }
 
 }  // namespace logquake::scenario

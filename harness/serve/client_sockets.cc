@@ -28,7 +28,8 @@ void ClientSockets::admit(const std::string& door, std::string host, ListeningPo
   socket.set_option(boost::asio::ip::tcp::no_delay(true), trouble);
   if (socket.non_blocking(true, trouble)) return;
   if (clients_.size() >= Visitors::most)
-    return say_(format("{} refuses a client: {} are connected", door, clients_.size()));
+    return say_(
+        format("{} refuses a connection: {} clients are already connected", door, clients_.size()));
   const auto client = std::make_shared<Client>(Client{++last_number_, door, std::move(socket)});
   clients_[client->number] = client;
   entrance_.count_clients(clients_.size());
@@ -146,10 +147,10 @@ void ClientSockets::bound_memory() {
   for (auto largest = holders.begin(); held > most_held; ++largest) {
     const auto& [bytes, client] = *largest;
     say_(
-        format("{} hangs up on client {}: it holds {} KiB of {}, and all together more than {} MiB",
+        format("{} disconnects client {}: it has {} KiB of {} buffered, and all clients together "
+               "exceed {} MiB",
                client->door, client->number, bytes >> 10,
-               client->unwritten > bytes / 2 ? "answers that it does not read"
-                                             : "requests that are not whole",
+               client->unwritten > bytes / 2 ? "unread responses" : "incomplete requests",
                most_held >> 20));
     held -= bytes;
     drop(client);

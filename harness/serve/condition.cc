@@ -78,11 +78,11 @@ Result<Condition> parse_condition(const std::string& text, const Sight& sight) {
   }
   if (!contains(columns, condition.column))
     return wrong(
-        format("nothing has \"{}\"{}", condition.column, suggestion(condition.column, columns)));
+        format("unknown column \"{}\"{}", condition.column, suggestion(condition.column, columns)));
   if (!parse_number<std::int64_t>(condition.value) && condition.sign != "=" &&
       condition.sign != "!=")
     return wrong(
-        format("expected a number behind {}, found \"{}\"", condition.sign, condition.value));
+        format("expected a number after {}, found \"{}\"", condition.sign, condition.value));
   return condition;
 }
 

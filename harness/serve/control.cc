@@ -57,7 +57,7 @@ std::string table_text(const SightTable& table) {
     text += '\n';
   }
   if (left_out > 0)
-    text += format("and {} internal ones, {} of them not in sync\n", left_out, troubled);
+    text += format("and {} internal partitions, {} of them not in sync\n", left_out, troubled);
   return text;
 }
 
@@ -92,9 +92,9 @@ void Control::obey(const std::string& line, Respond respond) {
   const auto rest = words.empty() ? "" : joined({words.begin() + 1, words.end()}, " ");
   const auto now = entrance_.stage().now();
   if (verb == "status" || verb == "end") {
-    respond(rest.empty()
-                ? ControlReply{0, status()}
-                : ControlReply{bad_words, format("{} takes nothing, found \"{}\"", verb, rest)});
+    respond(rest.empty() ? ControlReply{0, status()}
+                         : ControlReply{bad_words,
+                                        format("{} takes no arguments, found \"{}\"", verb, rest)});
   } else if (verb == "wait") {
     const auto condition = parse_condition(rest, sight());
     if (!condition) return respond({bad_words, condition.error().message});
@@ -127,6 +127,7 @@ ControlReply Control::strike(const std::string& line) {
 void Control::attend() {
   constexpr Duration between_looks = 20ms;  // chosen: to make the tables takes its time
   const auto now = entrance_.stage().now();
+  verdict_.collect();
   if (waiters_.empty() || now < last_look_ + between_looks) return;
   last_look_ = now;
   entrance_.note_interest();
@@ -152,18 +153,35 @@ void Control::give_up() {
     waiter.respond({did_not_come, "the session is over"});
 }
 
-Sight Control::sight() const {
+SightTable Control::node_table(const Sight& of_world) const {
   auto& simulation = entrance_.stage().simulation();
-  SightTable machines{"Machines", {"machine", "state", "address"}};
+  std::map<std::string, std::string> problems;
+  for (const auto& table : of_world) {
+    if (table.title != unhealthy_nodes_title) continue;
+    for (const auto& row : table.rows) problems[row.cells.front()] = row.cells.back();
+  }
+  std::map<sim::NodeId, std::size_t> unreachable;  // how many servers each node cannot send to
+  for (const auto& [from, to] : simulation.network().blocked())
+    unreachable[from] += addresses_.count(simulation.node(to).name());
+  SightTable nodes{"Machines", {"machine", "state", "address", "health"}};
   for (const auto id : simulation.nodes()) {
     const auto& name = simulation.node(id).name();
+    const bool is_server = addresses_.contains(name);
+    if (!is_server && name != outside_node) continue;
+    if (unreachable[id] > 0 && unreachable[id] + addresses_.count(name) == addresses_.size())
+      problems.try_emplace(name, "isolated");
     const auto state = state_of(simulation, id);
-    const auto address = addresses_.find(name);
-    if (address != addresses_.end() || name == outside_node)
-      machines.rows.push_back(
-          {{name, state, address == addresses_.end() ? "" : address->second}, state != "up"});
+    const auto health = state != "up" ? state : problems.contains(name) ? problems[name] : "ok";
+    nodes.rows.push_back(
+        {{name, state, is_server ? addresses_.at(name) : "", health}, health != "ok"});
   }
+  return nodes;
+}
+
+Sight Control::sight() const {
   auto tables = entrance_.stage().world().sight();
+  auto machines = node_table(tables);
+  std::erase_if(tables, [](const auto& table) { return table.title == unhealthy_nodes_title; });
   // Cells quote real clients: group ids, the errors of their connectors.
   for (auto& table : tables) {
     for (auto& row : table.rows) {
@@ -176,7 +194,7 @@ Sight Control::sight() const {
 
 std::string Control::status() const {
   auto& simulation = entrance_.stage().simulation();
-  auto text = format("served for {}s; {} connections from outside\n", entrance_.stage().now() / 1s,
+  auto text = format("served for {}s; {} client connections\n", entrance_.stage().now() / 1s,
                      entrance_.clients());
   for (const auto& table : sight()) {
     if (!table.rows.empty()) text += "\n" + table_text(table);
@@ -222,6 +240,8 @@ std::string Control::state_json() const {
                               {"sentence", told.sentence},
                               {"fault", told.is_fault}});
   }
+  verdict_.request();
+  state["verdict"] = Json::parse(verdict_.json());
   return state.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

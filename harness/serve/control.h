@@ -12,6 +12,7 @@
 #include "harness/serve/condition.h"
 #include "harness/serve/control_reply.h"
 #include "harness/serve/entrance.h"
+#include "harness/serve/live_verdict.h"
 #include "reports/secrets/hidden_passwords.h"
 
 namespace logquake::scenario {
@@ -29,7 +30,7 @@ class Control {
   void attend();
   /// Answers all who wait.
   void give_up();
-  /// Machines, links, tables and the latest of the story: docs/serve.md has its form.
+  /// Nodes, links, tables, recent events and the verdict so far: see docs/real-clients.md.
   std::string state_json() const;
 
  private:
@@ -45,12 +46,14 @@ class Control {
     bool is_fault = false;
   };
   ControlReply strike(const std::string& line);
+  SightTable node_table(const Sight& of_world) const;
   Sight sight() const;
   std::string status() const;
 
   Entrance& entrance_;
   std::map<std::string, std::string> addresses_;
   report::Secrets secrets_;
+  mutable LiveVerdict verdict_{entrance_.stage()};  // a cache, refreshed when it is read
   std::list<Waiter> waiters_;
   Duration last_look_{};
   /// The trace outlives this, and listens only as long as the story lives.

@@ -47,7 +47,7 @@ Result<ControlReply> call_control(const std::string& address, const std::string&
     return Error{ErrorCode::corrupt, format("no answer from {}: {}", where, trouble.message())};
   auto body = nlohmann::json::parse(response.get().body(), nullptr, false);
   if (!body.is_object() || !body["code"].is_number_integer() || !body["said"].is_string())
-    return Error{ErrorCode::corrupt, format("what answers at {} is not `logquake serve`", where)};
+    return Error{ErrorCode::corrupt, format("the server at {} is not `logquake serve`", where)};
   return ControlReply{body["code"].get<int>(), body["said"].get<std::string>()};
 }
 

@@ -34,13 +34,13 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
                        self->patience_.cancel();
                        if (!self->socket_.is_open()) return;
                        if (trouble)
-                         return self->reply(400, {4, "no request of HTTP: " + trouble.message()});
+                         return self->reply(400, {4, "invalid HTTP request: " + trouble.message()});
                        self->route();
                      });
   }
 
   bool follows() const { return follows_ && !is_writing_ && socket_.is_open(); }
-  bool is_writing() const { return is_writing_ && !follows_; }
+  bool is_writing() const { return is_writing_; }
   void close() {
     boost::system::error_code ignored;
     socket_.close(ignored);
@@ -73,7 +73,7 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
     const auto& request = parser_.get();
     const auto path = request.target().substr(0, request.target().find('?'));
     const bool gets = request.method() == http::verb::get;
-    if (is_from_a_stranger()) return reply(403, {4, "the request comes from another site"});
+    if (is_from_a_stranger()) return reply(403, {4, "cross-site requests are not allowed"});
     if (request.method() == http::verb::post && path == "/ctl") {
       return server_.handlers_.obey(
           request.body(), [self = shared_from_this()](const ControlReply& said) {

@@ -25,7 +25,7 @@ void JournalFile::add(const JournalEntry& entry) {
   const auto line = journal_line(entry);
   bytes_ += line.size();
   if (bytes_ + room_for_head_and_foot > most_journal_bytes) {
-    give_up(entry.at, format("it holds {} MiB", most_journal_bytes >> 20));
+    give_up(entry.at, format("it has reached its limit of {} MiB", most_journal_bytes >> 20));
   } else if (std::fwrite(line.data(), 1, line.size(), file_) != line.size() ||
              std::fflush(file_) != 0) {
     give_up(entry.at, std::strerror(errno));
@@ -38,9 +38,9 @@ void JournalFile::end_with(std::uint64_t fingerprint) {
 
 void JournalFile::give_up(Duration at, const std::string& why) {
   is_whole_ = false;
-  say_(
-      format("the journal ends at {}s: {}. The session goes on and is judged; a replay stops there",
-             at / 1s, why));
+  say_(format(
+      "the journal ends at {}s: {}. The session continues and is checked, but a replay stops there",
+      at / 1s, why));
 }
 
 void Entrance::catch_up() {

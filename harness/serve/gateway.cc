@@ -35,7 +35,7 @@ using RealClock = std::chrono::steady_clock;
 Result<Scenario> session_of(const Scenario& platform, const ServeRequest& request) {
   if (platform.journal) {
     return Error{ErrorCode::invalid_argument,
-                 format("{} has a journal: `{} run` plays it", platform.asked_for,
+                 format("{} is a recorded session: replay it with `{} run`", platform.asked_for,
                         platform.catalog->program())};
   }
   const auto own = for_seed(platform, request.seed);
@@ -69,7 +69,7 @@ Say tamed(const Say& say) {
   return [say, second = std::make_shared<Second>()](const std::string& line) {
     if (const auto now = RealClock::now(); now > second->end) *second = {now + 1s, 0};
     if (++second->lines <= most_a_second) say(report::readable(line));
-    if (second->lines == most_a_second + 1) say("more of this second is left out");
+    if (second->lines == most_a_second + 1) say("further messages are suppressed for one second");
   };
 }
 
@@ -77,7 +77,7 @@ StopSignals::Farewell farewell_of(const Scenario& session, const ServeRequest& r
                                   const std::string& replay_command) {
   auto report = report_of_dead_run(
       session, request.seed, strategy_for(session, request.seed),
-      format("interrupted: the platform was still busy {} s after the signal, and was not judged",
+      format("interrupted: the platform was still busy {} s after the signal, and was not checked",
              StopSignals::grace_seconds));
   report.verdict = report::Verdict::unknown;
   report.replay_command = replay_command;
@@ -100,7 +100,7 @@ class Gateway {
         say_(tamed(request.say)),
         server_(
             {.obey = [this](const auto& words, auto respond) { obey(words, std::move(respond)); },
-             .state = [this] { return control_ ? control_->state_json() : "{}"; },
+             .state = [this] { return control_ ? control_->state_json() : final_state_; },
              .ready = [this] { return addresses_.json(); }},
             !bind_.is_loopback()) {}
 
@@ -158,16 +158,24 @@ class Gateway {
     return ready;
   }
 
-  /// To those who have said `end`.
+  /// To open pages and to the callers of `end`.
   void tell_verdict(const report::RunReport& report) {
     for (const auto& respond : std::exchange(enders_, {}))
       respond({exit_code_of(report.verdict), request_.tell(report)});
     const auto deadline = RealClock::now() + 1s;
+    final_state_ = format(R"({{"verdict":{}}})", final_verdict_json(report));
+    // A page takes no new event until the write of the previous one has completed.
+    finish_writes(deadline);
+    server_.tell_pages();
+    finish_writes(deadline);
+  }
+
+ private:
+  void finish_writes(RealClock::time_point deadline) {
     while (server_.is_writing() && io_.run_one_until(deadline) > 0) {
     }
   }
 
- private:
   Result<std::uint16_t> open(const std::string& name, std::uint16_t wish,
                              std::function<void(ListeningPort::Socket)> take) {
     auto& port = ports_.try_emplace(name, io_, std::move(take)).first->second;
@@ -229,9 +237,10 @@ class Gateway {
     std::int64_t pages = 0;
     std::ifstream("/proc/self/statm") >> pages >> pages;  // the second: those that are resident
     if (most == 0 || pages * ::sysconf(_SC_PAGESIZE) <= most) return;
-    cut_short_ =
-        format("it takes more than {} MiB, for simulated disks are memory; --memory allows more",
-               most >> 20);
+    cut_short_ = format(
+        "it uses more than {} MiB (simulated disks are kept in memory); raise the limit with "
+        "--memory",
+        most >> 20);
     request_.say("the session ends: " + cut_short_);
     is_over_ = true;
   }
@@ -257,6 +266,7 @@ class Gateway {
   std::vector<Control::Respond> enders_;
   RealClock::time_point next_picture_;
   std::string cut_short_;  // why, where it was
+  std::string final_state_ = "{}";
   bool is_alarm_set_ = false;
   bool is_over_ = false;
 };
@@ -276,7 +286,7 @@ Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& re
   if (!session) return session.error();
   if (!bind.is_loopback()) {
     request.say(
-        format("warning: whoever reaches {} can read and change all data and strike every machine, "
+        format("warning: anyone who can reach {} can read and change all data and inject faults, "
                "without a password",
                request.bind));
   }

@@ -33,7 +33,7 @@ Result<std::map<std::string, std::uint16_t>> wished_ports(const std::vector<std:
     }
     if (!contains(names, name))
       return Error{ErrorCode::invalid_argument,
-                   format("no door \"{}\"{}", name, suggestion(name, names))};
+                   format("no listener \"{}\"{}", name, suggestion(name, names))};
     said[name] = *port;
   }
   std::map<std::string, std::uint16_t> ports;

@@ -21,7 +21,8 @@ TEST(PortWishes, CountUpFromTheFirstOfAProtocol) {
 }
 
 TEST(PortWishes, SayWhatWasMeant) {
-  EXPECT_EQ(ports_for({"kafak=1"}).error().message, "no door \"kafak\"; did you mean \"kafka\"?");
+  EXPECT_EQ(ports_for({"kafak=1"}).error().message,
+            "no listener \"kafak\"; did you mean \"kafka\"?");
   EXPECT_FALSE(ports_for({"kafka=70000"}).ok());
   EXPECT_FALSE(ports_for({"9092"}).ok());
 }

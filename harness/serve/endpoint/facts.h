@@ -31,7 +31,7 @@ struct VisitorTurnedAway {
   std::string why;
   LOGQUAKE_FIELDS(connection, door, why);
   std::string sentence() const {
-    return format("{} hangs up on client {}: {}", door, connection, why);
+    return format("{} disconnects client {}: {}", door, connection, why);
   }
 };
 

@@ -100,7 +100,7 @@ Result<JournalEntry> entry_in(std::string_view line) {
   const bool has_text = entry.kind != Kind::reads && entry.kind != Kind::closes;
   if (!has_text && !line.empty()) return unexpected("the end of the line", line);
   auto text = unescaped(line);
-  if (!text) return unexpected("two hexadecimal digits behind each %", line);
+  if (!text) return unexpected("two hexadecimal digits after each %", line);
   entry.text = std::move(*text);
   return entry;
 }
@@ -124,9 +124,9 @@ std::string take_line(std::string_view line, Journal& journal,
   auto entry = entry_in(line);
   if (!entry) return entry.error().message;
   if (!journal.entries.empty() && entry->at < journal.entries.back().at)
-    return unexpected("an instant that is not before that of the line above", first).message;
+    return unexpected("a time no earlier than the previous line's", first).message;
   if (!journal.entries.empty() && journal.entries.back().kind == Kind::ends)
-    return unexpected("nothing behind the end", line).message;
+    return unexpected("nothing after the end", line).message;
   journal.entries.push_back(std::move(*entry));
   return trouble_with(journal.entries.back());
 }
@@ -173,7 +173,7 @@ Journal read_journal(const PlacedText& text, Problems& problems,
   for (auto begin = head.size() + 1; begin < all.size() && problems.size() < Problems::most;) {
     const auto end = all.find('\n', begin);
     if (end == std::string_view::npos) {
-      text.add_notice(problems, begin, "journal: the last line is not whole, and is left out");
+      text.add_notice(problems, begin, "journal: the last line is incomplete and is ignored");
       break;
     }
     const auto line = all.substr(begin, end - begin);

@@ -1,5 +1,5 @@
 // All that came into a served platform from outside, each with its simulated instant. Its text is
-// described in docs/serve.md.
+// described in docs/real-clients.md.
 #pragma once
 
 #include <cstdint>

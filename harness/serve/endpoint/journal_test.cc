@@ -9,7 +9,7 @@ using Kind = JournalEntry::Kind;
 
 Journal read(const std::string& text, Problems& problems) {
   return read_journal({.text = text, .place = {1, 1}}, problems, [](const JournalEntry& entry) {
-    return entry.door == "nowhere" ? "nowhere has no door" : "";
+    return entry.door == "nowhere" ? "nowhere has no listener" : "";
   });
 }
 
@@ -38,7 +38,7 @@ TEST(Journal, TellsEachLineThatIsWrong) {
 
   const auto found = problems.sorted();
   ASSERT_EQ(found.size(), 4U);
-  EXPECT_EQ(to_string(found[0]), "journal.txt:2:1: journal: nowhere has no door");
+  EXPECT_EQ(to_string(found[0]), "journal.txt:2:1: journal: nowhere has no listener");
   EXPECT_NE(found[1].message.find("not before that of the line above"), std::string::npos);
   EXPECT_NE(found[2].message.find("two hexadecimal digits"), std::string::npos);
   EXPECT_NE(found[3].message.find("found \"shouts\""), std::string::npos);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace logquake::scenario {
@@ -16,6 +17,10 @@ struct SightTable {
   };
   std::vector<Row> rows{};
 };
+
+/// The title of a table of running nodes that do not work properly: the node, and what is wrong.
+/// It is shown as the column `health` of the table of all nodes.
+inline constexpr std::string_view unhealthy_nodes_title = "Unhealthy nodes";
 
 using Sight = std::vector<SightTable>;
 

@@ -1,9 +1,11 @@
-// Partitions, groups and connectors as a person watches them while the platform is served.
+// The live state of a served platform: node health, partitions, groups, connectors and totals.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
+#include <vector>
 
 #include "harness/serve/endpoint/sight.h"
 #include "scenarios/kafka/views/cluster_view.h"
@@ -28,12 +30,26 @@ class PlatformSight {
     std::string worker{};
     std::map<std::int32_t, std::string> tasks{};  // their states
   };
+  void track_health(const sim::TraceEvent& event);
+  void track_totals(const sim::TraceEvent& event);
+  SightTable health_table(const ClusterView& cluster) const;
+  SightTable totals_table() const;
   SightTable group_table(const ClusterView& cluster) const;
   SightTable connector_table() const;
 
   std::map<std::string, Group> groups_;
   std::map<std::string, Connector> connectors_;
   int workers_started_ = 0;
+
+  std::map<std::string, std::string> problems_;        // by server; empty for a healthy one
+  std::map<std::string, std::int64_t> registrations_;  // the zxid of each znode in /brokers/ids
+  std::set<std::string> zookeeper_clients_;            // nodes that are connected
+  std::map<std::string, std::vector<kafka::BrokerId>> replicas_;  // by partition
+
+  std::set<std::string> simulated_groups_;
+  std::int64_t produced_ = 0;
+  std::int64_t consumed_ = 0;
+  std::int64_t rows_written_ = 0;
 };
 
 }  // namespace logquake::scenario

@@ -1,0 +1,115 @@
+#include "harness/serve/live_verdict.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+#include <vector>
+
+#include "harness/document/document_secrets.h"
+#include "harness/run/flow_verdict.h"
+#include "harness/run/report_secrets.h"
+#include "reports/outcome.h"
+#include "sim/base/ascii.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::string verdict_as_json(std::string_view name, const std::string& headline,
+                            const report::RunReport& run, bool is_final = false) {
+  using Json = nlohmann::ordered_json;
+  std::vector<std::string> details;
+  for (const auto& violation : run.violations)
+    details.push_back(format("{}: {}", violation.checker, violation.message));
+  details.insert(details.end(), run.doubts.begin(), run.doubts.end());
+  for (const auto& line : report::not_checked_of(run)) details.push_back("Not checked: " + line);
+  auto flows = Json::array();
+  for (const auto& flow : run.flows) {
+    if (!flow.not_checked.empty()) continue;
+    flows.push_back({{"from", flow.from},
+                     {"to", flow.to},
+                     {"total", flow.total},
+                     {"lost", flow.lost},
+                     {"duplicated", flow.duplicated},
+                     {"stale", flow.stale},
+                     {"pending", flow.pending}});
+  }
+  const Json verdict{
+      {"name", name},         {"final", is_final},  {"milliseconds", run.simulated / 1ms},
+      {"headline", headline}, {"details", details}, {"flows", flows}};
+  return verdict.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+/// Only for a forked copy: asking for the flows changes the ledger, and reads every log.
+report::RunReport report_so_far(const Stage& stage) {
+  report::RunReport run;
+  run.simulated = stage.now();
+  run.flows = stage.world().flows(false);
+  // Data in flight is not an outage while the session lasts.
+  for (auto& flow : run.flows)
+    std::erase_if(flow.causes,
+                  [](const auto& cause) { return cause.harm == report::Harm::outage; });
+  Findings of_flows{std::string(ledger_checker)};
+  judge_flows(run.flows, stage.scenario().bans, of_flows);
+  auto all = stage.findings();
+  all.push_back(&of_flows);
+  for (const auto* found : all) {
+    std::ranges::copy(found->violations(), std::back_inserter(run.violations));
+    std::ranges::copy(found->anomalies(), std::back_inserter(run.anomalies));
+    std::ranges::copy(found->unknowns(), std::back_inserter(run.doubts));
+  }
+  hide_secrets(run, secrets_of(stage.scenario().document));
+  return run;
+}
+
+}  // namespace
+
+std::string provisional_verdict_json(const report::RunReport& so_far) {
+  if (!so_far.violations.empty())
+    return verdict_as_json("forbidden", "An invariant is violated", so_far);
+  std::string harms;
+  for (const auto& total : report::outcome_of(so_far))
+    harms += format("{} {}: {}", harms.empty() ? ", with" : "; also", report::title_of(total.harm),
+                    report::amount_text(total));
+  if (!so_far.doubts.empty()) return verdict_as_json("unknown", "Inconclusive" + harms, so_far);
+  if (!harms.empty())
+    return verdict_as_json("allowed",
+                           format("No violation{}. This configuration allows it.", harms), so_far);
+  if (std::ranges::none_of(so_far.flows, [](const auto& flow) { return flow.total > 0; }))
+    return verdict_as_json("no-data", "No violation, but no records or rows to check yet", so_far);
+  return verdict_as_json("no-violation", "No violation, data loss or duplicates found", so_far);
+}
+
+std::string final_verdict_json(const report::RunReport& report) {
+  const auto name = report::name_of(report.verdict);
+  const auto headline = report.verdict == report::Verdict::passed
+                            ? report::passed_text(report::outcome_of(report))
+                        : report.violations.empty() && report.doubts.empty()
+                            ? format("{}: {}", upper_case(name), report.stop)
+                            : upper_case(name);
+  return verdict_as_json(name, headline, report, true);
+}
+
+LiveVerdict::LiveVerdict(const Stage& stage)
+    : stage_(stage), json_(verdict_as_json("checking", "Checking…", {})) {}
+
+void LiveVerdict::request() {
+  const auto now = std::chrono::steady_clock::now();
+  if (query_ || now < next_) return;
+  started_ = now;
+  query_.emplace([this] { return provisional_verdict_json(report_so_far(stage_)); });
+}
+
+void LiveVerdict::collect() {
+  if (!query_) return;
+  const auto answer = query_->poll();
+  if (!answer) return;
+  query_.reset();
+  json_ = answer->empty() ? verdict_as_json("unknown", "The provisional check failed to run", {})
+                          : *answer;
+  // Chosen: however long the logs grow, an open page costs at most a fifth of one core.
+  const auto took = std::chrono::steady_clock::now() - started_;
+  next_ = started_ + std::max<std::chrono::steady_clock::duration>(1s, 5 * took);
+}
+
+}  // namespace logquake::scenario
