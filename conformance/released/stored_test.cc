@@ -156,7 +156,7 @@ TEST_F(Stored, AHuntGoesOnWhereItWasInterrupted) {
   EXPECT_FALSE(report.at("interrupted"));
   EXPECT_EQ(report.at("runs"), 30);
   EXPECT_EQ(lines() - 1, 30);
-  EXPECT_NE(answer.err.find(format("{} runs are the work of another program", then)),
+  EXPECT_NE(answer.err.find(format("keeping {} runs recorded by another build", then)),
             std::string::npos)
       << answer.err;
 }
@@ -206,6 +206,10 @@ const std::vector<Question> questions{
     {"../crashed/result", {"report", "crashed"}, 0, stored_fields},
     {"../shrunk/result", {"report", "shrunk"}, 0, stored_fields},
     {"../hunt/hunt", {"report", "hunt"}, 0, {"runs", "violated", "fingerprint"}},
+    {"../hunt/hunt",
+     {"merge", "hunt", "--out", "m"},
+     1,
+     {"logquake", "runs", "violated", "fingerprint"}},
     {"../passed/result", {"replay", "passed", "--out", "r"}, 0, asked_fields},
     {"../failed/result", {"replay", "failed", "--out", "r"}, 1, asked_fields},
     {"../shrunk/result", {"replay", "shrunk", "--out", "r"}, 1, asked_fields},

@@ -189,7 +189,7 @@ Result<Campaign> parse_campaign(std::string_view line) {
 
 std::string difference_of(const Campaign& left, const Campaign& right) {
   const auto differ = [](std::string_view what, const std::string& one, const std::string& other) {
-    return one == other ? std::string() : format("{}: {} against {}", what, one, other);
+    return one == other ? std::string() : format("{}: {} versus {}", what, one, other);
   };
   const auto megabytes = [](const Campaign& campaign) {
     return format("{} MiB", campaign.memory_bytes >> 20);
@@ -201,8 +201,8 @@ std::string difference_of(const Campaign& left, const Campaign& right) {
   if (found.empty()) found = differ("--set", sets_text(left), sets_text(right));
   if (found.empty()) found = differ("--defect", listed(left.defects), listed(right.defects));
   if (found.empty()) {
-    found = differ("--strategy", left.strategy.empty() ? "drawn" : left.strategy,
-                   right.strategy.empty() ? "drawn" : right.strategy);
+    found = differ("--strategy", left.strategy.empty() ? "picked by seed" : left.strategy,
+                   right.strategy.empty() ? "picked by seed" : right.strategy);
   }
   if (found.empty()) found = differ("--memory", megabytes(left), megabytes(right));
   if (found.empty()) {
@@ -218,7 +218,7 @@ std::string difference_of(const Campaign& left, const Campaign& right) {
   same_shard.shard = left.shard;
   same_shard.sets = left.sets;
   if (left.check_determinism != right.check_determinism) return "--check-determinism";
-  return left == same_shard ? "" : "what their models list";
+  return left == same_shard ? "" : "the checkers, probes or trace events of their models";
 }
 
 Campaign as_asked_of_the_program_of(const Campaign& earlier, Campaign campaign) {

@@ -173,7 +173,7 @@ class Examination {
 
   /// Tells how long it is likely to take.
   void begin(std::size_t questions, std::size_t anomalies) {
-    // Chosen: means of docs/exam.md; a defect that is not found takes all its seeds and far longer.
+    // Chosen: means of docs/validation.md; a defect that is not found takes all its seeds and far longer.
     constexpr Duration one_hunt = 150ms;
     constexpr Duration one_shrinking = 1500ms;
     const auto jobs = std::max(1, request_.jobs);
@@ -183,10 +183,10 @@ class Examination {
     if (request_.shrinks) total += one_shrinking * static_cast<std::int64_t>(questions) / jobs;
     const auto whole = [](Duration duration) { return (duration + 1s - 1ns) / 1s; };
     tell(
-        format("{} defects and {} anomalies, {} campaigns of about {}s each; {}"
-               "about {}s, longer where a defect is not found",
+        format("{} injected bugs and {} anomalies, {} campaigns of about {}s each; {}about {}s, "
+               "longer if a bug is not found",
                questions, anomalies, request_.campaigns, whole(campaign),
-               request_.shrinks ? "with shrinking " : "in all ", whole(total)));
+               request_.shrinks ? "with shrinking " : "in total ", whole(total)));
   }
 
   ExamAnswer answer(const ExamQuestion& question, const Scenario& scenario) {

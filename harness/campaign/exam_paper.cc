@@ -54,7 +54,7 @@ class PaperReader {
       auto named = table.required_text("clause");
       const bool breaks = table.boolean("breaks", false);
       if (!named.empty() && !is_clause(named) && !(breaks && contains(checkers_, named))) {
-        table.fail("clause", format("expected a clause such as \"K-REP-40\", found \"{}\"", named));
+        table.fail("clause", format("expected a rule such as \"K-REP-40\", found \"{}\"", named));
       }
       paper.anomalies.push_back({std::move(where), std::move(named), breaks});
     }
@@ -69,10 +69,9 @@ class PaperReader {
     auto name = table.required_text("defect");
     if (name.empty()) return name;
     if (std::find(defects_.begin(), defects_.end(), name) == defects_.end()) {
-      table.fail("defect",
-                 format("no defect is called \"{}\"{}", name, suggestion(name, defects_)));
+      table.fail("defect", format("unknown defect \"{}\"{}", name, suggestion(name, defects_)));
     } else if (!asked_.insert(name).second) {
-      table.fail("defect", format("\"{}\" has been asked for already", name));
+      table.fail("defect", format("\"{}\" is listed twice", name));
     }
     return name;
   }
@@ -107,13 +106,13 @@ class PaperReader {
   std::vector<std::string> clauses(TableReader& table) {
     if (!table.has("clause")) return table.required_text("clause"), std::vector<std::string>{};
     auto named = table.texts("clause");
-    if (named.empty()) table.fail_expected("clause", "a clause or a checker");
+    if (named.empty()) table.fail_expected("clause", "a rule or a checker");
     for (const auto& each : named) {
       if (is_clause(each)) continue;
       if (std::find(checkers_.begin(), checkers_.end(), each) != checkers_.end()) continue;
-      table.fail("clause", format("expected a clause such as \"K-INV-1\" or a checker, found "
-                                  "\"{}\"{}",
-                                  each, suggestion(each, checkers_)));
+      table.fail("clause",
+                 format("expected a rule such as \"K-INV-1\" or a checker, found \"{}\"{}", each,
+                        suggestion(each, checkers_)));
     }
     return named;
   }

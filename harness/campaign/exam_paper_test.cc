@@ -122,12 +122,11 @@ defect = "trial.lazy"
   EXPECT_FALSE(paper.has_value());
   const auto text = told();
   for (const std::string expected :
-       {"exam.toml:2:", "no defect is called \"trial.lazi\"; did you mean \"trial.lazy\"?",
+       {"exam.toml:2:", "unknown defect \"trial.lazi\"; did you mean \"trial.lazy\"?",
         "exam.toml:3:", "unknown scenario \"clam\"; did you mean \"calm\"?",
-        "exam.toml:4:", "expected a clause such as \"K-INV-1\" or a checker, found \"no-clause\"",
-        "exam.toml:8:", "there is no file defects/nobody.toml",
-        "exam.toml:10:", "sets: unknown key",
-        "exam.toml:13:", "\"trial.lazy\" has been asked for already", "reason"}) {
+        "exam.toml:4:", "expected a rule such as \"K-INV-1\" or a checker, found \"no-clause\"",
+        "exam.toml:8:", "there is no file defects/nobody.toml", "exam.toml:10:",
+        "sets: unknown key", "exam.toml:13:", "\"trial.lazy\" is listed twice", "reason"}) {
     EXPECT_NE(text.find(expected), std::string::npos) << expected << " is not in\n" << text;
   }
 }

@@ -37,7 +37,7 @@ std::string clause_text(const ExamAnswer& answer) {
   const auto others = answer.unexpected();
   if (others.empty()) return answer.clause();
   if (std::find(others.begin(), others.end(), answer.clause()) == others.end())
-    return format("{}; elsewhere {}", answer.clause(), joined(others));
+    return format("{}; in other campaigns {}", answer.clause(), joined(others));
   return format("{}; expected {}", answer.clause(), joined(answer.expected, " or "));
 }
 
@@ -75,25 +75,25 @@ std::string compiler() {
 #endif
 }
 
-constexpr std::string_view interrupted_text = "interrupted: the rest was not asked\n";
+constexpr std::string_view interrupted_text = "interrupted: the remaining bugs were not tested\n";
 
 constexpr std::string_view schema_text = R"json({
   "$schema": "https://json-schema.org/draft/2020-12/schema",
   "$id": "urn:logquake:exam:1",
-  "title": "exam.json: for each defect, what it took to find it",
+  "title": "exam.json: for each injected bug, what it took to find it",
   "type": "array",
   "items": {
     "type": "object",
     "required": ["name", "found", "seeds", "cpu_seconds", "steps", "clause"],
     "properties": {
-      "name": {"type": "string", "description": "the defect"},
+      "name": {"type": "string", "description": "the injected bug"},
       "found": {"type": "boolean", "description": "in every campaign"},
       "seeds": {"type": "integer", "minimum": 0, "description": "tried until it was found; median over the campaigns"},
-      "cpu_seconds": {"type": "number", "description": "user and system time of the workers until then; median; differs from exam to exam"},
+      "cpu_seconds": {"type": "number", "description": "user and system time of the workers until then; median; not deterministic"},
       "steps": {"type": ["integer", "null"], "description": "of the fault plan, when the first campaign's failure has been shrunk; null where it was not"},
-      "operations": {"type": ["integer", "null"], "description": "of the load, likewise"},
-      "clause": {"type": "string", "description": "what most campaigns were told: a clause, or a checker that has none; empty where nothing was found"},
-      "as_expected": {"type": "boolean", "description": "each campaign was told one of the clauses that the paper expects"},
+      "operations": {"type": ["integer", "null"], "description": "workload operations after shrinking; null if not shrunk"},
+      "clause": {"type": "string", "description": "what most campaigns reported: a rule, or a checker that has none; empty where nothing was found"},
+      "as_expected": {"type": "boolean", "description": "each campaign reported one of the rules that exam.toml expects"},
       "expected": {"type": "array", "items": {"type": "string"}},
       "scenario": {"type": "string"},
       "set": {"type": "array", "items": {"type": "string"}},
@@ -121,7 +121,7 @@ std::string to_text(const ExamReport& report) {
   std::string text;
   if (!report.answers.empty()) {
     text += format("{:<{}}  {:>8} {:>8} {:>9} {:>9}  {}\n", "defect", width, "found", "seeds",
-                   "CPU s", "steps", "clause");
+                   "CPU s", "steps", "rule");
   }
   for (const auto& answer : report.answers) {
     text += format("{:<{}}  {:>8} {:>8} {:>9} {:>9}  {}\n", answer.defect, width,
@@ -184,7 +184,7 @@ std::string to_markdown(const ExamReport& report, std::string_view machine) {
   auto text = format("{}. {} campaigns, at most {} seeds each; medians.\n\n", machine,
                      report.campaigns, report.seeds);
   text +=
-      "| Defect | Scenario | Found | Seeds | CPU seconds | Steps | Clause "
+      "| Injected bug | Scenario | Found | Seeds | CPU seconds | Steps | Rule "
       "|\n|---|---|---|---|---|---|---|\n";
   for (const auto& answer : report.answers) {
     text += format("| `{}` | {} | {} | {} | {} | {} | {} |\n", answer.defect,

@@ -1,4 +1,4 @@
-// What an exam is told by: a table for a terminal, JSON for tools, Markdown for docs/exam.md.
+// What an exam is told by: a table for a terminal, JSON for tools, Markdown for docs/validation.md.
 #pragma once
 
 #include <string>
@@ -12,7 +12,7 @@ namespace logquake::scenario {
 std::string to_text(const ExamReport& report);
 /// exam.json: an array with an object for each defect, see exam_schema().
 std::string to_json(const ExamReport& report);
-/// The tables of docs/exam.md; `machine` says where and when.
+/// The tables of docs/validation.md; `machine` says where and when.
 std::string to_markdown(const ExamReport& report, std::string_view machine);
 
 /// Of exam.json.

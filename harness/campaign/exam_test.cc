@@ -81,7 +81,7 @@ TEST_F(Exam, KeepsWhatItHasFoundWhenItIsInterrupted) {
   ASSERT_EQ(report->answers.size(), 1U);
   EXPECT_TRUE(report->answers.front().found());
   EXPECT_EQ(report->exit_code(), 2);
-  EXPECT_TRUE(to_text(*report).ends_with("interrupted: the rest was not asked\n"));
+  EXPECT_TRUE(to_text(*report).ends_with("interrupted: the remaining bugs were not tested\n"));
   EXPECT_NE(to_markdown(*report, "here").find("interrupted"), std::string::npos);
 }
 
@@ -210,7 +210,7 @@ TEST(ExamAnswer, TellsWhatSomeCampaignsWereToldBesideTheExpected) {
   report.answers = {answer};
 
   EXPECT_EQ(answer.unexpected(), std::vector<std::string>{"crash"});
-  EXPECT_NE(to_markdown(report, "here").find("T-2; elsewhere crash"), std::string::npos);
+  EXPECT_NE(to_markdown(report, "here").find("T-2; in other campaigns crash"), std::string::npos);
 }
 
 }  // namespace

@@ -116,11 +116,11 @@ class Hunter {
     const auto difference = difference_of(earlier, as_asked_of_the_program_of(earlier, campaign_));
     if (!difference.empty()) {
       return Error{ErrorCode::invalid_argument,
-                   format("{}: holds another campaign: {}", directory, difference)};
+                   format("{}: contains a different hunt: {}", directory, difference)};
     }
     if (auto cut = writer_->log.cut_to(log->bytes); !cut) return cut;
     if (earlier.binary != campaign_.binary && state_.resumed > 0) {
-      tell(format("{} runs are the work of another program (logquake {}, binary {}) and stay",
+      tell(format("keeping {} runs recorded by another build (logquake {}, binary {})",
                   state_.resumed, earlier.version, earlier.binary));
     }
     return {};

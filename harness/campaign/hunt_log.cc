@@ -38,10 +38,11 @@ Status write_fully(int file, std::string_view bytes, const std::string& path) {
 std::string misplaced(const Campaign& campaign, const HuntedRun& run,
                       const std::optional<std::size_t>& scenario) {
   if (!scenario) {
-    return format("a run of {} ({}), which the campaign has not", run.scenario, run.content_hash);
+    return format("a run of {} ({}), which is not a scenario of this hunt", run.scenario,
+                  run.content_hash);
   }
   if (run.seed < campaign.first || (campaign.last && run.seed > *campaign.last)) {
-    return format("seed {} is not one of the campaign's", run.seed);
+    return format("seed {} is outside the hunt's range", run.seed);
   }
   if (!campaign.shard.owns(run.seed)) {
     return format("seed {} does not belong to shard {}", run.seed, to_string(campaign.shard));
@@ -74,7 +75,7 @@ Result<HuntLog> parse_hunt_log(std::string_view text,
       }
       const RunPlace place{run->seed, *scenario};
       if (!places.insert(place).second) {
-        return corrupt(number, format("seed {} of {} comes twice", run->seed, run->scenario));
+        return corrupt(number, format("seed {} of {} appears twice", run->seed, run->scenario));
       }
       log.runs.push_back({place, run->verdict, begin, line.size()});
       if (seen) seen(*run);
@@ -82,7 +83,7 @@ Result<HuntLog> parse_hunt_log(std::string_view text,
     begin = end + 1;
     log.bytes = begin;
   }
-  if (number == 0) return corrupt(1, "expected a line that names the campaign");
+  if (number == 0) return corrupt(1, "expected a header line that describes the hunt");
   return log;
 }
 
@@ -113,7 +114,7 @@ Result<HuntLogWriter> HuntLogWriter::open(const std::string& directory) {
   lock.l_type = F_WRLCK;
   lock.l_whence = SEEK_SET;
   if (::fcntl(runs_file, F_SETLK, &lock) != 0) {
-    return Error{ErrorCode::fenced, format("{}: another hunt writes there", directory)};
+    return Error{ErrorCode::fenced, format("{}: another hunt is writing to it", directory)};
   }
   if (::lseek(runs_file, 0, SEEK_END) < 0) return trouble(path, "append to it");
   return writer;
@@ -137,7 +138,7 @@ HuntLogWriter::~HuntLogWriter() {
 Status HuntLogWriter::cut_to(std::size_t bytes) {
   if (::ftruncate(runs_file_, static_cast<off_t>(bytes)) != 0 ||
       ::lseek(runs_file_, 0, SEEK_END) < 0) {
-    return trouble(path_, "cut it to its whole lines");
+    return trouble(path_, "truncate its incomplete last line");
   }
   return {};
 }
@@ -153,7 +154,7 @@ Status HuntLogWriter::sync() {
   if (runs_.empty()) return {};
   // What is written to a file without a name nobody will read; another hunt may have the name now.
   struct stat written_to {};
-  if (::fstat(runs_file_, &written_to) != 0) return trouble(path_, "look at it");
+  if (::fstat(runs_file_, &written_to) != 0) return trouble(path_, "read its status");
   if (written_to.st_nlink == 0)
     return Error{ErrorCode::io_error, format("{}: was removed while the hunt ran", path_)};
   if (auto written = write_fully(runs_file_, runs_, path_); !written) return written;

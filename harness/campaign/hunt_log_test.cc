@@ -67,7 +67,7 @@ TEST_F(HuntLogText, IsRefusedWithTheLineThatIsWrong) {
   };
 
   EXPECT_EQ(parse_hunt_log("").error().message,
-            "hunt.jsonl:1: expected a line that names the campaign");
+            "hunt.jsonl:1: expected a header line that describes the hunt");
   EXPECT_TRUE(parse_hunt_log("{}\n").error().message.starts_with("hunt.jsonl:1: "));
   EXPECT_TRUE(error_of("{\n").starts_with("hunt.jsonl:2: "));
   EXPECT_TRUE(error_of("{}\n").starts_with("hunt.jsonl:2: "));
@@ -75,11 +75,11 @@ TEST_F(HuntLogText, IsRefusedWithTheLineThatIsWrong) {
   endless.replace(endless.find("\"seed\":1"), 8, "\"seed\":2e+19");
   EXPECT_EQ(error_of(endless + "\n"), "hunt.jsonl:2: expected a whole number, found 2e+19");
   EXPECT_EQ(error_of(to_line(run_of(10)) + "\n"),
-            "hunt.jsonl:2: seed 10 is not one of the campaign's");
+            "hunt.jsonl:2: seed 10 is outside the hunt's range");
   EXPECT_EQ(error_of(to_line(run_of(1)) + "\n" + to_line(run_of(1)) + "\n"),
-            "hunt.jsonl:3: seed 1 of x comes twice");
+            "hunt.jsonl:3: seed 1 of x appears twice");
   EXPECT_EQ(error_of(to_line(stranger) + "\n"),
-            "hunt.jsonl:2: a run of x (1234567812345678), which the campaign has not");
+            "hunt.jsonl:2: a run of x (1234567812345678), which is not a scenario of this hunt");
 }
 
 TEST_F(HuntLogText, IsSortedByScenariosAndSeeds) {

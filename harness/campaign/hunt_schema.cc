@@ -15,32 +15,32 @@ constexpr std::string_view report_schema = R"json({
     "logquake": {"type": "string", "description": "the version that ran"},
     "binary": {"type": "string", "description": "hash of the executable"},
     "scenario": {"type": "string", "description": "the names of all, separated by \", \""},
-    "about": {"type": "string", "description": "of the only scenario"},
-    "content_hash": {"type": "string", "description": "of the only effective scenario"},
+    "about": {"type": "string", "description": "the scenario's description, if there is only one"},
+    "content_hash": {"type": "string", "description": "the effective scenario's hash, if there is only one"},
     "defects": {"type": "array", "items": {"type": "string"}},
     "sets": {"type": "array", "items": {"type": "string"}},
     "first_seed": {"type": "integer", "minimum": 0},
     "last_seed": {"type": "integer", "minimum": 0},
     "shard": {"type": "object", "properties": {"index": {"type": "integer"}, "count": {"type": "integer"}}},
-    "interrupted": {"type": "boolean", "description": "the hunt can go on with --resume"},
+    "interrupted": {"type": "boolean", "description": "the hunt can be continued with --resume"},
     "headline": {"type": "string", "description": "the verdict with what happened to the data, for a person"},
     "harms": {"type": "array", "description": "what happened to the data, as in result.json", "items": {"type": "object", "properties": {
       "harm": {"type": "string"}, "counts": {"type": "object", "additionalProperties": {"type": "integer"}},
       "allowed_by": {"type": "array", "items": {"type": "string"}},
       "runs": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
     "not_checked": {"type": "object", "additionalProperties": {"type": "integer"},
-                    "description": "flows that the ledger could not follow, and in how many runs"},
+                    "description": "data flows that could not be checked end to end, and in how many runs"},
     "runs": {"type": "integer", "minimum": 0},
     "passed": {"type": "integer", "minimum": 0},
     "violated": {"type": "integer", "minimum": 0},
     "unknown": {"type": "integer", "minimum": 0},
     "crashed": {"type": "integer", "minimum": 0},
     "nondeterministic": {"type": "integer", "minimum": 0},
-    "idle": {"type": "integer", "minimum": 0, "description": "of the unknown: drawn faults left nothing to judge; failures only where they are too many"},
+    "idle": {"type": "integer", "minimum": 0, "description": "unknown runs in which random faults left nothing to check; they fail the hunt only if there are too many"},
     "fingerprint": {"type": "string", "pattern": "^[0-9a-f]{16}$", "description": "of all runs, in the order of scenarios and seeds"},
     "events": {"type": "integer", "minimum": 0},
-    "seconds": {"type": "number", "description": "of real time, of the session that came to the end; where shards were merged, the sum of theirs; differs from hunt to hunt"},
-    "cpu_seconds": {"type": "number", "description": "that the runs took of the processor; differs too"},
+    "seconds": {"type": "number", "description": "real time of the invocation that finished the hunt, or the sum over merged shards; not deterministic"},
+    "cpu_seconds": {"type": "number", "description": "CPU time of the runs; not deterministic"},
     "simulated_seconds": {"type": "number"},
     "failures": {"type": "array", "items": {
       "type": "object", "required": ["checker", "signature", "count", "first_seed", "name"],
@@ -63,7 +63,7 @@ constexpr std::string_view report_schema = R"json({
         "checker": {"type": "string"}, "clause": {"type": "string"}, "runs": {"type": "integer"},
         "count": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
     "faults": {"type": "object", "additionalProperties": {"type": "integer"},
-               "description": "how often each kind struck"},
+               "description": "how often each kind was injected"},
     "probes": {"type": "object", "additionalProperties": {"type": "integer"},
                "description": "runs that reached each probe"},
     "scenarios": {"type": "array", "items": {"type": "object", "description": "the counts of each scenario"}},
@@ -80,7 +80,7 @@ constexpr std::string_view report_schema = R"json({
       "facts": {"type": "object", "additionalProperties": {"type": "integer"}},
       "facts_never_stated": {"type": "array", "items": {"type": "string"}},
       "required_probes_missing": {"type": "array", "items": {"type": "string"},
-                                  "description": "there with --require-probes"}}}
+                                  "description": "present with --require-probes"}}}
   }
 }
 )json";
@@ -88,7 +88,7 @@ constexpr std::string_view report_schema = R"json({
 constexpr std::string_view log_schema = R"json({
   "$schema": "https://json-schema.org/draft/2020-12/schema",
   "$id": "urn:logquake:hunt-log:1",
-  "title": "a line of hunt.jsonl: one run; the first line names the campaign instead",
+  "title": "a line of hunt.jsonl: one run; the first line describes the hunt instead",
   "type": "object",
   "required": ["scenario", "content_hash", "seed", "strategy", "verdict", "checker", "clause", "signature", "message",
                "name", "fingerprint", "events", "simulated_ns", "probes", "faults", "facts", "anomalies", "pending"],
@@ -103,17 +103,17 @@ constexpr std::string_view log_schema = R"json({
     "signature": {"type": "string", "description": "the message without its numbers"},
     "message": {"type": "string"},
     "also": {"type": "array", "description": "the first violations of other checkers", "items": {"type": "object"}},
-    "reproduce": {"type": "string", "description": "there where it did not pass"},
+    "reproduce": {"type": "string", "description": "present if the run did not pass"},
     "name": {"type": "string", "description": "the run's name, for `logquake replay`"},
     "fingerprint": {"type": "string", "pattern": "^[0-9a-f]{16}$"},
     "events": {"type": "integer", "minimum": 0},
     "simulated_ns": {"type": "integer", "minimum": 0},
     "probes": {"type": "object", "additionalProperties": {"type": "object", "properties": {
       "held": {"type": "integer"}, "failed": {"type": "integer"},
-      "least": {"type": "integer"}, "most": {"type": "integer"}}}, "description": "what is zero is left out"},
+      "least": {"type": "integer"}, "most": {"type": "integer"}}}, "description": "zero values are omitted"},
     "faults": {"type": "object", "additionalProperties": {"type": "integer"},
-               "description": "each kind of the plan, and how often it struck"},
-    "facts": {"type": "object", "additionalProperties": {"type": "integer"}, "description": "by kind"},
+               "description": "each kind of the plan, and how often it was injected"},
+    "facts": {"type": "object", "additionalProperties": {"type": "integer"}, "description": "trace events by kind"},
     "anomalies": {"type": "array", "items": {"type": "object", "properties": {
       "checker": {"type": "string"}, "clause": {"type": "string"}, "count": {"type": "integer"}}}},
     "pending": {"type": "array", "items": {"type": "string"}},
@@ -122,7 +122,7 @@ constexpr std::string_view log_schema = R"json({
       "allowed_by": {"type": "array", "items": {"type": "string"}},
       "runs": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
     "not_checked": {"type": "array", "items": {"type": "string"}},
-    "idle": {"const": 1, "description": "there where it is unknown because drawn faults left nothing to judge"}
+    "idle": {"const": 1, "description": "present if the verdict is unknown because random faults left nothing to check"}
   }
 }
 )json";

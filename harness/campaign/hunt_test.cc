@@ -156,10 +156,10 @@ TEST(Hunt, RefusesToGoOnWithAnotherCampaign) {
   other_shard.shard = {1, 2};
   auto other_content = campaign_of(others, 3);
   for (const auto& [other, why] : std::vector<std::pair<Campaign, std::string>>{
-           {longer, "holds another campaign: --seeds: 1..3 against 1..4"},
+           {longer, "contains a different hunt: --seeds: 1..3 versus 1..4"},
            {other_shard, "holds shard 0/1, not 1/2"},
            {other_content,
-            format("holds another campaign: the content hash of x.toml: {} against {}",
+            format("contains a different hunt: the content hash of x.toml: {} versus {}",
                    campaign.scenarios.front().content_hash,
                    other_content.scenarios.front().content_hash)}}) {
     const auto refused = hunt(other, scenarios, request, keep_on);
@@ -197,8 +197,10 @@ TEST(Hunt, GoesOnWithWhatAnEarlierReleaseBegan) {
 
   ASSERT_TRUE(report.ok()) << to_string(report.error());
   EXPECT_EQ(report->counts.runs, 6);
-  EXPECT_EQ(news, std::vector<std::string>{"2 runs are the work of another program (logquake "
-                                           "0.0.9, binary 1111111111111111) and stay"});
+  EXPECT_EQ(
+      news,
+      std::vector<std::string>{
+          "keeping 2 runs recorded by another build (logquake 0.0.9, binary 1111111111111111)"});
 }
 
 TEST(Hunt, EndsWithTheFirstSeedThatFailsForAnyNumberOfJobs) {
@@ -352,6 +354,19 @@ TEST(Hunt, IsUnknownWhereItsRunsWereIdleThroughout) {
   EXPECT_EQ(calm.counts.unknown, 1);
   EXPECT_EQ(calm.counts.idle, 0);
   EXPECT_EQ(exit_code_of(calm), 2);
+}
+
+TEST(Hunt, NamesEachViolatedCheckerOnceInItsLastLines) {
+  Campaign campaign;
+  campaign.scenarios.emplace_back();
+  HuntReport report(campaign);
+  report.scenarios.emplace_back();
+  report.failures.push_back({.checker = "liveness", .signature = "a consumer lags", .count = 1});
+  report.failures.push_back({.checker = "liveness", .signature = "a sink is stalled", .count = 2});
+
+  const auto text = to_text(report, false);
+
+  EXPECT_TRUE(text.ends_with(" nondeterministic\n  liveness: violated in 3 runs\n")) << text;
 }
 
 TEST(Hunt, ReturnsTheWorstOfItsVerdicts) {

@@ -1,6 +1,7 @@
 #include "harness/campaign/hunt_text.h"
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "harness/document/json_fields.h"
@@ -107,13 +108,13 @@ std::string idle_lines(std::vector<HuntFailure> idle) {
       others += idle[at].count;
       continue;
     }
-    text += format(
-        "  idle in {} runs, where drawn faults left nothing to judge, first in seed {}: {}\n",
-        idle[at].count, idle[at].first.seed, idle[at].first.message);
+    text +=
+        format("  idle in {} runs (random faults left nothing to check), first in seed {}: {}\n",
+               idle[at].count, idle[at].first.seed, idle[at].first.message);
   }
   if (others == 0) return text;
-  return text + format("  idle in {} more runs, for {} rarer reasons; hunt.jsonl has each run's\n",
-                       others, idle.size() - most);
+  return text + format("  idle in {} more runs, for {} rarer reasons; see hunt.jsonl\n", others,
+                       idle.size() - most);
 }
 
 std::string some_of(const std::vector<std::string>& names, std::size_t most) {
@@ -149,7 +150,7 @@ std::vector<std::string> coverage_lines(const HuntReport& report) {
   const auto never = coverage.faults_never_struck();
   const auto struck = coverage.fault_kinds_struck();
   if (struck + static_cast<std::int64_t>(never.size()) > 0) {
-    lines.push_back(with_never(format("kinds of faults: {} struck of {} that were planned", struck,
+    lines.push_back(with_never(format("kinds of faults: {} injected of {} planned", struck,
                                       struck + static_cast<std::int64_t>(never.size())),
                                never, some));
   }
@@ -160,8 +161,8 @@ std::vector<std::string> coverage_lines(const HuntReport& report) {
     return !scenario.fact_kinds.empty();
   });
   lines.push_back(with_never(
-      are_listed ? format("kinds of facts: {} of {} stated", stated, coverage.facts().size())
-                 : format("kinds of facts: {} stated", stated),
+      are_listed ? format("kinds of trace events: {} of {} seen", stated, coverage.facts().size())
+                 : format("kinds of trace events: {} seen", stated),
       unstated, some));
   return lines;
 }
@@ -172,8 +173,8 @@ std::string coverage_line(const Coverage& coverage) {
   const auto planned = struck + static_cast<std::int64_t>(coverage.faults_never_struck().size());
   const auto stated = coverage.facts().size() - coverage.facts_never_stated().size();
   return format(
-      "covered: {} of {} probes, {} of {} kinds of faults, {} of {} kinds of facts "
-      "(--coverage names them)",
+      "covered: {} of {} probes, {} of {} kinds of faults, {} of {} kinds of trace events (see "
+      "--coverage)",
       coverage.probes_reached(), coverage.probes_to_reach(), struck, planned, stated,
       coverage.facts().size());
 }
@@ -216,10 +217,14 @@ std::string verdict_text(const HuntReport& report) {
   std::string text;
   for (const auto& line : headline_of(report))
     text += format("{}{}\n", text.empty() ? "\n" : "  ", report::readable(line));
+  // Failures are grouped by scenario and message, so one checker can have several groups.
+  std::map<std::string, std::int64_t> totals;
   for (const auto& failure : failures_that_count(report)) {
-    text +=
-        format("  {} {} in {}\n", failure.count, report::name_of(failure.verdict), failure.checker);
+    // For the other verdicts the "checker" is only the verdict again, which the headline counts.
+    if (failure.verdict == report::Verdict::violated) totals[failure.checker] += failure.count;
   }
+  for (const auto& [checker, runs] : totals)
+    text += format("  {}: violated in {}\n", checker, report::counted(runs, "run"));
   if (!report.missing_probes.empty())
     text += format("  {} required probes were never reached\n", report.missing_probes.size());
   return text;
@@ -298,11 +303,11 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
   }
   const auto rate = counts.runs * 10'000 / milliseconds;
   text +=
-      format("  {} of real time, {}.{} runs/s, {} simulated ({} seconds a second), {} events\n",
+      format("  {} of real time, {}.{} runs/s, {} simulated ({}x real time), {} events\n",
              logquake::to_text(Duration(milliseconds * 1ms)), rate / 10, rate % 10,
              logquake::to_text(std::chrono::duration_cast<std::chrono::seconds>(report.simulated)),
              report.simulated / 1ms / milliseconds, report.events);
-  if (!report.anomalies.empty()) text += "  excused anomalies:\n";
+  if (!report.anomalies.empty()) text += "  anomalies allowed by this configuration:\n";
   for (const auto& anomaly : report.anomalies) {
     text += format("    {} {}: {} in {} runs, first in seed {}\n", anomaly.clause, anomaly.checker,
                    anomaly.count, anomaly.runs, anomaly.first_seed);
@@ -325,7 +330,7 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
         report::name_of(failure.verdict), failure.count, of, failure.first.seed,
         cheapest.seed == failure.first.seed
             ? std::string()
-            : format(", cheapest in seed {} ({} events)", cheapest.seed, cheapest.events),
+            : format(", shortest in seed {} ({} events)", cheapest.seed, cheapest.events),
         cheapest.message, cheapest.command);
   }
   return text + verdict_text(report);

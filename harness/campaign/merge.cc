@@ -30,10 +30,8 @@ Result<ShardResult> read_shard(const std::string& directory) {
   auto text = read_hunt_file(directory, "hunt.jsonl");
   if (!text) return text.error();
   if (is_unfinished_hunt(directory)) {
-    return refused(
-        format("{}: the hunt has not come to its end: go on with `logquake hunt "
-               "--resume {}`",
-               directory, directory));
+    return refused(format("{}: the hunt is unfinished: continue with `logquake hunt --resume {}`",
+                          directory, directory));
   }
   // Earlier releases stored them in the clear.
   const auto secrets = secrets_of_hunt(directory);
@@ -41,7 +39,8 @@ Result<ShardResult> read_shard(const std::string& directory) {
   auto log = parse_hunt_log(*text);
   if (!log) return Error{log.error().code, format("{}/{}", directory, log.error().message)};
   if (log->bytes != text->size()) {
-    return Error{ErrorCode::corrupt, format("{}/hunt.jsonl: its last line is torn", directory)};
+    return Error{ErrorCode::corrupt,
+                 format("{}/hunt.jsonl: its last line is incomplete", directory)};
   }
   ShardResult shard{directory, std::move(*log), std::move(*text), {}, secrets};
   const auto report = read_hunt_file(directory, "hunt.json");
@@ -67,7 +66,7 @@ std::string trouble_among(const std::vector<ShardResult>& shards) {
     }
     const auto difference = difference_of(first.log.campaign, shard.log.campaign);
     if (!difference.empty()) {
-      return format("{} and {} are of different campaigns: {}", first.directory, shard.directory,
+      return format("{} and {} belong to different hunts: {}", first.directory, shard.directory,
                     difference);
     }
     const auto [known, is_new] = directories.emplace(of.index, shard.directory);

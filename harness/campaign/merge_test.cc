@@ -123,25 +123,25 @@ TEST_F(Merge, RefusesHolesOverlapsAndStrangers) {
   EXPECT_EQ(refusal({zero, one, two, one}), format("{} and {} are both shard 1/3", one, one));
   EXPECT_EQ(refusal({zero, half}), format("{} is one of 3 shards, {} one of 2", zero, half));
   EXPECT_EQ(refusal({zero, one, stranger.directory}),
-            format("{} and {} are of different campaigns: --seeds: 1..6 against 1..7", zero,
+            format("{} and {} belong to different hunts: --seeds: 1..6 versus 1..7", zero,
                    stranger.directory));
   EXPECT_EQ(refusal({folder_ + "/nowhere"}), folder_ + "/nowhere/hunt.jsonl: cannot be read");
 
   const auto text = file_in(two, "hunt.jsonl");
   std::ofstream(two + "/hunt.jsonl", std::ios::binary) << text.substr(0, text.size() - 9);
-  EXPECT_EQ(refusal({zero, one, two}), two + "/hunt.jsonl: its last line is torn");
+  EXPECT_EQ(refusal({zero, one, two}), two + "/hunt.jsonl: its last line is incomplete");
   const auto last_line = text.rfind('\n', text.size() - 2) + 1;
   std::ofstream(two + "/hunt.jsonl", std::ios::binary) << text.substr(0, last_line);
   EXPECT_EQ(refusal({zero, one, two}), two + ": seed 5 of x is missing");
   std::ofstream(two + "/hunt.jsonl", std::ios::binary) << text << text.substr(last_line);
-  EXPECT_EQ(refusal({zero, one, two}), two + "/hunt.jsonl:4: seed 5 of x comes twice");
+  EXPECT_EQ(refusal({zero, one, two}), two + "/hunt.jsonl:4: seed 5 of x appears twice");
   std::ofstream(two + "/hunt.jsonl", std::ios::binary)
       << text << file_in(one, "hunt.jsonl").substr(file_in(one, "hunt.jsonl").find('\n') + 1);
   EXPECT_EQ(refusal({zero, one, two}), two + "/hunt.jsonl:4: seed 1 does not belong to shard 2/3");
   fs::remove(one + "/hunt.json");
-  EXPECT_EQ(refusal({zero, one, two}),
-            format("{}: the hunt has not come to its end: go on with `logquake hunt --resume {}`",
-                   one, one));
+  EXPECT_EQ(
+      refusal({zero, one, two}),
+      format("{}: the hunt is unfinished: continue with `logquake hunt --resume {}`", one, one));
 }
 
 TEST_F(Merge, TakesShardsThatTheirTimeEnded) {

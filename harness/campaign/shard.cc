@@ -106,7 +106,7 @@ void add_own(Variables& variables, ShardCandidates& found) {
     // Not knowing of how many, each pod would hunt all of it.
     return variables.fail(
         "JOB_COMPLETION_INDEX is set, but LOGQUAKE_SHARD_COUNT is not: set it to the job's "
-        "completions, or say --shard 0/1");
+        "completions, or pass --shard 0/1");
   }
   add_pair(variables, "JOB_COMPLETION_INDEX", "LOGQUAKE_SHARD_COUNT", found);
 }
@@ -153,7 +153,7 @@ Result<ChosenShard> choose_shard(const std::string& flag, const Environment& env
   if (found.empty()) return ChosenShard{};
   for (const auto& other : found) {
     if (other.shard == found.front().shard) continue;
-    return bad(format("{} says shard {}, but {} says {}: say which with --shard",
+    return bad(format("{} selects shard {}, but {} selects {}: choose one with --shard",
                       found.front().source, to_string(found.front().shard), other.source,
                       to_string(other.shard)));
   }

@@ -97,7 +97,7 @@ TEST(Shard, RefusesWhatDoesNotAddUp) {
       {{{"JOB_COMPLETION_INDEX", "3"}},
        "",
        "JOB_COMPLETION_INDEX is set, but LOGQUAKE_SHARD_COUNT is not: set it to the job's "
-       "completions, or say --shard 0/1"},
+       "completions, or pass --shard 0/1"},
       {{{"SLURM_ARRAY_TASK_ID", "4"},
         {"SLURM_ARRAY_TASK_MIN", "0"},
         {"SLURM_ARRAY_TASK_MAX", "8"},
@@ -110,7 +110,7 @@ TEST(Shard, RefusesWhatDoesNotAddUp) {
         {"LOGQUAKE_SHARD_INDEX", "2"},
         {"LOGQUAKE_SHARD_COUNT", "3"}},
        "",
-       "LOGQUAKE_SHARD_INDEX says shard 2/3, but GTEST_SHARD_INDEX says 1/3: say which with "
+       "LOGQUAKE_SHARD_INDEX selects shard 2/3, but GTEST_SHARD_INDEX selects 1/3: choose one with "
        "--shard"},
   };
   for (const auto& one : cases) {

@@ -2,11 +2,15 @@
 add_library(logquake_cli
   clauses.cc
   command_line.cc
+  command_table.cc
   commands.cc
+  completion.cc
+  completion_command.cc
   diff_command.cc
   exam_command.cc
   explain_command.cc
   flags.cc
+  help.cc
   hunt_command.cc
   hunt_output.cc
   hunt_progress.cc
@@ -15,12 +19,14 @@ add_library(logquake_cli
   item_list.cc
   lesson_command.cc
   list_command.cc
+  manual_command.cc
   merge_command.cc
   named_run.cc
   regressions_command.cc
   replay_command.cc
   run_command.cc
   run_schemas.cc
+  scenario_systems.cc
   serve_command.cc
   settings.cc
   shrink_command.cc

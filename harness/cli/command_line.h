@@ -5,8 +5,7 @@
 
 namespace logquake::scenario {
 
-/// Runs one command: list, check, run, hunt, merge, replay, shrink, diff, regressions, report,
-/// schema. Returns the exit code:
+/// Runs one command of docs/command-line.md. Returns the exit code:
 /// 0 passed, 1 violated or crashed, 2 unknown, 3 nondeterministic, 4 bad input, 125 trouble of the
 /// harness itself.
 ///
@@ -18,6 +17,8 @@ namespace logquake::scenario {
 int run_command_line(int argc, char** argv, const Catalog& catalog);
 /// The same, and the commands that bring runs back name the program as it was called.
 int run_command_line(int argc, char** argv, Catalog& catalog);
+/// The same, and --version also prints the commit that the program was built from, unless empty.
+int run_command_line(int argc, char** argv, Catalog& catalog, std::string_view commit);
 
 /// Adds the folders where the scenarios that come with logquake may be: beside the binary when
 /// installed (../share/logquake/library), and `source_folder` for a build tree. LOGQUAKE_LIBRARY,

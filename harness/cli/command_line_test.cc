@@ -167,9 +167,10 @@ TEST_F(CommandLine, RefusesEveryBadWordWithExitCodeFour) {
       {{"replay", "somewhere"}, "logquake: replay: somewhere/result.json: cannot be read\n"},
       {{"report", "somewhere"}, "logquake: report: somewhere/result.json: cannot be read\n"},
       {{"list", "defect"},
-       "logquake: list: nothing is called \"defect\"; did you mean \"defects\"?\n"},
+       "logquake: list: unknown kind \"defect\"; did you mean \"defects\"? To search for it: `list "
+       "scenarios defect`\n"},
       {{"schema", "results"},
-       "logquake: schema: nothing is called \"results\"; did you mean \"result\"?\n"},
+       "logquake: schema: unknown schema \"results\"; did you mean \"result\"?\n"},
   };
   for (const auto& [words, error] : cases) {
     const auto answer = ask(words);
@@ -282,9 +283,10 @@ TEST_F(CommandLine, ListsWithinTheWidthOfATerminal) {
 
 TEST_F(CommandLine, ListsTheKeysOfOneName) {
   EXPECT_EQ(ask({"list", "workloads", "rumours"}).code, 0);
-  EXPECT_EQ(ask({"list", "workloads", "rumour"}).err,
-            "logquake: list workloads: nothing is called \"rumour\"; did you mean \"rumours\"?\n");
-  EXPECT_EQ(ask({"list", "defects", "rumours"}).code, 4);
+  EXPECT_EQ(ask({"list", "workloads", "rumuors"}).err,
+            "logquake: list workloads: no name or description contains \"rumuors\"; did you mean "
+            "\"rumours\"?\n");
+  EXPECT_EQ(ask({"list", "defects", "postgres"}).code, 4);
 }
 
 TEST_F(CommandLine, ExplainsAClauseWithWhoWatchesIt) {
@@ -308,7 +310,8 @@ TEST_F(CommandLine, FindsClausesByAWord) {
 
   EXPECT_TRUE(told.starts_with("C-JSO-70  Mode incrementing never reads a row again")) << told;
   EXPECT_EQ(told.find("K-INV-2 "), std::string::npos) << told;
-  EXPECT_TRUE(ask({"explain", "rebalance"}).out.starts_with("rebalance  a consumer came, went"));
+  EXPECT_TRUE(
+      ask({"explain", "rebalance"}).out.starts_with("rebalance  a consumer group reassigns"));
 }
 
 TEST_F(CommandLine, PrintsSchemasThatAreJson) {
@@ -326,6 +329,15 @@ TEST_F(CommandLine, TeachesInItsHelp) {
     EXPECT_NE(answer.out.find("Example"), std::string::npos) << command;
   }
   EXPECT_NE(ask({"--help"}).out.find("logquake hunt gossip"), std::string::npos);
+}
+
+TEST_F(CommandLine, HasNoKafkaExamplesWithoutTheKafkaPlugin) {
+  EXPECT_TRUE(
+      ask({"--help"})
+          .out.starts_with("logquake: deterministic simulation testing for distributed systems\n"));
+  const auto manual = ask({"manual", "--format", "markdown"}).out;
+  EXPECT_NE(manual.find("logquake run gossip --seed 7"), std::string::npos);
+  EXPECT_EQ(manual.find("kafka-acks"), std::string::npos);
 }
 
 TEST_F(CommandLine, DoesNotTakeAFullDiskForSuccess) {
@@ -421,7 +433,7 @@ TEST_F(CommandLine, ReadsFlagsFromTheEnvironmentToo) {
   EXPECT_EQ(Json::parse(answer.out).at("counts").at("rumours acknowledged"), 20);
 }
 
-// The ten minutes of docs/writing-a-scenario.md, command by command.
+// The ten minutes of examples/first-scenario.toml, command by command.
 TEST_F(CommandLine, RunsTheFirstScenarioAsItsPageDoes) {
   fs::copy(LOGQUAKE_SOURCE_DIR "/examples/first-scenario.toml", folder_ / "mine.toml");
 

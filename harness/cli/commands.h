@@ -32,6 +32,8 @@ int report_command(const Settings& settings, const Catalog& catalog);
 int lesson_command(const Settings& settings, const Catalog& catalog);
 int serve_command(const Settings& settings, const Catalog& catalog);
 int ctl_command(const Settings& settings, const Catalog& catalog);
+int completion_command(const Settings& settings, const Catalog& catalog);
+int manual_command(const Settings& settings, const Catalog& catalog);
 int schema_command(const Settings& settings, const Catalog& catalog);
 
 /// Shrinks the run that `subject` names into the directory `path`; `told` becomes what is to be

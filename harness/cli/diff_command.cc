@@ -73,15 +73,15 @@ std::string ending(const report::RunReport& report) {
 std::string as_text(const Comparison& comparison) {
   auto text = format("- {}\n+ {}\n\n", comparison.first.name, comparison.second.name);
   text += told(comparison.settings, "Settings that differ");
-  text += told(comparison.plan, "Steps of the plan that only one has");
+  text += told(comparison.plan, "Fault steps that only one run has");
   if (!comparison.facts.is_none())
     text += to_text(comparison.facts, "the first run", "the second run") + "\n";
   text += "How they ended\n";
   text += format("  - {}\n  + {}\n\n", ending(comparison.first), ending(comparison.second));
   if (!comparison.is_same()) return text + "The runs differ.\n";
   if (comparison.first.fingerprint == comparison.second.fingerprint)
-    return text + "It is the same run, event for event.\n";
-  return text + "The runs tell the same; only instants and numbers differ.\n";
+    return text + "The runs are identical, event for event.\n";
+  return text + "The runs have the same events; only times and numbers differ.\n";
 }
 
 std::string json_of(const std::vector<SettingDifference>& differences) {

@@ -28,7 +28,7 @@ TEST_F(DiffCommand, FindsARunTheSameAsItself) {
   const auto answer = ask({"diff", "one", name});
 
   EXPECT_EQ(answer.code, 0) << answer.out << answer.err;
-  EXPECT_TRUE(answer.out.ends_with("It is the same run, event for event.\n")) << answer.out;
+  EXPECT_TRUE(answer.out.ends_with("The runs are identical, event for event.\n")) << answer.out;
 }
 
 TEST_F(DiffCommand, DoesNotStopAtTheFirstShiftedNanosecond) {
@@ -41,7 +41,8 @@ TEST_F(DiffCommand, DoesNotStopAtTheFirstShiftedNanosecond) {
   EXPECT_NE(answer.out.find("  - workload.0.every = \"10ms\"\n  + workload.0.every = \"11ms\"\n"),
             std::string::npos)
       << answer.out;
-  EXPECT_TRUE(answer.out.ends_with("The runs tell the same; only instants and numbers differ.\n"))
+  EXPECT_TRUE(
+      answer.out.ends_with("The runs have the same events; only times and numbers differ.\n"))
       << answer.out;
 }
 
@@ -57,7 +58,7 @@ TEST_F(DiffCommand, ShowsTheFirstFactThatOnlyOneHasAndWhatFollowed) {
   const auto json = ask({"diff", "one", "two", "--format", "json"});
 
   EXPECT_EQ(text.code, 1) << text.err;
-  EXPECT_NE(text.out.find("Steps of the plan that only one has\n  + "), std::string::npos)
+  EXPECT_NE(text.out.find("Fault steps that only one run has\n  + "), std::string::npos)
       << text.out;
   EXPECT_TRUE(text.out.ends_with("The runs differ.\n"));
   EXPECT_EQ(json.code, 1);

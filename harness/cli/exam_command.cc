@@ -36,7 +36,7 @@ bool are_on(const ExamPaper& paper, const std::vector<std::string>& defects) {
   for (const auto& excuse : paper.excuses) known.push_back(excuse.defect);
   for (const auto& defect : defects) {
     if (std::find(known.begin(), known.end(), defect) != known.end()) continue;
-    bad_input(format("exam: no question is about \"{}\"{}", defect, suggestion(defect, known)));
+    bad_input(format("exam: no mutation test for \"{}\"{}", defect, suggestion(defect, known)));
     return false;
   }
   return true;

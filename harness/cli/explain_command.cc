@@ -82,8 +82,8 @@ std::string as_text(const Explanation& explanation) {
   }
   std::vector<std::string> bars;  // as a scenario has them
   for (const auto& bar : explanation.bars) bars.push_back(format("forbid = \"{}\"", bar));
-  const auto names = named("Watched by", explanation.checkers) +
-                     named("Broken by", explanation.defects) + named("Forbidden by", bars);
+  const auto names = named("Checked by", explanation.checkers) +
+                     named("Violated by", explanation.defects) + named("Forbidden by", bars);
   return text + (names.empty() ? "" : "\n") + names;
 }
 
@@ -138,7 +138,7 @@ int explain_command(const Settings& settings, const Catalog& catalog) {
       print_items(found, settings.format);
       return 0;
     }
-    return bad_input(format("explain: there is no clause \"{}\"{}", settings.subject,
+    return bad_input(format("explain: unknown rule \"{}\"{}", settings.subject,
                             suggestion(settings.subject, known)));
   }
   print(settings.format == "json" ? as_json(explanation) : as_text(explanation));

@@ -78,134 +78,172 @@ std::string check_annotations(const std::string& found) {
   return format("expected \"github\", found \"{}\"", found);
 }
 
+std::string check_manual_format(const std::string& found) {
+  if (found == "roff" || found == "markdown") return {};
+  return format("expected \"roff\" or \"markdown\", found \"{}\"", found);
+}
+
+// ---- what completion offers ----
+
+constexpr Flag offering(Completes names, Flag flag) {
+  flag.completes = names;
+  return flag;
+}
+constexpr Flag offering(std::string_view choices, Flag flag) {
+  flag.choices = choices;
+  return flag;
+}
+
 constexpr auto flag_table = std::to_array<Flag>({
     {"seed", "N", "the run's seed; default: 1", &Settings::seed,
      as_parsed<&Arguments::seed, parse_seed>},
     {"seeds", "A..B", "the seeds to run, both ends included; default: 1..100", &Settings::seeds,
      as_parsed<&Arguments::seeds, parse_seeds>},
-    {"exam:seeds", "N", "at most so many seeds in one campaign; default: 500", &Settings::seeds,
-     as_count<&Arguments::most_seeds>},
-    {"campaigns", "N", "how often each defect is hunted, from seeds far apart; default: 5",
+    {"exam:seeds", "N", "the maximum number of seeds in one campaign; default: 500",
+     &Settings::seeds, as_count<&Arguments::most_seeds>},
+    {"campaigns", "N",
+     "how many times to hunt each bug, each time with different seeds; default: 5",
      &Settings::campaigns, as_count<&Arguments::campaigns>},
-    {"jobs", "J", "worker processes; default: one per processor that affinity and CPU quota allow",
+    {"jobs", "J", "worker processes; default: one per CPU, within the affinity mask and CPU quota",
      &Settings::jobs, as_parsed<&Arguments::jobs, parse_jobs>},
-    {"time", "DURATION", "real time after which no new seed is begun", &Settings::time,
+    {"time", "DURATION", "start no new seed after this much real time", &Settings::time,
      as_duration<&Arguments::time>},
-    {"shrink:time", "DURATION", "real time after which it gives the best so far; default: 10m",
-     &Settings::time, as_duration<&Arguments::time>},
-    {"runs", "N", "candidates after which it gives the best so far; default: 1000", &Settings::runs,
-     as_count<&Arguments::runs>},
-    {"cpu", "DURATION",
-     "CPU time of the candidates after which it gives the best so far; default: 2m", &Settings::cpu,
-     as_duration<&Arguments::cpu>},
+    {"shrink:time", "DURATION",
+     "stop after this much real time and keep the best result; default: 10m", &Settings::time,
+     as_duration<&Arguments::time>},
+    {"runs", "N", "stop after this many candidates and keep the best result; default: 1000",
+     &Settings::runs, as_count<&Arguments::runs>},
+    {"cpu", "DURATION", "stop after this much CPU time and keep the best result; default: 2m",
+     &Settings::cpu, as_duration<&Arguments::cpu>},
     {"patience", "DURATION",
      "real time after which a run counts as hung; default: 1h for run, 5m for hunt",
      &Settings::patience, as_duration<&Arguments::patience>},
     {"memory", "SIZE",
-     "address space of one worker; a run that needs more has crashed; default: 2GiB for hunt, 8GiB "
-     "for run, which keeps all facts",
+     "address space limit of one worker; a run that exceeds it counts as crashed; default: 2GiB "
+     "for hunt, 8GiB for run, which keeps all trace events",
      &Settings::memory, as_parsed<&Arguments::memory, parse_memory>},
     {"shard", "i/n",
-     "the share to run: of seed k those with k mod n = i, counted from 0; default: what "
-     "LOGQUAKE_SHARD_INDEX and _COUNT, GoogleTest, Slurm or Kubernetes say, else everything",
+     "run only the seeds k with k mod n = i, counted from 0; default: the shard set by "
+     "LOGQUAKE_SHARD_INDEX and LOGQUAKE_SHARD_COUNT, GoogleTest, Slurm or Kubernetes, otherwise "
+     "all seeds",
      &Settings::shard},
     {"shrink", "",
-     "afterwards makes the cheapest run of each kind of failure small, within the bounds of "
-     "`logquake shrink`, three at most",
+     "afterwards, shrink the shortest run of up to three kinds of failure, with the default limits "
+     "of `shrink`",
      &Settings::shrink},
-    {"annotations", "github",
-     "prints failures as annotations and appends summary.md to the job's page",
-     &Settings::annotations, nullptr, check_annotations},
-    {"until-fail", "", "ends with the first seed that fails, when all smaller ones are done",
+    offering(
+        "github",
+        {"annotations", "github",
+         "print failures as GitHub Actions annotations and append summary.md to the job summary",
+         &Settings::annotations, nullptr, check_annotations}),
+    {"until-fail", "", "stop at the first failing seed, once all smaller seeds have finished",
      &Settings::until_fail},
-    {"resume", "[DIR]",
-     "goes on with the hunt in DIR; without DIR with the one in --out, or begins it there; without "
-     "either with the latest of store/",
-     &Settings::resume},
-    {"require-probes", "[NAME,...]",
-     "fails when no run reached one of these probes; without names those that the scenarios' "
-     "[probes] ask for, else all that should be reached",
-     &Settings::require_probes},
-    {"strategy", "STRATEGY",
-     "how ready tasks are scheduled: fifo, random:SLACK, pct:DEPTH:SLACK; default: the scenario's, "
-     "else drawn from the seed",
-     &Settings::strategy, as_strategy},
-    {"out", "DIR", "the directory to write; default: a new one in store/", &Settings::out},
-    {"keep", "LEVEL", "the least level of facts to keep: trace, debug, info; default: debug",
-     &Settings::keep, as_level<&Arguments::keep>},
-    {"log", "LEVEL", "prints facts as they are stated: trace, debug, info, warn, error",
-     &Settings::log, as_level<&Arguments::log>},
-    {"page", "SIZE",
-     "whole: report.html holds the whole run, drawn and searched by its script; small: only what "
-     "can "
-     "be read without; default: whole",
-     &Settings::page, nullptr, check_page},
-    {"html", "FILE",
-     "writes a page that draws both runs below each other, with the moment where they part",
-     &Settings::html},
-    {"format", "FORMAT", "text or json; default: text", &Settings::format, nullptr, check_format},
+    offering(Completes::runs, {"resume", "[DIR]",
+                               "continue the hunt in DIR. Without DIR, continue or start the hunt "
+                               "in --out; without either, continue store/latest",
+                               &Settings::resume}),
+    offering(Completes::probes, {"require-probes", "[NAME,...]",
+                                 "fail if any of these probes is never reached; default: those in "
+                                 "the scenarios' [probes], otherwise all that should be reachable",
+                                 &Settings::require_probes}),
+    offering(Completes::strategies,
+             {"strategy", "STRATEGY",
+              "how ready tasks are scheduled: fifo, random:SLACK or pct:DEPTH:SLACK; default: the "
+              "scenario's, otherwise picked at random from the seed",
+              &Settings::strategy, as_strategy}),
+    offering(Completes::directories,
+             {"out", "DIR", "the output directory; default: a new one in store/", &Settings::out}),
+    offering("trace debug info warn error", {"keep", "LEVEL",
+                                             "the lowest level of trace events to keep: trace, "
+                                             "debug, info, warn or error; default: debug",
+                                             &Settings::keep, as_level<&Arguments::keep>}),
+    offering(
+        "trace debug info warn error",
+        {"log", "LEVEL",
+         "print trace events from this level up as they occur: trace, debug, info, warn or error",
+         &Settings::log, as_level<&Arguments::log>}),
+    offering("whole small", {"page", "SIZE",
+                             "whole: report.html is interactive and contains the whole run; small: "
+                             "only the part that needs no JavaScript; default: whole",
+                             &Settings::page, nullptr, check_page}),
+    offering(
+        Completes::files,
+        {"html", "FILE", "write an HTML page that shows both runs and marks where they diverge",
+         &Settings::html}),
+    offering("text json", {"format", "FORMAT", "text or json; default: text", &Settings::format,
+                           nullptr, check_format}),
+    offering("roff markdown", {"manual:format", "FORMAT", "roff or markdown; default: roff",
+                               &Settings::format, nullptr, check_manual_format}),
     {"set", "KEY=VALUE",
-     "changes a value of the scenario, as often as you like: cluster.brokers=5, "
-     "workload.0.every=5ms",
+     "override a value of the scenario, such as cluster.brokers=5 or workload.0.every=5ms; "
+     "repeatable",
      &Settings::sets},
-    {"defect", "NAME", "switches a defect on, as often as you like; see `logquake list defects`",
-     &Settings::defects},
-    {"forbid", "NAME,...",
-     "what settings or faults excuse breaks a promise here: loss, duplicates, a clause; see "
-     "`logquake list bars`",
-     &Settings::forbidden, nullptr, nullptr, ','},
-    {"check-determinism", "", "runs twice and shows where the runs part",
+    offering(Completes::defects, {"defect", "NAME", "inject a bug from `list defects`; repeatable",
+                                  &Settings::defects}),
+    offering(Completes::bars,
+             {"forbid", "NAME,...",
+              "fail on these anomalies even if the configuration or the faults allow them: loss, "
+              "duplicates, another class from `list bars`, or a rule",
+              &Settings::forbidden, nullptr, nullptr, ','}),
+    {"check-determinism", "", "run twice and show where the runs diverge",
      &Settings::check_determinism},
-    {"trace", "", "writes every fact and every event of the kernel into trace.jsonl",
+    {"trace", "", "write all trace events and all simulator events to trace.jsonl",
      &Settings::trace},
-    {"around", "EVENT", "tells what happened around an event of the run, and no more",
+    {"around", "EVENT", "print only what happened around the event with this number",
      &Settings::around, as_event<&Arguments::around>},
-    {"break-at", "EVENT", "stops at an event of the run for a debugger; in this process",
+    {"break-at", "EVENT",
+     "run in this process and stop in the debugger at the event with this number",
      &Settings::break_at, as_event<&Arguments::break_at>},
-    {"no-shrink", "", "do not make what was found small", &Settings::no_shrink},
-    {"swarms", "", "hunt each defect with the general swarms alone, not with its own story",
+    {"no-shrink", "", "do not shrink the failures", &Settings::no_shrink},
+    {"swarms", "",
+     "hunt each bug with the general swarm scenarios instead of the scenario written for it",
      &Settings::swarms},
-    {"coverage", "", "names the probes, faults and facts that no run has seen",
+    {"coverage", "", "list the probes, faults and trace events that occurred in no run",
      &Settings::coverage},
-    {"in-process", "", "no child process: for debuggers", &Settings::in_process},
-    {"full", "",
-     "tells everything: all promises, anomalies and steps, and no sentence is shortened",
-     &Settings::full},
-    {"lang", "LANGUAGE", "en or ko; remembered. Default: what LC_ALL, LC_MESSAGES or LANG say",
-     &Settings::lang},
-    {"answer", "LETTER", "what you expect, where nobody can be asked", &Settings::answer},
-    {"check", "", "runs your file and says whether the lesson is solved", &Settings::check},
-    {"free", "", "with --check: you may have changed anything, and it does not count",
+    {"in-process", "", "run without a child process, for debuggers", &Settings::in_process},
+    {"full", "", "print all invariants, anomalies and steps, and shorten no line", &Settings::full},
+    offering("en ko",
+             {"lang", "LANGUAGE",
+              "en or ko; the choice is remembered; default: from LC_ALL, LC_MESSAGES or LANG",
+              &Settings::lang}),
+    {"answer", "LETTER", "your prediction, for use without a terminal", &Settings::answer},
+    {"check", "", "run your file and report whether the lesson is solved", &Settings::check},
+    {"free", "", "with --check: allow any change to the file; the lesson does not count as solved",
      &Settings::free},
-    {"hint", "", "a nudge", &Settings::hint},
-    {"reset", "", "writes your file anew, as it was in the beginning", &Settings::reset},
-    {"solution", "", "what mends it, after one --check", &Settings::solution},
-    {"from", "SCENARIO", "of `lesson new`: a scenario, a file or a run directory", &Settings::from},
-    {"bind", "ADDRESS", "where to listen; default: 127.0.0.1, for this machine alone",
+    {"hint", "", "show a hint", &Settings::hint},
+    {"reset", "", "restore your file to its original content", &Settings::reset},
+    {"solution", "", "show the fix; available after one --check", &Settings::solution},
+    offering(
+        Completes::runs_and_scenarios,
+        {"from", "SCENARIO", "for `lesson new`: the scenario, file or run directory to start from",
+         &Settings::from}),
+    {"bind", "ADDRESS", "the address to listen on; default: 127.0.0.1 (local clients only)",
      &Settings::bind},
-    {"ports", "NAME=PORT",
-     "other ports than the usual: kafka=19092 (and those behind it), broker-2=19093, "
-     "control=18080; "
-     "free: any that are free",
-     &Settings::ports, nullptr, nullptr, ','},
-    {"speed", "SPEED",
-     "of simulated time: 1x (default), 10x, or max-while-idle: as fast as it can while no client "
-     "is connected",
-     &Settings::speed},
-    {"ready-file", "FILE",
-     "is written with every address when the doors are open: JSON, or NAME=VALUE for FILE.env",
-     &Settings::ready_file},
+    offering("free", {"ports", "NAME=PORT",
+                      "override ports: kafka=19092 (further brokers count up from it), "
+                      "broker-2=19093, control=18080; `free` picks unused ports",
+                      &Settings::ports, nullptr, nullptr, ','}),
+    offering("1x 10x max-while-idle",
+             {"speed", "SPEED",
+              "the speed of simulated time: 1x (default), 10x, or max-while-idle (as fast as "
+              "possible while no client is connected)",
+              &Settings::speed}),
+    offering(Completes::files, {"ready-file", "FILE",
+                                "write all addresses to this file once the listeners are open: as "
+                                "JSON, or as NAME=VALUE if it ends in .env",
+                                &Settings::ready_file}),
     {"serve:memory", "SIZE",
-     "the session ends beyond it, for simulated disks are memory; default: half of the machine's",
+     "end the session when it uses more memory than this (simulated disks are kept in memory); "
+     "default: half of the host's memory",
      &Settings::memory, as_parsed<&Arguments::memory, parse_memory>},
     {"until-eof", "", "end the session when standard input is closed: for test suites",
      &Settings::until_eof},
-    {"at", "ADDRESS",
-     "the control port, or a ready file; default: what is served from this folder, else "
-     "127.0.0.1:8080",
-     &Settings::at},
-    {"all", "", "of `lesson test`: every lesson", &Settings::all},
-    {"lesson:seeds", "N", "of `lesson test`: how many seeds a solution must pass; default: 3",
+    offering(Completes::files, {"at", "ADDRESS",
+                                "the control address or a ready file; default: the platform served "
+                                "from this folder, otherwise 127.0.0.1:8080",
+                                &Settings::at}),
+    {"all", "", "for `lesson test`: test every lesson", &Settings::all},
+    {"lesson:seeds", "N", "for `lesson test`: how many seeds a solution must pass; default: 3",
      &Settings::seeds, as_count<&Arguments::most_seeds>},
 });
 

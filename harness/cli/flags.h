@@ -13,6 +13,25 @@
 
 namespace logquake::scenario {
 
+/// What shell completion offers for a value.
+enum class Completes {
+  nothing,
+  files,
+  directories,
+  runs,
+  runs_and_scenarios,
+  scenarios,
+  lessons,
+  listed,  // the kinds of `list`, then the names of that kind
+  rules,
+  schemas,
+  bars,
+  defects,
+  faults,
+  probes,
+  strategies
+};
+
 struct Flag {
   /// Where the text goes: one text, a truth, several texts, or a text that may be left out.
   using Target =
@@ -30,6 +49,8 @@ struct Flag {
   /// Where only some texts are possible: what is wrong with this one, or nothing.
   std::string (*check)(const std::string& text) = nullptr;
   char separator = '\0';  // of several texts in one
+  Completes completes = Completes::nothing;
+  std::string_view choices = {};  // fixed values for completion, separated by spaces
 
   /// "--jobs"
   std::string spelled() const;

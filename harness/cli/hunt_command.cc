@@ -65,7 +65,8 @@ class HuntArguments {
     const auto& named = *settings_.resume;
     if (!named.empty() && !settings_.out.empty() && named != settings_.out) {
       return fail(
-          format("--resume {}: --out says {}: a hunt goes on where it is", named, settings_.out));
+          format("--resume {}: conflicts with --out {}: a hunt continues in its own directory",
+                 named, settings_.out));
     }
     if (!named.empty()) request.directory = named;
     if (request.directory.empty()) request.directory = "store/latest";
@@ -100,7 +101,7 @@ class HuntArguments {
     campaign.until_fail = campaign.until_fail || settings_.until_fail;
     if (campaign.last || campaign.until_fail || request.time) return true;
     if (request.resume) {
-      return fail(format("--resume {}: its end was set by --time: say how long it may go on",
+      return fail(format("--resume {}: this hunt was limited by --time: pass --time again",
                          request.directory));
     }
     campaign.last = campaign.first + usual_seeds - 1;
@@ -117,8 +118,8 @@ class HuntArguments {
     if (chosen->source.empty()) return true;
     acknowledge_sharding();
     asked.campaign.shard = chosen->shard;
-    print_error(format("logquake: shard {} of {} (counted from 0), says {}\n", chosen->shard.index,
-                       chosen->shard.count, chosen->source));
+    print_error(format("logquake: shard {} of {} (counted from 0), set by {}\n",
+                       chosen->shard.index, chosen->shard.count, chosen->source));
     return true;
   }
 
@@ -186,7 +187,7 @@ class HuntArguments {
     print_error(problems.to_text());
     bad_input(
         format("--resume: {} with the recorded --set is not the hunt's scenario: repeat the --set "
-               "flags, or leave out SCENARIO to go on with the stored copy",
+               "flags, or omit SCENARIO to continue with the stored copy",
                name));
     return std::nullopt;
   }

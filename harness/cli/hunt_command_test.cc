@@ -44,7 +44,7 @@ TEST_F(HuntCommand, EndsWithItsVerdict) {
       << good.out;
   EXPECT_TRUE(
       bad.out.ends_with("\nFAILED: of 3 runs 0 passed, 3 violated, 0 crashed, 0 unknown, 0 "
-                        "nondeterministic\n  3 violated in few-ticks\n"))
+                        "nondeterministic\n  few-ticks: violated in 3 runs\n"))
       << bad.out;
 }
 
@@ -117,7 +117,7 @@ TEST_F(HuntCommand, MergesItsShards) {
   const auto merged = ask({"merge", "c", "a", "b", "--out", "m"});
 
   EXPECT_EQ(whole.code, 1);
-  EXPECT_NE(by_environment.err.find("shard 1 of 3 (counted from 0), says LOGQUAKE_SHARD_INDEX"),
+  EXPECT_NE(by_environment.err.find("shard 1 of 3 (counted from 0), set by LOGQUAKE_SHARD_INDEX"),
             std::string::npos)
       << by_environment.err;
   EXPECT_EQ(merged.code, 1) << merged.err;
@@ -147,7 +147,7 @@ TEST_F(HuntCommand, GoesOnByItsDirectoryAlone) {
   EXPECT_NE(read("h/junit.xml").find("<error "), std::string::npos);
   EXPECT_NE(read("child.out").find("INTERRUPTED"), std::string::npos);
   EXPECT_TRUE(Json::parse(read("h/hunt.json")).at("interrupted"));
-  EXPECT_NE(read("child.err").find("go on with `logquake hunt --resume h`"), std::string::npos);
+  EXPECT_NE(read("child.err").find("continue with `logquake hunt --resume h`"), std::string::npos);
 
   EXPECT_EQ(ask({"hunt", "./two.toml", "--seeds", "1..9", "--out", "h"}).err,
             "logquake: --out h: holds an unfinished hunt: go on with --resume, or remove it\n");
@@ -225,19 +225,19 @@ TEST_F(HuntCommand, RefusesWhatItCannotHunt) {
     std::vector<std::string> words;
     std::string error;
   };
-  for (const auto& [words, error] : std::vector<Case>{
-           {{"hunt"}, "logquake: SCENARIO is required (see `logquake hunt --help`)\n"},
-           {{"hunt", "./one.toml", "./one.toml"},
-            "logquake: hunt: ./one.toml and ./one.toml are the same scenario\n"},
-           {{"hunt", "./one.toml", "--memory", "2"},
-            "logquake: --memory: expected a size such as \"2GiB\" or \"512MiB\", at least 64MiB, "
-            "or \"none\", found \"2\"\n"},
-           {{"hunt", "./one.toml", "--shard", "3/3"},
-            "logquake: --shard 3/3: expected an index from 0 to 2, found 3: shards count from 0\n"},
-           {{"hunt", "./one.toml", "--out", "a", "--resume", "b"},
-            "logquake: --resume b: --out says a: a hunt goes on where it is\n"},
-           {{"merge", "nowhere", "--out", "m"},
-            "logquake: nowhere/hunt.jsonl: cannot be read\n"}}) {
+  for (
+      const auto& [words, error] : std::vector<Case>{
+          {{"hunt"}, "logquake: SCENARIO is required (see `logquake hunt --help`)\n"},
+          {{"hunt", "./one.toml", "./one.toml"},
+           "logquake: hunt: ./one.toml and ./one.toml are the same scenario\n"},
+          {{"hunt", "./one.toml", "--memory", "2"},
+           "logquake: --memory: expected a size such as \"2GiB\" or \"512MiB\", at least 64MiB, "
+           "or \"none\", found \"2\"\n"},
+          {{"hunt", "./one.toml", "--shard", "3/3"},
+           "logquake: --shard 3/3: expected an index from 0 to 2, found 3: shards count from 0\n"},
+          {{"hunt", "./one.toml", "--out", "a", "--resume", "b"},
+           "logquake: --resume b: conflicts with --out a: a hunt continues in its own directory\n"},
+          {{"merge", "nowhere", "--out", "m"}, "logquake: nowhere/hunt.jsonl: cannot be read\n"}}) {
     const auto answer = ask(words);
 
     EXPECT_EQ(answer.code, 4) << error;

@@ -34,14 +34,14 @@ int tell_hunt(const HuntReport& report, const std::string& directory, const Sett
                 : format("{}/hunt.json\n", directory) + to_text(report, settings.coverage));
   if (settings.annotations == "github") annotate_for_github(report, is_json);
   if (report.interrupted) {
-    print_error(format("logquake: go on with `logquake hunt --resume {}`\n", directory));
+    print_error(format("logquake: continue with `logquake hunt --resume {}`\n", directory));
   }
   const int code = exit_code_of(report);
   // A hunt keeps no run whole: whoever wants to see what broke has to be told how.
   if (code == 1 && !report.failures.empty() && !settings.shrink && !report.interrupted &&
       !is_json) {
     print_error(
-        format("logquake: `logquake replay {0} --out {0}/first-failure` writes a page of "
+        format("logquake: `logquake replay {0} --out {0}/first-failure` writes an HTML report of "
                "the first failure\n",
                directory));
   }

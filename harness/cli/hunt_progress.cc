@@ -32,7 +32,7 @@ void HuntLine::show(const HuntProgress& progress) {
   constexpr int most_told = 10;  // chosen: half a screen
   if (!progress.news.empty() && told_++ < most_told) {
     line_.say(progress.news);
-    if (told_ == most_told) line_.say("further failures are counted only");
+    if (told_ == most_told) line_.say("further failures are counted but not printed");
   }
   line_.show(progress.elapsed, [&] { return progress_text(progress, time_); });
 }

@@ -18,6 +18,7 @@ std::string as_json(const std::vector<Item>& items) {
     if (!item.type.empty())
       kind = format(", \"type\": {}, \"default\": {}", json_quoted(item.type),
                     json_quoted(item.otherwise));
+    if (!item.system.empty()) kind = format(", \"system\": {}", json_quoted(item.system));
     text += format("{}\n  {{\"name\": {}, \"about\": {}, \"source\": {}{}}}",
                    text.size() > 1 ? "," : "", json_quoted(item.name), json_quoted(item.about),
                    json_quoted(item.source), kind);
@@ -45,7 +46,13 @@ std::string as_text(const std::vector<Item>& items) {
   for (const auto& item : items) width = std::max(width, item.name.size() + 2);
   const auto rest = std::max(columns - std::min(columns, width), least);
   std::string text;
+  std::string_view heading;
   for (const auto& item : items) {
+    if (item.system != heading) {
+      heading = item.system;
+      text +=
+          format("{}{}\n{}\n", text.empty() ? "" : "\n", heading, std::string(heading.size(), '-'));
+    }
     text += report::padded(item.name, width) +
             report::wrapped(item.about + remarks_on(item), rest, std::string(width, ' ')) + "\n";
   }

@@ -13,6 +13,7 @@ struct Item {
   std::string kind = {};  // of a probe
   std::string type = {};  // of a key: "a duration"
   std::string otherwise = {};
+  std::string system = {};  // of a scenario; the text has a heading wherever it changes
 };
 
 /// A line for each, its sentence wrapped beside the name; or JSON for format "json".

@@ -245,7 +245,7 @@ int begin_lesson(const std::vector<std::string>& files, const Settings& settings
   const auto& path = files.front();
   std::error_code ignored;
   if (std::filesystem::exists(path, ignored))
-    return bad_input(format("lesson new: {} is there already", path));
+    return bad_input(format("lesson new: {} already exists", path));
   std::string trouble;
   // What `shrink` leaves is a run directory.
   const auto scenario = std::filesystem::is_directory(settings.from, ignored)
@@ -289,7 +289,7 @@ int test_lessons(const std::vector<std::string>& files, const Settings& settings
     for (const auto& failure : proof.failures) print(format("        {}\n", failure));
     failed += proof.failures.empty() ? 0 : 1;
   }
-  print(format("{} of {} lessons teach what they say\n", proofs.size() - failed, proofs.size()));
+  print(format("{} of {} lessons passed their tests\n", proofs.size() - failed, proofs.size()));
   return failed == 0 ? 0 : 1;
 }
 
@@ -319,8 +319,8 @@ int lesson_command(const Settings& settings, const Catalog& catalog) {
     return bad_input(format("lesson: expected one lesson, found also {}", quoted_list(files)));
   if (shelf.empty()) {
     return bad_input(
-        "lesson: there are none here: they come with the program, in share/logquake/lessons beside "
-        "its bin, or from a folder that LOGQUAKE_LIBRARY names");
+        "lesson: no lessons found: they are read from share/logquake/lessons next to the program's "
+        "bin folder, and from LOGQUAKE_LIBRARY");
   }
   Problems trouble(progress_file);
   auto progress = read_progress(progress_file, trouble);
@@ -334,7 +334,7 @@ int lesson_command(const Settings& settings, const Catalog& catalog) {
   if (lesson != nullptr) return lecture.take(*lesson);
   std::vector<std::string> titles;
   for (const auto& one : shelf) titles.push_back(one.title());
-  return bad_input(format("lesson: none is called \"{}\"{}", deed, suggestion(deed, titles)));
+  return bad_input(format("lesson: unknown lesson \"{}\"{}", deed, suggestion(deed, titles)));
 }
 
 }  // namespace logquake::scenario

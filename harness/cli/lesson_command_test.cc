@@ -108,7 +108,7 @@ TEST_F(LessonCommand, BeginsLessonsOfOnesOwn) {
   const auto tested = ask({"lesson", "test", "mine.toml"});
   const auto run = ask({"run", "./mine.toml", "--out", "r"});
 
-  EXPECT_EQ(again.err, "logquake: lesson new: mine.toml is there already\n");
+  EXPECT_EQ(again.err, "logquake: lesson new: mine.toml already exists\n");
   EXPECT_EQ(tested.code, 4);
   EXPECT_NE(tested.err.find("lesson.question.en: is still to be written"), std::string::npos)
       << tested.err;

@@ -35,11 +35,9 @@ bool is_directory(const std::string& path) {
 /// and stand in the order of their seeds.
 Result<std::string> failure_of_hunt(const std::string& folder) {
   if (is_unfinished_hunt(folder) && !std::filesystem::exists(folder + "/hunt.json")) {
-    return Error{
-        ErrorCode::not_found,
-        format("{}: holds a hunt that has not come to its end; `logquake hunt --resume {}` "
-               "goes on with it",
-               folder, folder)};
+    return Error{ErrorCode::not_found,
+                 format("{}: the hunt is unfinished: continue with `logquake hunt --resume {}`",
+                        folder, folder)};
   }
   const auto path = folder + "/hunt.json";
   const auto text = read_hunt_file(folder, "hunt.json");
@@ -56,10 +54,9 @@ Result<std::string> failure_of_hunt(const std::string& folder) {
                ? cheapest["name"].get<std::string>()
                : failure["name"].get<std::string>();
   }
-  return Error{ErrorCode::not_found,
-               format("{}: holds a hunt in which nothing failed; `logquake run SCENARIO --seed N` "
-                      "brings back one of its runs",
-                      folder)};
+  return Error{ErrorCode::not_found, format("{}: holds a hunt in which nothing failed; `logquake "
+                                            "run SCENARIO --seed N` repeats one of its runs",
+                                            folder)};
 }
 
 report::Recording recording_of(report::Verdict verdict, std::uint64_t fingerprint) {
@@ -74,8 +71,9 @@ void note_changed_scenario(NamedRun& named) {
   const auto hash = named.scenario.content_hash();
   if (hash == named.name.content_hash) return;
   named.recording.has_other_scenario = true;
-  warn(format("the scenario has changed since: its content hash is {}, the run's name has {}",
-              report::hex(hash), report::hex(named.name.content_hash)));
+  warn(format(
+      "the scenario has changed since this run: its content hash is {}, the run's name has {}",
+      report::hex(hash), report::hex(named.name.content_hash)));
 }
 
 /// The folder of a served session, which the text names by itself or by its journal; or empty.
@@ -99,12 +97,12 @@ std::optional<NamedRun> served_run(const std::string& session, const Catalog& ca
   auto scenario = stored_scenario(folder, "scenario.toml", stored, catalog);
   if (!scenario) return std::nullopt;
   if (!scenario->journal) {
-    warn("the scenario beside the journal does not name it");
+    warn("the session's scenario.toml does not refer to its journal");
     return std::nullopt;
   }
   const auto seed = scenario->journal->seed;
   if (!scenario->journal->fingerprint)
-    warn("the journal ends before its session did: it is played as far as it goes");
+    warn("the journal is incomplete: only the recorded part of the session is replayed");
   auto name = name_for(*scenario, seed, strategy_for(*scenario, seed));
   NamedRun run{std::move(name), std::move(*scenario), std::nullopt};
   run.served_fingerprint = run.scenario.journal->fingerprint;

@@ -51,8 +51,8 @@ int tell_around(const NamedRun& named, const Arguments& arguments, const Setting
   const auto result = run_in_child(work, arguments.patience.value_or(1h));
   if (result.how != WorkResult::How::delivered) {
     return bad_input(
-        format("replay --around {}: the run does not come to its end: {}; `replay --trace` writes "
-               "what happens until then",
+        format("replay --around {}: the run does not finish: {}; `replay --trace` records the "
+               "events up to that point",
                event, result.last_words));
   }
   if (result.payload.front() == '?') return bad_input(result.payload.substr(1));
@@ -66,10 +66,9 @@ int break_at(const NamedRun& named, sim::EventId event, const Settings& settings
     print_error(format("logquake: {}\n", secrets_of(named.scenario.document).hide(where)));
     if (is_debugged()) return;
     print_error(
-        format("logquake: no debugger is attached, the run goes on; to stop here:\n"
-               "  gdb -ex run --args logquake replay '{}' --break-at {}\n"
-               "(`up` leads to the program's own code; `break logquake_break_at` stops here "
-               "too)\n",
+        format("logquake: no debugger is attached, so the run continues; to stop here:\n  gdb -ex "
+               "run --args logquake replay '{}' --break-at {}\n(`up` leads to the program's own "
+               "code; `break logquake_break_at` stops here too)\n",
                settings.subject, event));
   });
   auto request = request_for(named);
@@ -81,7 +80,7 @@ int break_at(const NamedRun& named, sim::EventId event, const Settings& settings
         format("replay --break-at: the run has no event {}: it has {}, numbered from 1", event,
                result.report.events));
   }
-  print(format("{}: the run went on to its end: {}\n", report::name_of(result.report.verdict),
+  print(format("{}: the run finished: {}\n", report::name_of(result.report.verdict),
                result.report.stop));
   return exit_code_of(result.report.verdict);
 }

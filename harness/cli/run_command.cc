@@ -61,7 +61,7 @@ std::string trouble_of(const Error& error) {
 /// Why the run's process died, and for one that had no room left how it gets more.
 std::string with_way_out(std::string last_words) {
   if (!last_words.starts_with(no_memory)) return last_words;
-  return last_words + "; `--memory 16GiB` gives it more room";
+  return last_words + "; `--memory 16GiB` raises the limit";
 }
 
 /// A fingerprint other than the recorded one: either the run differs from itself, or logquake has
@@ -76,7 +76,7 @@ void compare(const KeptRun& kept, const Scenario& scenario, const RunRequest& re
   const auto again = run(scenario, {.seed = request.seed, .strategy = request.strategy});
   if (again.report.fingerprint == report.fingerprint) return;
   report.verdict = report::Verdict::nondeterministic;
-  report.stop = format("{}, and a second run has {} (--check-determinism tells where they part)",
+  report.stop = format("{}, and a second run has {} (--check-determinism shows where they diverge)",
                        found, report::hex(again.report.fingerprint));
 }
 
@@ -216,7 +216,7 @@ int check_command(const Settings& settings, const Catalog& catalog) {
   };
   print(format("{}: {}\n", shown(scenario->name),
                scenario->about.empty() ? "good" : shown(scenario->about)));
-  print(format("  kit {}, load of {}, then at most {} to converge\n", scenario->kit->name(),
+  print(format("  plugin {}, workload for {}, then at most {} to converge\n", scenario->kit->name(),
                logquake::to_text(scenario->length), logquake::to_text(scenario->settle)));
   constexpr std::size_t columns = 106;  // chosen: with its indent as wide as reports
   std::string promises = "promises:";
@@ -226,15 +226,16 @@ int check_command(const Settings& settings, const Catalog& catalog) {
   if (!settings_drawn.empty()) print(format("\n  settings of seed {}:", seed));
   for (const auto& setting : settings_drawn)
     print(format("\n       {}", shown(to_string(setting))));
-  print(format("\n  plan of seed {}:{}\n", seed, plan.steps.empty() ? " no faults" : ""));
+  print(format("\n  fault plan of seed {}:{}\n", seed, plan.steps.empty() ? " no faults" : ""));
   for (std::size_t at = 0; at < plan.steps.size(); ++at) {
     const auto& step = plan.steps[at];
     const bool drawn = at >= scenario->plan.steps.size();
-    print(format(
-        "  {:>3}  {}: {}{}{}\n", at, shown(sim::sentence_of(step.when)),
-        shown(sim::sentence_of(step.what)),
-        step.probability == Ratio{1, 1} ? "" : format(" (chance {})", to_string(step.probability)),
-        drawn ? " (drawn)" : ""));
+    print(format("  {:>3}  {}: {}{}{}\n", at, shown(sim::sentence_of(step.when)),
+                 shown(sim::sentence_of(step.what)),
+                 step.probability == Ratio{1, 1}
+                     ? ""
+                     : format(" (probability {})", to_string(step.probability)),
+                 drawn ? " (random)" : ""));
   }
   return 0;
 }

@@ -12,14 +12,14 @@ constexpr std::string_view around_schema = R"json({
   "properties": {
     "event": {"$ref": "#/$defs/line"},
     "causes": {"type": "array", "items": {"$ref": "#/$defs/line"}, "description": "oldest first, without the event"},
-    "led_to": {"type": "array", "items": {"$ref": "#/$defs/line"}, "description": "the first facts that it caused"},
+    "led_to": {"type": "array", "items": {"$ref": "#/$defs/line"}, "description": "the first trace events that it caused"},
     "before": {"type": "array", "items": {"$ref": "#/$defs/line"}},
     "after": {"type": "array", "items": {"$ref": "#/$defs/line"}},
     "faults": {"type": "array", "items": {
       "type": "object", "required": ["sentence", "since_ns", "how"],
       "properties": {
         "sentence": {"type": "string"}, "since_ns": {"type": "integer"},
-        "how": {"type": "string", "description": "until when; empty for what struck and left its mark"}}}},
+        "how": {"type": "string", "description": "when the fault ends; empty for a one-time fault with a lasting effect"}}}},
     "not_up": {"type": "array", "items": {"type": "string"}, "description": "broker-1 is down"}
   },
   "$defs": {
@@ -28,10 +28,10 @@ constexpr std::string_view around_schema = R"json({
       "properties": {
         "id": {"type": "integer", "minimum": 1}, "cause": {"type": "integer", "minimum": 0},
         "at_ns": {"type": "integer", "minimum": 0}, "node": {"type": "string"},
-        "kind": {"type": "string", "description": "empty for an event of the kernel"},
+        "kind": {"type": "string", "description": "empty for an event of the simulator itself"},
         "sentence": {"type": "string"},
         "skipped": {"type": "integer", "minimum": 0,
-                    "description": "in a chain of causes: so many of this kind and node before it are left out"}}}
+                    "description": "in a chain of causes: how many earlier events of this kind and node are omitted"}}}
   }
 }
 )json";
@@ -39,11 +39,11 @@ constexpr std::string_view around_schema = R"json({
 constexpr std::string_view diff_schema = R"json({
   "$schema": "https://json-schema.org/draft/2020-12/schema",
   "$id": "urn:logquake:diff:1",
-  "title": "diff: where two runs part and what followed",
+  "title": "diff: where two runs diverge and what followed",
   "type": "object",
   "required": ["same", "runs", "settings", "plan", "last_common", "first", "second", "changed"],
   "properties": {
-    "same": {"type": "boolean", "description": "whether both tell the same and end alike"},
+    "same": {"type": "boolean", "description": "whether both runs have the same trace events and outcome"},
     "runs": {"type": "array", "minItems": 2, "maxItems": 2, "items": {
       "type": "object", "required": ["name", "verdict", "fingerprint", "events", "violations"],
       "properties": {
@@ -51,10 +51,10 @@ constexpr std::string_view diff_schema = R"json({
         "events": {"type": "integer"}, "violations": {"type": "array"}}}},
     "settings": {"type": "array", "items": {"$ref": "#/$defs/setting"}},
     "plan": {"type": "array", "items": {"$ref": "#/$defs/setting"}},
-    "last_common": {"description": "a fact as in trace.jsonl, or null"},
+    "last_common": {"description": "a trace event as in trace.jsonl, or null"},
     "first": {"$ref": "#/$defs/side"},
     "second": {"$ref": "#/$defs/side"},
-    "changed": {"type": "array", "description": "facts that both state with other values"}
+    "changed": {"type": "array", "description": "trace events that occur in both runs with different values"}
   },
   "$defs": {
     "setting": {
@@ -63,11 +63,11 @@ constexpr std::string_view diff_schema = R"json({
     "side": {
       "type": "object", "required": ["parting", "causes", "followed", "facts"],
       "properties": {
-        "parting": {"description": "the first fact that is only here, or null"},
+        "parting": {"description": "the first trace event that only this run has, or null"},
         "causes": {"type": "array"},
         "followed": {"type": "array", "items": {
           "type": "object", "required": ["fact", "at_ns", "node", "sentence"]}},
-        "facts": {"type": "integer", "description": "so many are only here"}}}
+        "facts": {"type": "integer", "description": "how many trace events only this run has"}}}
   }
 }
 )json";
@@ -75,7 +75,7 @@ constexpr std::string_view diff_schema = R"json({
 constexpr std::string_view regressions_schema = R"json({
   "$schema": "https://json-schema.org/draft/2020-12/schema",
   "$id": "urn:logquake:regressions:1",
-  "title": "regressions: what once went wrong, again",
+  "title": "regressions: the results of rerunning saved failures",
   "type": "object",
   "required": ["as_expected", "failed", "regressions"],
   "properties": {

@@ -77,9 +77,10 @@ TEST_F(ShrinkCommand, SaysAtTheTopThatItWasNotAtItsEnd) {
   const auto answer = ask({"shrink", failing_hunt(), "--runs", "2", "--out", "small"});
 
   ASSERT_EQ(answer.code, 0) << answer.err;
-  const auto told = answer.out.find("The search was not at its end: it had tried 2 candidates");
+  const auto told =
+      answer.out.find("Shrinking stopped early: it reached the limit of 2 candidates");
   EXPECT_LT(told, answer.out.find("## What is left")) << answer.out;
-  EXPECT_NE(read("small/story.md").find("The search was not at its end"), std::string::npos);
+  EXPECT_NE(read("small/story.md").find("Shrinking stopped early"), std::string::npos);
 }
 
 TEST_F(ShrinkCommand, RefusesWhatDidNotFailAndWhatIsNoRun) {
@@ -102,7 +103,7 @@ TEST_F(ShrinkCommand, RefusesWhatDidNotFailAndWhatIsNoRun) {
   EXPECT_EQ(good.code, 4);
   EXPECT_EQ(good.err,
             "logquake: shrink: good: holds a hunt in which nothing failed; `logquake run SCENARIO "
-            "--seed N` brings back one of its runs\n");
+            "--seed N` repeats one of its runs\n");
 }
 
 TEST_F(ShrinkCommand, FollowsAHuntThatAsksForIt) {

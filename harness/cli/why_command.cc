@@ -59,7 +59,7 @@ int unknown_thing(const report::Threads& threads, const report::Ways& ways,
   const auto first = asked.substr(0, asked.find_first_of(" @,"));
   const auto alike = ways.find(first);
   if (alike.empty()) {
-    return bad_input(format("why: nothing in this run is called \"{}\"{}", first,
+    return bad_input(format("why: nothing in this run matches \"{}\"{}", first,
                             suggestion(first, {known.begin(), known.end()})));
   }
   return bad_input(format("why: no \"{}\" in this run; of {} there {} {}: {}", asked, first,
@@ -89,7 +89,7 @@ std::string findings_on(const report::RunReport& report, const report::Way& way)
 std::string told_way(const report::WayTeller& teller, const report::Way& way,
                      const Settings& settings) {
   const auto stops = teller.stops(way, settings.full ? way.facts.size() : most_stops);
-  auto text = format("\nThe way of {}\n", report::readable(way.title));
+  auto text = format("\nTrace of {}\n", report::readable(way.title));
   text += report::way_text(stops, {.columns = columns_to_print(), .indent = ""});
   if (const auto where = report::repetitions_of(way); !where.empty())
     text += format("{}\n", report::wrapped(report::readable(where), columns_to_print(), ""));
@@ -106,16 +106,18 @@ int why_command(const Settings& settings, const Catalog& catalog) {
   if (named->stored && lacks_ways(*named->stored)) named->stored.reset();
   const auto report = recorded(*named, arguments->patience.value_or(1h));
   if (!report) return harness_trouble(format("why: {}", report.error().message));
-  if (report->facts.empty()) return bad_input(format("why: no facts were kept: {}", report->stop));
+  if (report->facts.empty())
+    return bad_input(format("why: no trace events were kept: {}", report->stop));
   if (report->threads.empty()) {
-    return bad_input(format("why: the kit {} does not say which facts deal with the same thing",
-                            named->scenario.kit->name()));
+    return bad_input(
+        format("why: the plugin {} does not define which trace events belong to the same item",
+               named->scenario.kit->name()));
   }
   const report::WayTeller teller(*report);
   const auto ways = teller.ways().find(settings.other);
   if (ways.empty()) return unknown_thing(report->threads, teller.ways(), settings.other);
   if (ways.size() > most_told) {
-    return bad_input(format("why: {} things are called so, which one? {}",
+    return bad_input(format("why: the name matches {} items; choose one: {}",
                             report::grouped(std::ssize(ways)), names_of(ways)));
   }
   auto text = format("{}, seed {}: {}\n", report::readable(report->scenario), report->seed,

@@ -13,7 +13,7 @@ TEST_F(WhyCommand, TellsTheWayOfAThingInAStoredRun) {
   const auto answer = ask({"why", "kept", "rumour 1"});
 
   EXPECT_EQ(answer.code, 0) << answer.err;
-  EXPECT_NE(answer.out.find("\nThe way of rumour 1\n"), std::string::npos) << answer.out;
+  EXPECT_NE(answer.out.find("\nTrace of rumour 1\n"), std::string::npos) << answer.out;
   EXPECT_NE(answer.out.find("acknowledges rumour 1\n"), std::string::npos) << answer.out;
 }
 
@@ -51,7 +51,7 @@ TEST_F(WhyCommand, SaysWhatMayBeMeant) {
   EXPECT_EQ(unknown.code, 4);
   EXPECT_NE(unknown.err.find("did you mean \"rumour\"?"), std::string::npos) << unknown.err;
   EXPECT_EQ(many.code, 4);
-  EXPECT_NE(many.err.find("which one? \"rumour 1\", \"rumour "), std::string::npos) << many.err;
+  EXPECT_NE(many.err.find("choose one: \"rumour 1\", \"rumour "), std::string::npos) << many.err;
 }
 
 TEST_F(WhyCommand, NeedsARunThatIsThere) {

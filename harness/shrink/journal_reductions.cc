@@ -72,7 +72,7 @@ class JournalCuts {
     for (const auto& [connection, sent] : sendings_) {
       for (auto dropped = sent.size() / 2; dropped > 0; dropped /= 2) {
         const JournalEntry* first = sent[sent.size() - dropped];
-        add(format("drops the last {} of {} things that client {} sends", dropped, sent.size(),
+        add(format("drops the last {} of {} inputs from client {}", dropped, sent.size(),
                    connection),
             format("journal client {} from {}", connection, sent.size() - dropped),
             [first](const JournalEntry& entry) {

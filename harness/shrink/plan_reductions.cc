@@ -66,7 +66,7 @@ class Triggers {
     if (all.empty()) return;
     for (const auto first : shorter_durations(*all.begin(), Duration::zero())) {
       const auto by = *all.begin() - first;
-      add(format("lets the steps with an instant strike {} earlier", to_text(by)), "first instant",
+      add(format("injects the timed faults {} earlier", to_text(by)), "first instant",
           first.count(), earlier(*all.begin(), by));
     }
   }
@@ -79,7 +79,7 @@ class Triggers {
       const auto gap = *at - *before;
       for (const auto smaller : shorter_durations(gap, Duration::zero())) {
         if (smaller == Duration::zero()) continue;  // their order is what the plan says
-        add(format("lets what strikes at {} and later strike {} earlier", to_text(*at),
+        add(format("injects the faults at {} and later {} earlier", to_text(*at),
                    to_text(gap - smaller)),
             format("gap before step {}", number_at(*at)), smaller.count(),
             earlier(*at, gap - smaller));
@@ -120,7 +120,7 @@ class Triggers {
     auto changed = plan_;
     changed.steps[at].when = std::move(when);
     const auto& step = changed.steps[at];
-    add(format("lets step {} ({}) strike {}", numbers_[at], sim::sentence_of(step.what),
+    add(format("injects step {} ({}) {}", numbers_[at], sim::sentence_of(step.what),
                sim::sentence_of(step.when)),
         format("step {} {}", numbers_[at], what), rank, std::move(changed));
   }
@@ -257,7 +257,7 @@ std::vector<Reduction> parameter_reductions(const sim::FaultPlan& plan) {
       gentler.steps[at].what = way.fault;
       found.push_back(plan_reduction(
           Aspect::parameters,
-          format("makes step {} gentler: {}", numbers[at], sim::sentence_of(way.fault)),
+          format("makes step {} milder: {}", numbers[at], sim::sentence_of(way.fault)),
           format("step {} {}", numbers[at], way.field), way.rank, std::move(gentler)));
     }
   }

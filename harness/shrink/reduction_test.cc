@@ -53,32 +53,31 @@ TEST(Reduction, SaysWhatItChangesInEachAspect) {
 
   const auto load = sentences(scenario, Aspect::load);
   EXPECT_TRUE(says(load, "drops workload 0 (\"ticks\")"));
-  EXPECT_TRUE(says(load, "takes workload.0.count from 40 to 1"));
-  EXPECT_TRUE(says(load, "takes workload.0.count from 40 to 39"));
+  EXPECT_TRUE(says(load, "reduces workload.0.count from 40 to 1"));
+  EXPECT_TRUE(says(load, "reduces workload.0.count from 40 to 39"));
   const auto nodes = sentences(scenario, Aspect::nodes);
-  EXPECT_TRUE(says(nodes, "takes trial.nodes from 3 to 1"));
+  EXPECT_TRUE(says(nodes, "reduces trial.nodes from 3 to 1"));
   EXPECT_TRUE(says(nodes, "drops promise 0 (\"few-ticks\")"));
   const auto length = sentences(scenario, Aspect::length);
-  EXPECT_TRUE(says(length, "ends the load after 10s"));
-  EXPECT_TRUE(says(length, "lets the steps with an instant strike 5s earlier"));
-  EXPECT_TRUE(says(length, "lets what strikes at 9s and later strike 2s earlier"));
-  EXPECT_TRUE(says(length, "lets step 3 (crashed is started) strike 0s after step 2"));
-  EXPECT_TRUE(says(length,
-                   "lets step 9 (each sync of trial-2 takes 80ms longer for 4s) strike on the 1st "
-                   "trial.ticked"));
+  EXPECT_TRUE(says(length, "ends the workload after 10s"));
+  EXPECT_TRUE(says(length, "injects the timed faults 5s earlier"));
+  EXPECT_TRUE(says(length, "injects the faults at 9s and later 2s earlier"));
+  EXPECT_TRUE(says(length, "injects step 3 (crashed is started) 0s after step 2"));
+  EXPECT_TRUE(says(
+      length,
+      "injects step 9 (each sync of trial-2 takes 80ms longer for 4s) on the 1st trial.ticked"));
   const auto parameters = sentences(scenario, Aspect::parameters);
   EXPECT_TRUE(
-      says(parameters, "makes step 9 gentler: each sync of trial-2 takes 40ms longer for 4s"));
+      says(parameters, "makes step 9 milder: each sync of trial-2 takes 40ms longer for 4s"));
   EXPECT_TRUE(
-      says(parameters, "makes step 9 gentler: each sync of trial-2 takes 80ms longer for 2s"));
-  EXPECT_TRUE(says(parameters, "makes step 10 gentler: the wall clock of trial-3 jumps by -4s"));
+      says(parameters, "makes step 9 milder: each sync of trial-2 takes 80ms longer for 2s"));
+  EXPECT_TRUE(says(parameters, "makes step 10 milder: the wall clock of trial-3 jumps by -4s"));
   const auto schedule = sentences(scenario, Aspect::schedule);
-  EXPECT_EQ(schedule.front(), "lets every task run at once (fifo)");
-  EXPECT_TRUE(says(schedule, "lets the tasks of trial-2 run at once"));
-  EXPECT_TRUE(says(schedule, "holds tasks back for at most 10ms"));
-  EXPECT_TRUE(says(sentences(scenario, Aspect::buggify), "lets no site in the code fire"));
-  EXPECT_TRUE(
-      says(sentences(scenario, Aspect::settings), "leaves the network as it is by default"));
+  EXPECT_EQ(schedule.front(), "runs every task without delay (fifo)");
+  EXPECT_TRUE(says(schedule, "runs the tasks of trial-2 without delay"));
+  EXPECT_TRUE(says(schedule, "delays tasks by at most 10ms"));
+  EXPECT_TRUE(says(sentences(scenario, Aspect::buggify), "disables all buggify sites"));
+  EXPECT_TRUE(says(sentences(scenario, Aspect::settings), "resets the network to its defaults"));
 }
 
 TEST(Reduction, PowerLossGoesTowardsAFateThatIsSaidAndGentle) {

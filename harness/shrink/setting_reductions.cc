@@ -63,8 +63,8 @@ void shrink_value(const Scenario& scenario, const Shrinkable& what, const std::s
   const auto* value = find_at(scenario.document, path);
   const auto add = [&](const std::string& from, const std::string& to, std::int64_t rank,
                        Value smaller) {
-    found.push_back(value_reduction(aspect, format("takes {} from {} to {}", path, from, to), path,
-                                    rank, path, std::move(smaller)));
+    found.push_back(value_reduction(aspect, format("reduces {} from {} to {}", path, from, to),
+                                    path, rank, path, std::move(smaller)));
   };
   switch (what.way) {
     case Way::absent:
@@ -77,7 +77,7 @@ void shrink_value(const Scenario& scenario, const Shrinkable& what, const std::s
       if (!number) return;
       const bool unbounded = value == nullptr || value->integer() == 0;
       for (const auto smaller : smaller_numbers(*number, what.least)) {
-        add(!what.paced_by.empty() && unbounded ? "no end" : format("{}", *number),
+        add(!what.paced_by.empty() && unbounded ? "unlimited" : format("{}", *number),
             format("{}", smaller), smaller, Value::of_integer(smaller));
       }
       return;
@@ -147,7 +147,7 @@ std::vector<Reduction> schedule_reductions(const Scenario& scenario) {
   std::vector<Reduction> found;
   const auto strategy = scenario.strategy.value_or(sim::Strategy{});
   if (strategy.kind == sim::Strategy::Kind::fifo) return found;
-  found.push_back(with_strategy("lets every task run at once (fifo)", "strategy", 0, {}));
+  found.push_back(with_strategy("runs every task without delay (fifo)", "strategy", 0, {}));
   // Fewer nodes: halves, quarters and so on.
   const auto nodes = strategy.only.empty() ? all_nodes(scenario) : strategy.only;
   const auto whole = nodes.size();
@@ -166,14 +166,14 @@ std::vector<Reduction> schedule_reductions(const Scenario& scenario) {
         }
       }
       if (fewer.only.empty() || !seen.insert(fewer.only).second) continue;
-      found.push_back(with_strategy(format("lets the tasks of {} run at once", names),
+      found.push_back(with_strategy(format("runs the tasks of {} without delay", names),
                                     format("strategy of {}", names), 0, fewer));
     }
   }
   for (const auto slack : shorter_durations(strategy.slack, 1us)) {
     auto shorter = strategy;
     shorter.slack = slack;
-    found.push_back(with_strategy(format("holds tasks back for at most {}", to_text(slack)),
+    found.push_back(with_strategy(format("delays tasks by at most {}", to_text(slack)),
                                   "strategy slack", slack.count(), shorter));
   }
   return found;
@@ -198,7 +198,7 @@ std::vector<Reduction> length_reductions(const Scenario& scenario) {
   if (scenario.journal) return found;  // it lasts as long as that
   for (const auto length : shorter_durations(scenario.length, shortest_load)) {
     found.push_back(value_reduction(Aspect::length,
-                                    format("ends the load after {}", to_text(length)), "length",
+                                    format("ends the workload after {}", to_text(length)), "length",
                                     length.count(), "length", Value::of_text(to_text(length))));
   }
   return found;
@@ -207,7 +207,7 @@ std::vector<Reduction> length_reductions(const Scenario& scenario) {
 std::vector<Reduction> buggify_reductions(const Scenario& scenario) {
   std::vector<Reduction> found;
   if (!scenario.buggify) return found;
-  auto none = value_reduction(Aspect::buggify, "lets no site in the code fire", "buggify", 0,
+  auto none = value_reduction(Aspect::buggify, "disables all buggify sites", "buggify", 0,
                               "faults.buggify", std::nullopt);
   none.changes.push_back({"faults.buggify-off", std::nullopt});
   found.push_back(std::move(none));
@@ -220,7 +220,8 @@ std::vector<Reduction> buggify_reductions(const Scenario& scenario) {
     more.insert(std::string(site.name));
     std::vector<Value> names;
     for (const auto& name : more) names.push_back(Value::of_text(name));
-    found.push_back(value_reduction(Aspect::buggify, format("lets {} never fire", site.name),
+    found.push_back(value_reduction(Aspect::buggify,
+                                    format("disables the buggify site {}", site.name),
                                     format("buggify {}", site.name), 0, "faults.buggify-off",
                                     Value::of_list(std::move(names))));
   }
@@ -230,15 +231,15 @@ std::vector<Reduction> buggify_reductions(const Scenario& scenario) {
 std::vector<Reduction> default_reductions(const Scenario& scenario) {
   std::vector<Reduction> found;
   if (scenario.document.find("healing") != nullptr) {
-    found.push_back(value_reduction(Aspect::settings, "lets everything heal when the load is over",
+    found.push_back(value_reduction(Aspect::settings, "heals all faults when the workload ends",
                                     "healing", 0, "healing", std::nullopt));
   }
   if (const auto* network = scenario.document.find("network")) {
-    found.push_back(value_reduction(Aspect::settings, "leaves the network as it is by default",
+    found.push_back(value_reduction(Aspect::settings, "resets the network to its defaults",
                                     "network", 0, "network", std::nullopt));
     // The two bounds of the latency make sense together only.
     Reduction latency{.aspect = Aspect::settings,
-                      .sentence = "leaves the latency of messages as it is by default",
+                      .sentence = "resets the message latency to its default",
                       .subject = "network.latency"};
     for (const auto& entry : network->entries()) {
       if (entry.key.starts_with("latency_"))
@@ -248,9 +249,8 @@ std::vector<Reduction> default_reductions(const Scenario& scenario) {
     for (const auto& entry : network->entries()) {
       if (entry.key.starts_with("latency_")) continue;
       const auto path = "network." + entry.key;
-      found.push_back(value_reduction(Aspect::settings,
-                                      format("leaves {} as it is by default", path), path, 0, path,
-                                      std::nullopt));
+      found.push_back(value_reduction(Aspect::settings, format("resets {} to its default", path),
+                                      path, 0, path, std::nullopt));
     }
   }
   return found;

@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "harness/run/concrete.h"
+#include "harness/scenario/content_hash.h"
 #include "harness/shrink/fewer_steps.h"
 #include "harness/shrink/reduction.h"
 #include "harness/shrink/setting_reductions.h"
 #include "harness/shrink/smaller_values.h"
 #include "harness/shrink/trials.h"
 #include "sim/base/format.h"
-#include "sim/base/hash.h"
 
 namespace logquake::scenario {
 namespace {
@@ -48,7 +48,7 @@ class Search {
     if (!trial && trials_.is_stopped()) {
       return Error{
           ErrorCode::timed_out,
-          format("interrupted before the run of {} under seed {} has ended", asked.name, seed)};
+          format("interrupted before the run of {} under seed {} finished", asked.name, seed)};
     }
     if (!failure) {
       return Error{ErrorCode::not_found,
@@ -135,13 +135,13 @@ class Search {
                    .changes = {}};
     if (!idle.empty()) {
       both.plan = without(best_.plan, idle);
-      both.sentence = format("drops {} fault step{} that did not strike", idle.size(),
-                             idle.size() == 1 ? "" : "s");
+      both.sentence =
+          format("drops {} untriggered fault step{}", idle.size(), idle.size() == 1 ? "" : "s");
     }
     if (shorter < best_.length && !best_.journal) {
       both.changes.push_back({"length", Value::of_text(logquake::to_text(shorter))});
-      both.sentence +=
-          format("{}ends the load after {}", idle.empty() ? "" : ", ", logquake::to_text(shorter));
+      both.sentence += format("{}ends the workload after {}", idle.empty() ? "" : ", ",
+                              logquake::to_text(shorter));
     }
     if (both.sentence.empty()) return;
     cuts.push_back(std::move(both));
@@ -177,7 +177,7 @@ class Search {
     std::vector<std::size_t> positions;
     for (std::size_t at = 0; at < candidates.size(); ++at) {
       auto document = reduced(candidates[at], best_);
-      const auto hash = hash64(canonical_text(document));
+      const auto hash = content_hash_of(document);
       if (refused_.contains(hash) || hash == best_.content_hash()) continue;
       documents.push_back(std::move(document));
       positions.push_back(at);
@@ -186,8 +186,7 @@ class Search {
     const auto found = trials_.first_that_fails(documents, failure_, limits());
     if (!found && trials_.is_stopped()) return std::nullopt;
     const auto rejected = found ? found->index : documents.size();
-    for (std::size_t at = 0; at < rejected; ++at)
-      refused_.insert(hash64(canonical_text(documents[at])));
+    for (std::size_t at = 0; at < rejected; ++at) refused_.insert(content_hash_of(documents[at]));
     if (!found) return std::nullopt;
     Problems problems(best_.asked_for);
     auto better =
@@ -252,20 +251,20 @@ std::string unfinished_text(const Shrunk& shrunk) {
       case ShrinkEnd::minimal:
         return {};
       case ShrinkEnd::runs:
-        return format("it had tried {} candidates, as many as it may (--runs)", shrunk.runs);
+        return format("it reached the limit of {} candidates (--runs)", shrunk.runs);
       case ShrinkEnd::cpu:
-        return format("it had used up its CPU time ({} for {} candidates; --cpu)",
+        return format("it reached the CPU time limit ({} for {} candidates; --cpu)",
                       whole(shrunk.cpu), shrunk.runs);
       case ShrinkEnd::time:
-        return format("its real time was over ({} for {} candidates; --time)", whole(shrunk.wall),
-                      shrunk.runs);
+        return format("it reached the real time limit ({} for {} candidates; --time)",
+                      whole(shrunk.wall), shrunk.runs);
       case ShrinkEnd::interrupted:
         return format("it was interrupted after {} candidates", shrunk.runs);
     }
     return {};
   }();
   if (why.empty()) return {};
-  return format("The search was not at its end: {}. What is left may get smaller still.", why);
+  return format("Shrinking stopped early: {}. The result may not be minimal.", why);
 }
 
 Result<Shrunk> shrink(const Scenario& scenario, const Catalog& catalog, std::uint64_t seed,

@@ -95,16 +95,16 @@ TEST(Shrink, EachOfItsBoundsEndsItAndIsToldAtTheTopOfTheStory) {
     std::string why;
   };
   const std::vector<Case> cases{
-      {{.most_runs = 9}, ShrinkEnd::runs, "it had tried 9 candidates, as many as it may (--runs)"},
-      {{.most_cpu = 1ns}, ShrinkEnd::cpu, "it had used up its CPU time ("},
-      {{.time = 1ns}, ShrinkEnd::time, "its real time was over ("},
+      {{.most_runs = 9}, ShrinkEnd::runs, "it reached the limit of 9 candidates (--runs)"},
+      {{.most_cpu = 1ns}, ShrinkEnd::cpu, "it reached the CPU time limit ("},
+      {{.time = 1ns}, ShrinkEnd::time, "it reached the real time limit ("},
   };
   for (const auto& [request, end, why] : cases) {
     const auto shrunk = shrunk_with(busy, request);
 
     EXPECT_EQ(shrunk.end, end) << why;
     const auto story = story_of(shrunk, shrunk.report, std::nullopt);
-    const auto told = "The search was not at its end: " + why;
+    const auto told = "Shrinking stopped early: " + why;
     EXPECT_LT(story.find(told), story.find("## What is left")) << story;
   }
 }
@@ -173,7 +173,7 @@ TEST(Shrink, TheFileSaysWhatBreaksAndASentenceForEachStep) {
 
   const auto text = annotated_toml(*scenario, failure, "lq1:told");
 
-  EXPECT_EQ(text.substr(0, text.find("\nname")), "# Breaks T-1 (few-ticks): too few\n# lq1:told");
+  EXPECT_EQ(text.substr(0, text.find("\nname")), "# Violates T-1 (few-ticks): too few\n# lq1:told");
   EXPECT_NE(text.find("# at 1s: trial-1 freezes for 20ms\n[[fault]]\nnumber = 3\n"),
             std::string::npos)
       << text;
@@ -193,10 +193,10 @@ TEST(Shrink, TheStoryTellsWhatIsLeftWhatBreaksAndTheNearestRunThatPasses) {
   const auto& story = files.back().second;
   EXPECT_EQ(files.back().first, "story.md");
   for (const auto* part :
-       {"breaks T-1 (few-ticks)", "They tick.", "    logquake replay lq1:", "## What is left",
-        "- load, ticks: every 10ms, count 25", "## What breaks", "ticked for the 100th time",
-        "## The nearest run that passes", "takes workload.0.count from 25 to 24",
-        "only in the failing run", "## What was taken out"}) {
+       {"violates T-1 (few-ticks)", "They tick.", "    logquake replay lq1:", "## What is left",
+        "- workload, ticks: every 10ms, count 25", "## The violation", "ticked for the 100th time",
+        "## The nearest run that passes", "reduces workload.0.count from 25 to 24",
+        "only in the failing run", "## What was removed"}) {
     EXPECT_NE(story.find(part), std::string::npos) << part << "\n" << story;
   }
   std::vector<std::string> names;

@@ -82,7 +82,7 @@ std::vector<Reduction> neighbours_of(const Scenario& scenario) {
   if (!scenario.defects.empty()) {
     const auto names = joined(scenario.defects);
     neighbours.push_back({.aspect = Aspect::settings,
-                          .sentence = format("the same without the defect {}", names),
+                          .sentence = format("the same without the injected bug {}", names),
                           .subject = "defects",
                           .rank = 0,
                           .plan = std::nullopt,
@@ -102,19 +102,20 @@ std::vector<Reduction> neighbours_of(const Scenario& scenario) {
 
 std::string left_section(const Shrunk& shrunk, const StoryText& safe) {
   const auto& scenario = shrunk.scenario;
-  auto text = format("## What is left\n\nOf {} there {} {}.\n\n", to_text(shrunk.before),
-                     shrunk.after.steps == 1 ? "is" : "are", to_text(shrunk.after));
+  auto text = format("## What is left\n\nReduced from {} to {}.\n\n", to_text(shrunk.before),
+                     to_text(shrunk.after));
   const auto numbers = sim::numbers_of(scenario.plan);
   for (std::size_t at = 0; at < numbers.size(); ++at)
     text += format("- step {}, {}\n", numbers[at], safe(sentence_of_step(scenario.plan.steps[at])));
   if (numbers.empty()) text += "- no fault\n";
   if (const auto* workloads = scenario.document.find("workload")) {
     for (const auto& workload : workloads->elements())
-      text += format("- load, {}\n", safe(sentence_of_workload(workload)));
+      text += format("- workload, {}\n", safe(sentence_of_workload(workload)));
   }
-  for (const auto& defect : scenario.defects) text += format("- the defect {} is on\n", defect);
+  for (const auto& defect : scenario.defects) text += format("- the bug {} is injected\n", defect);
   if (scenario.strategy)
-    text += format("- tasks run by the strategy {}\n", sim::to_string(*scenario.strategy));
+    text +=
+        format("- tasks are scheduled with the strategy {}\n", sim::to_string(*scenario.strategy));
   return text;
 }
 
@@ -127,7 +128,7 @@ Failure failure_in(const report::RunReport& failing, const Shrunk& shrunk) {
 std::string break_section(const Shrunk& shrunk, const report::RunReport& failing,
                           const StoryText& safe) {
   const auto failure = failure_in(failing, shrunk);
-  auto text = format("\n## What breaks\n\n**{}**: ", safe(name_of(failure)));
+  auto text = format("\n## The violation\n\n**{}**: ", safe(name_of(failure)));
   const auto broken = std::find_if(
       failing.violations.begin(), failing.violations.end(), [&failure](const auto& violation) {
         return violation.checker == failure.checker && violation.clause == failure.clause &&
@@ -140,7 +141,7 @@ std::string break_section(const Shrunk& shrunk, const report::RunReport& failing
     text += format("\n{}: {} (`{}`)\n", clause->name, clause->sentence, clause->command);
   const auto moments = report::tell_violation(failing, *broken, 20);
   if (moments.empty()) return text;
-  text += "\nHow it came to that (in bold what proves it):\n\n";
+  text += "\nThe events that led to it (evidence in bold):\n\n";
   for (const auto& moment : moments) {
     const auto line = safe(line_of(moment));
     const bool is_proof = moment.role == report::Moment::Role::proof;
@@ -152,9 +153,9 @@ std::string break_section(const Shrunk& shrunk, const report::RunReport& failing
 std::string taken_section(const Shrunk& shrunk, const StoryText& safe) {
   constexpr std::size_t most = 30;  // chosen: a screen
   auto text =
-      format("\n## What was taken out\n\n{} runs of candidates in {}{}.\n\n", shrunk.runs,
+      format("\n## What was removed\n\n{} candidate runs in {}{}.\n\n", shrunk.runs,
              logquake::to_text(std::chrono::duration_cast<std::chrono::milliseconds>(shrunk.wall)),
-             shrunk.end == ShrinkEnd::minimal ? "; nothing more can go alone" : "");
+             shrunk.end == ShrinkEnd::minimal ? "; no single further reduction still fails" : "");
   const auto left_out = shrunk.taken.size() > most ? shrunk.taken.size() - most : 0;
   for (std::size_t at = 0; at < shrunk.taken.size() - left_out; ++at)
     text += format("- {}\n", safe(shrunk.taken[at]));
@@ -166,8 +167,8 @@ report::ComparedRun beside(const Shrunk& shrunk, const report::RunReport& failin
                            const PassingRun& passing) {
   return {.report = &passing.report,
           .views = views_of(*shrunk.scenario.kit),
-          .title = {"the nearest that passes", "통과하는 가장 가까운 실행"},
-          .own_title = {"the one that fails", "실패하는 실행"},
+          .title = {"the nearest passing run", "통과하는 가장 가까운 실행"},
+          .own_title = {"the failing run", "실패하는 실행"},
           .about = format("The run that passes is {}.", passing.difference),
           .parting = to_text(difference_of(failing, passing.report), "the failing run",
                              "the passing run")};
@@ -177,7 +178,7 @@ report::ComparedRun beside(const Shrunk& shrunk, const report::RunReport& failin
 
 std::string annotated_toml(const Scenario& scenario, const Failure& failure,
                            const std::string& run_name) {
-  auto text = commented(format("Breaks {}: {}\n{}", name_of(failure),
+  auto text = commented(format("Violates {}: {}\n{}", name_of(failure),
                                failure.message.substr(0, failure.message.find('\n')), run_name));
   // The steps are written one by one, each under its sentence; everything else as it stands.
   auto rest = scenario.document;
@@ -213,13 +214,13 @@ std::string story_of(const Shrunk& shrunk, const report::RunReport& failing,
                      const std::optional<PassingRun>& passing) {
   const StoryText safe{secrets_of(shrunk.scenario.document)};
   auto text =
-      format("# {} breaks {}\n\n", safe(shrunk.scenario.name), safe(name_of(shrunk.failure)));
+      format("# {} violates {}\n\n", safe(shrunk.scenario.name), safe(name_of(shrunk.failure)));
   if (shrunk.end != ShrinkEnd::minimal) text += unfinished_text(shrunk) + "\n\n";
   if (!shrunk.scenario.about.empty()) text += safe(shrunk.scenario.about) + "\n\n";
   text += format("    logquake replay {}\n\n", failing.name);
   text += left_section(shrunk, safe);
   text += break_section(shrunk, failing, safe);
-  text += "\nThe run in short:\n\n";
+  text += "\nTimeline:\n\n";
   for (const auto& moment : report::tell(failing, 20))
     text += format("- {}\n", safe(line_of(moment)));
   text += "\n## The nearest run that passes\n\n";
@@ -228,7 +229,7 @@ std::string story_of(const Shrunk& shrunk, const report::RunReport& failing,
                    code_block(to_text(difference_of(failing, passing->report), "the failing run",
                                       "the passing run")));
   } else {
-    text += "None of the nearest ones passes.\n";
+    text += "None of the similar runs that were tried passes.\n";
   }
   return text + taken_section(shrunk, safe);
 }

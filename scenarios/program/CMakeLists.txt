@@ -12,9 +12,46 @@ if(LOGQUAKE_JEMALLOC AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_libraries(logquake PRIVATE ${LOGQUAKE_JEMALLOC})
 endif()
 
+# The commit for --version is looked up in every build. A new one recompiles one line and relinks only the program.
+set(commit_source ${CMAKE_CURRENT_BINARY_DIR}/commit.cc)
+add_custom_target(logquake_commit
+  COMMAND ${CMAKE_COMMAND} -D SOURCE_DIR=${PROJECT_SOURCE_DIR} -D TOP_LEVEL=${PROJECT_IS_TOP_LEVEL}
+    -D OUTPUT=${commit_source} -P ${CMAKE_CURRENT_SOURCE_DIR}/commit.cmake
+  BYPRODUCTS ${commit_source}
+  COMMENT "Looking up the commit"
+  VERBATIM)
+add_dependencies(logquake logquake_commit)
+target_sources(logquake PRIVATE ${commit_source})
+logquake_apart(${commit_source})
+
+# The program writes its own man page and completion scripts.
+if(LOGQUAKE_INSTALL AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize" AND NOT CMAKE_CROSSCOMPILING)
+  add_custom_command(TARGET logquake POST_BUILD
+    COMMAND logquake manual > logquake.1
+    COMMAND gzip -9nf logquake.1
+    COMMAND logquake completion bash > logquake.bash
+    COMMAND logquake completion zsh > _logquake
+    BYPRODUCTS logquake.1.gz logquake.bash _logquake
+    VERBATIM)
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/logquake.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/logquake.bash
+    DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME logquake)
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/_logquake DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions)
+endif()
+
+if(LOGQUAKE_BUILD_TESTS)
+  add_test(NAME program.CompletesInBash
+    COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/completion_test.sh $<TARGET_FILE:logquake>)
+  add_test(NAME program.FindsItsCommit COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/commit_test.sh ${CMAKE_COMMAND})
+  set_tests_properties(program.CompletesInBash program.FindsItsCommit
+    PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
+endif()
+
 logquake_test(program
   SOURCES
+    catalogue_test.cc
     exam_command_test.cc
+    help_test.cc
     korean_test.cc
     outcome_test.cc
     passwords_test.cc
@@ -28,14 +65,14 @@ logquake_test(program
 if(LOGQUAKE_BUILD_TESTS)
   add_test(NAME library.ExamFindsEveryDefect
     COMMAND logquake exam --campaigns 1 --seeds 600 --no-shrink --jobs 2)
-  set_tests_properties(library.ExamFindsEveryDefect PROPERTIES LABELS exam TIMEOUT 1200)
+  set_tests_properties(library.ExamFindsEveryDefect PROPERTIES LABELS "exam;slow" TIMEOUT 1200)
 endif()
 
 # What once went wrong, again: see scenarios/library/regressions.
 if(LOGQUAKE_BUILD_TESTS)
   add_test(NAME library.RegressionsEndAsExpected
     COMMAND logquake regressions ${PROJECT_SOURCE_DIR}/scenarios/library/regressions --jobs 2)
-  set_tests_properties(library.RegressionsEndAsExpected PROPERTIES LABELS scenario TIMEOUT 600)
+  set_tests_properties(library.RegressionsEndAsExpected PROPERTIES LABELS "scenario;slow" TIMEOUT 600)
 endif()
 
 # Each lesson's start fails, its solution passes, nothing else does: see docs/lessons.md.
@@ -43,5 +80,5 @@ if(LOGQUAKE_BUILD_TESTS)
   add_test(NAME library.LessonsTeachWhatTheySay COMMAND logquake lesson test --all --jobs 2)
   set_tests_properties(library.LessonsTeachWhatTheySay PROPERTIES LABELS scenario TIMEOUT 600)
   add_test(NAME library.LessonsTeachWithManySeeds COMMAND logquake lesson test --all --seeds 20 --jobs 2)
-  set_tests_properties(library.LessonsTeachWithManySeeds PROPERTIES LABELS "scenario;slow" TIMEOUT 1800)
+  set_tests_properties(library.LessonsTeachWithManySeeds PROPERTIES LABELS "scenario;release" TIMEOUT 1800)
 endif()

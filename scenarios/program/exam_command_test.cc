@@ -40,7 +40,7 @@ Catalog whole_catalog(const std::string& library) {
   return catalog;
 }
 
-class LibraryExam : public testing::Test {
+class LibraryExam : public ::testing::Test {
  protected:
   ExamPaper paper() {
     Problems problems("?");
@@ -55,12 +55,16 @@ class LibraryExam : public testing::Test {
 /// Everything that checkers and worlds are made of.
 std::string checkers_text() {
   std::string text;
-  for (const auto& entry : fs::recursive_directory_iterator(LOGQUAKE_SOURCE_DIR "/scenarios")) {
-    const auto name = entry.path().filename().string();
-    if (entry.path().extension() != ".cc" || name.ends_with("_test.cc")) continue;
-    std::ostringstream content;
-    content << std::ifstream(entry.path()).rdbuf();
-    text += content.str();
+  for (const auto* folder : {"harness", "scenarios"}) {
+    for (const auto& entry :
+         fs::recursive_directory_iterator(fs::path(LOGQUAKE_SOURCE_DIR) / folder)) {
+      const auto name = entry.path().filename().string();
+      if (entry.path().extension() != ".cc" || name.ends_with("_test.cc")) continue;
+      if (name == "clauses.cc") continue;  // names every rule, checked or not
+      std::ostringstream content;
+      content << std::ifstream(entry.path()).rdbuf();
+      text += content.str();
+    }
   }
   return text;
 }
@@ -143,7 +147,7 @@ TEST_F(LibraryExam, FindsAGossipDefectAndNothingWithoutIt) {
 }
 
 /// The command over a library of its own.
-class ExamCommand : public testing::Test {
+class ExamCommand : public ::testing::Test {
  protected:
   ExamCommand() {
     write("quiet.toml",
@@ -165,12 +169,12 @@ class ExamCommand : public testing::Test {
     for (auto& argument : arguments) argv.push_back(argument.data());
     const auto catalog = whole_catalog(folder_.string());
     if (!captures) return run_command_line(static_cast<int>(argv.size()), argv.data(), catalog);
-    testing::internal::CaptureStdout();
-    testing::internal::CaptureStderr();
+    ::testing::internal::CaptureStdout();
+    ::testing::internal::CaptureStderr();
     const int code = run_command_line(static_cast<int>(argv.size()), argv.data(), catalog);
     std::fflush(stdout);
-    out_ = testing::internal::GetCapturedStdout();
-    err_ = testing::internal::GetCapturedStderr();
+    out_ = ::testing::internal::GetCapturedStdout();
+    err_ = ::testing::internal::GetCapturedStderr();
     return code;
   }
 

@@ -49,7 +49,7 @@ Json sentences_of_facts() {
 }
 
 TEST(Korean, HasASentenceForEachKindOfFact) {
-  const auto declared = declared_fact_kinds({"models", "scenarios", "sim"});
+  const auto declared = declared_fact_kinds({"harness", "models", "scenarios", "sim"});
   const auto sentences = sentences_of_facts();
   std::set<std::string> told;
   for (const auto& [key, sentence] : sentences.items()) {
