@@ -3,7 +3,7 @@
 //     ```console            each "$ " line is run, all of a page in one folder. The lines below it
 //                           must be in its output, in order; "…" or a blank line skips output. The
 //                           exit code must be 0, or N if the command ends with "# exit code N"
-//     ```toml               a whole scenario, which `logquake check` must accept
+//     ```toml               a whole scenario, saved as example.toml; `logquake check` must accept it
 //     ```toml extends=FILE  the same, once it is appended to FILE
 #include <gtest/gtest.h>
 
@@ -104,8 +104,8 @@ class PageExamples : public testing::CommandLineTest {
 
  private:
   void expect_accepted(const std::string& toml) {
-    write("shown.toml", toml);
-    const auto answer = ask({"check", (folder_ / "shown.toml").string()});
+    write("example.toml", toml);
+    const auto answer = ask({"check", (folder_ / "example.toml").string()});
     EXPECT_EQ(answer.code, 0) << answer.err << toml;
   }
 
