@@ -140,6 +140,27 @@ TEST(BrokerAdmin, DescribesSettingsAndWhereTheyComeFrom) {
   });
 }
 
+TEST(BrokerAdmin, RefusesATopicThatDoesNotFitInAZnode) {
+  CreatableTopic verbose{.name = "a",
+                         .configs = {{"retention.ms", std::string(1'100'000, ' ') + "1"}}};
+  CreatableTopic wide{.name = "b"};
+  std::vector<BrokerId> replicas;
+  for (int id = 0; id < 100; ++id) replicas.emplace_back(1'000'000'000 + id);
+  for (int index = 0; index < 1000; ++index) wide.assignments.push_back({index, replicas});
+  TestCluster cluster({}, 1);
+
+  cluster.run([&](RawClient& client) {
+    client.create("t", 1, 1);
+    const auto refused =
+        client.call(client.controller, CreateTopicsRequest{.topics = {verbose, wide}})->topics;
+
+    EXPECT_EQ(refused.at(0).error_code, ErrorCode::invalid_config);
+    EXPECT_EQ(refused.at(1).error_code, ErrorCode::invalid_replica_assignment);
+    for (const auto& topic : refused)
+      EXPECT_TRUE(topic.error_message.value_or("").starts_with("This needs a znode")) << topic.name;
+  });
+}
+
 TEST(BrokerAdmin, RefusesMorePartitionsThanTheLimit) {
   TestCluster cluster({}, 3, {{"num.partitions", "6000"}});
 
