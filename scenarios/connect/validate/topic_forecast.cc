@@ -26,8 +26,8 @@ TopicForecast::TopicForecast(const ConnectPlan& plan,
                              const std::vector<PlacedConnector>& connectors,
                              const DatabaseTrial& databases) {
   if (plan.cluster.brokers == 0) return;
-  const auto config =
-      kafka::BrokerConfig::from(read_properties(plan.cluster.broker_properties).values());
+  const auto config = kafka::BrokerConfig::of_release(
+      plan.cluster.release, read_properties(plan.cluster.broker_properties).values());
   const auto brokers = config ? *config : kafka::BrokerConfig{};
   topics_[std::string(kafka::offsets_topic)] = {.partitions = brokers.offsets_topic_num_partitions,
                                                 .is_internal = true};

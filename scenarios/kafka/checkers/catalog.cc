@@ -48,7 +48,8 @@ CheckerFactory read_answers(TableReader& parameters, const ClusterDraft&) {
 
 kafka::BrokerConfig brokers_of(const ClusterPlan& plan) {
   const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
-  const auto broker = kafka::BrokerConfig::from(properties ? *properties : kafka::Properties{});
+  const auto broker = kafka::BrokerConfig::of_release(
+      plan.cluster.release, properties ? *properties : kafka::Properties{});
   return broker ? *broker : kafka::BrokerConfig{};
 }
 

@@ -55,8 +55,8 @@ void read_brokers(TableReader& root, const ClusterDraft& plan) {
   auto tables = root.tables("broker");
   if (tables.empty()) return;
   if (cluster.brokers == 0) root.fail("broker", "a broker needs a [cluster]");
-  const auto shared =
-      kafka::BrokerConfig::from(read_properties(cluster.broker_properties).values());
+  const auto shared = kafka::BrokerConfig::of_release(
+      cluster.release, read_properties(cluster.broker_properties).values());
   std::set<int> seen;
   for (auto& table : tables) {
     const auto number = static_cast<int>(

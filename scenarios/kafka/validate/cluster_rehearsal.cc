@@ -78,8 +78,8 @@ void rehearse_worker(const ClusterPlan& plan, const Value& connect, Problems& pr
 
 void rehearse_topics(const ClusterPlan& plan, const Value& document, Problems& problems) {
   const auto* cluster = document.find("cluster");
-  const auto config =
-      kafka::BrokerConfig::from(read_properties(plan.cluster.broker_properties).values());
+  const auto config = kafka::BrokerConfig::of_release(
+      plan.cluster.release, read_properties(plan.cluster.broker_properties).values());
   if (cluster == nullptr || plan.cluster.brokers == 0 || !config) return;
   rehearse_groups(plan, *config, *cluster, problems);
   if (const auto* connect = document.find("connect"); connect != nullptr)

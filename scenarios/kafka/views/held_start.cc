@@ -8,7 +8,8 @@ namespace {
 
 std::optional<kafka::BrokerConfig> broker_config_of(const ClusterSettings& cluster) {
   const auto properties = kafka::parse_properties(cluster.broker_properties);
-  const auto config = kafka::BrokerConfig::from(properties ? *properties : kafka::Properties{});
+  const auto config = kafka::BrokerConfig::of_release(
+      cluster.release, properties ? *properties : kafka::Properties{});
   if (!config) return std::nullopt;  // told when the scenario was read
   return *config;
 }
