@@ -67,7 +67,8 @@ TEST(ServicesLibrary, ComparesAQueueWithALog) {
   const auto promise = std::ranges::find(run.report.promises, "S-INV-36", &report::Promise::clause);
 
   ASSERT_NE(promise, run.report.promises.end());
-  EXPECT_TRUE(has(promise->summary, "gave 20 in all (receiver-1 10, receiver-2 10) and keeps 0"))
+  EXPECT_TRUE(has(promise->summary,
+                  "delivered 20 in total (receiver-1 10, receiver-2 10) and still holds 0"))
       << promise->summary;
   EXPECT_TRUE(has(promise->summary, "billing 20, newcomer 20, shipping 20")) << promise->summary;
   EXPECT_EQ(Played("queue-against-log", {.sets = {"workload.2.rejects=1/3"}}).broken(),
@@ -127,11 +128,11 @@ do = "begin"
       const auto* told :
       {R"(test.toml:14:28: streams.0.topology: expected a step of groups, found "cuont"; did you mean "count"?)",
        "processing.guarantee=exactly_once_v2 is not modelled",
-       "other machines are called \"broker-1\"", "invalid arg 'x-max-priority'",
+       "other nodes are already named \"broker-1\"", "invalid arg 'x-max-priority'",
        "did you mean \"amq.fanout\"?", "test.toml:28:1: service.0.endpoint.0.do: ERROR 1146",
        R"(found "sned"; did you mean "send"?)",
        "no service has the endpoint shop/orders; did you mean \"shop/order\"?",
-       "{id} stands within a quoted text", "must consist of 6 fields", "create table shedlock",
+       "{id} is inside a quoted string", "must consist of 6 fields", "create table shedlock",
        "this transaction never ends"})
     EXPECT_TRUE(has(run.refusal, told)) << told << "\n" << run.refusal;
 }
