@@ -141,7 +141,7 @@ const Input inputs[] = {
      "ticktime=2000\nclientPort=99999\nserver.1=zoo1\n",
      "1:1 ticktime: unknown setting; did you mean \"tickTime\"?\n"
      "2:12 Invalid value 99999 for configuration clientPort: Value must be no more than 65535\n"
-     "3:10 server.1: 'zoo1' is no host:quorumPort:electionPort[:observer]\n"},
+     "3:10 server.1: 'zoo1' is not host:quorumPort:electionPort[:observer]\n"},
 };
 
 std::string told(const Input& input) {

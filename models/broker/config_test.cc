@@ -99,9 +99,10 @@ TEST(BrokerConfig, TakesNoLimitWhereKafkaWouldNotStart) {
 
 TEST(BrokerConfig, RefusesMorePartitionsThanARunHasRoomFor) {
   EXPECT_TRUE(BrokerConfig::from({{"offsets.topic.num.partitions", "10000"}}));
-  EXPECT_EQ(BrokerConfig::from({{"offsets.topic.num.partitions", "2000000000"}}).error().message,
-            "offsets.topic.num.partitions: a run has no room for more than 10000 partitions, found "
-            "\"2000000000\"");
+  EXPECT_EQ(
+      BrokerConfig::from({{"offsets.topic.num.partitions", "2000000000"}}).error().message,
+      "offsets.topic.num.partitions: logquake supports at most 10000 partitions per topic, found "
+      "\"2000000000\"");
 }
 
 TEST(TopicConfig, RefusesValuesOutOfBounds) {
