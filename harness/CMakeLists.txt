@@ -49,6 +49,7 @@ add_library(logquake_engine
   scenario/checker.cc
   scenario/common_checkers.cc
   scenario/composite_world.cc
+  scenario/content_hash.cc
   scenario/counts.cc
   scenario/fact_filter.cc
   scenario/fact_kinds.cc
@@ -72,6 +73,7 @@ add_library(logquake_engine
   inspect/stored_files.cc
   process/usable_processors.cc
   run/report_secrets.cc)
+logquake_embed(logquake_engine scenario/reworded_abouts.tsv reworded_abouts_tsv)
 add_library(logquake::engine ALIAS logquake_engine)
 set_target_properties(logquake_engine PROPERTIES EXPORT_NAME engine)
 logquake_public_headers(logquake_engine)
@@ -106,6 +108,7 @@ logquake_test(engine
     run/run_name_test.cc
     run/runner_test.cc
     scenario/common_checkers_test.cc
+    scenario/content_hash_test.cc
     scenario/fact_kinds_test.cc
     scenario/fault_mix_test.cc
     scenario/scenario_test.cc

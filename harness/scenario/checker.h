@@ -108,6 +108,7 @@ class Checker {
 struct CheckerFactory {
   std::string name;  // "acked-records-survive"
   std::function<std::unique_ptr<Checker>()> make;
+  bool is_internal = false;  // checks a server's internals: reports list it after the user's data
 };
 
 }  // namespace logquake::scenario

@@ -7,10 +7,10 @@
 #include "harness/document/document_secrets.h"
 #include "harness/document/suggestion.h"
 #include "harness/document/text_files.h"
+#include "harness/scenario/content_hash.h"
 #include "harness/scenario/scenario_reader.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
-#include "sim/base/hash.h"
 
 namespace logquake::scenario {
 namespace {
@@ -157,7 +157,7 @@ std::vector<Choice> common_keys() {
        "[lesson]: turns the scenario into an exercise for `logquake lesson`, see docs/lessons.md"}};
 }
 
-std::uint64_t Scenario::content_hash() const { return hash64(canonical_text(document)); }
+std::uint64_t Scenario::content_hash() const { return content_hash_of(document); }
 
 std::string Scenario::toml() const { return to_toml(document); }
 
