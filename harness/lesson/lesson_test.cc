@@ -55,7 +55,7 @@ TEST_F(LessonTest, ProvesASoundOne) { EXPECT_EQ(failures_of(sound), Texts{}); }
 TEST_F(LessonTest, FindsAStartThatDoesNotFail) {
   EXPECT_EQ(failures_of(with("least   = 60", "least   = 40")),
             (Texts{"the unchanged scenario must violate an invariant with seed 1; the verdict is "
-                   "passed: the load is done "
+                   "passed: the workload is done "
                    "and everything has converged",
                    "a fix listed in `wrong` passes with seed 1: trial.note/colour=green"}));
 }
