@@ -2,7 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/document/document_secrets.h"
 #include "harness/document/placed_settings.h"
+#include "harness/document/table_reader.h"
 #include "sim/base/properties_text.h"
 
 namespace logquake::scenario {
@@ -12,6 +14,18 @@ std::string lines_of(const std::vector<Problem>& problems) {
   std::string text;
   for (const auto& problem : problems) text += to_string(problem) + "\n";
   return text;
+}
+
+TEST(Problems, HideAPasswordThatIsNotInQuotes) {
+  Problems problems("x.toml");
+  auto document = Value::of_table();
+  document.set("password", Value::of_integer(987654));
+  TableReader reader(document, "", problems);
+  (void)reader.required_text("password");
+
+  hide_secrets(problems, {});
+
+  EXPECT_TRUE(problems.to_text().ends_with("found a value without quotes\n")) << problems.to_text();
 }
 
 TEST(Problems, ComeInTheOrderOfTheFileAndThenOfOthers) {
