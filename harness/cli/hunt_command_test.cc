@@ -149,8 +149,9 @@ TEST_F(HuntCommand, GoesOnByItsDirectoryAlone) {
   EXPECT_TRUE(Json::parse(read("h/hunt.json")).at("interrupted"));
   EXPECT_NE(read("child.err").find("continue with `logquake hunt --resume h`"), std::string::npos);
 
-  EXPECT_EQ(ask({"hunt", "./two.toml", "--seeds", "1..9", "--out", "h"}).err,
-            "logquake: --out h: holds an unfinished hunt: go on with --resume, or remove it\n");
+  EXPECT_EQ(
+      ask({"hunt", "./two.toml", "--seeds", "1..9", "--out", "h"}).err,
+      "logquake: --out h: holds an unfinished hunt: continue it with --resume, or remove it\n");
   EXPECT_EQ(ask({"hunt", "--resume", "h", "--seeds", "1..9"}).code, 4);
   EXPECT_EQ(ask({"merge", "h", "--out", "m"}).code, 4);
   EXPECT_EQ(ask({"hunt", "--resume", "nowhere"}).err,

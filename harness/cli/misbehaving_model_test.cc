@@ -53,18 +53,18 @@ INSTANTIATE_TEST_SUITE_P(
     Table, MisbehavingModel,
     ::testing::Values(
         Misdeed{"overflow", 1, "overflow: the stack of the task trial-1/main ran over"},
-        Misdeed{"throw", 1, "escaped: trial-1/main: let an exception out: a trial"},
-        Misdeed{"throw-other", 1, "escaped: trial-1/main: let out something"},
-        Misdeed{"throw-in-catch", 1, "escaped: trial-1/main: let an exception out: mine"},
-        Misdeed{"throw-while-dying", 1, "escaped: trial-1/main: let an exception out: a last word"},
+        Misdeed{"throw", 1, "escaped: trial-1/main: uncaught exception: a trial"},
+        Misdeed{"throw-other", 1, "escaped: trial-1/main: uncaught exception that is not"},
+        Misdeed{"throw-in-catch", 1, "escaped: trial-1/main: uncaught exception: mine"},
+        Misdeed{"throw-while-dying", 1, "escaped: trial-1/main: uncaught exception: a last word"},
         Misdeed{"never-yield", 1, "no end after 2s of real time: the task trial-1/main has not"},
         Misdeed{"deadlock", 1, "trial-1/main waits for nobody"},
         Misdeed{"leak", 1, "leak: trial-1 has 16385 connections open"},
-        Misdeed{"spin", 1, "watchdog: time stands still"},
+        Misdeed{"spin", 1, "watchdog: livelock"},
         Misdeed{"devour-memory", 1, "exhausted its memory of 512 MiB: the task trial-"},
         Misdeed{"abort", 1, "abort in the task trial-1/main"},
         Misdeed{"address-order", 3, "trial.ticked node=trial-1 number=1"},
-        Misdeed{"hidden-drift", 3, "/drifter goes on"}));
+        Misdeed{"hidden-drift", 3, "/drifter resumes"}));
 
 }  // namespace
 }  // namespace logquake::scenario::misbehaving_model_test

@@ -171,7 +171,7 @@ TEST_F(ReplayCommand, TellsTheStoryAroundAnEventOfTheKernel) {
   ASSERT_EQ(answer.code, 0) << answer.err;
   const auto story = Json::parse(answer.out);
   EXPECT_EQ(story.at("event").at("id"), event);
-  EXPECT_NE(story.at("event").at("sentence").get<std::string>().find("goes on"), std::string::npos);
+  EXPECT_NE(story.at("event").at("sentence").get<std::string>().find("resumes"), std::string::npos);
 }
 
 TEST_F(ReplayCommand, SaysHowManyEventsARunHas) {
@@ -205,7 +205,7 @@ TEST_F(ReplayCommand, SaysWhereItIsAndHowToAttach) {
 
   EXPECT_EQ(answer.code, 0) << answer.err;
   EXPECT_NE(answer.err.find("event " + tick + " at "), std::string::npos) << answer.err;
-  EXPECT_NE(answer.err.find("trial-1, task main, states trial.ticked"), std::string::npos)
+  EXPECT_NE(answer.err.find("trial-1, task main, emits trial.ticked"), std::string::npos)
       << answer.err;
   EXPECT_NE(answer.err.find("gdb -ex run --args logquake replay 'one' --break-at " + tick),
             std::string::npos)

@@ -40,12 +40,13 @@ bool says(const std::vector<std::string>& all, const std::string& sentence) {
 TEST(Reduction, DropsStepsInChunksThatGetSmallerTheLastFirst) {
   using Sentences = std::vector<std::string>;
 
-  EXPECT_EQ(sentences(trial(rich), Aspect::faults),
-            (Sentences{"drops 4 fault steps (2 to 3, 9 to 10)", "drops 2 fault steps (9 to 10)",
-                       "drops 2 fault steps (2 to 3)",
-                       "drops fault step 10 (the wall clock of trial-3 jumps by -8s)",
-                       "drops fault step 9 (each sync of trial-2 takes 80ms longer for 4s)",
-                       "drops fault step 3 (crashed is started)"}));
+  EXPECT_EQ(
+      sentences(trial(rich), Aspect::faults),
+      (Sentences{"drops 4 fault steps (2 to 3, 9 to 10)", "drops 2 fault steps (9 to 10)",
+                 "drops 2 fault steps (2 to 3)",
+                 "drops fault step 10 (clock skew: the wall clock of trial-3 jumps by -8s)",
+                 "drops fault step 9 (slow disk: each fsync on trial-2 takes 80ms longer for 4s)",
+                 "drops fault step 3 (crashed is started)"}));
 }
 
 TEST(Reduction, SaysWhatItChangesInEachAspect) {
@@ -63,15 +64,18 @@ TEST(Reduction, SaysWhatItChangesInEachAspect) {
   EXPECT_TRUE(says(length, "injects the timed faults 5s earlier"));
   EXPECT_TRUE(says(length, "injects the faults at 9s and later 2s earlier"));
   EXPECT_TRUE(says(length, "injects step 3 (crashed is started) 0s after step 2"));
-  EXPECT_TRUE(says(
-      length,
-      "injects step 9 (each sync of trial-2 takes 80ms longer for 4s) on the 1st trial.ticked"));
+  EXPECT_TRUE(says(length,
+                   "injects step 9 (slow disk: each fsync on trial-2 takes 80ms longer for 4s) on "
+                   "the 1st trial.ticked"));
   const auto parameters = sentences(scenario, Aspect::parameters);
   EXPECT_TRUE(
-      says(parameters, "makes step 9 milder: each sync of trial-2 takes 40ms longer for 4s"));
+      says(parameters,
+           "makes step 9 milder: slow disk: each fsync on trial-2 takes 40ms longer for 4s"));
   EXPECT_TRUE(
-      says(parameters, "makes step 9 milder: each sync of trial-2 takes 80ms longer for 2s"));
-  EXPECT_TRUE(says(parameters, "makes step 10 milder: the wall clock of trial-3 jumps by -4s"));
+      says(parameters,
+           "makes step 9 milder: slow disk: each fsync on trial-2 takes 80ms longer for 2s"));
+  EXPECT_TRUE(
+      says(parameters, "makes step 10 milder: clock skew: the wall clock of trial-3 jumps by -4s"));
   const auto schedule = sentences(scenario, Aspect::schedule);
   EXPECT_EQ(schedule.front(), "runs every task without delay (fifo)");
   EXPECT_TRUE(says(schedule, "runs the tasks of trial-2 without delay"));

@@ -177,9 +177,9 @@ TEST(Shrink, TheFileSaysWhatBreaksAndASentenceForEachStep) {
   EXPECT_NE(text.find("# at 1s: trial-1 freezes for 20ms\n[[fault]]\nnumber = 3\n"),
             std::string::npos)
       << text;
-  EXPECT_NE(
-      text.find("# on the 1st trial.ticked: the wall clock of trial-1 jumps by 1s\n[[fault]]\n"),
-      std::string::npos)
+  EXPECT_NE(text.find("# on the 1st trial.ticked: clock skew: the wall clock of trial-1 jumps by "
+                      "1s\n[[fault]]\n"),
+            std::string::npos)
       << text;
   const auto again = read(text);
   ASSERT_TRUE(again.has_value());

@@ -51,7 +51,7 @@ TEST_F(Headline, OfARunHasTheLossAndItsSetting) {
 
   EXPECT_EQ(answer.code, 0);
   expect_in(answer.out, allowed_);
-  EXPECT_LT(answer.out.find("Data flows"), answer.out.find("What happened"));
+  EXPECT_LT(answer.out.find("Data flows"), answer.out.find("Timeline"));
   expect_in(testing::content_of("r/report.html"), "data loss that this configuration allows");
   const auto result = nlohmann::json::parse(testing::content_of("r/result.json"));
   expect_in(result.at("headline"), "(acks=1). --forbid loss fails on it.");
