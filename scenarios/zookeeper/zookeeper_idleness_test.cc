@@ -120,7 +120,7 @@ TEST(ZookeeperIdleness, OfACheckerThatWasAskedForIsTold) {
   const auto report = report_of("[[expect]]\nchecker = \"zookeeper-syncs\"\n");
 
   EXPECT_EQ(report.verdict, Verdict::unknown);
-  EXPECT_EQ(report.stop, "zookeeper-syncs: there was nothing to judge: 0 syncs");
+  EXPECT_EQ(report.stop, "zookeeper-syncs: there was nothing to check: 0 syncs");
 }
 
 TEST(ZookeeperIdleness, IsNoneWhateverRecipeClientsFollow) {

@@ -74,7 +74,7 @@ TEST(Ledger, ForbidsAHarmOnlyInItsScope) {
   EXPECT_EQ(verdict_of("loss:orders"), Verdict::violated);
   EXPECT_EQ(verdict_of("loss:table=copy.items"), Verdict::passed);
   EXPECT_EQ(verdict_of("duplicates:group=billing"), Verdict::passed);
-  EXPECT_TRUE(has(Played(text, forbidding("loss:topic=ordres")).trouble(), "had nothing to judge"));
+  EXPECT_TRUE(has(Played(text, forbidding("loss:topic=ordres")).trouble(), "had nothing to check"));
   EXPECT_TRUE(has(Played(text, forbidding("loss:tpoic=orders")).refusal, "loss:topic=orders"));
 }
 

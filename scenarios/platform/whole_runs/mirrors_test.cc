@@ -148,7 +148,7 @@ TEST_F(Mirrors, HaveOnlyTheRowsThatWereThereWhereTheSinkUpdates) {  // C-JSI-22
 
 TEST_F(Mirrors, AreRefusedWhereNoSettingPromisesThem) {
   replace("table-is-mirrored", "rows-converge");
-  EXPECT_NE(said().begin()->find("write \"table-is-mirrored\""), std::string::npos);
+  EXPECT_NE(said().begin()->find("use \"table-is-mirrored\""), std::string::npos);
 }
 
 }  // namespace

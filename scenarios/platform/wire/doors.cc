@@ -1,8 +1,11 @@
 #include "scenarios/platform/wire/doors.h"
 
+#include <functional>
+
 #include "harness/run/replay_command.h"
 #include "models/connect/registry/schema_registry.h"
 #include "scenarios/common/interpreters.h"
+#include "scenarios/kafka/wire/kafka_protocol.h"
 #include "scenarios/zookeeper/wire/zookeeper_door.h"
 #include "sim/base/format.h"
 
@@ -21,8 +24,9 @@ auto http_door_of(const std::string& node, bool takes_any_type) {
 
 std::vector<Door> doors_of(const Cluster& cluster) {
   std::vector<Door> doors;
+  const auto kafka_adapter = std::bind_front(kafka_interpreter_for, cluster.settings().release);
   for (const auto& broker : cluster.bootstrap_servers())
-    doors.push_back({broker, "kafka", 9092, kafka_interpreter, "kcat -b {host}:{port} -L"});
+    doors.push_back({broker, "kafka", 9092, kafka_adapter, "kcat -b {host}:{port} -L"});
   for (const auto& node : cluster.zookeeper_nodes()) doors.push_back(zookeeper_door({node, 2181}));
   for (const auto& server : cluster.settings().databases) {
     const auto database = server.databases.empty() ? "" : server.databases.front().name;

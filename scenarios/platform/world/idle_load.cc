@@ -6,6 +6,7 @@
 #include <set>
 
 #include "harness/document/suggestion.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -19,7 +20,7 @@ class IdleParts {
  public:
   explicit IdleParts(const LoadAtEnd& load) : load_(load) {
     for (const auto& [partition, state] : load.view.partitions()) {
-      const auto topic = partition.substr(0, partition.rfind('-'));
+      const auto topic = topic_of(partition);
       if (state.high_watermark > kafka::Offset{} && !topic.starts_with("__"))
         written_.insert(topic);
       if (state.has_had_records) once_written_.insert(topic);
@@ -100,7 +101,7 @@ class IdleParts {
     }
     misnamed("the sink " + sink.connector, topics);
     for (const auto& [partition, line] : load_.view.sinks_behind(load_.plan.uncompared)) {
-      const auto topic = partition.substr(0, partition.rfind('-'));
+      const auto topic = topic_of(partition);
       if (!sink.tables.contains(topic)) continue;
       const auto obstacle = load_.obstacles.of_sink(topic);
       lines_.push_back(line + said(obstacle ? obstacle->why : ""));

@@ -109,7 +109,7 @@ std::vector<Pending> KafkaWorld::pending() const {
   if (unready_) return {Pending{unready_->pending, {}}};
   std::vector<Pending> pending;
   if (!operator_->refused.empty())
-    pending.push_back({"the operator was refused: " + operator_->refused, {}});
+    pending.push_back({"an admin operation was rejected: " + operator_->refused, {}});
   else if (!operator_->is_ready)
     pending.push_back({"the operator " + operator_->task, {}, operator_->trouble});
   // Causes come before their effects, because reports show the first lines.

@@ -20,7 +20,7 @@ TEST(AskedFor, IsUnknownWhereNothingWasToBeJudged) {
   const auto factory = asked_for(zookeeper_syncs());
 
   EXPECT_EQ(Witness(factory).end().unknowns(),
-            std::vector<std::string>{"there was nothing to judge: 0 syncs"});
+            std::vector<std::string>{"there was nothing to check: 0 syncs"});
   EXPECT_TRUE(Witness(factory).state(sent).state(reply).end().unknowns().empty());
   EXPECT_TRUE(Witness(zookeeper_syncs()).end().unknowns().empty()) << "nobody asked for it";
 }

@@ -51,11 +51,11 @@ TEST_F(EnsembleViewTest, TellsWhatTheyDoNotAgreeOn) {  // Z-INV-25
   serve("a", "leader");
   serve("b", "follower");
 
-  EXPECT_EQ(view.disagreement({}), "c serves nobody");
+  EXPECT_EQ(view.disagreement({}), "c is not serving clients");
   EXPECT_EQ(view.disagreement({"c"}), std::nullopt);
   serve("c", "follower", 7);
   EXPECT_EQ(view.disagreement({}),
-            "a is at zxid 0x100000001 and c at 0x100000001, with another state");
+            "a is at zxid 0x100000001 and c at 0x100000001, with a different state");
 }
 
 TEST_F(EnsembleViewTest, KnowsWhoWaitsForTheOthers) {  // Z-DI-4
