@@ -26,9 +26,9 @@ def test_says_what_was_meant(serve):
                               (["cut", "broker-1", "brokr-2"], 4, 'did you mean "broker-2"?'),
                               (["wait", "irs of t-0 = 3"], 4, 'did you mean "isr"?'),
                               (["wait", "state of brokr-1 = up within 0s"], 1, 'did you mean "broker-1"?'),
-                              (["kill", "leader-of:nothing-0"], 1, "nobody is"),
+                              (["kill", "leader-of:nothing-0"], 1, "no node matches"),
                               (["slow-disk", "any broker", "50ms", "for=1s"], 0, "50ms"),
-                              (["cut", "outside", "connect-1"], 0, "vanishes"),
+                              (["cut", "outside", "connect-1"], 0, "are dropped"),
                               (["status"], 0, "connect-1 <-> outside"),
                               (["pause", "broker-3"], 0, "broker-3"),
                               (["wait", "state of broker-3 = paused"], 0, "is paused")]:
@@ -150,7 +150,7 @@ def test_a_killed_server_leaves_a_journal(tmp_path):
         os.kill(platform.addresses["pid"], signal.SIGKILL)
         assert platform.end().name == "crashed"
     again = run_logquake("replay", tmp_path / "session", "--out", tmp_path / "again")
-    assert (again.returncode, "ends before its session did" in again.stderr, "broker-1 crashes" in again.stdout) == (0, True, True)
+    assert (again.returncode, "the journal is incomplete" in again.stderr, "broker-1 crashes" in again.stdout) == (0, True, True)
 
 
 def test_an_ensemble_is_served_by_itself(serve, tmp_path):

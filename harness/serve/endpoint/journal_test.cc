@@ -39,7 +39,7 @@ TEST(Journal, TellsEachLineThatIsWrong) {
   const auto found = problems.sorted();
   ASSERT_EQ(found.size(), 4U);
   EXPECT_EQ(to_string(found[0]), "journal.txt:2:1: journal: nowhere has no listener");
-  EXPECT_NE(found[1].message.find("not before that of the line above"), std::string::npos);
+  EXPECT_NE(found[1].message.find("no earlier than the previous line"), std::string::npos);
   EXPECT_NE(found[2].message.find("two hexadecimal digits"), std::string::npos);
   EXPECT_NE(found[3].message.find("found \"shouts\""), std::string::npos);
 }
