@@ -7,6 +7,7 @@
 #include "models/broker/follower_facts.h"
 #include "models/broker/group_facts.h"
 #include "models/broker/leader_facts.h"
+#include "models/broker/release.h"
 #include "models/broker/replication_facts.h"
 #include "models/broker/storage_facts.h"
 #include "models/broker/topic_facts.h"

@@ -15,6 +15,7 @@ namespace {
 // What released headers offer to users' programs, though nobody here asks for it.
 constexpr auto offered = std::to_array<std::string_view>({
     "has_news",
+    "sinks_write_rows",
     "held_count",
     "is_isr_change_in_flight",
     "known_broker_settings",

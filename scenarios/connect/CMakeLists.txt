@@ -8,6 +8,7 @@ logquake_library(connect_system
     checkers/no_silent_drop.cc
     checkers/offsets_are_stored.cc
     checkers/rows_converge.cc
+    checkers/sinks_write_rows.cc
     checkers/table_is_fold.cc
     checkers/tasks_run_once.cc
     connect_subsystem.cc

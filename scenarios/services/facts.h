@@ -25,8 +25,8 @@ struct RequestAnswered {
   Duration took{};
   LOGQUAKE_FIELDS(client, request, outcome, why, took);
   std::string sentence() const {
-    return format("{}'s request {} ends after {}: {}", client, request, to_text(took / 1ms * 1ms),
-                  why.empty() ? outcome : why);
+    return format("{}'s request {} ends after {}: {}", client, request,
+                  logquake::to_text(took / 1ms * 1ms), why.empty() ? outcome : why);
   }
 };
 

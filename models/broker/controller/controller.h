@@ -18,6 +18,7 @@
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
+#include "sim/base/time.h"
 
 namespace logquake::kafka {
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "scenarios/connect/plan/connect_plan.h"
 #include "scenarios/connect/plan/mirror.h"
 #include "scenarios/connect/plan/row_route.h"
 
@@ -67,5 +68,8 @@ CheckerFactory table_is_mirrored(Mirror mirror);
 /// C-INV-40: one of several Connect workers that has joined runs no task that it was not given, and
 /// none from before it lost its coordinator. That all is given out in the end the world awaits.
 CheckerFactory tasks_run_once();
+
+/// Counts the records that sinks write into these tables. Released API: the kits use the ledger.
+CheckerFactory sinks_write_rows(std::vector<SinkTable> tables);
 
 }  // namespace logquake::scenario

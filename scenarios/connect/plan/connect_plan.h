@@ -38,7 +38,7 @@ struct CommandWorkload {
 template <template <class> class Ref>
 struct ConnectFields : ClusterFields<Ref> {
   template <class Whole, class = decltype(std::declval<Whole>().sinks)>
-  ConnectFields(Whole&& whole)  // NOLINT(bugprone-forwarding-reference-overload): it also copies
+  ConnectFields(Whole&& whole)
       : ClusterFields<Ref>(whole),
         routes(whole.routes),
         sinks(whole.sinks),

@@ -27,7 +27,7 @@ struct SqlWorkload {
 template <template <class> class Ref>
 struct DatabaseFields {
   template <class Whole, class = decltype(std::declval<Whole>().sql)>
-  DatabaseFields(Whole&& whole)  // NOLINT(bugprone-forwarding-reference-overload): it also copies
+  DatabaseFields(Whole&& whole)
       : cluster(whole.cluster),
         sql(whole.sql),
         has_replicas(whole.has_replicas),

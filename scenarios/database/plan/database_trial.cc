@@ -7,7 +7,7 @@
 #include "models/database/execution/session.h"
 #include "models/database/sql/parser.h"
 #include "models/database/storage/engine.h"
-#include "scenarios/database/workloads/sql_workload.h"
+#include "scenarios/common/rhythm.h"
 #include "sim/base/ascii.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/time.h"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/platform/workloads/operator.h"
+#include "scenarios/common/operator_plan.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
 
