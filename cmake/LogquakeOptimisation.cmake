@@ -3,7 +3,7 @@
 option(LOGQUAKE_OPTIMISE_ALL "Compile every library with the flags of the build type" OFF)
 
 # These run for every event and keep the flags of the build type.
-set(LOGQUAKE_PER_EVENT base sim)
+set(LOGQUAKE_PER_EVENT base sim protocol)
 # These run once for a command, or only in tests.
 set(LOGQUAKE_PER_COMMAND campaign cli config init lesson shrink services_kit
   scenario_testing gen database_conformance kafka_conformance zookeeper_conformance)
@@ -20,7 +20,10 @@ function(logquake_set_optimisation_levels)
       # GCC compiles faster at -Og than at -O0, because it emits a third of the code.
       target_compile_options(logquake_${name} PRIVATE $<$<CONFIG:Release>:-Og>)
     elseif(NOT name IN_LIST LOGQUAKE_PER_EVENT)
-      target_compile_options(logquake_${name} PRIVATE $<$<CONFIG:Release>:-O1>)
+      # The code layout of -O2 costs little compile time and keeps exception paths out of the instruction cache.
+      set(layout -falign-functions -freorder-blocks-algorithm=stc -freorder-blocks-and-partition -freorder-functions
+        -foptimize-sibling-calls -fno-plt)
+      target_compile_options(logquake_${name} PRIVATE "$<$<CONFIG:Release>:-O1;$<$<CXX_COMPILER_ID:GNU>:${layout}>>")
     elseif(PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_FLAGS MATCHES "-fsanitize")
       target_compile_options(logquake_${name} PRIVATE -O1)
       set_target_properties(logquake_${name} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
@@ -31,7 +34,7 @@ endfunction()
 # Several libraries contain the same template instances, such as those of std::map. mold keeps the copy that comes
 # first on its command line, so the best optimised libraries go there.
 function(logquake_link_fastest_first program)
-  foreach(name IN LISTS LOGQUAKE_PER_EVENT ITEMS protocol quorum broker client database connect kafka_system
+  foreach(name IN LISTS LOGQUAKE_PER_EVENT ITEMS quorum broker client database connect kafka_system
       connect_system engine reports)
     target_link_libraries(${program} PRIVATE logquake::${name})
   endforeach()

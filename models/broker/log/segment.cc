@@ -83,6 +83,10 @@ void Segment::note(const wire::BatchHeader& header, std::int64_t position) {
 }
 
 const BatchPlace* Segment::find(Offset offset) const {
+  // Most fetches read at the end of the log.
+  const auto size = places_.size();
+  if (size > 1 && places_[size - 2].last_offset < offset)
+    return places_.back().last_offset < offset ? nullptr : &places_.back();
   const auto found =
       std::lower_bound(places_.begin(), places_.end(), offset,
                        [](const BatchPlace& place, Offset at) { return place.last_offset < at; });
