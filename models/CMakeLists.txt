@@ -7,24 +7,17 @@ target_link_libraries(logquake_cluster
   PRIVATE logquake::warnings)
 
 logquake_test(cluster
-  SOURCES client_tools_test.cc clients_and_brokers_test.cc operations_test.cc release_test.cc
-  LIBRARIES logquake::cluster logquake::sim_testing)
-
-logquake_test(cluster
   SOURCES
+    client_tools_test.cc
+    clients_and_brokers_test.cc
+    operations_test.cc
+    release_test.cc
     connect_worker_group_test.cc
     connect_worker_rest_test.cc
     connect_worker_restart_test.cc
-  LIBRARIES logquake::cluster logquake::sim_testing)
-
-# What the models accept, beside the settings of the real systems.
-logquake_test(cluster
-  SOURCES
     settings_inputs_test.cc
     settings_page.cc
     settings_test.cc
-  LIBRARIES logquake::cluster logquake::sim_testing)
-
-logquake_test(cluster
-  SOURCES kafka_streams_test.cc shed_lock_test.cc
-  LIBRARIES logquake::cluster logquake::scheduling logquake::sim_testing logquake::streams)
+    kafka_streams_test.cc
+    shed_lock_test.cc
+  LIBRARIES logquake::cluster logquake::sim_testing logquake::scheduling logquake::streams)

@@ -21,7 +21,7 @@ namespace {
 using scenario::DrawnCase;
 using scenario::Value;
 
-const scenario::Catalog& catalog() {
+const scenario::Catalog& kafka_catalog() {
   static const auto* made = [] {
     auto* fresh = new scenario::Catalog;
     fresh->add(scenario::kafka_kit());
@@ -33,12 +33,12 @@ const scenario::Catalog& catalog() {
 /// RapidCheck's own shrinking takes some hundred runs one after the other, and may end with another
 /// promise than it began with: failures go to `shrink`.
 rc::Gen<DrawnCase> cases(rc::Gen<Value> documents) {
-  return rc::gen::noShrink(drawn_cases(std::move(documents), catalog()));
+  return rc::gen::noShrink(drawn_cases(std::move(documents), kafka_catalog()));
 }
 
 RC_GTEST_PROP(KafkaRuns, AcknowledgedRecordsSurviveWhateverTheClusterAndTheFaults, ()) {
-  const auto drawn = *cases(kafka_scenarios(catalog()));
-  expect_run_passes(drawn, catalog(), {.shrink_runs = 500});
+  const auto drawn = *cases(kafka_scenarios(kafka_catalog()));
+  expect_run_passes(drawn, kafka_catalog(), {.shrink_runs = 500});
 }
 
 TEST(KafkaRunsProperty, HandsAnAcknowledgementThatCameTooEarlyToShrink) {
@@ -46,10 +46,10 @@ TEST(KafkaRunsProperty, HandsAnAcknowledgementThatCameTooEarlyToShrink) {
   const scenario::RunPassesOptions planted{.folder = folder.path(), .shrink_runs = 500};
   std::string told;
   const auto found = smallest_counterexample<DrawnCase>(
-      cases(scenario::with_defects(kafka_scenarios(catalog()),
+      cases(scenario::with_defects(kafka_scenarios(kafka_catalog()),
                                    {std::string(kafka::ack_before_replication.name)})),
       [&](const DrawnCase& drawn) {
-        auto trouble = trouble_with_run(drawn, catalog(), planted);
+        auto trouble = trouble_with_run(drawn, kafka_catalog(), planted);
         if (trouble) told = *trouble;
         return trouble;
       },
@@ -61,7 +61,7 @@ TEST(KafkaRunsProperty, HandsAnAcknowledgementThatCameTooEarlyToShrink) {
                         .string();
   EXPECT_NE(told.find(path), std::string::npos) << told;
   scenario::Problems problems(path);
-  const auto shrunk = load_scenario(path, catalog(), {}, problems);
+  const auto shrunk = load_scenario(path, kafka_catalog(), {}, problems);
   ASSERT_TRUE(shrunk.has_value()) << problems.to_text();
   EXPECT_NE(told.find("(K-REP-26)"), std::string::npos) << told;
   EXPECT_LE(size_of(*shrunk).steps, 2) << told;
@@ -71,7 +71,7 @@ TEST(KafkaRunsProperty, HandsAnAcknowledgementThatCameTooEarlyToShrink) {
   // It is the defect that fails, and nothing else.
   for (auto mended : {shrunk->document, found->document}) {
     mended.remove("defects");
-    const auto report = run(scenario_of(mended, catalog()), {.seed = found->seed}).report;
+    const auto report = run(scenario_of(mended, kafka_catalog()), {.seed = found->seed}).report;
     EXPECT_TRUE(report.verdict == report::Verdict::passed ||
                 report.verdict == report::Verdict::unknown)  // a fault may miss
         << report.stop << "\n"

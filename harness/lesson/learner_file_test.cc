@@ -18,7 +18,7 @@ b=2
 number = 3
 )";
 
-Value document() {
+Value learner_document() {
   Problems problems("x.toml");
   auto parsed = parse_document(file, problems);
   EXPECT_TRUE(parsed.has_value()) << problems.to_text();
@@ -31,7 +31,7 @@ TEST(LearnerFile, HoldsTheScenarioWithMarksAndNoAnswers) {
   lesson.task = {"Fix it.", "고쳐 보세요."};
   lesson.may_change = {"topic.partitions", "topic.properties/b"};
 
-  EXPECT_EQ(learner_file(file, document(), lesson, Language::english), R"(# Fix it.
+  EXPECT_EQ(learner_file(file, learner_document(), lesson, Language::english), R"(# Fix it.
 # Change the marked lines only, then check: logquake lesson 3 --check
 
 [topic]
@@ -49,7 +49,7 @@ TEST(LearnerFile, MarksTheTextThatLacksAProperty) {
   Lesson lesson;
   lesson.may_change = {"topic.properties/c"};
 
-  const auto text = learner_file(file, document(), lesson, Language::korean);
+  const auto text = learner_file(file, learner_document(), lesson, Language::korean);
 
   EXPECT_NE(text.find("# 여기를 바꿔 보세요:\nproperties = '''"), std::string::npos) << text;
 }

@@ -105,10 +105,6 @@ logquake_test(broker
     config_test.cc
     described_settings_test.cc
     protocol_level_test.cc
-  LIBRARIES logquake::broker logquake::sim_testing rapidcheck rapidcheck_gtest)
-
-logquake_test(broker
-  SOURCES
     controller/controller_test.cc
     zookeeper/isr_changes_test.cc
     metadata/placement_test.cc
@@ -123,7 +119,7 @@ logquake_test(broker
     server/fetch_session_test.cc
     server/fetch_sessions_test.cc
     server/request_dispatcher_test.cc
-  LIBRARIES logquake::broker logquake::sim_testing)
+  LIBRARIES logquake::broker logquake::sim_testing rapidcheck rapidcheck_gtest)
 
 logquake_test(broker_cluster
   SOURCES
@@ -141,10 +137,6 @@ logquake_test(broker_cluster
     server/protocol_levels_test.cc
     server/records_handler_test.cc
     server/replication_test.cc
-  LIBRARIES logquake::broker logquake::sim_testing)
-
-logquake_test(broker_cluster
-  SOURCES
     server/broker_fault_test.cc
   LIBRARIES logquake::broker logquake::sim_testing
   LABEL scenario)

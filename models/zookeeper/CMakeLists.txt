@@ -98,6 +98,11 @@ logquake_test(quorum
     wire/messages_test.cc
     wire/path_test.cc
     wire/wire_test.cc
+    zab/election_property_test.cc
+    zab/election_stories_test.cc
+    zab/election_test.cc
+    zab/quorum_verifier_test.cc
+    zab/vote_test.cc
   LIBRARIES logquake::quorum logquake::sim_testing)
 
 logquake_test(ensemble
@@ -111,20 +116,6 @@ logquake_test(ensemble
     server/read_only_mode_test.cc
     service/client_credentials_test.cc
     service/client_service_words_test.cc
-  LIBRARIES logquake::quorum logquake::sim_testing)
-
-# The ensemble's rules, each without a node.
-logquake_test(quorum
-  SOURCES
-    zab/election_property_test.cc
-    zab/election_stories_test.cc
-    zab/election_test.cc
-    zab/quorum_verifier_test.cc
-    zab/vote_test.cc
-  LIBRARIES logquake::quorum logquake::sim_testing)
-
-logquake_test(ensemble
-  SOURCES
     zab/committed_window_test.cc
     zab/following_test.cc
     zab/leadership_broadcast_test.cc

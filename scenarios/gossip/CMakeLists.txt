@@ -8,11 +8,6 @@ logquake_test(gossip
   SOURCES
     gossip_defects_test.cc
     healing_test.cc
-  LIBRARIES logquake::gossip_kit
-  LABEL scenario)
-
-logquake_test(gossip
-  SOURCES
     gossip_shrink_test.cc
   LIBRARIES logquake::gossip_kit logquake::shrink
   LABEL scenario)

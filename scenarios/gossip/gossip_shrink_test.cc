@@ -15,7 +15,7 @@
 namespace logquake::scenario {
 namespace {
 
-class GossipShrink : public testing::Test {
+class GossipShrink : public ::testing::Test {
  protected:
   GossipShrink() {
     catalog_.add(gossip_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");

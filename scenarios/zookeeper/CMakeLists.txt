@@ -76,10 +76,6 @@ logquake_test(zookeeper_scenarios
     plan/ensemble_test.cc
     views/ensemble_view_test.cc
     fact_kinds_test.cc
-  LIBRARIES logquake::zookeeper_scenarios)
-
-logquake_test(zookeeper_scenarios
-  SOURCES
     zookeeper_bars_test.cc
     zookeeper_defects_test.cc
     zookeeper_idleness_test.cc

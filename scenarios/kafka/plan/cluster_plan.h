@@ -67,7 +67,7 @@ struct ConsumerGroupPlan {
 template <template <class> class Ref>
 struct ClusterFields {
   template <class Whole, class = decltype(std::declval<Whole>().produce)>
-  ClusterFields(Whole&& whole)  // NOLINT(bugprone-forwarding-reference-overload): it also copies
+  ClusterFields(Whole&& whole)
       : cluster(whole.cluster),
         produce(whole.produce),
         consume(whole.consume),

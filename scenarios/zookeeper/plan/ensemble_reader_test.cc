@@ -9,14 +9,14 @@
 namespace logquake::scenario {
 namespace {
 
-struct Outcome {
+struct ReadOutcome {
   ReadEnsemble read;
   std::string problems;
   std::vector<Problem> notices;
 };
 
-Outcome read(const std::string& text) {
-  Outcome outcome;
+ReadOutcome read(const std::string& text) {
+  ReadOutcome outcome;
   Problems problems("x.toml");
   const auto document = parse_document(text, problems);
   EXPECT_TRUE(document.has_value()) << problems.to_text();
@@ -29,7 +29,7 @@ Outcome read(const std::string& text) {
   return outcome;
 }
 
-std::vector<std::string> nodes_of(const Outcome& outcome) {
+std::vector<std::string> nodes_of(const ReadOutcome& outcome) {
   std::vector<std::string> nodes;
   for (const auto& member : outcome.read.ensemble.members)
     nodes.push_back(member.node + (member.is_observer ? " observes" : ""));

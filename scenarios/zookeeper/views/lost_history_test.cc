@@ -13,7 +13,7 @@ using testing::Clauses;
 using testing::EnsembleWitness;
 using testing::z;
 
-const sim::NodeLostDisk lost_disk{.node = "b", .now = "empty"};
+const sim::NodeLostDisk wiped_disk{.node = "b", .now = "empty"};
 
 /// a has led two epochs, with b's promise and c away.
 EnsembleWitness led_by_a(CheckerFactory factory) {
@@ -31,9 +31,9 @@ TEST(LostHistory, EndsWhatIsJudged) {  // Z-ST-7
   const auto judged = led_by_a(until_history_is_lost(zookeeper_zxid_order()));
 
   EXPECT_EQ(goes_back_after(judged), Clauses{"Z-INV-8"});
-  EXPECT_EQ(goes_back_after(EnsembleWitness(judged).on("b", lost_disk)), Clauses{"Z-INV-8"})
+  EXPECT_EQ(goes_back_after(EnsembleWitness(judged).on("b", wiped_disk)), Clauses{"Z-INV-8"})
       << "the others have it all";
-  EXPECT_EQ(goes_back_after(EnsembleWitness(judged).on("b", lost_disk).establish("c", 3, z(1, 1))),
+  EXPECT_EQ(goes_back_after(EnsembleWitness(judged).on("b", wiped_disk).establish("c", 3, z(1, 1))),
             Clauses{});
   EXPECT_EQ(goes_back_after(EnsembleWitness(judged).establish("c", 3, z(1, 1))), Clauses{"Z-INV-8"})
       << "no disk was lost";
@@ -41,7 +41,7 @@ TEST(LostHistory, EndsWhatIsJudged) {  // Z-ST-7
 
 TEST(LostHistory, ExcusesASecondLeaderByAForgottenPromise) {  // Z-ST-7, Z-INV-1
   const auto judged = led_by_a(until_history_is_lost(zookeeper_leadership(), true));
-  const auto forgotten = EnsembleWitness(judged).on("b", lost_disk).establish("c", 2, z(1, 1));
+  const auto forgotten = EnsembleWitness(judged).on("b", wiped_disk).establish("c", 2, z(1, 1));
   const sim::NodeLostDisk another{.node = "c", .now = "empty"};
 
   EXPECT_EQ(forgotten.broken(), Clauses{});
