@@ -94,7 +94,7 @@ NearMiss without_second_row() {
 
 std::vector<ExcuseCase> connect_cases() {
   using database::RowInserted;
-  const std::string inputs = "../kafka/testdata/inputs/";
+  const std::string inputs = "../platform/testdata/inputs/";
   const std::string by_key = "pk.mode=record_key";
   const auto stopped_otherwise =
       with<database::ReplicaFailed>([](auto& fact) { fact.number = 1594; });

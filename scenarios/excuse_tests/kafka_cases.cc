@@ -98,7 +98,7 @@ std::vector<ExcuseCase> kafka_cases() {
          fact.epoch = kafka::LeaderEpoch(0);
        })},
       {"kafka.expired-offset",
-       {"../kafka/testdata/inputs/group-away-too-long"},
+       {"../platform/testdata/inputs/group-away-too-long"},
        without<kafka::OffsetExpired>()},
       {"kafka.retry-without-idempotence", {"kafka-duplicates"}, idempotent},
       {"kafka.overtaking-retry", {"groups-swarm", 700052}, idempotent},
