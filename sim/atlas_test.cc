@@ -53,16 +53,15 @@ TEST(Atlas, LetsAMinorityBeDamagedAtOnce) {
 
   EXPECT_FALSE(world.may_damage(3));
   EXPECT_TRUE(world.may_damage(1)) << "what is damaged may be damaged more";
-  EXPECT_EQ(
-      world.simulation.injector().atlas().refusal(world.node(3).id()),
-      "the atlas lets at most 2 of 5 \"store\" disks be damaged at once, and store-1, store-2 are");
+  EXPECT_EQ(world.simulation.injector().atlas().refusal(world.node(3).id()),
+            "the atlas lets at most 2 of 5 \"store\" be damaged at once, and store-1, store-2 are");
 }
 
 TEST(Atlas, KeepsTheOnlyCopy) {
   World world(2);
   EXPECT_FALSE(world.may_damage(1));
   EXPECT_EQ(world.simulation.injector().atlas().refusal(world.node(1).id()),
-            "the atlas lets at most 0 of 2 \"store\" disks be damaged at once, and none is");
+            "the atlas lets at most 0 of 2 \"store\" be damaged at once, and none is");
 }
 
 TEST(Atlas, TellsWhatItRefusesAndOnlyThat) {

@@ -118,7 +118,7 @@ TEST(TopologyInWords, SaysWhatIsWrongAndWhere) {
       {R"(from "a" | to "b" | to "c")", {18, "the previous step has no output"}},
       {"from \"a\n", {5, "this \" is not closed"}},
       {R"(from "a" | map values "{vlaue}")",
-       {22, "unknown place {vlaue}; did you mean \"value\"?"}},
+       {22, "unknown placeholder {vlaue}; did you mean \"value\"?"}},
       {R"(from "a" | group by key | window 1s every 2s | count)",
        {42, "Invalid topology: Window advancement"}},
       {R"(from "a" | group by key | count | suppress)",
