@@ -14,6 +14,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view summaries_page = "clauses.md";
+constexpr std::string_view glossary_page = "glossary.md";
 
 /// "- K-INV-2 If ...", "| Z-OBS-1 | srvr | ...", "Z-INV-3 ...": what follows the name, if it is the
 /// clause or a part of it.
@@ -55,7 +56,8 @@ std::vector<RuleBookEntry> look_up(const std::string& folder,
   std::sort(pages.begin(), pages.end());
   std::vector<RuleBookEntry> found;
   for (const auto& page : pages) {
-    if (page.filename() == summaries_page) continue;  // its rows would repeat each rule
+    // Their table rows look like rules, but are not.
+    if (page.filename() == summaries_page || page.filename() == glossary_page) continue;
     std::ifstream file(page);
     std::string section;
     for (std::string line; std::getline(file, line);) {
@@ -87,7 +89,7 @@ std::string sentence_of(const std::string& folder, std::string_view clause) {
 
 std::string meaning_of(const std::string& folder, std::string_view word) {
   const auto row = format("| {} | ", word);
-  std::ifstream page(fs::path(folder) / "glossary.md");
+  std::ifstream page(fs::path(folder) / glossary_page);
   for (std::string line; std::getline(page, line);) {
     if (line.starts_with(row) && line.ends_with(" |"))
       return line.substr(row.size(), line.size() - row.size() - 2);
