@@ -217,6 +217,9 @@ std::string difference_of(const Campaign& left, const Campaign& right) {
   auto same_shard = right;
   same_shard.shard = left.shard;
   same_shard.sets = left.sets;
+  // The content hashes agree, so two descriptions can differ only by a later release's wording.
+  for (std::size_t at = 0; at < left.scenarios.size(); ++at)
+    same_shard.scenarios[at].about = left.scenarios[at].about;
   if (left.check_determinism != right.check_determinism) return "--check-determinism";
   return left == same_shard ? "" : "the checkers, probes or trace events of their models";
 }

@@ -273,8 +273,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Misdeed{"fail-check", "failed_check: trial-#/main"},
                     Misdeed{"throw", "escaped: trial-#/main: uncaught exception"},
                     Misdeed{"throw-other", "escaped: trial-#/main: uncaught exception that is not"},
-                    Misdeed{"spin", "watchdog: livelock"},
-                    Misdeed{"deadlock", "deadlock: no events"},
+                    Misdeed{"spin", "watchdog: livelock"}, Misdeed{"deadlock", "deadlock: nothing"},
                     Misdeed{"leak", "leak: trial-# has # connections open"},
                     Misdeed{"devour-memory",
                             "exhausted its memory of # MiB: the task trial-#/main runs"},
@@ -354,6 +353,17 @@ TEST(Hunt, IsUnknownWhereItsRunsWereIdleThroughout) {
   EXPECT_EQ(calm.counts.unknown, 1);
   EXPECT_EQ(calm.counts.idle, 0);
   EXPECT_EQ(exit_code_of(calm), 2);
+}
+
+TEST(Hunt, IsTheSameCampaignWithARewordedDescription) {
+  Campaign earlier;
+  earlier.scenarios.emplace_back();
+  auto reworded = earlier;
+  reworded.scenarios.front().about = "reworded";
+
+  EXPECT_EQ(difference_of(earlier, reworded), "");
+  reworded.scenarios.front().content_hash = "1";
+  EXPECT_NE(difference_of(earlier, reworded), "");
 }
 
 TEST(Hunt, NamesEachViolatedCheckerOnceInItsLastLines) {

@@ -13,6 +13,7 @@
 #include "harness/inspect/rule_book.h"
 #include "harness/inspect/short_words.h"
 #include "reports/plain_text.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -43,9 +44,12 @@ Explanation explanation_of(const std::string& clause, const Catalog& catalog) {
   if (made.summary.empty()) made.summary = watched_promise(clause, catalog);
   if (const auto folder = rule_book_folder(catalog.library_folders()))
     made.rules = look_up(*folder, {clause});
+  // The glossary is in the same folder, but its terms are not rules.
+  std::erase_if(made.rules, [](const RuleBookEntry& rule) { return rule.page == "glossary.md"; });
   for (const auto& kit : catalog.kits()) {
     for (const auto& checker : kit->checkers()) {
-      if (names_clause(checker.about, clause)) made.checkers.push_back(checker.name);
+      if (names_clause(checker.about, clause) && !contains(made.checkers, checker.name))
+        made.checkers.push_back(checker.name);
     }
     for (const auto& bar : kit->bars()) {
       const auto is_named =
