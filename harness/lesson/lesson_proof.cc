@@ -157,6 +157,7 @@ std::vector<LessonProof> prove_lessons(const std::vector<ShelvedLesson>& lessons
   }
   // A note matches on wording, so it would go stale unnoticed.
   for (std::size_t at = 0; at < lessons.size(); ++at) {
+    if (!proofs[at].failures.empty()) continue;  // its wrong fixes may not have run
     for (const auto& note : lessons[at].lesson.notes) {
       if (used.contains(&note)) continue;
       proofs[at].failures.push_back(
