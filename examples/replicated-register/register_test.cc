@@ -64,7 +64,7 @@ TEST_F(Register, IsCaughtByTheSearchForAnOrderAsWell) {
     if (report.verdict == Verdict::violated) drawing = report.violations.front().detail;
   }
 
-  EXPECT_NE(drawing.find("no order explains the response at X"), std::string::npos) << drawing;
+  EXPECT_NE(drawing.find("no order explains the answer at X"), std::string::npos) << drawing;
 }
 
 TEST_F(Register, IsTheSameRunForTheSameSeed) {

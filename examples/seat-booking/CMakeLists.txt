@@ -14,6 +14,6 @@ target_link_libraries(booking PRIVATE logquake::services_kit logquake::cli)
 set(scenario ${CMAKE_CURRENT_SOURCE_DIR}/booking.toml)
 add_test(NAME PassesWithoutFaults COMMAND booking run ${scenario} --seed 1 --set faults.intensity=0)
 add_test(NAME AHuntFindsAndShrinksADoubleBooking COMMAND booking hunt ${scenario} --seeds 1..300 --until-fail --shrink)
-set_tests_properties(AHuntFindsAndShrinksADoubleBooking PROPERTIES PASS_REGULAR_EXPRESSION "booked twice\" is violated.*What was removed")
+set_tests_properties(AHuntFindsAndShrinksADoubleBooking PROPERTIES PASS_REGULAR_EXPRESSION "booked twice\" does not hold.*What was taken out")
 add_test(NAME TheFixedHandlerPasses
   COMMAND booking hunt ${scenario} --seeds 1..300 --set service.0.listener.0.handler=book-once)

@@ -233,7 +233,7 @@ std::string sentence_of(const Counterexample& counterexample) {
 }
 
 std::string to_text(const Counterexample& counterexample) {
-  auto text = std::string("no order explains the response at X");
+  auto text = std::string("no order explains the answer at X");
   if (counterexample.held) {
     text += format(
         "; in an order that explains all earlier responses, {} held {} after {} operation{}, and "

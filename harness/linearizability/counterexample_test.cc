@@ -30,7 +30,7 @@ TEST(Counterexample, ShowsWhatOverwroteAStaleRead) {
   EXPECT_EQ(told(history, *register_model("0")),
             "not linearizable: reader-2 got read -> 49, which fits no order of the operations on "
             "register x\n"
-            "no order explains the response at X; in an order that explains all earlier responses, "
+            "no order explains the answer at X; in an order that explains all earlier responses, "
             "register x held 49 after 98 operations, and then:\n"
             "  writer    |-- write 50 --|\n"
             "  reader-1                   |-- read -> 50 --|\n"
@@ -44,7 +44,7 @@ TEST(Counterexample, DrawsWhatOverlapsAndWhatNeverReturns) {
             operation("c", {5, 6}, "read", {}, Values{"0"})},
            *register_model("0")),
       "not linearizable: c got read -> 0, which fits no order of the operations on the register\n"
-      "no order explains the response at X; in an order that explains all earlier responses, the "
+      "no order explains the answer at X; in an order that explains all earlier responses, the "
       "register held 0 after 0 operations, and then:\n"
       "  a  |-- write 1 -> ? ----------------------->\n"
       "  d    |-- write 7 -> ? --------------------->\n"
@@ -58,7 +58,7 @@ TEST(Counterexample, BeginsAtTheCallWhereTheAnswerWasNeverRight) {
             operation("b", {3, 4}, "dequeue", {}, Values{"z"})},
            *queue_model()),
       "not linearizable: b got dequeue -> z, which fits no order of the operations on the queue\n"
-      "no order explains the response at X; in an order that explains all earlier responses, the "
+      "no order explains the answer at X; in an order that explains all earlier responses, the "
       "queue held x after 1 operation, and then:\n"
       "  b  |-- dequeue -> z --| X\n");
 }

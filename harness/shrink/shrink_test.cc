@@ -196,7 +196,7 @@ TEST(Shrink, TheStoryTellsWhatIsLeftWhatBreaksAndTheNearestRunThatPasses) {
        {"violates T-1 (few-ticks)", "They tick.", "    logquake replay lq1:", "## What is left",
         "- workload, ticks: every 10ms, count 25", "## The violation", "ticked for the 100th time",
         "## The nearest run that passes", "reduces workload.0.count from 25 to 24",
-        "only in the failing run", "## What was removed"}) {
+        "only in the failing run", "## What was taken out"}) {
     EXPECT_NE(story.find(part), std::string::npos) << part << "\n" << story;
   }
   std::vector<std::string> names;

@@ -153,7 +153,7 @@ std::string break_section(const Shrunk& shrunk, const report::RunReport& failing
 std::string taken_section(const Shrunk& shrunk, const StoryText& safe) {
   constexpr std::size_t most = 30;  // chosen: a screen
   auto text =
-      format("\n## What was removed\n\n{} candidate runs in {}{}.\n\n", shrunk.runs,
+      format("\n## What was taken out\n\n{} candidate runs in {}{}.\n\n", shrunk.runs,
              logquake::to_text(std::chrono::duration_cast<std::chrono::milliseconds>(shrunk.wall)),
              shrunk.end == ShrinkEnd::minimal ? "; no single further reduction still fails" : "");
   const auto left_out = shrunk.taken.size() > most ? shrunk.taken.size() - most : 0;

@@ -284,7 +284,7 @@ class TextWriter {
 
   void violations() {
     if (report_.violations.empty()) return;
-    section("Violations");
+    section("What broke  (violated invariants)");
     for (std::size_t index = 0;
          index < std::min(report_.violations.size(), limited(text_violation_limit)); ++index) {
       const auto& violation = report_.violations[index];
@@ -309,7 +309,7 @@ class TextWriter {
 
   void doubts() {
     if (report_.doubts.empty()) return;
-    section("Why the run is inconclusive");
+    section("What broke the test  (the run is inconclusive)");
     for (std::size_t index = 0; index < std::min(report_.doubts.size(), limited(doubt_lines));
          ++index)
       paragraph("  ? ", report_.doubts[index]);
@@ -367,7 +367,7 @@ class TextWriter {
 
   void anomalies() {
     if (report_.anomalies.empty()) return;
-    section("Allowed by this configuration");
+    section("What went wrong but is allowed by this configuration");
     const auto distinct = distinct_anomalies();
     const auto shown = std::min(distinct.size(), limited(anomaly_lines));
     for (std::size_t index = 0; index < shown; ++index) {

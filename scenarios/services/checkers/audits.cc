@@ -94,7 +94,7 @@ class QueryHolds : public AuditChecker {
                              ? ""
                              : (found.empty() ? "is missing " : " instead of ") + some_of(missing);
       return accuse(findings, promise_.topics, promise_.clause,
-                    format("\"{}\" is violated: the query {}{}", says, found, lacks));
+                    format("\"{}\" does not hold: the query {}{}", says, found, lacks));
     }
     if (rows->empty() && !promise_.same_as.empty())
       return findings.unknown(format("\"{}\": both queries return no rows", says));
