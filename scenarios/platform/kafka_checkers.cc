@@ -1,8 +1,5 @@
 #include "scenarios/platform/kafka_checkers.h"
 
-#include <set>
-#include <string_view>
-
 #include "scenarios/connect/checkers/catalog.h"
 #include "scenarios/database/checkers/catalog.h"
 #include "scenarios/kafka/checkers/catalog.h"
@@ -28,18 +25,6 @@ std::vector<CheckerFactory> standing_checkers(const KafkaPlan& plan) {
   kafka_checker_table().add_defaults(plan, factories);
   database_checker_table().add_defaults(plan, factories);
   connect_checker_table().add_defaults(plan, factories);
-  // Reports list the invariants of the user's data before those of the servers' internals.
-  const std::set<std::string_view> end_to_end{"acked-records-survive",
-                                              "changes-are-captured",
-                                              "committed-transactions-survive",
-                                              "history",
-                                              "no-silent-drop",
-                                              "order-per-key",
-                                              "replicas-follow",
-                                              "rows-converge",
-                                              "table-is-mirrored",
-                                              "table-is-the-fold"};
-  for (auto& factory : factories) factory.is_internal = !end_to_end.contains(factory.name);
   return factories;
 }
 

@@ -111,8 +111,22 @@ std::vector<CheckerFactory> KafkaSetup::checkers() const {
   if (plan_->reads_in_the_end && !plan_->judges_order)
     factories.push_back(order_per_key(plan_->durability));
   if (plan_->is_served) factories.push_back(ledger::leads_to_checker(0));
+  // Reports list the invariants of the user's data before those of the servers' internals.
+  const std::set<std::string_view> end_to_end{"acked-records-survive",
+                                              "changes-are-captured",
+                                              "committed-transactions-survive",
+                                              "history",
+                                              "no-silent-drop",
+                                              "order-per-key",
+                                              "replicas-follow",
+                                              "rows-converge",
+                                              "table-is-mirrored",
+                                              "table-is-the-fold"};
   for (const auto& subsystem : subsystems_) {
-    for (auto& each : subsystem->checkers()) factories.push_back(std::move(each));
+    for (auto& each : subsystem->checkers()) {
+      each.is_internal = !end_to_end.contains(each.name);
+      factories.push_back(std::move(each));
+    }
   }
   return factories;
 }
