@@ -33,9 +33,14 @@ endfunction()
 
 # Several libraries contain the same template instances, such as those of std::map. mold keeps the copy that comes
 # first on its command line, so the best optimised libraries go there.
-function(logquake_link_fastest_first program)
+function(logquake_link_for_speed program)
   foreach(name IN LISTS LOGQUAKE_PER_EVENT ITEMS quorum broker client database connect kafka_system
       connect_system engine reports)
     target_link_libraries(${program} PRIVATE logquake::${name})
   endforeach()
+  # An allocator that saves hunts a sixth of their time; any other does. Sanitizers bring their own.
+  find_library(LOGQUAKE_JEMALLOC jemalloc)
+  if(LOGQUAKE_JEMALLOC AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+    target_link_libraries(${program} PRIVATE ${LOGQUAKE_JEMALLOC})
+  endif()
 endfunction()

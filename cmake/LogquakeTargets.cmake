@@ -149,6 +149,9 @@ function(logquake_test name)
   endif()
   add_executable(${name}_test ${TEST_SOURCES})
   add_dependencies(logquake_tests ${name}_test)
+  if("logquake::services_kit" IN_LIST TEST_LIBRARIES)
+    logquake_link_for_speed(${name}_test)  # these tests spend their time in whole runs
+  endif()
   target_link_libraries(${name}_test PRIVATE ${TEST_LIBRARIES} logquake::warnings GTest::gtest_main)
   # What is tested is optimised, not the tests themselves: they run once, and a third of the work is to compile them.
   target_compile_options(${name}_test PRIVATE -O0)

@@ -1,5 +1,5 @@
-// What is logged and kept of a run never changes it: every scenario of the library, several seeds,
-// every level.
+// What is logged and kept of a run never changes it: every scenario of the library, at every
+// level. .ci/compare-fingerprints tries more seeds.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -23,7 +23,6 @@ namespace logquake::scenario {
 namespace {
 
 constexpr const char* library = LOGQUAKE_SOURCE_DIR "/scenarios/library";
-constexpr std::uint64_t seeds = sim::testing::rounds(3, 1);
 constexpr std::array levels{sim::Level::info, sim::Level::debug, sim::Level::trace};
 
 std::vector<std::string> names_of_library() {
@@ -77,25 +76,24 @@ TEST_P(LogLevels, NeverChangeARun) {
   const auto scenario = load_scenario(GetParam(), catalog, {.sets = {"length=20s"}}, problems);
   ASSERT_TRUE(scenario.has_value()) << problems.to_text();
 
-  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-    const auto silent = run(*scenario, {.seed = seed}).report;
-    EXPECT_TRUE(silent.facts.empty());
-    std::size_t kept = 0;
-    std::size_t logged = 0;
-    for (const auto level : levels) {
-      // The last level runs all the code that the others do.
-      if (sim::testing::is_sanitized && level != levels.back()) continue;
-      const auto [report, log] = run_logged(*scenario, seed, level);
+  constexpr std::uint64_t seed = 1;
+  const auto silent = run(*scenario, {.seed = seed}).report;
+  EXPECT_TRUE(silent.facts.empty());
+  std::size_t kept = 0;
+  std::size_t logged = 0;
+  for (const auto level : levels) {
+    // The last level runs all the code that the others do.
+    if (sim::testing::is_sanitized && level != levels.back()) continue;
+    const auto [report, log] = run_logged(*scenario, seed, level);
 
-      EXPECT_EQ(report.fingerprint, silent.fingerprint)
-          << "seed " << seed << " at level " << name_of(level);
-      EXPECT_EQ(report.events, silent.events);
-      // Each level tells more than the one before, or this would compare nothing.
-      EXPECT_GE(report.facts.size(), std::max<std::size_t>(kept, 1));
-      EXPECT_GE(log.size(), std::max<std::size_t>(logged, 1));
-      kept = report.facts.size();
-      logged = log.size();
-    }
+    EXPECT_EQ(report.fingerprint, silent.fingerprint)
+        << "seed " << seed << " at level " << name_of(level);
+    EXPECT_EQ(report.events, silent.events);
+    // Each level tells more than the one before, or this would compare nothing.
+    EXPECT_GE(report.facts.size(), std::max<std::size_t>(kept, 1));
+    EXPECT_GE(log.size(), std::max<std::size_t>(logged, 1));
+    kept = report.facts.size();
+    logged = log.size();
   }
 }
 

@@ -1,16 +1,11 @@
 # The program `logquake`: the command line with all kits.
 add_executable(logquake main.cc)
 target_compile_definitions(logquake PRIVATE LOGQUAKE_LIBRARY_FOLDER="${PROJECT_SOURCE_DIR}/scenarios/library")
-logquake_link_fastest_first(logquake)
+logquake_link_for_speed(logquake)
 target_link_libraries(logquake PRIVATE logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
   logquake::init logquake::warnings)
 # So that a watchdog can name the functions that never end.
 set_target_properties(logquake PROPERTIES ENABLE_EXPORTS ON)
-# An allocator that saves hunts a sixth of their time; any other does. Sanitizers bring their own.
-find_library(LOGQUAKE_JEMALLOC jemalloc)
-if(LOGQUAKE_JEMALLOC AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-  target_link_libraries(logquake PRIVATE ${LOGQUAKE_JEMALLOC})
-endif()
 
 # The commit for --version is looked up in every build. A new one recompiles one line and relinks only the program.
 set(commit_source ${CMAKE_CURRENT_BINARY_DIR}/commit.cc)
