@@ -60,7 +60,7 @@ def test_says_why_it_hangs_up(watched, tmp_path):
                             ("zookeeper-1", b"\0\0\0\1x", "no ConnectRequest"),
                             ("database-1", b"\x01\0\0\x01x", "Bad handshake"),
                             ("database-1", b"GET / HTTP/1.1\r\n\r\n", "out of order"),
-                            ("connect-1", b"\0\0\0\0\r\n\r\n", "invalid HTTP request"),
+                            ("connect-1", b"\0\0\0\0\r\n\r\n", "no request of HTTP"),
                             ("connect-1", b"PUT / HTTP/1.1\r\nContent-Length: 999999999\r\n\r\n", "body limit")]:
         with connect(platform, door) as client:
             client.sendall(sent)

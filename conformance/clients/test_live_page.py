@@ -63,10 +63,12 @@ def test_shows_health_and_rates_and_injects_faults(serve: Serve, page: LivePage,
     page.click('[data-name="zookeeper-1"]')
     page.act("cut")
     page.wait_for('.link.cut[data-ends="zookeeper-1 broker-1"]')
+    for server in ("zookeeper-2", "zookeeper-3"):
+        platform.ctl(f"cut broker-1 {server}")
     page.wait_for('.up.unhealthy[data-name="broker-1"]', "not in the cluster")
     page.wait_for("#tables td.bad")
     page.wait_for("#tables", "<img src=x>")
-    assert (page.count(".link"), page.count("img")) == (1, 0)
+    assert (page.count(".link"), page.count("img")) == (3, 0)
     assert page.run("return document.documentElement.scrollWidth") <= width
     assert page.run("return Math.max(...[...document.querySelectorAll('#tables .name')].map(each => each.getClientRects().length))") == 1
     page.save(str(width))
@@ -83,13 +85,15 @@ def test_shows_health_and_rates_and_injects_faults(serve: Serve, page: LivePage,
 
 @pytest.mark.parametrize("forbid", [[], ["loss"]])
 def test_shows_data_loss(page: LivePage, forbid: list[str], tmp_path: pathlib.Path) -> None:
-    with logquake.start(forbid=forbid, speed="5x", out=tmp_path / "session") as platform, Terminal(platform.addresses, tmp_path) as terminal:
+    # However slow the test is, the followers stay in the ISR, so that one of them takes over.
+    settings = {"cluster.properties/replica.lag.time.max.ms": 600_000}
+    platform = logquake.start(forbid=forbid, settings=settings, speed="5x", out=tmp_path / "session")
+    with platform, Terminal(platform.addresses, tmp_path) as terminal:
         page.resize(1440, 900)
         page.driver.get(platform.addresses["control"])
         terminal.run("echo first | kcat -b $KAFKA -P -t t")
         leader = platform.wait("leader of t-0 != none").split()[-1]
-        # Without ZooKeeper the leader cannot shrink the ISR, so a follower replaces it.
-        for other in sorted({"broker-1", "broker-2", "broker-3", "zookeeper-1"} - {leader}):
+        for other in sorted({"broker-1", "broker-2", "broker-3"} - {leader}):
             platform.ctl(f"cut {leader} {other}")
         terminal.run(f"echo second | kcat -b 127.0.0.1:{platform.addresses['machines'][leader]['port']} -P -t t -X acks=1")
         platform.ctl(f"kill {leader}")

@@ -207,13 +207,13 @@ class Gateway {
     constexpr int most_deeds = 64;            // chosen: then answers are written again
     entrance.catch_up();
     sockets_->attend();
-    control_->attend();
     auto& simulation = entrance.stage().simulation();
     for (const auto& [door, port] : addresses_.doors) {
       const auto& name = door.inside.host;
       ports_.at(name).answer(simulation.state_of(simulation.node(name).id()) !=
                              sim::Simulation::NodeState::down);
     }
+    control_->attend();  // after the ports: a caller may connect as soon as its wait is over
     const auto now = RealClock::now();
     if (now >= next_picture_) {
       next_picture_ = now + between_pictures;

@@ -105,7 +105,7 @@ class RealRunTest(unittest.TestCase):
     def legend(self, address):
         self.open(address + "&tab=figures")
         self.assertEqual(self.browser.messages(), [])
-        return dict(line.split(": ") for line in self.browser.text(".charts .legend span").splitlines() if ": " in line)
+        return dict(line.split(": ") for line in self.browser.text(".charts .legend span").splitlines() if re.search(r": \d", line))
 
     def test_draws_records_and_lag_as_the_trace_has_them(self):
         facts = [json.loads(line) for line in (self.page.parent / "trace.jsonl").read_text().splitlines()]

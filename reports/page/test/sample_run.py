@@ -190,7 +190,7 @@ def invent(seconds, fails=True, dies=True, teaches=False):
 def write(path, block, other=None):
     carried = "".join(f'<script type="application/octet-stream" id="{name}">{base64.b64encode(zlib.compress(one)).decode()}</script>'
                       for name, one in (("run", block), ("other-run", other)) if one)
-    style = (page.parent / "html_style.h").read_text().split('R"css(')[1].split(')css"')[0]
+    style = (page.parent / "html/html_style.h").read_text().split('R"css(')[1].split(')css"')[0]
     pathlib.Path(path).write_text(f"""<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:">
 <link rel="icon" href="data:,"><title>sample</title><style>{style}{(page / "page.css").read_text()}</style></head><body><main>
