@@ -4,6 +4,8 @@ option(LOGQUAKE_OPTIMISE_ALL "Compile every library with the flags of the build 
 
 # These run for every event and keep the flags of the build type.
 set(LOGQUAKE_PER_EVENT base sim protocol)
+# ZooKeeper hunts spend most of their time in these, and lose more than others at -O1.
+set(LOGQUAKE_AT_O2 quorum zookeeper_scenarios)
 # These run once for a command, or only in tests.
 set(LOGQUAKE_PER_COMMAND campaign cli config init lesson shrink services_kit
   scenario_testing gen database_conformance kafka_conformance zookeeper_conformance)
@@ -19,6 +21,8 @@ function(logquake_set_optimisation_levels)
     elseif(name IN_LIST LOGQUAKE_PER_COMMAND)
       # GCC compiles faster at -Og than at -O0, because it emits a third of the code.
       target_compile_options(logquake_${name} PRIVATE $<$<CONFIG:Release>:-Og>)
+    elseif(name IN_LIST LOGQUAKE_AT_O2)
+      target_compile_options(logquake_${name} PRIVATE "$<$<CONFIG:Release>:-O2;-fno-plt>")
     elseif(NOT name IN_LIST LOGQUAKE_PER_EVENT)
       # The code layout of -O2 costs little compile time and keeps exception paths out of the instruction cache.
       set(layout -falign-functions -freorder-blocks-algorithm=stc -freorder-blocks-and-partition -freorder-functions
