@@ -1,4 +1,4 @@
-// The run as the page carries it: a header in JSON and columns of numbers, deflated. docs/page-data.md describes the
+// The run as the page carries it: a header in JSON and columns of numbers, deflated. data-format.md describes the
 // format.
 
 export interface Column {
