@@ -23,6 +23,7 @@ commit() {
 mkdir -p checkout/vendored archive
 for folder in checkout checkout/vendored; do
   cp "$here/commit.cmake" "$here/.gitattributes" $folder
+  # shellcheck disable=SC2016  # git archive expands it
   echo '$Format:%H$' >$folder/archived_commit.txt
 done
 git init -q checkout
