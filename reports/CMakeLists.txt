@@ -30,6 +30,7 @@ add_library(logquake_reports
   story/story.cc
   text/text_report.cc
   story/timeline.cc
+  timing.cc
   story/way_story.cc
   story/ways.cc
   secrets/secret_scan.cc

@@ -12,6 +12,7 @@ add_library(logquake_campaign
   hunt_text.cc
   hunted_run.cc
   merge.cc
+  run_summary.cc
   shard.cc
   stories.cc)
 add_library(logquake::campaign ALIAS logquake_campaign)

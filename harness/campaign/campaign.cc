@@ -30,6 +30,7 @@ Json json_of(const CampaignScenario& scenario) {
               {"checkers", scenario.checkers},
               {"probes", probes},
               {"fact_kinds", scenario.fact_kinds}};
+  if (!scenario.varied.empty()) out["varied"] = scenario.varied;
   if (scenario.required_probes) out["required_probes"] = *scenario.required_probes;
   return out;
 }
@@ -45,6 +46,7 @@ CampaignScenario scenario_of(const Json& json) {
     scenario.probes.push_back({name, kind.get<std::string>()});
   }
   json.at("fact_kinds").get_to(scenario.fact_kinds);
+  if (json.contains("varied")) json.at("varied").get_to(scenario.varied);
   if (json.contains("required_probes")) {
     scenario.required_probes = json.at("required_probes").get<std::vector<std::string>>();
   }
@@ -91,6 +93,16 @@ std::string sets_text(const Campaign& campaign) {
   std::vector<std::string> sets;
   for (const auto& assignment : campaign.sets) sets.push_back(report::without_secrets(assignment));
   return listed(sets);
+}
+
+std::string varied_text(const Campaign& campaign) {
+  std::vector<std::string> values;
+  for (const auto& scenario : campaign.scenarios) {
+    for (const auto& value : scenario.varied) {
+      if (std::ranges::count(values, value) == 0) values.push_back(value);
+    }
+  }
+  return listed(values);
 }
 
 std::string seeds_text(const Campaign& campaign) {
@@ -196,6 +208,7 @@ std::string difference_of(const Campaign& left, const Campaign& right) {
   };
   auto found = differ("the version of logquake", left.version, right.version);
   if (found.empty()) found = differ("the binary", left.binary, right.binary);
+  if (found.empty()) found = differ("--vary", varied_text(left), varied_text(right));
   if (found.empty()) found = differ("the scenarios", names_of(left), names_of(right));
   if (found.empty()) found = differ("--seeds", seeds_text(left), seeds_text(right));
   if (found.empty()) found = differ("--set", sets_text(left), sets_text(right));

@@ -33,6 +33,8 @@ struct CampaignScenario {
   /// Those that its [probes] asks for; without that table nothing.
   std::optional<std::vector<std::string>> required_probes;
   std::vector<std::string> fact_kinds;  // that its models may state
+  /// Its values of --vary, "cluster.brokers=5", with passwords hidden.
+  std::vector<std::string> varied{};
   bool operator==(const CampaignScenario&) const = default;
 };
 

@@ -33,6 +33,7 @@ bool VerdictCounts::is_too_idle() const {
 
 HuntTally::HuntTally(HuntReport& report) : report_(report) {
   report_.scenarios.resize(report_.campaign.scenarios.size());
+  report_.summaries.resize(report_.scenarios.size());
 }
 
 void HuntTally::add(const HuntedRun& run) {
@@ -40,6 +41,7 @@ void HuntTally::add(const HuntedRun& run) {
   LOGQUAKE_CHECK(scenario.has_value(), "a run belongs to a scenario of its campaign");
   report_.counts.add(run.verdict);
   report_.scenarios[*scenario].add(run.verdict);
+  report_.summaries[*scenario].add(run);
   report::add_outcome(report_.counts.outcome, run.outcome);
   report::add_outcome(report_.scenarios[*scenario].outcome, run.outcome);
   for (const auto& flow : run.not_checked) ++report_.not_checked[flow];

@@ -11,6 +11,7 @@
 #include "harness/campaign/campaign.h"
 #include "harness/campaign/coverage.h"
 #include "harness/campaign/hunted_run.h"
+#include "harness/campaign/run_summary.h"
 #include "reports/run_report.h"
 #include "sim/base/hash.h"
 
@@ -84,6 +85,9 @@ struct HuntReport {
   bool probes_are_required = false;
   std::vector<std::string> missing_probes;
   std::map<std::string, std::int64_t> not_checked;  // flows, and in how many runs
+  std::vector<RunSummary> summaries;                // of each scenario
+  /// The report pages of example runs, by their path in the hunt's directory.
+  std::map<std::string, std::string> run_pages;
 };
 
 /// Adds runs to a report. They must come by scenario, then by seed.

@@ -49,6 +49,13 @@ HuntedRun hunted_run_of(const RunResult& result) {
                 .is_idle = report.is_idle,
                 .outcome = report::outcome_of(report),
                 .not_checked = report::not_checked_of(report)};
+  run.timings = result.timings;
+  for (const auto& flow : report.flows) {
+    if (!flow.not_checked.empty()) continue;
+    run.flows.push_back({flow.kind, flow.from, flow.to, flow.unit, flow.total, flow.delivered,
+                         flow.duplicated, flow.lost, flow.stale, flow.pending, flow.removed});
+  }
+  if (!run.outcome.empty()) run.command = report.replay_command;
   if (report.verdict != report::Verdict::passed) {
     run.command = report.replay_command;
     // Verdicts come with a reason; a run without one would not come back from its line.

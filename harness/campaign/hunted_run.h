@@ -27,6 +27,24 @@ struct CountedAnomaly {
   LOGQUAKE_FIELDS(checker, clause, count);
 };
 
+/// The columns of a report::Flow, of one run or of many.
+struct FlowCounts {
+  std::string kind;
+  std::string from;
+  std::string to;
+  std::string unit;
+  std::int64_t total = 0;
+  std::int64_t delivered = 0;
+  std::int64_t duplicated = 0;
+  std::int64_t lost = 0;
+  std::int64_t stale = 0;
+  std::int64_t pending = 0;
+  std::int64_t removed = 0;
+  bool operator==(const FlowCounts&) const = default;
+  LOGQUAKE_FIELDS(kind, from, to, unit, total, delivered, duplicated, lost, stale, pending,
+                  removed);
+};
+
 struct HuntedRun {
   std::string scenario;
   std::string content_hash;  // of the effective scenario, 16 hex digits
@@ -35,7 +53,7 @@ struct HuntedRun {
   report::Verdict verdict = report::Verdict::passed;
   std::vector<Failure> failures;  // empty where it passed
   std::string name;               // the token by which `replay` finds it again
-  std::string command;            // brings a run back that did not pass
+  std::string command;            // repeats a run that did not pass, or that harmed data
   std::uint64_t fingerprint = 0;
   std::int64_t events = 0;
   Duration simulated{};
@@ -47,6 +65,8 @@ struct HuntedRun {
   bool is_idle = false;  // unknown, for drawn faults left nothing to judge
   std::vector<report::HarmTotal> outcome{};
   std::vector<std::string> not_checked{};  // flows that the ledger could not follow
+  std::vector<FlowCounts> flows{};
+  std::vector<report::Timing> timings{};
   bool operator==(const HuntedRun&) const = default;
 
   /// Its line of hunt.jsonl: a format that other versions read.
@@ -68,6 +88,8 @@ struct HuntedRun {
       failures.resize(1);
       failures.insert(failures.end(), also.begin(), also.end());
       io("reproduce", command);
+    } else {
+      io.unless_empty("reproduce", command);
     }
     io("name", name);
     io.hex("fingerprint", fingerprint);
@@ -83,6 +105,8 @@ struct HuntedRun {
     is_idle = idle != 0;
     io.unless_empty("harms", outcome);
     io.unless_empty("not_checked", not_checked);
+    io.unless_empty("flows", flows);
+    io.unless_empty("timings", timings);
   }
 };
 

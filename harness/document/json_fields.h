@@ -35,9 +35,9 @@ class JsonWriter {
   void unless_zero(std::string_view name, std::int64_t value) {
     if (value != 0) (*this)(name, value);
   }
-  /// A list that is left out where it is empty.
+  /// A list or a text that is left out where it is empty.
   template <class T>
-  void unless_empty(std::string_view name, const std::vector<T>& list) {
+  void unless_empty(std::string_view name, const T& list) {
     if (!list.empty()) (*this)(name, list);
   }
   /// A number as 16 hex digits.
@@ -92,7 +92,7 @@ class JsonReader {
     value = in_.value(std::string(name), std::int64_t{0});
   }
   template <class T>
-  void unless_empty(std::string_view name, std::vector<T>& list) {
+  void unless_empty(std::string_view name, T& list) {
     if (in_.contains(name)) (*this)(name, list);
   }
   void hex(std::string_view name, std::uint64_t& value) {

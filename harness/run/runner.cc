@@ -109,6 +109,7 @@ class OneRun {
     try {
       run_phases();
       close_ledger(report);
+      result.timings = report::combined_timings(world_->timings(report.flows));
     } catch (const CheckFailed& failed) {
       // Outside all tasks: a checker, or the world between two events.
       crash(failed.what());

@@ -58,6 +58,7 @@ struct RunResult {
   std::map<std::string, std::int64_t> fault_counts;
   std::map<std::string, std::int64_t> fact_counts;  // by kind, where asked for
   std::vector<sim::EventId> healings{};             // the facts that say that everything heals
+  std::vector<report::Timing> timings{};            // latency and unavailable time
 };
 
 /// Runs from beginning to end, in this process. The same (scenario, seed, strategy) gives the same

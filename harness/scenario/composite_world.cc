@@ -51,6 +51,12 @@ std::vector<report::Flow> CompositeWorld::flows(bool has_settled) const {
   return from_all(parts_, &World::flows, has_settled);
 }
 
+std::vector<report::Timing> CompositeWorld::timings(const std::vector<report::Flow>& flows) const {
+  std::vector<report::Timing> all;
+  for (const auto* part : parts_) std::ranges::move(part->timings(flows), std::back_inserter(all));
+  return all;
+}
+
 std::map<std::string, std::int64_t> CompositeWorld::counts() const {
   std::map<std::string, std::int64_t> counts;
   for (const auto* part : parts_) counts.merge(part->counts());

@@ -28,6 +28,7 @@ class CompositeWorld : public World {
   bool is_settled() const override;
   std::map<std::string, std::int64_t> counts() const override;
   std::vector<report::Flow> flows(bool has_settled) const override;
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
 
  protected:
   /// The part must live as long as this world.

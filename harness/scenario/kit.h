@@ -19,6 +19,7 @@
 #include "harness/serve/endpoint/door.h"
 #include "harness/serve/endpoint/sight.h"
 #include "reports/threads.h"
+#include "reports/timing.h"
 #include "sim/defect.h"
 #include "sim/faults/fault_traits.h"
 #include "sim/network/message_recorder.h"
@@ -199,6 +200,10 @@ class World {
   /// `has_settled`: the time to converge was given, so what is not on its way will never come.
   virtual std::vector<report::Flow> flows(bool has_settled) const {
     static_cast<void>(has_settled);
+    return {};
+  }
+  /// Latency and unavailable time of writes and flows. Asked once, with the last result of flows().
+  virtual std::vector<report::Timing> timings(const std::vector<report::Flow>& /*flows*/) const {
     return {};
   }
 };
