@@ -56,6 +56,7 @@ add_library(logquake_engine
   scenario/fault_chain.cc
   scenario/fault_mix.cc
   scenario/fault_reader.cc
+  scenario/fault_sequence.cc
   scenario/fault_words.cc
   scenario/fault_writer.cc
   scenario/follows.cc

@@ -2,6 +2,7 @@
 
 #include <iterator>
 
+#include "harness/scenario/fault_sequence.h"
 #include "sim/random.h"
 
 namespace logquake::scenario {
@@ -35,6 +36,7 @@ sim::FaultPlan plan_for(const Scenario& scenario, std::uint64_t seed) {
   auto drawn = draw_faults(scenario.mix, targets, scenario.length, seed, sim::next_number(plan));
   plan.steps.insert(plan.steps.end(), std::make_move_iterator(drawn.begin()),
                     std::make_move_iterator(drawn.end()));
+  draw_fault_sequences(scenario.document, targets, scenario.length, seed, plan);
   sim::settle_occurrences(plan, seed);
   return plan;
 }

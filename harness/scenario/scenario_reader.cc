@@ -8,6 +8,7 @@
 #include "harness/scenario/common_checkers.h"
 #include "harness/scenario/fact_kinds.h"
 #include "harness/scenario/fault_reader.h"
+#include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/fault_words.h"
 #include "harness/scenario/kit_choice.h"
 #include "harness/scenario/required_probes.h"
@@ -176,6 +177,9 @@ class Reader {
     }
     auto mix = root_.table("faults");
     if (!mix) return;
+    // A swarm is read again for each seed; its file has been checked by then.
+    mix->know("sequence");
+    if (rehearsal_ != Rehearsal::none) check_fault_sequences(*mix, targets, fact_kinds);
     scenario_.unrestricted = mix->boolean("unrestricted", false);
     if (mix->keys() == std::vector<std::string>{"unrestricted"}) return;  // draws nothing
     std::vector<FaultFamily> families(fault_families.begin(), fault_families.end());
@@ -229,11 +233,19 @@ class Reader {
 
   // Both ends of what a setting may be must be right by themselves.
   void try_settings() {
-    for (const auto& setting : scenario_.swarm.settings) {
-      for (const auto& text : setting.extremes()) {
-        Value document = scenario_.document;
-        document.remove("swarm");
-        auto trouble = assign(document, setting.key, text);
+    if (scenario_.swarm.settings.empty()) return;
+    Value plain = scenario_.document;
+    plain.remove("swarm");
+    if (auto* faults = plain.find("faults")) faults->remove("sequence");
+    for (const auto& trial : swarm_trials(scenario_.swarm)) {
+      for (const auto& draw : trial.draws) {
+        Value document = plain;
+        std::string trouble;
+        std::string settings;
+        for (const auto& setting : draw) {
+          if (trouble.empty()) trouble = assign(document, setting.key, setting.text);
+          settings += (settings.empty() ? "" : ", ") + to_string(setting);
+        }
         if (trouble.empty()) {
           Problems problems("");
           static_cast<void>(
@@ -241,7 +253,7 @@ class Reader {
           if (!problems.empty()) trouble = problems.sorted().front().message;
         }
         if (trouble.empty()) continue;
-        problems_.add(setting.place, format("swarm: with {} = {}: {}", setting.key, text, trouble));
+        problems_.add(trial.place, format("swarm: with {}: {}", settings, trouble));
         break;
       }
     }

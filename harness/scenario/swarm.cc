@@ -1,8 +1,10 @@
 #include "harness/scenario/swarm.h"
 
+#include <algorithm>
 #include <optional>
 
 #include "harness/document/table_reader.h"
+#include "sim/base/describe.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/base/time.h"
@@ -84,6 +86,60 @@ SwarmSetting read_setting(TableReader& table) {
   return setting;
 }
 
+std::string one_line_toml(const Value& value) {
+  std::vector<std::string> parts;
+  for (const auto& element : value.elements()) parts.push_back(one_line_toml(element));
+  for (const auto& entry : value.entries())
+    parts.push_back(format("{} = {}", json_quoted(entry.key), one_line_toml(entry.value)));
+  if (value.is(Value::Kind::list)) return format("[{}]", joined(parts));
+  if (value.is(Value::Kind::table)) return format("{{ {} }}", joined(parts));
+  return toml_of(value).value_or(json_quoted(value.text()));
+}
+
+void read_swarm_variant(TableReader& table, SwarmSetting setting, Swarm& swarm) {
+  setting.place = table.place();
+  // The content hash ignores the order of keys, so the run must too.
+  auto keys = table.keys();
+  std::ranges::sort(keys);
+  for (const auto& key : keys) {
+    const Value& value = *table.value(key);
+    setting.key = key;
+    setting.among.clear();
+    for (const auto& each : value.elements()) setting.among.push_back(one_line_toml(each));
+    if (!value.is(Value::Kind::list)) setting.among.push_back(one_line_toml(value));
+    if (setting.among.empty())
+      table.fail_expected(key, "a value, or a list of values to pick from");
+    if (value.is(Value::Kind::table) && key.find('.') == std::string::npos)
+      table.fail(key, "expected a path in quotes, such as \"cluster.brokers\"");
+    swarm.settings.push_back(setting);
+  }
+}
+
+void read_swarm_group(TableReader& table, Swarm& swarm) {
+  SwarmSetting setting;
+  setting.group = table.text("name");
+  const auto has_name = [&setting](const SwarmSetting& other) {
+    return other.group == setting.group;
+  };
+  if (setting.group.empty() || std::ranges::any_of(swarm.settings, has_name))
+    table.fail("name", "expected a name that no other group has");
+  setting.chance = table.ratio("chance", setting.chance);
+  auto tables = table.tables("variant");
+  if (tables.empty()) table.fail("variant", "expected at least one [[swarm.group.variant]]");
+  setting.variants = static_cast<int>(tables.size());
+  setting.variant = 0;
+  for (auto& each : tables) {
+    read_swarm_variant(each, setting, swarm);
+    ++setting.variant;
+  }
+}
+
+bool is_variant_drawn(const SwarmSetting& setting, std::uint64_t seed) {
+  auto random = sim::Random(seed).split("swarm/group").split(setting.group);
+  return random.chance(setting.chance) &&
+         random.between(0, setting.variants - 1) == setting.variant;
+}
+
 /// A duration between the two, in steps that read well.
 std::string drawn_duration(Duration low, Duration high, sim::Random& random) {
   const Duration step = low >= 1ms ? Duration(1ms) : Duration(1us);
@@ -119,6 +175,7 @@ std::vector<std::string> SwarmSetting::extremes() const {
 Swarm read_swarm(TableReader& table) {
   Swarm swarm;
   for (auto& setting : table.tables("settings")) swarm.settings.push_back(read_setting(setting));
+  for (auto& group : table.tables("group")) read_swarm_group(group, swarm);
   return swarm;
 }
 
@@ -131,9 +188,32 @@ std::vector<DrawnSetting> drawn_settings(const Swarm& swarm, std::uint64_t seed)
   const auto root = sim::Random(seed).split("swarm/setting");
   for (const auto& setting : swarm.settings) {
     auto random = root.split(setting.key);
-    if (random.chance(setting.chance)) drawn.push_back({setting.key, drawn_text(setting, random)});
+    if (setting.group.empty()) {
+      if (!random.chance(setting.chance)) continue;
+    } else {
+      if (!is_variant_drawn(setting, seed)) continue;
+      random = random.split(setting.group);
+    }
+    drawn.push_back({setting.key, drawn_text(setting, random)});
   }
   return drawn;
+}
+
+std::vector<SwarmTrial> swarm_trials(const Swarm& swarm) {
+  std::vector<SwarmTrial> trials;
+  const SwarmSetting* previous = nullptr;
+  for (const auto& setting : swarm.settings) {
+    if (previous == nullptr || setting.group.empty() || setting.group != previous->group ||
+        setting.variant != previous->variant)
+      trials.push_back({setting.place, std::vector<std::vector<DrawnSetting>>(1)});
+    previous = &setting;
+    auto& draws = trials.back().draws;
+    const auto values = setting.extremes();
+    while (draws.size() < values.size()) draws.push_back(draws.front());
+    for (std::size_t at = 0; at < draws.size(); ++at)
+      draws[at].push_back({setting.key, values[at % values.size()]});
+  }
+  return trials;
 }
 
 }  // namespace logquake::scenario

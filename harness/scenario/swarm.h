@@ -20,6 +20,10 @@ struct SwarmSetting {
   std::string from;                // whole numbers or durations, both ends included
   std::string to;
   Place place;
+  /// Settings of one [[swarm.group]] share their `chance`, and a seed applies one variant of them.
+  std::string group{};
+  int variant = 0;
+  int variants = 1;
 
   /// What must be right by itself: every choice, or both ends.
   std::vector<std::string> extremes() const;
@@ -34,6 +38,12 @@ struct SwarmSetting {
 ///       { key = "workload.0.every", from = "5ms", to = "200ms" },
 ///       { key = "cluster.properties/replica.lag.time.max.ms", from = 5000, to = 30000 },
 ///     ]
+///
+///     [[swarm.group]]
+///     name = "weak-producer"
+///     [[swarm.group.variant]]
+///     "workload.0.properties/acks" = [0, 1]
+///     "workload.0.properties/enable.idempotence" = false
 struct Swarm {
   std::vector<SwarmSetting> settings;
 };
@@ -51,5 +61,12 @@ std::string to_string(const DrawnSetting& setting);
 /// its key: adding or dropping one leaves the others as they were. A quarter of the values are an
 /// end of their range, for that is where trouble lives.
 std::vector<DrawnSetting> drawn_settings(const Swarm& swarm, std::uint64_t seed);
+
+/// A setting, or a variant of a group, with draws that together have each of its extreme values.
+struct SwarmTrial {
+  Place place;
+  std::vector<std::vector<DrawnSetting>> draws;
+};
+std::vector<SwarmTrial> swarm_trials(const Swarm& swarm);
 
 }  // namespace logquake::scenario

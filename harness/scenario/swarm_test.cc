@@ -6,7 +6,9 @@
 #include <set>
 
 #include "harness/document/document.h"
+#include "harness/run/concrete.h"
 #include "harness/run/runner.h"
+#include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/trial_kit.h"
 
 namespace logquake::scenario::swarm_test {
@@ -94,6 +96,99 @@ TEST(Swarm, RunsWithWhatTheSeedDrewAndTellsIt) {
     EXPECT_EQ(run(*own, {.seed = seed}).report.fingerprint, result.report.fingerprint);
   }
   EXPECT_EQ(sizes, (std::set<std::size_t>{1, 3, 7}));
+}
+
+TEST(Swarm, DrawsOneWholeVariantOfAGroup) {
+  const auto [scenario, problems] = read(R"(
+[trial]
+[[swarm.group]]
+name = "size"
+variant = [{ "trial.nodes" = [1, 2], length = "1s" }, { "workload.+" = { type = "ticks" } }]
+)");
+  ASSERT_TRUE(scenario.has_value()) << problems;
+  std::set<std::string> draws;
+  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+    std::string draw;
+    for (const auto& drawn : drawn_settings(scenario->swarm, seed)) draw += drawn.text + ";";
+    draws.insert(draw);
+  }
+
+  EXPECT_EQ(draws,
+            (std::set<std::string>{"", "\"1s\";1;", "\"1s\";2;", R"({ "type" = "ticks" };)"}));
+}
+
+TEST(Swarm, RejectsABadValueOfAGroup) {
+  EXPECT_EQ(
+      read("[trial]\n[[swarm.group]]\nname = 'a'\nvariant = [{ 'trial.nodes' = [1, 0] }]").problems,
+      "x.toml:4:12: swarm: with trial.nodes = 0: trial.nodes: expected a whole number from 1 to 9, "
+      "found 0\n");
+}
+
+constexpr std::string_view one_sequence = R"(
+length = "10s"
+[trial]
+nodes = 3
+[[workload]]
+type = "ticks"
+[faults]
+mix = []
+[[faults.sequence]]
+name = "outages"
+chance = "1/1"
+repeat = 2
+steps = [
+  [{ delay = "1s..2s", process_crash = { node = "{a}" }, restart_after = "1s" },
+   { delay = "1s..2s", power_loss = { node = "{a}" }, restart_after = ["1s", "2s"] }],
+  { pause = { node = "{b}", for = "10ms..1s" } },
+]
+)";
+
+TEST(FaultSequence, DrawsFaultsNodesAndTimes) {
+  const auto [scenario, problems] = read(one_sequence);
+  ASSERT_TRUE(scenario.has_value()) << problems;
+  std::set<std::string> firsts;
+  std::set<Duration> times;
+  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+    const auto steps = plan_for(*scenario, seed).steps;
+    ASSERT_EQ(steps.size(), 6U);
+    firsts.insert(sim::sentence_of(steps[0].what));
+    times.insert(std::get<sim::AtInstant>(steps[3].when).since_start);
+    EXPECT_NE(std::get<sim::Restart>(steps[1].what).node, std::get<sim::Pause>(steps[2].what).node);
+    EXPECT_EQ(std::get<sim::AfterStep>(steps[4].when).step, 3);
+  }
+
+  EXPECT_EQ(firsts.size(), 6U);
+  EXPECT_GT(times.size(), 40U);
+  EXPECT_GE(*times.begin(), 2s);
+  EXPECT_LE(*times.rbegin(), 4s);
+}
+
+TEST(FaultSequence, IsNotDrawnAgainInAConcreteScenario) {
+  const auto [scenario, problems] = read(one_sequence);
+  ASSERT_TRUE(scenario.has_value()) << problems;
+
+  const auto settled = concrete(*scenario, *scenario->catalog, 1, strategy_for(*scenario, 1));
+
+  ASSERT_TRUE(settled) << settled.error().message;
+  EXPECT_EQ(run(*settled, {.seed = 1}).report.fingerprint,
+            run(*scenario, {.seed = 1}).report.fingerprint);
+}
+
+TEST(FaultSequence, RejectsEveryBadAlternativeWithItsLine) {
+  const auto targets = read("[trial]\nnodes = 2").scenario->setup->targets();
+  for (const std::string step :
+       {"{ pause = { node = ['{a}', 'nobody'] } }", "{ pause = { node = '{a}', for = '2s..1s' } }",
+        "[{}, { paws = {} }]", "{ pause = { node = [] } }", "{ pause = { node = '{c}' } }",
+        "{ heal_all = {}, restart_after = '1s' }", "{ at = '1s', heal_all = {} }", "[]", "7"}) {
+    Problems problems("x.toml");
+    const auto document =
+        parse_document("[[sequence]]\nname = 'a'\nsteps = [" + step + "]", problems);
+    TableReader faults(document.value(), "faults", problems);
+
+    check_fault_sequences(faults, targets, {});
+
+    EXPECT_TRUE(problems.to_text().starts_with("x.toml:3:")) << step << problems.to_text();
+  }
 }
 
 struct BadSwarm {
