@@ -11,6 +11,7 @@
 #include "harness/run/failure.h"
 #include "harness/run/runner.h"
 #include "harness/shrink/shrink.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -72,54 +73,84 @@ ExaminedRun understand(const Scenario& scenario, std::uint64_t seed, const WorkR
   return run;
 }
 
-/// Runs seeds from `first` on until one is what is looked for, and knows then what all smaller
-/// seeds gave.
+/// Whether the run of `seed` also fails with the exam's defect switched off.
+bool fails_without_defect(const Scenario& scenario, std::uint64_t seed, Duration patience) {
+  const auto control = [&] {
+    auto own = for_seed(scenario, seed);
+    if (!own) return run_seed(scenario, seed);
+    for (const auto& defect : scenario.overridden_defects) std::erase(own->defects, defect);
+    const RunRequest request{.seed = seed, .strategy = strategy_for(scenario, seed)};
+    return json_line(examine(scenario::run(*own, request).report));
+  };
+  return understand(scenario, seed, run_in_child(control, patience)).failed;
+}
+
+/// Runs seeds from `first` on, each in all scenarios, until a run is what is looked for, and knows
+/// then what all earlier runs gave.
 class Search {
  public:
-  using Wanted = std::function<bool(const ExaminedRun&)>;
-  Search(const Scenario& scenario, const ExamRequest& request,
+  using Wanted = std::function<bool(const ExaminedRun&, const Scenario&, std::uint64_t seed)>;
+  Search(std::vector<const Scenario*> scenarios, const ExamRequest& request,
          std::optional<RealClock::time_point> until)
-      : scenario_(scenario), request_(request), until_(until) {}
+      : scenarios_(std::move(scenarios)), request_(request), until_(until) {}
 
   struct Found {
-    std::int64_t seeds = 0;  // up to the one that was found, or all
+    std::int64_t seeds = 0;  // runs up to the one that was found, or all
     Duration cpu{};          // of these
     std::optional<ExaminedRun> run;
+    std::size_t scenario = 0;  // of that run
+    std::uint64_t seed = 0;
   };
 
   /// False from `go_on` ends it, with what is known by then.
   Found from(std::uint64_t first, const Wanted& wanted, const std::function<bool()>& go_on) {
+    const auto count = scenarios_.size();
     std::map<std::uint64_t, ExaminedRun> runs;
-    std::uint64_t next_seed = first;
-    const auto end = first + static_cast<std::uint64_t>(request_.seeds);
+    std::uint64_t next_turn = 0;
+    Duration spent{};
     WorkerPool pool({.jobs = request_.jobs, .patience = request_.patience},
-                    [this](std::uint64_t seed) { return run_seed(scenario_, seed); });
+                    [&](std::uint64_t turn) {
+                      return run_seed(*scenarios_[turn % count], first + turn / count);
+                    });
     const auto next = [&]() -> std::optional<std::uint64_t> {
       const bool is_late = until_ && RealClock::now() >= *until_;
-      if (next_seed == end || is_late) return std::nullopt;
-      return next_seed++;
+      const bool is_spent = request_.cpu && spent >= *request_.cpu;
+      if (next_turn / count == static_cast<std::uint64_t>(request_.seeds) || is_late || is_spent)
+        return std::nullopt;
+      return next_turn++;
     };
-    const auto accepts = [&](std::uint64_t seed, const WorkResult& result) {
-      auto run = understand(scenario_, seed, result);
-      const bool is_wanted = wanted(run);
-      runs.emplace(seed, std::move(run));
+    const auto accepts = [&](std::uint64_t turn, const WorkResult& result) {
+      const auto& scenario = *scenarios_[turn % count];
+      auto run = understand(scenario, first + turn / count, result);
+      spent += run.cpu;
+      const bool is_wanted = wanted(run, scenario, first + turn / count);
+      runs.emplace(turn, std::move(run));
       return is_wanted;
     };
     const auto found = first_in_order(pool, {.next = next}, accepts, go_on).number;
     Found answer;
-    for (auto& [seed, run] : runs) {
-      if (found && seed > *found) break;
+    for (auto& [turn, run] : runs) {
       ++answer.seeds;
       answer.cpu += run.cpu;
-      if (found && seed == *found) answer.run = std::move(run);
+      if (turn != found) continue;
+      answer.run = std::move(run);
+      answer.scenario = turn % count;
+      answer.seed = first + turn / count;
+      break;
     }
     return answer;
   }
 
  private:
-  const Scenario& scenario_;
+  std::vector<const Scenario*> scenarios_;
   const ExamRequest& request_;
   std::optional<RealClock::time_point> until_;
+};
+
+/// A defect, and the scenarios that take turns to find it.
+struct ExamHunt {
+  std::vector<const ExamQuestion*> questions;
+  std::vector<const Scenario*> scenarios;  // one for each question
 };
 
 template <class T>
@@ -189,17 +220,21 @@ class Examination {
                request_.shrinks ? "with shrinking " : "in total ", whole(total)));
   }
 
-  ExamAnswer answer(const ExamQuestion& question, const Scenario& scenario) {
+  ExamAnswer answer(const ExamHunt& hunt) {
+    const auto& question = *hunt.questions.front();
     ExamAnswer answer{question.defect, question.scenario, question.clauses, {}, {}};
+    for (std::size_t at = 1; at < hunt.questions.size(); ++at)
+      answer.scenario.name += ", " + hunt.questions[at]->scenario.name;
     const auto until = deadline();
+    Search::Found first;
     for (int number = 0; number < request_.campaigns && !is_over_; ++number) {
       ExamCampaign campaign;
       campaign.first_seed = first_seed_of(number);
       const auto found =
-          Search(scenario, request_, until)
-              .from(
-                  campaign.first_seed, [](const ExaminedRun& run) { return run.failed; },
-                  [this] { return go_on(); });
+          Search(hunt.scenarios, request_, until)
+              .from(campaign.first_seed, std::bind_front(&Examination::is_find, this),
+                    [this] { return go_on(); });
+      if (number == 0) first = found;
       campaign.seeds = found.seeds;
       campaign.cpu = found.cpu;
       campaign.found = found.run.has_value();
@@ -212,12 +247,10 @@ class Examination {
       // Of one that was interrupted nothing is known.
       if (campaign.found || !is_over_) answer.campaigns.push_back(std::move(campaign));
     }
-    const auto& first = answer.campaigns;
-    if (request_.shrinks && !first.empty() && first.front().found && !is_over_) {
-      const auto seed =
-          first.front().first_seed + static_cast<std::uint64_t>(first.front().seeds) - 1;
-      answer.story =
-          steps_after_shrinking(scenario, catalog_, seed, request_, [this] { return go_on(); });
+    if (first.run) answer.scenario = hunt.questions[first.scenario]->scenario;
+    if (request_.shrinks && first.run && !is_over_) {
+      answer.story = steps_after_shrinking(*hunt.scenarios[first.scenario], catalog_, first.seed,
+                                           request_, [this] { return go_on(); });
     }
     tell(format("{}: {}", question.defect,
                 answer.found()
@@ -227,13 +260,14 @@ class Examination {
   }
 
   ExamSight look_for(const ExamAnomaly& anomaly, const Scenario& scenario) {
-    std::uint64_t seed = 0;
-    const auto found = Search(scenario, request_, deadline())
+    const auto found = Search({&scenario}, request_, deadline())
                            .from(
                                first_seed_of(0),
-                               [&anomaly](const ExaminedRun& run) { return shows(run, anomaly); },
+                               [&anomaly](const ExaminedRun& run, const Scenario&, std::uint64_t) {
+                                 return shows(run, anomaly);
+                               },
                                [this] { return go_on(); });
-    if (found.run) seed = first_seed_of(0) + static_cast<std::uint64_t>(found.seeds) - 1;
+    const auto seed = found.seed;
     tell(format("{} in {}: {}", anomaly.clause, anomaly.scenario.name,
                 seed > 0 ? format("shown by seed {}", seed)
                          : format("not shown by {} seeds", found.seeds)));
@@ -241,8 +275,16 @@ class Examination {
   }
 
   bool is_over() const { return is_over_; }
+  const std::vector<std::string>& failed_controls() const { return failed_controls_; }
 
  private:
+  bool is_find(const ExaminedRun& run, const Scenario& scenario, std::uint64_t seed) {
+    if (!run.failed || !request_.runs_control) return run.failed;
+    if (!fails_without_defect(scenario, seed, request_.patience)) return true;
+    auto which = format("{}, seed {}", scenario.name, seed);
+    if (go_on() && !contains(failed_controls_, which)) failed_controls_.push_back(std::move(which));
+    return false;
+  }
   std::optional<RealClock::time_point> deadline() const {
     if (!request_.time) return std::nullopt;
     return RealClock::now() + *request_.time;
@@ -257,7 +299,21 @@ class Examination {
   const Catalog& catalog_;
   const std::function<bool(const std::string&)>& progress_;
   bool is_over_ = false;
+  std::vector<std::string> failed_controls_;
 };
+
+std::vector<ExamHunt> exam_hunts(
+    const std::vector<std::pair<const ExamQuestion*, Scenario>>& questions, bool shares_budget) {
+  std::vector<ExamHunt> hunts;
+  for (const auto& [question, scenario] : questions) {
+    if (!shares_budget || hunts.empty() ||
+        hunts.back().questions.back()->defect != question->defect)
+      hunts.emplace_back();
+    hunts.back().questions.push_back(question);
+    hunts.back().scenarios.push_back(&scenario);
+  }
+  return hunts;
+}
 
 std::int64_t campaigns_won(const ExamAnswer& answer) {
   return std::count_if(answer.campaigns.begin(), answer.campaigns.end(),
@@ -304,7 +360,7 @@ int ExamReport::exit_code() const {
                                      [](const ExamAnswer& answer) { return answer.found(); });
   const bool all_shown = std::all_of(sights.begin(), sights.end(),
                                      [](const ExamSight& sight) { return sight.seed > 0; });
-  if (!all_found || !all_shown) return 1;
+  if (!all_found || !all_shown || !failed_controls.empty()) return 1;
   return interrupted ? 2 : 0;
 }
 
@@ -337,17 +393,19 @@ std::optional<ExamReport> sit_exam(const ExamPaper& paper, const std::vector<std
   ExamReport report;
   report.campaigns = request.campaigns;
   report.seeds = request.seeds;
+  report.cpu = request.cpu;
   for (const auto& excuse : paper.excuses) {
     if (is_asked(excuse.defect)) report.excuses.push_back(excuse);
   }
   Examination examination(request, catalog, progress);
-  examination.begin(questions.size(), anomalies.size());
-  for (const auto& [question, scenario] : questions) {
+  const auto hunts = exam_hunts(questions, request.cpu.has_value());
+  examination.begin(hunts.size(), anomalies.size());
+  for (const auto& hunt : hunts) {
     if (examination.is_over()) break;
     const bool is_asked_again =
-        !report.answers.empty() && report.answers.back().defect == question->defect;
+        !report.answers.empty() && report.answers.back().defect == hunt.questions.front()->defect;
     if (is_asked_again && report.answers.back().found()) continue;
-    auto answer = examination.answer(*question, scenario);
+    auto answer = examination.answer(hunt);
     if (examination.is_over() && answer.campaigns.empty()) continue;
     if (!is_asked_again) {
       report.answers.push_back(std::move(answer));
@@ -360,6 +418,7 @@ std::optional<ExamReport> sit_exam(const ExamPaper& paper, const std::vector<std
     auto sight = examination.look_for(*anomaly, scenario);
     if (!examination.is_over() || sight.seed > 0) report.sights.push_back(std::move(sight));
   }
+  report.failed_controls = examination.failed_controls();
   report.interrupted = examination.is_over();
   return report;
 }

@@ -21,6 +21,10 @@ struct ExamRequest {
   std::optional<Duration> time;  // of real time for one question: no new seed is begun afterwards
   Duration patience = 300s;      // of real time for one run; longer is a hang
   bool shrinks = true;           // the first failure of each defect, within shrink's own bounds
+  /// Of the workers, for one defect in one campaign. Its scenarios then take turns, seed by seed.
+  std::optional<Duration> cpu{};
+  /// Repeats a failed run without the defect. If that fails too, it is reported and is no find.
+  bool runs_control = false;
 };
 
 /// How small a failure has become.
@@ -75,9 +79,12 @@ struct ExamReport {
   int campaigns = 0;
   std::int64_t seeds = 0;  // the limit of each campaign
   bool interrupted = false;
+  std::optional<Duration> cpu{};  // the limit of each campaign
+  /// Runs that fail without their defect too: "cdc-swarm, seed 7".
+  std::vector<std::string> failed_controls{};
 
-  /// 1 where a defect was not found in some campaign or an anomaly never showed, 2 where the rest
-  /// was not asked, else 0.
+  /// 1 where a defect was not found in some campaign, an anomaly never showed or a control run
+  /// failed, 2 where the rest was not asked, else 0.
   int exit_code() const;
 };
 

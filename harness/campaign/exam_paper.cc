@@ -31,6 +31,10 @@ bool is_clause(std::string_view text) {
   }) && std::all_of(number.begin(), number.end(), [](char c) { return c >= '0' && c <= '9'; });
 }
 
+std::string component_of_defect(const std::string& defect) {
+  return defect.substr(0, defect.find('.'));
+}
+
 class PaperReader {
  public:
   PaperReader(const Catalog& catalog, std::string folder)
@@ -60,7 +64,7 @@ class PaperReader {
     }
     for (auto& table : root.tables("unanswered"))
       paper.excuses.push_back({defect(table), table.required_text("reason")});
-    for (auto& table : root.tables("swarm")) paper.swarms.push_back(scenario(table));
+    for (auto& table : root.tables("swarm")) paper.swarms.push_back(swarm(table));
     return paper;
   }
 
@@ -93,6 +97,21 @@ class PaperReader {
     if (!fs::is_regular_file(scenario.path, ignored))
       table.fail("scenario", format("there is no file {}", scenario.path));
     return scenario;
+  }
+
+  ExamScenario swarm(TableReader& table) {
+    auto read = scenario(table);
+    read.components = table.texts("components");
+    std::vector<std::string> known;
+    for (const auto& name : defects_) {
+      if (!contains(known, component_of_defect(name))) known.push_back(component_of_defect(name));
+    }
+    for (const auto& name : read.components) {
+      if (!contains(known, name))
+        table.fail("components",
+                   format("no defect's name begins with \"{}.\"{}", name, suggestion(name, known)));
+    }
+    return read;
   }
 
   bool find_scenario_name(const std::string& name, std::string& problem) const {
@@ -158,7 +177,13 @@ ExamPaper for_swarms_alone(const ExamPaper& paper, const Catalog& catalog, Probl
   ExamPaper asked;
   asked.excuses = paper.excuses;
   for (const auto& question : paper.questions) {
+    const auto component = component_of_defect(question.defect);
+    const bool is_listed = std::ranges::any_of(paper.swarms, [&](const ExamScenario& swarm) {
+      return contains(swarm.components, component);
+    });
     for (const auto& [swarm, defects] : swarms) {
+      if (is_listed && !swarm->components.empty() && !contains(swarm->components, component))
+        continue;
       const bool has_it = std::any_of(defects.begin(), defects.end(), [&](const auto& defect) {
         return defect.name == question.defect;
       });

@@ -17,6 +17,8 @@ struct ExamScenario {
   std::string name;               // as the paper says it: "gossip", "defects/lost-answer"
   std::string path;               // what load_scenario() takes
   std::vector<std::string> sets;  // "cluster.brokers=5"
+  /// What a swarm tests, as defect names begin: "zk", "controller". Empty: all of its kit.
+  std::vector<std::string> components{};
 };
 
 /// A defect that a hunt has to find.
@@ -67,7 +69,8 @@ std::optional<std::string> find_exam(const Catalog& catalog);
 ///     reason = "..."
 ///
 ///     [[swarm]]
-///     scenario = "replication-swarm"
+///     scenario   = "replication-swarm"
+///     components = ["broker", "controller"]
 ///
 /// Nothing where `problems` has some: no such defect or scenario, a defect asked for twice, a
 /// clause that is spelt like none. That every defect has its question is the business of tests.
@@ -75,7 +78,7 @@ std::optional<ExamPaper> read_exam(const std::string& path, const Catalog& catal
                                    Problems& problems);
 
 /// The same defects, asked of the paper's swarms alone, whatever the clause: each of every swarm
-/// whose models have it, in the order of the file.
+/// that tests its component, in the order of the file. If none does, of every swarm of its kit.
 ExamPaper for_swarms_alone(const ExamPaper& paper, const Catalog& catalog, Problems& problems);
 
 }  // namespace logquake::scenario

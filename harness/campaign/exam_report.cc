@@ -75,6 +75,15 @@ std::string compiler() {
 #endif
 }
 
+std::string exam_summary(const ExamReport& report) {
+  auto text =
+      format("Found {} of {} injected bugs.\n",
+             std::ranges::count_if(report.answers, &ExamAnswer::found), report.answers.size());
+  for (const auto& run : report.failed_controls)
+    text += format("FAILS WITHOUT AN INJECTED BUG: {}\n", run);
+  return text;
+}
+
 constexpr std::string_view interrupted_text = "interrupted: the remaining bugs were not tested\n";
 
 constexpr std::string_view schema_text = R"json({
@@ -142,6 +151,7 @@ std::string to_text(const ExamReport& report) {
                        scenario_text(answer.scenario), campaign.first_seed, campaign.seeds);
     }
   }
+  text += exam_summary(report);
   if (report.interrupted) text += interrupted_text;
   return text;
 }
@@ -181,8 +191,9 @@ std::string to_json(const ExamReport& report) {
 }
 
 std::string to_markdown(const ExamReport& report, std::string_view machine) {
-  auto text = format("{}. {} campaigns, at most {} seeds each; medians.\n\n", machine,
-                     report.campaigns, report.seeds);
+  const auto cpu = report.cpu ? format(" or {} CPU seconds", seconds_text(*report.cpu)) : "";
+  auto text = format("{}. {} campaigns, at most {} seeds{} each; medians.\n{}\n", machine,
+                     report.campaigns, report.seeds, cpu, exam_summary(report));
   text +=
       "| Injected bug | Scenario | Found | Seeds | CPU seconds | Steps | Rule "
       "|\n|---|---|---|---|---|---|---|\n";

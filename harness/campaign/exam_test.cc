@@ -131,6 +131,30 @@ TEST_F(Exam, AsksTheNextScenarioOnlyWhereTheLastHasNotFoundIt) {
   EXPECT_TRUE(report.answers.front().as_expected());  // any clause will do
 }
 
+TEST_F(Exam, SharesACpuBudgetAmongTheScenariosOfADefect) {
+  ExamPaper paper;
+  for (const auto* scenario : {"calm", "seven"})
+    paper.questions.push_back({"trial.lazy", {scenario, scenario, {}}, {}});
+
+  const auto ample = sit(paper, {.campaigns = 1, .jobs = 2, .shrinks = false, .cpu = 60s});
+  const auto tiny =
+      sit(paper_about("calm", "T-1"), {.campaigns = 1, .seeds = 100'000, .cpu = 20ms});
+
+  ASSERT_EQ(ample.answers.size(), 1U);
+  EXPECT_EQ(ample.answers.front().scenario.name, "seven");
+  EXPECT_EQ(ample.answers.front().seeds(), 14);
+  EXPECT_GE(tiny.answers.at(0).cpu(), 20ms);
+  EXPECT_LT(tiny.answers.at(0).seeds(), 100'000);
+}
+
+TEST_F(Exam, DoesNotCountARunThatFailsWithoutTheDefect) {
+  const auto report =
+      sit(paper_about("seven", "crash"), {.campaigns = 1, .seeds = 9, .runs_control = true});
+
+  EXPECT_FALSE(report.answers.at(0).found());
+  EXPECT_EQ(report.failed_controls, std::vector<std::string>{"seven, seed 7"});
+}
+
 TEST_F(Exam, SaysWhereAnotherClauseThanTheExpectedOneWasNamed) {
   const auto report =
       sit(paper_about("ticks", "T-9"), {.campaigns = 1, .jobs = 1, .seeds = 5, .shrinks = false});

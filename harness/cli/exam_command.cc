@@ -21,6 +21,9 @@ std::optional<ExamRequest> request_for(Settings settings) {
   if (!arguments) return std::nullopt;
   ExamRequest request;
   request.campaigns = static_cast<int>(arguments->campaigns.value_or(request.campaigns));
+  request.cpu = arguments->cpu;
+  request.runs_control = settings.swarms;
+  if (request.cpu) request.seeds = static_cast<std::int64_t>(first_seed_of(1) - first_seed_of(0));
   request.seeds = arguments->most_seeds.value_or(request.seeds);
   request.time = arguments->time;
   request.patience = arguments->patience.value_or(request.patience);
