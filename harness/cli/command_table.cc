@@ -203,7 +203,7 @@ const std::vector<Command>& all_commands() {
        .run = ctl_command,
        .operands = {{"WORDS", "an operation from the table below", required, Completes::faults,
                      "status cut kill power-off start pause resume isolate slow-disk stop-broker "
-                     "heal wait sleep end"}},
+                     "fail-requests clear-request-faults heal wait sleep end"}},
        .takes_several = true,
        .flags = {"at"},
        .terms =
@@ -215,6 +215,10 @@ const std::vector<Command>& all_commands() {
             {"isolate X", "network partition between X and all other nodes"},
             {"slow-disk X [200ms]", "delay disk operations"},
             {"stop-broker X", "controlled shutdown, as with systemctl stop"},
+            {"fail-requests API OPTIONS",
+             "fail Kafka requests with error=NAME, delay=2s, drop=response or drop=connection; "
+             "limit with count=, share=, for=, broker=, client= and topic="},
+            {"clear-request-faults [API]", "stop failing requests"},
             {"heal", "end every fault and start the nodes that are down"},
             {"wait CONDITION [within 2m]",
              "wait, in simulated time, for any cell of `status`; compare with `= != < <= > >=`"},

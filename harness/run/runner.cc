@@ -171,7 +171,11 @@ class OneRun {
 
   void judge(const sim::TraceEvent& event) {
     if (const auto* struck = event.as<sim::FaultStruck>()) note(*struck, event);
-    if (const auto* missed = event.as<sim::FaultMissed>()) misses_.push_back(*missed);
+    if (const auto* missed = event.as<sim::FaultMissed>()) {
+      misses_.push_back(*missed);
+      // Earlier misses of a session were reported in the reply to `ctl`.
+      if (healing_began_ && missed->step >= first_ctl_step_) doubts_.push_back(missed->sentence());
+    }
     if (const auto* healed = event.as<sim::FaultHealed>(); healed && healed->is_everything)
       healings_.push_back(event.id);
     if (violated_) return;
@@ -506,6 +510,7 @@ class OneRun {
   const std::function<void(Stage&)>& host_;
   report::Secrets secrets_;
   sim::FaultPlan plan_;
+  const int first_ctl_step_ = sim::next_number(plan_);
   std::vector<Watcher> watchers_;
   std::vector<Findings> own_findings_;  // of liveness and of probes
   std::vector<report::StruckFault> faults_;

@@ -20,8 +20,8 @@ Stage::Stage(const Scenario& scenario, sim::Simulation& simulation, const World&
       run_for_(std::move(run_for)),
       began_(simulation.now()),
       visitors_(std::make_shared<Visitors>(simulation, scenario.setup->doors())) {
-  simulation.trace().subscribe([miss = last_miss_](const sim::TraceEvent& event) {
-    if (event.as<sim::FaultMissed>() != nullptr) *miss = event.sentence();
+  simulation.trace().subscribe([misses = misses_](const sim::TraceEvent& event) {
+    if (const auto* missed = event.as<sim::FaultMissed>()) misses->push_back(*missed);
   });
   visitors_->place();
   run_to(Duration::zero());
@@ -60,17 +60,21 @@ void Stage::play(const Journal& journal) {
 Result<std::string> Stage::strike(const std::string& words) {
   const auto faults = faults_in_words(words, *scenario_.setup, *scenario_.kit);
   if (!faults) return faults.error();
-  last_miss_->clear();
+  misses_->clear();
+  const int first_step = sim::next_number(plan_);
   auto& injector = simulation_.injector();
   const auto before = injector.struck().size();
   for (const auto& fault : *faults) {
     plan_.steps.push_back({.when = sim::AtInstant{now()}, .what = fault});
     injector.strike_now(plan_.steps.back());
   }
-  if (!last_miss_->empty()) return Error{ErrorCode::not_found, *last_miss_};
+  if (!misses_->empty() && misses_->back().step >= first_step)
+    return Error{ErrorCode::not_found, misses_->back().sentence()};
   std::vector<std::string> sentences;
   for (auto at = before; at < injector.struck().size(); ++at)
     sentences.push_back(injector.struck()[at].sentence);
+  // Earlier faults that this command ended before they had any effect.
+  for (const auto& missed : *misses_) sentences.push_back(missed.sentence());
   return joined(sentences, "\n");
 }
 

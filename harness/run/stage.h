@@ -13,6 +13,7 @@
 #include "harness/serve/endpoint/visitors.h"
 #include "sim/fault.h"
 #include "sim/simulation.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 
@@ -57,7 +58,8 @@ class Stage {
   std::function<bool(Duration)> run_for_;
   Instant began_;
   std::shared_ptr<Visitors> visitors_;
-  std::shared_ptr<std::string> last_miss_ = std::make_shared<std::string>();
+  std::shared_ptr<std::vector<sim::FaultMissed>> misses_ =
+      std::make_shared<std::vector<sim::FaultMissed>>();
   bool goes_on_ = true;
   std::string cut_short_;
   std::vector<const Findings*> findings_;

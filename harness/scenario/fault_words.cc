@@ -168,6 +168,12 @@ Result<std::vector<sim::Fault>> faults_in_words(std::string_view line, const Set
     if (why.starts_with(key + ".")) why.replace(0, key.size() + 1, verb + ": ");
     return Error{ErrorCode::invalid_argument, why};
   }
+  if (const auto* invoke = std::get_if<sim::Invoke>(&read->what);
+      invoke && targets.argument_problem) {
+    const auto why = targets.argument_problem(invoke->action, invoke->argument);
+    if (!why.empty())
+      return Error{ErrorCode::invalid_argument, format("{}: {}", invoke->action, why)};
+  }
   std::vector<sim::Fault> faults{read->what};
   if (verb == "cut") {
     auto back = std::get<sim::SilentDrop>(read->what);

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -103,6 +104,8 @@ struct FaultTargets {
   /// False where settings that say how many there are could not be read: then "broker-4" may be one.
   /// Filled in by whoever reads the scenario.
   bool are_all_known = true;
+  /// What is wrong with the argument of an action, or an empty text. May be null.
+  std::function<std::string(std::string_view action, std::string_view argument)> argument_problem{};
 };
 
 /// What must still happen before a run may be judged.

@@ -5,9 +5,11 @@
 #include <set>
 #include <utility>
 
+#include "harness/scenario/fault_words.h"
 #include "harness/shrink/fewer_steps.h"
 #include "harness/shrink/smaller_values.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -161,6 +163,33 @@ class Gentler {
       Writer writer{found[at].field, found[at].rank};
       changed.io(writer);
       ways.push_back({found[at].field, found[at].order, std::move(changed)});
+    }
+    return ways;
+  }
+
+  /// An argument of the form "SUBJECT NAME=VALUE ..." may have a count and durations, as faults do.
+  std::vector<Way> of(const sim::Invoke& fault) {
+    std::vector<Way> ways;
+    const auto words = words_of(fault.argument);
+    for (std::size_t at = 1; at < words.size(); ++at) {
+      const auto equals = words[at].find('=');
+      if (equals == std::string::npos) return {};
+      const auto name = words[at].substr(0, equals);
+      const auto value = words[at].substr(equals + 1);
+      const auto offer = [&](std::int64_t rank, const std::string& smaller) {
+        auto changed = words;
+        changed[at] = format("{}={}", name, smaller);
+        ways.push_back({name, rank, sim::Invoke{fault.action, line_of_words(changed)}});
+      };
+      if (name == "count") {
+        // A count such as "all" has no number to start from, so only 1 is tried.
+        for (const auto fewer : smaller_numbers(parse_number<std::int32_t>(value).value_or(2), 1))
+          offer(fewer, format("{}", fewer));
+      } else if (const auto span = parse_duration(value);
+                 span && (name == "for" || name == "delay")) {
+        for (const auto shorter : shorter_durations(*span, 1ms))
+          offer(shorter.count(), to_text(shorter));
+      }
     }
     return ways;
   }

@@ -8,6 +8,7 @@
 
 #include "harness/scenario/trial_kit.h"
 #include "harness/scenario/trial_testing.h"
+#include "harness/shrink/plan_reductions.h"
 #include "harness/shrink/setting_reductions.h"
 
 namespace logquake::scenario::reduction_test {
@@ -35,6 +36,20 @@ std::vector<std::string> sentences(const Scenario& scenario, Aspect aspect) {
 
 bool says(const std::vector<std::string>& all, const std::string& sentence) {
   return std::find(all.begin(), all.end(), sentence) != all.end();
+}
+
+TEST(Reduction, LowersTheCountAndDurationsOfAnAction) {
+  const auto milder = [](const std::string& argument) {
+    std::vector<std::string> arguments;
+    for (const auto& each :
+         parameter_reductions({.steps = {{sim::AtInstant{}, sim::Invoke{"act", argument}}}}))
+      arguments.push_back(std::get<sim::Invoke>(each.plan->steps.at(0).what).argument);
+    return arguments;
+  };
+  EXPECT_TRUE(says(milder("Fetch count=9 delay=2s"), "Fetch count=1 delay=2s"));
+  EXPECT_TRUE(says(milder("Fetch count=9 delay=2s"), "Fetch count=9 delay=1ms"));
+  EXPECT_TRUE(milder("Fetch count=1 error=7").empty());
+  EXPECT_TRUE(milder("db: update t set count=9").empty());
 }
 
 TEST(Reduction, DropsStepsInChunksThatGetSmallerTheLastFirst) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "harness/document/text_files.h"
+#include "models/broker/request_fault.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/connect_subsystem.h"
@@ -168,6 +169,10 @@ FaultTargets KafkaSetup::targets() const {
   for (const auto& type : scenario::workload_types())
     add_bystanders(targets, type.client, type.clients(*plan_).size());
   for (const auto& action : kafka_actions()) targets.actions.push_back(action.name);
+  targets.argument_problem = [brokers = Cluster(plan_->cluster).broker_nodes()](
+                                 std::string_view action, std::string_view argument) {
+    return kafka::request_fault_problem(action, argument, brokers);
+  };
   add_swarm_targets(*plan_, targets);
   return targets;
 }

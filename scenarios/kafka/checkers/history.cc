@@ -8,6 +8,7 @@
 
 #include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
+#include "models/broker/request_faults.h"
 #include "models/client/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/excuses.h"
@@ -86,6 +87,10 @@ class ClientHistory : public Checker {
       }
       auto& batches = orders_[answered->partition].batches;
       batches.emplace_hint(batches.end(), answered->last_offset, batch);
+    } else if (const auto* injected = event.as<kafka::RequestFailed>()) {
+      if (injected->error != kafka::ErrorCode::offset_out_of_range) return;
+      for (const auto& partition : injected->partitions)
+        told_to_reset_.emplace(injected->client, partition);
     } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
       orders_[moved->partition].begin_at(moved->log_start);
     } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
@@ -152,6 +157,7 @@ class ClientHistory : public Checker {
     // Others than the load's own may go to either end by themselves.
     const bool is_reset = !is_new && (fact.why == "earliest" || fact.why == "latest") &&
                           event.node_name.starts_with("consumer-");
+    if (told_to_reset_.erase({fact.client, partition}) > 0) return;
     if (!is_reset || before < order.start || may_have_changed(partition, before - 1)) return;
     findings.violation("K-INV-69",
                        format("{}: {} resets from offset {} to the {} offset, {}, although the log "
@@ -284,6 +290,8 @@ class ClientHistory : public Checker {
   std::map<std::pair<std::int64_t, std::string>, kafka::Offset> told_;  // by session and partition
   // The next that each is to be given: by machine, client and partition.
   std::map<std::tuple<sim::NodeId, std::string, std::string>, kafka::Offset> positions_;
+  // An injected OFFSET_OUT_OF_RANGE allows one reset: by client and partition.
+  std::set<std::pair<std::string, std::string>> told_to_reset_;
   std::set<std::string> deleted_;  // topics
 };
 

@@ -5,6 +5,7 @@
 
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
+#include "models/broker/request_faults.h"
 #include "models/client/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/final_read.h"
@@ -70,6 +71,30 @@ TEST_F(History, SaysNothingOfARunInWhichNothingWasRead) {
 TEST_F(History, FindsAnotherRecordAtAPromisedOffset) {  // K-INV-43
   write(0, 10);
   EXPECT_EQ(find({{0, 99}}, 1).broken(), Clauses{"K-ANO-1"});
+}
+
+TEST_F(History, AllowsOneResetAfterAnInjectedOffsetOutOfRange) {
+  place("consumer-1", 5, "committed");
+  witness.state(kafka::RequestFailed{.client = "consumer-1",
+                                     .error = kafka::ErrorCode::offset_out_of_range,
+                                     .partitions = {"t-0"}});
+  place("consumer-1", 7, "latest");
+  EXPECT_EQ(witness.told(), "");
+  place("consumer-1", 9, "latest");
+  EXPECT_EQ(witness.broken(), Clauses{"K-INV-69"});
+}
+
+TEST_F(History, AllowsNoResetForAnotherClientPartitionOrInjectedError) {
+  using enum kafka::ErrorCode;
+  place("consumer-1", 5, "committed");
+  witness.state(kafka::RequestFailed{
+      .client = "consumer-2", .error = offset_out_of_range, .partitions = {"t-0"}});
+  witness.state(kafka::RequestFailed{
+      .client = "consumer-1", .error = offset_out_of_range, .partitions = {"t-1"}});
+  witness.state(kafka::RequestFailed{
+      .client = "consumer-1", .error = not_leader_or_follower, .partitions = {"t-0"}});
+  place("consumer-1", 7, "latest");
+  EXPECT_EQ(witness.broken(), Clauses{"K-INV-69"});
 }
 
 TEST_F(History, FindsALostWrite) {
