@@ -177,6 +177,20 @@ TEST_F(Stored, LessonProgressIsVerified) {
   EXPECT_NE(answer.out.find(" x "), std::string::npos) << answer.out;
 }
 
+TEST_F(Stored, ALessonThatHasChangedKeepsItsRunNamesAndCopies) {
+  const auto replayed = ask({"replay",
+                             "lq1:12-slow-hands,7d5a8368a81cad0d,seed=1,strategy=fifo,set=workload."
+                             "1.properties/max.poll.interval.ms=41000"});
+  std::filesystem::create_directories("lessons");
+  std::filesystem::copy_file(LOGQUAKE_SOURCE_DIR "/scenarios/lessons/earlier/12-slow-hands.toml",
+                             "lessons/12-slow-hands.toml");
+  const auto checked = ask({"lesson", "12", "--check", "--lang", "en"});
+
+  EXPECT_NE(replayed.out.find("3ee760c72bd2e668"), std::string::npos)
+      << replayed.out << replayed.err;
+  EXPECT_TRUE(checked.out.starts_with("Nothing has changed yet")) << checked.out << checked.err;
+}
+
 class StoredThing : public Stored, public ::testing::WithParamInterface<Question> {};
 
 TEST_P(StoredThing, OpensWhole) {

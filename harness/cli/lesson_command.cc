@@ -164,7 +164,12 @@ class Lecture {
     const auto own = load_scenario(places.file, catalog_, {}, problems);
     const auto start = scenario_of(lesson, {}, catalog_, problems);
     if (!own || !start) return bad_file(problems);
-    const auto repair = repair_of(start->document, own->document, lesson.lesson.may_change);
+    auto repair = repair_of(start->document, own->document, lesson.lesson.may_change);
+    if (const auto earlier = earlier_scenario_of(lesson.name, catalog_, {})) {
+      // The learner's copy may be older than the lesson.
+      auto edits = repair_of(earlier->document, own->document, lesson.lesson.may_change);
+      if (edits.foreign.size() < repair.foreign.size()) repair = std::move(edits);
+    }
     if (settings_.free) return judge(lesson, places, *own, *start);
     if (!repair.foreign.empty())
       return not_yet(told_foreign(lesson.lesson, repair.foreign, language_));

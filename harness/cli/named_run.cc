@@ -12,6 +12,7 @@
 #include "harness/inspect/report_reader.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/inspect/stored_files.h"
+#include "harness/lesson/lesson_shelf.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/replay_command.h"
 #include "harness/run/runner.h"
@@ -170,6 +171,8 @@ std::optional<NamedRun> find_named_run(std::string_view command, const std::stri
     Overrides overrides{.sets = name->sets, .defects = name->defects, .is_recorded = true};
     scenario = load_scenario(name->scenario, catalog, overrides, problems);
     if (!scenario || scenario->content_hash() != name->content_hash) {
+      auto earlier = earlier_scenario_of(name->scenario, catalog, overrides);
+      if (earlier && earlier->content_hash() == name->content_hash) scenario = std::move(earlier);
       overrides.is_verbatim = true;
       Problems ignored("logquake");
       auto verbatim = load_scenario(name->scenario, catalog, overrides, ignored);

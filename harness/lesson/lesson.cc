@@ -62,15 +62,18 @@ std::vector<std::string> read_needed(TableReader& lesson, std::string_view key,
   return texts;
 }
 
-std::vector<std::vector<std::string>> read_wrong(TableReader& lesson) {
+std::vector<std::vector<std::string>> read_fixes(TableReader& lesson, std::string_view key) {
   std::vector<std::vector<std::string>> repairs;
-  const auto* list = lesson.value("wrong");
+  const auto* list = lesson.value(key);
   if (list == nullptr) return repairs;
+  constexpr const char* expected = "a list of assignments, or of lists of them";
+  // `wrong` was released without this check.
+  if (key != "wrong" && !list->is(Value::Kind::list)) lesson.fail_expected(key, expected);
   const auto is_text = [](const Value& value) { return value.is(Value::Kind::text); };
   for (const auto& repair : list->elements()) {
     const auto parts = is_text(repair) ? std::vector<Value>{repair} : repair.elements();
     if (parts.empty() || !std::all_of(parts.begin(), parts.end(), is_text)) {
-      lesson.fail_expected("wrong", "a list of assignments, or of lists of them");
+      lesson.fail_expected(key, expected);
       return repairs;
     }
     repairs.emplace_back();
@@ -139,7 +142,8 @@ Lesson read_lesson(const Value& table, const std::vector<std::string>& fact_kind
   lesson.clauses = read_needed(reader, "clauses", "K-INV-1");
   lesson.may_change = read_needed(reader, "may-change", "workload.0.properties/acks");
   lesson.solution = read_needed(reader, "solution", "workload.0.properties/acks=all");
-  lesson.wrong = read_wrong(reader);
+  lesson.alternatives = read_fixes(reader, "alternatives");
+  lesson.wrong = read_fixes(reader, "wrong");
   lesson.stations = read_stations(reader, fact_kinds);
   for (auto& note : reader.tables("note"))
     lesson.notes.push_back({note.required_text("finding"), read_text(note, "say")});

@@ -47,6 +47,7 @@ struct Lesson {
   std::vector<std::vector<std::string>> wrong;  // repairs that do not
   std::vector<LessonStation> stations;
   std::vector<LessonNote> notes{};
+  std::vector<std::vector<std::string>> alternatives{};  // other fixes that must be accepted
 
   /// "b".
   char right_answer() const;

@@ -54,25 +54,27 @@ std::optional<Value> with_sets(const Value& document, const std::vector<std::str
   return changed;
 }
 
-void check_solution(const Scenario& scenario, const Lesson& lesson, Problems& problems) {
-  const auto place = scenario.lesson->find("solution")->place;
+/// A learner must be allowed to make the fix `sets`, which is listed under `key`.
+void check_fix(const Scenario& scenario, const Lesson& lesson, std::string_view key,
+               const std::vector<std::string>& sets, Problems& problems) {
+  const auto place = scenario.lesson->find(key)->place;
   std::string trouble;
-  const auto mended = with_sets(scenario.document, lesson.solution, trouble);
-  if (!mended) return problems.add(place, format("lesson.solution: {}", trouble));
+  const auto mended = with_sets(scenario.document, sets, trouble);
+  if (!mended) return problems.add(place, format("lesson.{}: {}", key, trouble));
   const auto repair = repair_of(scenario.document, *mended, lesson.may_change);
   for (const auto& each : repair.foreign)
     problems.add(
-        place, format("lesson.solution: changes {}, which `may-change` does not cover", each.what));
+        place, format("lesson.{}: changes {}, which `may-change` does not cover", key, each.what));
   if (repair.sets.empty() && repair.foreign.empty())
-    problems.add(place, "lesson.solution: changes nothing");
+    problems.add(place, format("lesson.{}: changes nothing", key));
 }
 
 /// One lesson's runs among all of them.
 struct Trial {
-  enum class Kind : std::uint8_t { start, solution, wrong };
+  enum class Kind : std::uint8_t { start, solution, alternative, wrong };
   Kind kind;
   std::size_t lesson;
-  std::string what;  // of a wrong repair: its assignments
+  std::string what;  // its assignments
 };
 
 void judge_trial(const Trial& trial, const ShownRun& shown, const Lesson& lesson,
@@ -101,6 +103,11 @@ void judge_trial(const Trial& trial, const ShownRun& shown, const Lesson& lesson
       if (verdict != report::Verdict::passed)
         fail(format("the solution must pass with seed {}; the verdict is {}", seed, found));
       break;
+    case Trial::Kind::alternative:
+      if (verdict != report::Verdict::passed)
+        fail(format("the alternative {} must pass with seed {}; the verdict is {}", trial.what,
+                    seed, found));
+      break;
     case Trial::Kind::wrong:
       if (verdict == report::Verdict::passed)
         fail(format("a fix listed in `wrong` passes with seed {}: {}", seed, trial.what));
@@ -116,7 +123,9 @@ void inspect_lesson(const Scenario& scenario, Problems& problems) {
   check_order(scenario, problems);
   if (problems.size() > before) return;
   check_clauses(scenario, lesson, problems);
-  check_solution(scenario, lesson, problems);
+  check_fix(scenario, lesson, "solution", lesson.solution, problems);
+  for (const auto& fix : lesson.alternatives)
+    check_fix(scenario, lesson, "alternatives", fix, problems);
 }
 
 std::vector<LessonProof> prove_lessons(const std::vector<ShelvedLesson>& lessons,
@@ -143,6 +152,8 @@ std::vector<LessonProof> prove_lessons(const std::vector<ShelvedLesson>& lessons
     };
     add(Trial::Kind::start, {}, 1);
     add(Trial::Kind::solution, lesson.solution, seeds);
+    for (const auto& fix : lesson.alternatives)
+      add(Trial::Kind::alternative, fix, std::max<std::uint64_t>(seeds / 2, 1));
     for (const auto& repair : lesson.wrong) add(Trial::Kind::wrong, repair, 1);
     for (const auto& problem : problems.sorted())
       proofs.back().failures.push_back(to_string(problem));

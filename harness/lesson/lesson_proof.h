@@ -24,7 +24,7 @@ struct LessonProof {
 };
 
 /// Runs each lesson's start and wrong repairs with its own seed, its solution with `seeds` of them
-/// from that one on, in `jobs` processes.
+/// from that one on and each alternative with half as many, in `jobs` processes.
 std::vector<LessonProof> prove_lessons(const std::vector<ShelvedLesson>& lessons,
                                        std::uint64_t seeds, int jobs, const Catalog& catalog);
 

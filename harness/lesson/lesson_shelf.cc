@@ -1,6 +1,7 @@
 #include "harness/lesson/lesson_shelf.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <tuple>
 
@@ -72,6 +73,20 @@ std::optional<Scenario> scenario_of(const ShelvedLesson& lesson,
                                     const std::vector<std::string>& sets, const Catalog& catalog,
                                     Problems& problems) {
   return load_scenario(lesson.name, catalog, {.sets = sets, .is_recorded = true}, problems);
+}
+
+std::optional<Scenario> earlier_scenario_of(const std::string& name, const Catalog& catalog,
+                                            const Overrides& overrides) {
+  for (const auto& lesson : catalog.lessons()) {
+    if (lesson.name != name) continue;
+    const std::filesystem::path path(lesson.path);
+    Problems ignored(name);
+    auto scenario = load_scenario((path.parent_path() / "earlier" / path.filename()).string(),
+                                  catalog, overrides, ignored);
+    if (scenario) scenario->asked_for = name;
+    return scenario;
+  }
+  return std::nullopt;
 }
 
 }  // namespace logquake::scenario

@@ -39,4 +39,9 @@ std::optional<Scenario> scenario_of(const ShelvedLesson& lesson,
                                     const std::vector<std::string>& sets, const Catalog& catalog,
                                     Problems& problems);
 
+/// The scenario of the lesson `name` as it was released, if it has changed since: the file of the same
+/// name in the subfolder `earlier`. Stored run names and learners' copies may still refer to it.
+std::optional<Scenario> earlier_scenario_of(const std::string& name, const Catalog& catalog,
+                                            const Overrides& overrides);
+
 }  // namespace logquake::scenario

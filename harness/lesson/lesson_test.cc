@@ -100,6 +100,31 @@ TEST_F(LessonTest, FindsASolutionThatChangesTooMuch) {
       << failures.front();
 }
 
+TEST_F(LessonTest, FindsAnAlternativeThatALearnerCouldNotUse) {
+  const auto failure_of = [&](const std::string& value) {
+    const auto failures = failures_of(with("wrong  ", "alternatives = " + value + "\nwrong"));
+    return failures.empty() ? "" : failures.front();
+  };
+
+  EXPECT_EQ(failure_of("['trial.nodes=4']"), "");
+  EXPECT_TRUE(
+      failure_of("['trial.nodes=1']").starts_with("the alternative trial.nodes=1 must pass"));
+  EXPECT_TRUE(
+      failure_of("['workload.0.count=30']")
+          .ends_with(
+              "lesson.alternatives: changes workload.0.count, which `may-change` does not cover"));
+  EXPECT_NE(failure_of("'trial.nodes=4'").find("expected a list"), std::string::npos);
+}
+
+TEST_F(LessonTest, PrintsEveryFixWithItsLines) {
+  Lesson lesson;
+  lesson.solution = {"a=1"};
+  lesson.alternatives.push_back({"do=begin\ncommit\n"});
+
+  EXPECT_EQ(told_solution(lesson, Language::english),
+            "Solution:\n  a = 1\nOr:\n  do =\n      begin\n      commit\n");
+}
+
 TEST_F(LessonTest, FindsAClauseThatNobodyWrote) {
   const auto failures = failures_of(with("K-INV-1", "T-9"));
 

@@ -1,6 +1,7 @@
 #include "harness/lesson/lesson_text.h"
 
 #include <algorithm>
+#include <sstream>
 
 #include "harness/lesson/phrasebook.h"
 #include "reports/plain_text.h"
@@ -52,6 +53,23 @@ std::string told_next(const std::vector<ShelvedLesson>& lessons, const LearnerPr
   }
   if (next == nullptr) return is_korean ? "모든 레슨을 마쳤습니다.\n" : "All lessons are done.\n";
   return format("{} {}\n", is_korean ? "다음 레슨:" : "Next:", command_of(next->lesson));
+}
+
+/// A value of several lines, such as a handler's steps, is printed below its key.
+std::string told_fix(const std::vector<std::string>& assignments) {
+  std::string text;
+  for (const auto& assignment : assignments) {
+    const auto equals = std::min(assignment.find('='), assignment.size());
+    const auto value = assignment.substr(std::min(equals + 1, assignment.size()));
+    const auto* before = value.find('\n') == std::string::npos ? " " : "\n      ";
+    text += format("  {} =", assignment.substr(0, equals));
+    std::istringstream lines(value);
+    for (std::string line; std::getline(lines, line);) {
+      if (!line.empty()) text += before + report::readable(line);
+    }
+    text += '\n';
+  }
+  return text;
 }
 
 std::string line_of_run(bool is_end, Instant at, std::string_view text) {
@@ -199,11 +217,9 @@ std::string told_foreign(const Lesson& lesson, const std::vector<SettingDifferen
 
 std::string told_solution(const Lesson& lesson, Language language) {
   std::string text = language == Language::korean ? "이렇게 바꾸면 됩니다:\n" : "Solution:\n";
-  for (const auto& assignment : lesson.solution) {
-    const auto equals = assignment.find('=');
-    text += format("  {} = {}\n", assignment.substr(0, equals),
-                   report::readable(assignment.substr(std::min(equals + 1, assignment.size()))));
-  }
+  text += told_fix(lesson.solution);
+  for (const auto& fix : lesson.alternatives)
+    text += (language == Language::korean ? "또는:\n" : "Or:\n") + told_fix(fix);
   return text;
 }
 

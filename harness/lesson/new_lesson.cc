@@ -21,6 +21,7 @@ hint       = { en = "...", ko = "..." }
 clauses    = []                         # the rules it teaches; see `logquake explain`
 may-change = []                         # "workload.0.properties/acks"
 solution   = []                         # "workload.0.properties/acks=all"
+alternatives = []                       # every other fix that `why` recommends
 wrong      = []                         # plausible fixes that must fail
 
 # One line of the timeline that the learner sees: a trace event and a sentence about it.

@@ -109,6 +109,7 @@ class RepairReader {
     }
     const auto& elements = theirs->elements();
     if (!elements.empty() && elements.front().is(Value::Kind::table)) {
+      if (ours == nullptr) put(path, "[]");  // or `assign` would take the position for a key
       for (std::size_t at = 0; at < elements.size(); ++at) take(format("{}.{}", path, at));
       return;
     }

@@ -49,6 +49,13 @@ TEST(Repair, IsToldAsAssignments) {
             Texts{"workload.0.topics=[\"a\", \"b\"]"});
 }
 
+TEST(Repair, MayAddAListOfTables) {
+  const auto repair = after("every =", "bindings = [{ key = 'a' }]\nevery =", {"workload"});
+
+  EXPECT_EQ(repair.sets, (Texts{"workload.0.bindings=[]", "workload.0.bindings.0.key=a"}));
+  EXPECT_TRUE(repair.foreign.empty());
+}
+
 TEST(Repair, MayLeaveALineOut) {
   const auto repair = after("acks=1\n", "", {"workload.0.properties/acks"});
 

@@ -187,7 +187,7 @@ void add_untold(const report::RunReport& report, const Phrasebook& faults,
 
 TEST(Korean, HasWordsForWhatLessonsFind) {
   Catalog catalog;
-  catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit());
+  catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
   catalog.add_lessons(LOGQUAKE_SOURCE_DIR "/scenarios/lessons");
   Problems problems("lessons");
   std::vector<Scenario> scenarios;

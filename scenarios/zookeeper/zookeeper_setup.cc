@@ -75,6 +75,7 @@ void ZookeeperSetup::add_workload(const std::string& type, TableReader& paramete
   const auto key = clients_type(type).key;
   if (key == ClientsType::Key::keys) plan.keys = parameters.integer("keys", plan.keys, 1, 1000);
   if (key == ClientsType::Key::hold) plan.hold = parameters.duration("hold", plan.hold, 1ms);
+  if (key == ClientsType::Key::sync) plan.sync = parameters.boolean("sync", false);
   plan_.workloads.push_back(std::move(plan));
 }
 

@@ -111,6 +111,17 @@ TEST(Patterns, ExpireByTheWallClockAndDeduplicateWithinRetention) {
   EXPECT_EQ(once.dropped_records(), 1);
 }
 
+// S-PRO-3.
+TEST(TopologyInWords, ExpiresByStreamTimeOnlyWhenARecordArrives) {
+  TopologyTestDriver timer(
+      *topology_in_words(R"(from "in" | expire after 5s by stream time | to "out")"));
+
+  EXPECT_EQ(piped(timer, "in", {"a", "x", 1000}), "");
+  ASSERT_TRUE(timer.advance_wall_clock_time(60s));
+  EXPECT_EQ(piped(timer, "in", {"b", "y", 5999}), "");
+  EXPECT_EQ(piped(timer, "in", {"c", "z", 6000}), "a=x@6000");
+}
+
 // S-NAM-3, S-NAM-6, S-STO-3, S-APP-5, S-WIN-6.
 TEST(TopologyInWords, SaysWhatIsWrongAndWhere) {
   const std::map<std::string, std::pair<std::size_t, std::string>> wrong{

@@ -29,11 +29,11 @@ class Ticker : public Processor {
 
 class KeyTimer : public Processor {
  public:
-  KeyTimer(std::string store, Duration after, Duration interval)
-      : store_(std::move(store)), after_(after), interval_(interval) {}
+  KeyTimer(std::string store, Duration after, Duration interval, PunctuationType type)
+      : store_(std::move(store)), after_(after), interval_(interval), type_(type) {}
 
   void init(ProcessorContext& context) override {
-    context.schedule(interval_, PunctuationType::wall_clock_time, [this, &context](Timestamp now) {
+    context.schedule(interval_, type_, [this, &context](Timestamp now) {
       auto& store = context.state_store(store_);
       for (const auto& [key, entry] : StateStore::Entries(store.all())) {
         if (entry.timestamp > now) continue;
@@ -45,14 +45,16 @@ class KeyTimer : public Processor {
 
   void process(const Record& record, ProcessorContext& context) override {
     if (!record.key) return context.drop(record, "S-PRO-7", "its key is null");
-    context.state_store(store_).put(*record.key, record.value,
-                                    context.current_system_time() + after_ / 1ms);
+    const auto now =
+        type_ == PunctuationType::stream_time ? record.timestamp : context.current_system_time();
+    context.state_store(store_).put(*record.key, record.value, now + after_ / 1ms);
   }
 
  private:
   std::string store_;
   Duration after_;
   Duration interval_;
+  PunctuationType type_;
 };
 
 }  // namespace
@@ -78,7 +80,15 @@ ProcessorSupplier deduplicator(std::string store,
 }
 
 ProcessorSupplier timer_per_key(std::string store, Duration after, Duration interval) {
-  return [=] { return std::make_unique<KeyTimer>(store, after, interval); };
+  return [=] {
+    return std::make_unique<KeyTimer>(store, after, interval, PunctuationType::wall_clock_time);
+  };
+}
+
+ProcessorSupplier stream_timer_per_key(std::string store, Duration after, Duration interval) {
+  return [=] {
+    return std::make_unique<KeyTimer>(store, after, interval, PunctuationType::stream_time);
+  };
 }
 
 }  // namespace logquake::streams

@@ -20,4 +20,7 @@ ProcessorSupplier deduplicator(std::string store,
 /// by the wall clock; a null value calls that off. Looks every `interval`.
 ProcessorSupplier timer_per_key(std::string store, Duration after, Duration interval);
 
+/// The same by stream time, which stands still while no record arrives (S-PRO-3).
+ProcessorSupplier stream_timer_per_key(std::string store, Duration after, Duration interval);
+
 }  // namespace logquake::streams

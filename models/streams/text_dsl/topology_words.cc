@@ -249,8 +249,9 @@ class TopologyReader {
       const auto name = format("deadlines-{}", ++own_stores_);
       builder_.add_state_store({.name = name});
       const auto after = interval();
-      return stream.process_values(timer_per_key(name, after, std::min<Duration>(after, 1s)),
-                                   {name});
+      const bool by_stream_time = !in_.takes("by the wall clock") && in_.takes("by stream time");
+      const auto timer = by_stream_time ? stream_timer_per_key : timer_per_key;
+      return stream.process_values(timer(name, after, std::min<Duration>(after, 1s)), {name});
     }
     if (in_.takes("fail")) {
       const bool is_once = in_.takes("once");

@@ -55,6 +55,7 @@ struct ConsumeWorkload {
   /// A thread of its own does the processing, and the consumer polls on meanwhile: what it commits may
   /// not be done yet.
   bool in_background = false;
+  bool per_record = false;  // `processing` is the time for each record of a poll
 };
 
 struct ConsumerGroupPlan {

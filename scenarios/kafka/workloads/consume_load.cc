@@ -19,6 +19,9 @@ std::vector<KeyChoice> consume_keys() {
           number_key("members", 1, most_members, "1", "how many consumers the group has"),
           duration_key("processing", usual.processing,
                        "how long a consumer takes to process the records of one poll"),
+          boolean_key("per_record", usual.per_record,
+                      "whether `processing` is the time for each record, so that a smaller "
+                      "`max.poll.records` shortens the time between polls"),
           boolean_key("commits_after_each_poll", usual.commits_after_each_poll,
                       "whether a consumer commits the processed records before it polls again; for "
                       "`enable.auto.commit=false`"),
@@ -54,6 +57,9 @@ void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers
   workload.in_background = parameters.boolean("in_background", false);
   if (workload.in_background && workload.processing <= Duration::zero())
     parameters.fail("in_background", "expected a `processing` time above 0, found none");
+  workload.per_record = parameters.boolean("per_record", false);
+  if (workload.per_record && workload.processing <= Duration::zero())
+    parameters.fail("per_record", "expected a `processing` time above 0, found none");
   workload.stay = parameters.duration("stay", workload.stay);
   workload.config = read_client_settings(parameters, plan.cluster, kafka::check_consumer_settings,
                                          {{"group.id", name}, {"auto.offset.reset", "earliest"}});

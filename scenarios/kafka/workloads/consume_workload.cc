@@ -20,8 +20,9 @@ using Backlog = sim::Channel<PolledRecords>;
 constexpr std::size_t most_waiting = 10'000;  // polls; chosen: more than any scenario lets pile up
 
 void work_on(sim::Node& node, const ConsumeWorkload& workload, const PolledRecords& records) {
-  node.sleep_for(workload.processing);
+  if (!workload.per_record) node.sleep_for(workload.processing);
   for (const auto& each : records) {
+    if (workload.per_record) node.sleep_for(workload.processing);
     node.record(
         RecordProcessed{workload.config.at("group.id"), to_string(each.partition), each.offset});
   }

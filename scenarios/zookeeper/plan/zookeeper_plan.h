@@ -24,6 +24,7 @@ struct ClientsPlan {
   ClientPlan client;
   std::int64_t keys = 5;  // of "znodes"
   Duration hold = 300ms;  // of locks and "election"
+  bool sync = false;      // of "counter"
 };
 
 struct ZookeeperPlan {

@@ -60,15 +60,23 @@ ClientStep read_write_step(Duration hold, std::shared_ptr<FencedResource> resour
   };
 }
 
-ClientStep counter_step() {
-  return [](ClientAtWork& work) {
+namespace {
+
+ClientStep increment_step(bool syncs) {
+  return [syncs](ClientAtWork& work) {
     const std::string path = "/counter";
     if (work.number == 1) ensure_node(work, path, "0");
-    const auto added = zookeeper::SharedCounter(work.client, path).add();
+    const auto added = zookeeper::SharedCounter(work.client, path, syncs).add();
     if (added) work.node.record(zookeeper::CounterAdded{path, *added});
     work.count(added);
   };
 }
+
+}  // namespace
+
+ClientStep counter_step() { return increment_step(false); }
+
+ClientStep syncing_counter_step() { return increment_step(true); }
 
 ClientStep barrier_step(std::int64_t participants) {
   return [participants](ClientAtWork& work) {

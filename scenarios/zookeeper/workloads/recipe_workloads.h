@@ -32,6 +32,8 @@ ClientStep line_step(std::string folder, Duration hold, std::shared_ptr<FencedRe
 ClientStep read_write_step(Duration hold, std::shared_ptr<FencedResource> resource);
 /// Adds one to "/counter" with each step.
 ClientStep counter_step();
+/// The same with a sync before each read.
+ClientStep syncing_counter_step();
 /// Enters a double barrier with `participants` clients, and leaves it; a round a step.
 ClientStep barrier_step(std::int64_t participants);
 /// Is a member of "/members" and lists it whenever it changes.

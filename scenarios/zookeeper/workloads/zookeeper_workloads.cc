@@ -31,8 +31,13 @@ constexpr auto workload_table = std::to_array<ClientsType>({
     {"znodes", "`clients` run random operations on `keys` shared znodes", Key::keys,
      [](const ClientsPlan& plan, const Resource&) { return znodes_step({.keys = plan.keys}); },
      true},
-    {"counter", "`clients` increment one counter by compare-and-set", Key::none,
-     plain_step<counter_step>},
+    {"counter",
+     "`clients` increment one counter by compare-and-set; with `sync = true` they sync before each "
+     "read",
+     Key::sync,
+     [](const ClientsPlan& plan, const Resource&) {
+       return plan.sync ? syncing_counter_step() : counter_step();
+     }},
     {"lock", "`clients` compete for a lock, and each holds it for `hold`", Key::hold, step_in_line},
     {"read-write-lock", "`clients` hold a shared read lock or an exclusive write lock for `hold`",
      Key::hold,

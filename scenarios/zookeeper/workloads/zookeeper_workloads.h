@@ -15,7 +15,7 @@ namespace logquake::scenario {
 
 struct ClientsType {
   /// The key that a [[workload]] of the type has beside those that all have.
-  enum class Key : std::uint8_t { none, keys, hold };
+  enum class Key : std::uint8_t { none, keys, hold, sync };
 
   std::string_view name;   // as `type = "..."` has it
   std::string_view about;  // one sentence

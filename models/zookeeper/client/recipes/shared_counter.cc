@@ -4,10 +4,23 @@
 
 namespace logquake::zookeeper {
 
+Result<NodeData> SharedCounter::read() {
+  if (!syncs_) return client_.get(path_);
+  // The real client's sync is asynchronous: the read is sent right behind it.
+  Operation sync;
+  sync.op = OpCode::sync;
+  sync.path = path_;
+  const auto results = client_.perform({sync, get_op(path_)});
+  for (const auto& result : results) {
+    if (!result.ok()) return Error{result.error, path_};
+  }
+  return NodeData{results.back().data, results.back().stat.value_or(Stat())};
+}
+
 Result<std::int64_t> SharedCounter::add(int tries) {
   Error last{ErrorCode::bad_version, path_};
   for (int attempt = 0; attempt < tries; ++attempt) {
-    auto found = client_.get(path_);
+    auto found = read();
     if (!found) return found.error();
     const auto text = found->data.value_or("");
     std::int64_t value = 0;
