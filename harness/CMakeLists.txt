@@ -44,6 +44,7 @@ add_library(logquake_engine
   run/runner.cc
   run/seed_choices.cc
   run/stage.cc
+  scenario/attack.cc
   scenario/bans.cc
   scenario/catalog.cc
   scenario/checker.cc
@@ -51,6 +52,7 @@ add_library(logquake_engine
   scenario/composite_world.cc
   scenario/content_hash.cc
   scenario/counts.cc
+  scenario/default_mix.cc
   scenario/fact_filter.cc
   scenario/fact_kinds.cc
   scenario/fault_chain.cc

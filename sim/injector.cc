@@ -71,8 +71,8 @@ void Injector::arm(FaultPlan plan) {
     if (is_off_[at]) continue;
     if (const auto* instant = std::get_if<AtInstant>(&step.when)) {
       simulation_.after(instant->since_start, [this, at] { fire(at, {}); });
-    } else if (std::holds_alternative<OnFact>(step.when)) {
-      watches_.push_back({.position = at});
+    } else if (const auto* on = std::get_if<OnFact>(&step.when)) {
+      watches_.push_back({.position = at, .since = simulation_.now() + on->since});
       watches_facts = true;
     }
   }
@@ -101,6 +101,7 @@ void Injector::on_fact(const TraceEvent& event) {
   }
   if (!is_armed_) return;
   for (auto& watch : watches_) {
+    if (event.at < watch.since) continue;
     const auto& trigger = std::get<OnFact>(plan_.steps[watch.position].when);
     if (trigger.kind != event.kind() || watch.matches >= trigger.occurrence) continue;
     const bool all_equal =

@@ -85,6 +85,7 @@ class Injector {
   struct Watch {
     std::size_t position;  // in the plan
     int matches = 0;
+    Instant since{};
   };
   struct Once {
     FactMatch match;

@@ -37,6 +37,7 @@ set(LOGQUAKE_OURS ON)
 # What it stored, opened by today's commands.
 logquake_test(cli
   SOURCES
+    default_mix_test.cc
     stored_test.cc
     ../../harness/scenario/trial_kit.cc
   LIBRARIES logquake::cli logquake::gossip_kit logquake::kafka_scenarios logquake::zookeeper_scenarios

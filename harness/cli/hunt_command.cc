@@ -16,6 +16,7 @@
 #include "harness/inspect/run_directory.h"
 #include "harness/inspect/stored_files.h"
 #include "harness/run/runner.h"
+#include "harness/scenario/default_mix.h"
 #include "harness/shrink/document_path.h"
 #include "sim/base/format.h"
 
@@ -153,6 +154,8 @@ class HuntArguments {
       one.subject = name;
       auto scenario = has_stored_sets ? load_with_stored_sets(name, asked) : load(one, catalog_);
       if (!scenario) return false;
+      for (const auto& earlier : asked.campaign.scenarios)
+        use_recorded_mix(*scenario, earlier.content_hash);
       asked.scenarios.push_back(std::move(*scenario));
     }
     return true;
@@ -170,6 +173,7 @@ class HuntArguments {
         catalog_, problems);
     auto scenario = load_scenario(name, catalog_, {.is_recorded = true}, problems);
     if (stored && scenario) {
+      use_former_default_mix(*scenario);  // the hash decides below
       auto sets = campaign.sets;
       for (auto& assignment : sets) {
         const auto key = assignment.substr(0, assignment.find('='));
@@ -179,6 +183,9 @@ class HuntArguments {
       }
       scenario = read_scenario(scenario->document, name, catalog_,
                                {.sets = sets, .defects = campaign.defects}, problems);
+    }
+    for (const auto& earlier : campaign.scenarios) {
+      if (scenario) use_recorded_mix(*scenario, earlier.content_hash);
     }
     if (scenario && campaign.find(report::hex(scenario->content_hash()))) {
       scenario->sets = campaign.sets;

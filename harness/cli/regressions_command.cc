@@ -8,6 +8,7 @@
 #include "harness/process/worker_pool.h"
 #include "harness/run/regression.h"
 #include "harness/run/runner.h"
+#include "harness/scenario/default_mix.h"
 #include "reports/machine/json_report.h"
 #include "reports/plain_text.h"
 #include "sim/base/check.h"
@@ -55,6 +56,16 @@ std::optional<std::vector<Kept>> load_all(const std::string& folder, const Catal
                          folder, regressions_file));
       good = false;
       continue;
+    }
+    if (regression.content_hash) {
+      use_recorded_mix(*scenario, report::hex(*regression.content_hash));
+    } else if (scenario->has_default_mix) {
+      // A seed alone does not tell which default it was found with.
+      use_former_default_mix(*scenario);
+      print_error(
+          format("logquake: notice: regression \"{}\" names no fault mix, so it uses {}; for the "
+                 "faults of `logquake run`, add \"faults.mix=aimed\" to its sets\n",
+                 regression.name, former_mix_assignment(*scenario)));
     }
     const auto strategy = regression.strategy.value_or(strategy_for(*scenario, regression.seed));
     all.push_back({regression, std::move(*scenario), strategy, std::nullopt});

@@ -34,6 +34,7 @@ void read_run(TableReader& table, const std::string& token, Regression& regressi
   regression.strategy = name->strategy;
   regression.defects = name->defects;
   regression.sets = name->sets;
+  regression.content_hash = name->content_hash;
 }
 
 /// The run, by its parts.

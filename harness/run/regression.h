@@ -37,6 +37,7 @@ struct Regression {
   std::vector<std::string> sets;
   report::Verdict expected = report::Verdict::passed;
   std::string checker;
+  std::optional<std::uint64_t> content_hash{};  // of one that is given by its run name
 };
 
 inline constexpr std::string_view regressions_file = "regressions.toml";

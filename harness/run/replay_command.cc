@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "harness/run/seed_choices.h"
+#include "harness/scenario/default_mix.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -68,6 +69,7 @@ std::string command_for(const Scenario& scenario, std::uint64_t seed,
             ? format(" --forbid {}", shell_quoted(assignment.substr(forbid_assignment.size())))
             : format(" --set {}", one_line_word(assignment));
   }
+  if (const auto mix = former_mix_assignment(scenario); !mix.empty()) command += " --set " + mix;
   return command;
 }
 

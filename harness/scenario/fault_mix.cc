@@ -4,6 +4,7 @@
 #include <array>
 #include <functional>
 
+#include "harness/scenario/attack.h"
 #include "harness/scenario/fault_chain.h"
 #include "sim/base/format.h"
 #include "sim/random.h"
@@ -14,6 +15,8 @@ namespace {
 constexpr Duration least_window = 10s;  // chosen: longer than most sessions and elections take
 // Of each family. Chosen: more than any run gets through before its bound of events.
 constexpr std::int64_t most_windows = 50'000;
+// Chosen: every step that waits for an event slows the whole run down a little.
+constexpr std::int64_t most_attacks = 500;
 
 /// When a node of a group is down, so that no more than allowed are down together.
 struct Outage {
@@ -33,6 +36,7 @@ class Draw {
 
   void family(FaultFamily family, Ratio intensity) {
     const auto family_root = root_.split(name_of(family));
+    if (family == FaultFamily::aimed) return attack(family_root, intensity);
     const auto kinds = kinds_in_play(family, family_root);
     if (kinds.empty()) return;
     const auto window_length =
@@ -50,8 +54,9 @@ class Draw {
   }
 
   std::vector<sim::FaultStep> take() {
-    std::stable_sort(drawn_.begin(), drawn_.end(),
-                     [](const Drawn& left, const Drawn& right) { return left.at < right.at; });
+    std::stable_sort(
+        drawn_.begin(), drawn_.end(),
+        [](const TimedChain& left, const TimedChain& right) { return left.at < right.at; });
     std::vector<sim::FaultStep> steps;
     for (auto& [at, chain] : drawn_) {
       const int first = first_step_ + static_cast<int>(steps.size());
@@ -67,10 +72,56 @@ class Draw {
   }
 
  private:
-  struct Drawn {
-    Duration at{};
-    FaultChain chain;
-  };
+  /// Attacks come one after another: overlapping ones would defeat any configuration.
+  void attack(const sim::Random& family_root, Ratio intensity) {
+    if (intensity.numerator == 0) return;
+    auto attacks = targets_.attacks;
+    attacks.push_back({[this](AttackScript& script) { return single_fault(script); }, 2});
+    auto random = family_root.split("order");
+    const auto rarity = std::min<std::int64_t>(
+        std::int64_t{1000} * intensity.denominator / intensity.numerator, 1'000'000'000);
+    const Duration longest_pause = std::max<Duration>(rarity * 1ms, 2 * length_ / most_attacks);
+    const auto warm_up = std::min<Duration>(length_ / 8, 8s);
+    std::vector<const Attack*> unused;
+    Duration start = random.between(warm_up / 2, warm_up);
+    for (int number = 0; start < length_ * 9 / 10; ++number) {
+      if (unused.empty()) {
+        for (const auto& each : attacks)
+          unused.insert(unused.end(), static_cast<std::size_t>(each.weight), &each);
+      }
+      const auto* next = random.pick(unused);
+      std::erase(unused, next);
+      if (next->is_only_first && number > 0) continue;
+      start = std::chrono::floor<std::chrono::milliseconds>(start);
+      AttackScript script{targets_, family_root.split(format("attack/{}", number)), start,
+                          length_ - start, number == 0};
+      start += next->write(script);
+      start += random.between(Duration(1ms), longest_pause + 1ms);
+      for (auto& timed : script.chains) {
+        // Healing restarts whatever is still down.
+        std::erase_if(timed.chain.links, [&](const FaultChain::Link& link) {
+          return timed.at + link.delay >= length_;
+        });
+        if (timed.at < length_) drawn_.push_back(std::move(timed));
+      }
+    }
+  }
+
+  /// Covers what no attack thinks of, with a fault that destroys no data.
+  Duration single_fault(AttackScript& script) {
+    constexpr std::array families{FaultFamily::network, FaultFamily::crash, FaultFamily::partition,
+                                  FaultFamily::slowness, FaultFamily::refusal};
+    const auto family = script.random.pick(families);
+    auto kinds = swarm_kinds(family);
+    std::erase(kinds, sim::PowerLoss::key);
+    const std::string kind(script.random.pick(kinds));
+    const auto before = drawn_.size();
+    strike(family, kind, script.start, script.random);
+    if (drawn_.size() == before) return {};
+    const auto& chain = drawn_.back().chain;
+    return chain.links.empty() ? sim::duration_of(chain.first).value_or(0s)
+                               : chain.links.front().delay;
+  }
 
   /// A seed has its own character: each kind of fault is there or not for the whole run.
   static std::vector<std::string> kinds_in_play(FaultFamily family,
@@ -225,7 +276,7 @@ class Draw {
   sim::Random root_;
   int first_step_;
   std::vector<Outage> outages_;
-  std::vector<Drawn> drawn_;
+  std::vector<TimedChain> drawn_;
 };
 
 }  // namespace

@@ -268,6 +268,7 @@ std::optional<sim::Fault> read_fault(TableReader& step, const FaultTargets& targ
 sim::OnFact read_on_fact(TableReader on, const std::vector<std::string>& fact_kinds) {
   auto match = read_match(on, fact_kinds);
   sim::OnFact trigger{.kind = std::move(match.kind), .where = std::move(match.where)};
+  trigger.since = on.duration("since", Duration::zero(), Duration::zero());
   if (on.has("each")) {
     trigger.each = on.ratio("each", Ratio{1, 1});
     if (trigger.each->numerator == 0) on.fail("each", "expected a chance above zero");

@@ -41,10 +41,10 @@ struct Bar {
 };
 
 /// The families of swarm faults: `mix = "network, crash, disk, clock, partition, slowness,
-/// refusal, succession, moment, hold, damage, bandwidth, deed, absence, client"`.
+/// refusal, succession, moment, hold, damage, bandwidth, deed, absence, client, aimed"`.
 using sim::FaultFamily;
 using sim::name_of;
-/// Those that are in play where a scenario has no `mix`.
+/// Single faults: the default of a setup without attacks, see default_mix.h.
 inline constexpr std::array<FaultFamily, 7> fault_families{
     FaultFamily::network,   FaultFamily::crash,    FaultFamily::disk,   FaultFamily::clock,
     FaultFamily::partition, FaultFamily::slowness, FaultFamily::refusal};
@@ -80,6 +80,16 @@ struct OperatorDeed {
   std::string argument;
 };
 
+struct AttackScript;
+
+/// One kind of fault sequence of the family `aimed`: see attack.h.
+struct Attack {
+  /// Adds the steps, and returns how long the system needs until the next attack may start.
+  std::function<Duration(AttackScript&)> write;
+  int weight = 4;              // the higher, the more likely it comes early in a run; at least 1
+  bool is_only_first = false;  // it needs a system that no other attack has weakened
+};
+
 /// Where a scenario's faults may strike.
 struct FaultTargets {
   std::vector<FaultTarget> nodes;
@@ -104,6 +114,7 @@ struct FaultTargets {
   /// False where settings that say how many there are could not be read: then "broker-4" may be one.
   /// Filled in by whoever reads the scenario.
   bool are_all_known = true;
+  std::vector<Attack> attacks{};
   /// What is wrong with the argument of an action, or an empty text. May be null.
   std::function<std::string(std::string_view action, std::string_view argument)> argument_problem{};
 };

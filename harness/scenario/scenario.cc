@@ -8,6 +8,7 @@
 #include "harness/document/suggestion.h"
 #include "harness/document/text_files.h"
 #include "harness/scenario/content_hash.h"
+#include "harness/scenario/default_mix.h"
 #include "harness/scenario/scenario_reader.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
@@ -104,6 +105,7 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
   if (!problems.empty() || !problems.notices().empty())
     hide_secrets(problems, secrets_of(scenario.document, overrides.sets));
   if (!problems.empty()) return std::nullopt;
+  if (origin != Origin::memory) use_default_mix(scenario);
   scenario.notices = problems.notices();
   return scenario;
 }
@@ -135,8 +137,9 @@ std::vector<Choice> common_keys() {
       {"workload", "[[workload]]: a workload, by type, see `logquake list workloads`"},
       {"fault", "[[fault]]: one step of the fault plan, see `logquake list faults`"},
       {"faults",
-       "[faults]: random faults that each seed adds; mix = \"network, crash, disk, clock, "
-       "partition, slowness, refusal\" and, only if listed, succession, moment, hold, damage, "
+       "[faults]: random faults that each seed adds; mix = \"aimed\" (the default), or any of "
+       "aimed, network, crash, disk, clock, partition, slowness, refusal, succession, moment, "
+       "hold, damage, "
        "bandwidth, deed (admin operations), absence, client; intensity = \"1/4\"; buggify = true "
        "enables rare but legal behaviour, see `logquake list buggify`"},
       {"healing",

@@ -55,8 +55,9 @@ struct Scenario {
   std::vector<Problem> notices;  // what a person should know of the file, though it is good
   /// What came from outside while the platform was served; the load lasts as long as this does.
   std::optional<Journal> journal;
-  Bans bans;                    // what `forbid` names, by harm
-  bool has_own_settle = false;  // the file or --set gives `settle`
+  Bans bans;                     // what `forbid` names, by harm
+  bool has_own_settle = false;   // the file or --set gives `settle`
+  bool has_default_mix = false;  // `faults.mix` is in the document, but not in the file
 
   /// Of the effective document, whatever its spacing and order of keys.
   std::uint64_t content_hash() const;

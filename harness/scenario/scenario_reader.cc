@@ -184,6 +184,7 @@ class Reader {
     if (mix->keys() == std::vector<std::string>{"unrestricted"}) return;  // draws nothing
     std::vector<FaultFamily> families(fault_families.begin(), fault_families.end());
     families.insert(families.end(), asked_fault_families.begin(), asked_fault_families.end());
+    families.push_back(FaultFamily::aimed);
     std::vector<std::string> known;
     for (const auto family : families) known.emplace_back(name_of(family));
     for (const auto& name : mix->texts("mix")) {

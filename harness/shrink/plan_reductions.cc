@@ -111,6 +111,11 @@ class Triggers {
   }
 
   void count_less(std::size_t at, const sim::OnFact& on) {
+    for (const auto since : shorter_durations(on.since, Duration::zero())) {
+      auto sooner = on;
+      sooner.since = since;
+      change(at, std::move(sooner), "since", since.count());
+    }
     for (const auto occurrence : smaller_numbers(on.occurrence, 1)) {
       auto sooner = on;
       sooner.occurrence = static_cast<int>(occurrence);

@@ -28,6 +28,7 @@ std::string node_of(const RunReport& report, std::string_view sentence) {
 std::map<std::string, std::string> where_of(std::string_view when) {
   std::map<std::string, std::string> where;
   constexpr std::string_view before = " of ";
+  when = when.substr(0, when.rfind(" since "));
   const auto begin = when.find(before);
   if (begin == std::string_view::npos) return where;
   for (auto rest = when.substr(begin + before.size()); !rest.empty();) {

@@ -17,8 +17,8 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog) 
   const auto topics = add_connectors(project, cluster, draft);
   add_clients(project, cluster, topics, draft);
   draft.add({"[faults]",
-             "Each seed injects different faults. `logquake list faults` shows all kinds.",
-             {{"mix", toml_text("network, crash, partition, slowness")}}});
+             "Each seed injects different faults, aimed at replication, commits and recovery.",
+             {{"mix", toml_text("aimed")}}});
   auto result = draft.result();
   if (result.found.empty()) {
     result.toml = init_example_toml;

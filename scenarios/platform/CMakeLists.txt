@@ -1,6 +1,7 @@
 # Composes the systems into the kits "kafka" and "services".
 logquake_library(kafka_scenarios
   SOURCES
+    attacks.cc
     fact_kinds.cc
     kafka_checkers.cc
     kafka_keys.cc
@@ -39,6 +40,7 @@ logquake_library(services_kit
 
 logquake_test(platform
   SOURCES
+    attacks_test.cc
     fact_kinds_test.cc
     kafka_keys_test.cc
     message_titles_test.cc

@@ -13,6 +13,7 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
+#include "scenarios/platform/attacks.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -167,6 +168,7 @@ void add_swarm_targets(const KafkaPlan& plan, FaultTargets& targets) {
   }
   if (plan.cluster.connect_workers > 0) add(connect_moments, "connect");
   if (!plan.cluster.databases.empty()) add(database_moments, "database");
+  add_attacks(plan, targets);
 }
 
 }  // namespace logquake::scenario

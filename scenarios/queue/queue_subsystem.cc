@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/attack.h"
 #include "models/queue/facts.h"
 #include "scenarios/queue/checkers/checkers.h"
 #include "scenarios/queue/world/queue_world.h"
@@ -88,6 +89,10 @@ class QueueFamily : public Family {
     if (plan_.cluster.nodes.empty()) return;
     targets.roles.emplace_back("queue-leader");
     targets.offices.emplace_back("queue-leader");
+    targets.attacks.push_back(kill_at({{"queue.moved", "rabbit"}}, Kill::power));
+    if (!plan_.receivers.empty())
+      targets.attacks.push_back(
+          kill_at({{"queue.received", "receiver"}, {"workload.message-processed", "receiver"}}));
     for (const auto fact :
          {queue::LeaderElected::kind, queue::MessageMoved::kind, queue::NodeServes::kind})
       targets.moments.push_back({std::string(fact), "rabbit"});

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/attack.h"
 #include "models/scheduling/facts.h"
 #include "models/services/facts.h"
 #include "models/services/push_service.h"
@@ -103,6 +104,11 @@ class AppsFamily : public Family {
       for (const auto fact : {services::WorkBegan::kind, services::TransactionCommitted::kind,
                               services::EventSent::kind, services::WorkEnded::kind})
         targets.moments.push_back({std::string(fact), service.name});
+      std::vector<TellingMoment> work;
+      for (const auto* event : {"service.committed", "service.event-sent", "service.work-ended"})
+        work.push_back({event, service.name, {{"service", service.name}}});
+      if (!service.jobs.empty()) work.push_back({"scheduler.run-began", service.name});
+      targets.attacks.push_back(kill_at(std::move(work)));
     }
   }
 

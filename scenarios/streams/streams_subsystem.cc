@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/attack.h"
 #include "models/streams/facts.h"
 #include "models/streams/text_dsl/topology_words.h"
 #include "scenarios/common/settings_text.h"
@@ -177,6 +178,12 @@ class StreamsFamily : public Family {
       for (const auto fact : {streams::TaskStarted::kind, streams::TaskClosed::kind,
                               streams::RecordTaken::kind, streams::RecordEmitted::kind})
         targets.moments.push_back({std::string(fact), application.id()});
+      const auto& id = application.id();
+      targets.attacks.push_back(kill_at(
+          {{"streams.record-emitted", id, {{"application", id}}}, {"streams.record-taken", id}}));
+      targets.attacks.push_back(kill_in_recovery(
+          "any " + id,
+          {{"streams.task-assigned", id, {{"application", id}}}, {"streams.store-restored", id}}));
     }
   }
 

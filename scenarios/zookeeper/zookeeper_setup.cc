@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "scenarios/zookeeper/attacks.h"
 #include "scenarios/zookeeper/plan/ensemble_reader.h"
 #include "scenarios/zookeeper/wire/zookeeper_door.h"
 #include "scenarios/zookeeper/world/zookeeper_world.h"
@@ -98,6 +99,8 @@ FaultTargets ZookeeperSetup::targets() const {
   targets.roles = {"zk-leader", "zk-follower"};
   targets.most_down["zookeeper"] = std::max(1, plan_.ensemble.most_down());
   if (!plan_.ensemble.is_standalone()) targets.offices = targets.roles;
+  if (!plan_.ensemble.is_standalone()) targets.attacks.push_back(zookeeper_sync_attack());
+  targets.attacks.push_back({cut_zookeeper_power, 2});
   for (const auto fact : telling_facts) targets.moments.push_back({std::string(fact), "zookeeper"});
   return targets;
 }

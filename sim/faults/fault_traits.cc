@@ -34,6 +34,8 @@ std::string_view name_of(FaultFamily family) {
       return "absence";
     case FaultFamily::client:
       return "client";
+    case FaultFamily::aimed:
+      return "aimed";
   }
   return "unknown";
 }

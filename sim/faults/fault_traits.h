@@ -25,12 +25,13 @@ enum class FaultFamily : std::uint8_t {
   deed,        // what an operator does by the way: `invoke`
   absence,     // longer than anybody waits, of a whole group at once, or until there is a new disk
   client,      // of those who stand outside what is tested
+  aimed,       // sequences that test what the system's guarantees depend on
 };
 std::string_view name_of(FaultFamily family);
-constexpr std::array<FaultFamily, 15> every(FaultFamily) {
+constexpr std::array<FaultFamily, 16> every(FaultFamily) {
   using enum FaultFamily;
   return {network, crash, disk,   clock,     partition, slowness, refusal, succession,
-          moment,  hold,  damage, bandwidth, deed,      absence,  client};
+          moment,  hold,  damage, bandwidth, deed,      absence,  client,  aimed};
 }
 
 struct FaultTraits {

@@ -17,6 +17,7 @@
 #include "models/zookeeper/tree/session_tracker.h"
 #include "models/zookeeper/wire/messages.h"
 #include "scenarios/connect/plan/command_reader.h"
+#include "scenarios/connect/workloads/command_workload.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
 #include "scenarios/platform/workloads/operator.h"
 #include "sim/base/format.h"
@@ -257,7 +258,12 @@ Status begin_typing(const Operations& on, std::string_view name, const std::stri
 
 /// With the ZooKeeper session that the node of the argument has now.
 template <std::string (*deed)(sim::Node&, const std::string& server, zookeeper::SessionId)>
-Status begin_with_session(const Operations& on, std::string_view name, const std::string& owner) {
+Status begin_with_session(const Operations& on, std::string_view name, const std::string& target) {
+  auto owner = target;
+  if (target == "crashed") {
+    for (const auto id : on.simulation.injector().resolve(target))
+      owner = on.simulation.node(id).name();
+  }
   const auto open = on.sessions->of(owner);
   if (!open)
     return Error{ErrorCode::not_found, format("\"{}\" has no ZooKeeper session now", owner)};
@@ -273,7 +279,7 @@ constexpr auto action_table = std::to_array<Action>({
      "argument: \"database-2: STOP SLAVE; RESET SLAVE ALL\"; executes the statements on that "
      "server",
      begin_sql},
-    {"expire-session", "argument: a node; closes its current ZooKeeper session",
+    {"expire-session", "argument: a node, or `crashed`; closes its current ZooKeeper session",
      begin_with_session<expire_session>},
     {stop_broker_action,
      "argument: a broker's node; shuts the broker down gracefully, and its supervisor restarts it",

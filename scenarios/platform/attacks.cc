@@ -1,0 +1,267 @@
+// No attack reads a durability setting: a safer value must survive the attack, not switch it off.
+//
+// Kafka loses committed records under any settings if the last in-sync replica loses its page cache
+// (KIP-966). So a broker loses unsynced pages only while the ISR is still complete, or after
+// everything that it shares with other brokers has reached its disk.
+#include "scenarios/platform/attacks.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "harness/scenario/attack.h"
+#include "models/broker/config.h"
+#include "models/protocol/internal_topics.h"
+#include "scenarios/zookeeper/attacks.h"
+#include "sim/base/format.h"
+#include "sim/base/properties_text.h"
+#include "sim/base/setting_values.h"
+#include "sim/disk/page_cache.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::set<std::string> node_groups(const FaultTargets& targets) {
+  std::set<std::string> groups;
+  for (const auto& target : targets.nodes) groups.insert(target.group);
+  return groups;
+}
+
+/// How long the controller may take to notice a dead broker.
+Duration broker_failure_detection(const ClusterSettings& cluster) {
+  const auto timeout_in = [](const std::string& properties, Duration otherwise) -> Duration {
+    const auto ms = number_value<std::int32_t>(
+        read_properties(properties).values()["zookeeper.session.timeout.ms"]);
+    return ms ? Duration(*ms * 1ms) : otherwise;
+  };
+  auto timeout =
+      timeout_in(cluster.broker_properties, kafka::BrokerConfig().zookeeper_session_timeout);
+  for (const auto& [broker, own] : cluster.own_broker_properties)
+    timeout = std::max(timeout, timeout_in(own, timeout));
+  constexpr Duration tick = 3s;  // Z-TM-1: sessions last two ticks or more, and end on a tick
+  return std::max(timeout, 2 * tick) + tick;
+}
+
+/// When the last producer or SQL client has reached its `count`.
+Duration end_of_writes(const KafkaPlan& plan) {
+  constexpr Duration never = 8760h;  // the longest `length`
+  Duration end{};
+  const auto extend = [&end, never](const auto& workload) {
+    const bool is_endless = workload.count <= 0 || workload.every > never / workload.count;
+    end = std::max(end, is_endless ? never : workload.after + workload.count * workload.every);
+  };
+  std::ranges::for_each(plan.produce, extend);
+  std::ranges::for_each(plan.sql, extend);
+  return end > Duration::zero() ? end : never;
+}
+
+TellingMoment leader_appends() {
+  return {"broker.batch-appended", "broker", {{"as_leader", "true"}}};
+}
+
+class BrokerAttacks {
+ public:
+  explicit BrokerAttacks(const KafkaPlan& plan)
+      : brokers_(Cluster(plan.cluster).broker_nodes()),
+        detection_(broker_failure_detection(plan.cluster)),
+        writes_end_(end_of_writes(plan)) {}
+
+  /// One broker is the only in-sync replica of all its partitions, whatever their topics are
+  /// called, and then loses what it acknowledged alone.
+  Duration shrink_isr(AttackScript& script) const {
+    auto others = brokers_;
+    const auto survivor = take_one(others, script);
+    const auto alone = script.span(4s, 7s);
+    auto power_loss = std::max(sim::PageCache::write_back + 1s, detection_ + alone);
+    const bool waits = power_loss < script.room && has_time(script, detection_ + alone);
+    if (waits) {
+      crash(script, 0s, others, waits);
+    } else {
+      // There is no time for write-back, so the survivor reboots with all its pages written.
+      const auto noticed = crash(script, 0s, brokers_, waits);
+      script.at(100ms, sim::PowerLoss{survivor, {}, sim::PowerFate::kept});
+      script.at(noticed, sim::Restart{survivor});
+      power_loss = noticed + alone;
+    }
+    script.at(power_loss, sim::PowerLoss{survivor, {}, sim::PowerFate::lost});
+    const auto noticed = power_loss + detect(script, 0s, survivor, waits);
+    for (const auto& broker : brokers_) script.at(power_loss + 1s, sim::Restart{broker});
+    return noticed + catch_up;
+  }
+
+  /// A broker falls out of the ISR, and later is the only one alive.
+  Duration offer_stale_replica(AttackScript& script) const {
+    auto others = brokers_;
+    const auto stale = take_one(others, script);
+    const auto behind = script.span(2s, 4s);
+    const bool waits = picks_waiting(script, 2 * detection_ + behind + catch_up);
+    const auto outage = crash(script, 0s, {stale}, waits) + behind;
+    const auto noticed = crash(script, outage, others, waits);
+    script.at(noticed, sim::Restart{stale});
+    const auto all_back = noticed + script.span(1s, 3s);
+    for (const auto& broker : others) script.at(all_back, sim::Restart{broker});
+    return all_back + catch_up;
+  }
+
+  /// A leader gets no fetch requests for a moment, and crashes.
+  Duration kill_leader_before_replication(AttackScript& script) const {
+    const auto ahead = script.span(1s, 3s);
+    script.on(leader_appends(), 0s, sim::SilentDrop{"all broker", "teller", ahead + 100ms});
+    script.then(ahead, sim::ProcessCrash{"teller"});
+    const bool waits = picks_waiting(script, ahead + detection_);
+    const auto back = detect(script, ahead + 1ms, "crashed", waits) + 1s;
+    script.then(back, sim::Restart{"teller"});
+    return back + catch_up;
+  }
+
+  /// The broker that stores a group's offsets loses power, and their readers start again.
+  Duration cut_coordinator_power(AttackScript& script) const {
+    auto victims = script.targets.offices;
+    std::erase_if(victims, [](const std::string& role) {
+      return !role.starts_with(format("leader-of:{}-", kafka::offsets_topic));
+    });
+    if (victims.empty()) victims.emplace_back("any broker");
+    const auto committed = script.span(7s, 12s);  // after a rebalance and an auto-commit
+    script.at(committed, sim::PowerLoss{script.random.pick(victims), {}, sim::PowerFate::lost});
+    const bool waits = picks_waiting(script, committed + detection_ + catch_up);
+    const auto back = detect(script, 0s, "crashed", waits) + 2s;
+    script.then(back, sim::Restart{"crashed"});
+    for (const auto& group : node_groups(script.targets)) {
+      if (group == "consumer" || group == "connect")
+        script.then(back, sim::Restart{"all " + group});
+    }
+    return committed + back + catch_up;
+  }
+
+ private:
+  static constexpr Duration catch_up = 3s;  // chosen: a restarted broker is in the ISR by then
+
+  static std::string take_one(std::vector<std::string>& brokers, AttackScript& script) {
+    auto one = script.random.pick(brokers);
+    std::erase(brokers, one);
+    return one;
+  }
+
+  bool has_time(const AttackScript& script, Duration needed) const {
+    return needed < std::min(script.room, writes_end_ - script.start);
+  }
+
+  /// Waiting for session timeouts is realistic, but leaves time for fewer attacks.
+  bool picks_waiting(AttackScript& script, Duration needed) const {
+    return script.random.chance({1, 3}) && has_time(script, needed);
+  }
+
+  /// When the cluster has noticed a death that comes `delay` after the script's latest step.
+  Duration detect(AttackScript& script, Duration delay, const std::string& broker,
+                  bool waits) const {
+    if (waits) return delay + detection_;
+    script.then(delay, sim::Invoke{"expire-session", broker});
+    return delay + 500ms;
+  }
+
+  /// Returns the offset at which the cluster has noticed.
+  Duration crash(AttackScript& script, Duration offset, const std::vector<std::string>& brokers,
+                 bool waits) const {
+    Duration noticed{};
+    for (const auto& broker : brokers) {
+      script.at(offset, sim::ProcessCrash{broker});
+      noticed = detect(script, 0s, broker, waits);
+    }
+    return offset + noticed;
+  }
+
+  std::vector<std::string> brokers_;
+  Duration detection_;
+  Duration writes_end_;
+};
+
+/// Producers must retry batches that the leader has appended.
+Duration lose_produce_replies(AttackScript& script) {
+  auto clients = node_groups(script.targets);
+  for (const auto* other : {"broker", "consumer", "database", "operator", "sql", "zookeeper"})
+    clients.erase(other);
+  const auto count = static_cast<std::int32_t>(script.random.between(1, 4));
+  const auto lasting = script.span(2s, 4s);
+  for (const auto& group : clients)
+    script.on(leader_appends(), 0s, sim::LoseReply{"teller", "all " + group, count, lasting});
+  return lasting;
+}
+
+/// Power loss right after a commit, or after several that the log's readers have not received.
+Duration cut_database_power(AttackScript& script) {
+  const TellingMoment commit{"database.transaction-committed", "database"};
+  const sim::PowerLoss power_loss{"teller", {}, sim::PowerFate::lost};
+  Duration lag{};
+  if (script.random.chance({1, 3})) {
+    script.on(commit, 0s, power_loss);
+  } else {
+    lag = script.span(1s, 3s);
+    const bool has_connect = node_groups(script.targets).contains("connect");
+    script.on(commit, 0s,
+              sim::SilentDrop{"teller", has_connect ? "all connect" : "all database", lag + 100ms});
+    script.then(lag, power_loss);
+  }
+  const auto back = lag + script.span(500ms, 3s);
+  script.then(back, sim::Restart{"teller"});
+  return back + 2s;
+}
+
+void add_broker_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
+  const BrokerAttacks brokers(plan);
+  const auto add = [&](Duration (BrokerAttacks::*write)(AttackScript&) const, int weight) {
+    attacks.push_back(
+        {[brokers, write](AttackScript& script) { return (brokers.*write)(script); }, weight});
+  };
+  // Its full form fits a run of a minute only as one of the first attacks.
+  add(&BrokerAttacks::shrink_isr, 9);
+  add(&BrokerAttacks::kill_leader_before_replication, 4);
+  attacks.push_back({lose_produce_replies, 3});
+  if (plan.cluster.zookeeper_servers > 1) attacks.push_back(zookeeper_sync_attack());
+  if (plan.cluster.brokers == 1) return;
+  add(&BrokerAttacks::offer_stale_replica, 3);
+  add(&BrokerAttacks::cut_coordinator_power, plan.consume.empty() ? 3 : 7);
+  attacks.back().is_only_first = true;
+}
+
+void add_consumer_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
+  std::vector<TellingMoment> work;
+  std::vector<TellingMoment> rebalance;
+  for (const auto& group : plan.consume) {
+    const auto& id = group.workload.config.at("group.id");
+    const bool takes_time = group.workload.processing > Duration::zero();
+    for (const auto* event : {takes_time ? "workload.record-processed" : "client.record-delivered",
+                              "client.offset-committed"})
+      work.push_back({event, "consumer", {{"group", id}}});
+    rebalance.push_back({"client.partitions-assigned", "consumer", {{"group", id}}});
+    for (const auto* state : {"PreparingRebalance", "CompletingRebalance"})
+      rebalance.push_back({"group.state-changed", "broker", {{"group", id}, {"to", state}}});
+  }
+  attacks.push_back(kill_at(std::move(work)));
+  attacks.push_back(kill_in_recovery("any consumer", std::move(rebalance)));
+}
+
+void add_connect_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
+  std::vector<TellingMoment> work;
+  if (!plan.sinks.empty()) work.push_back({"connect.sink-put-completed", "connect"});
+  if (plan.sinks.empty() || plan.sinks.size() < plan.operations.connectors.size())
+    work.push_back({"connect.record-produced", "connect"});
+  attacks.push_back(kill_at(std::move(work)));
+
+  std::vector<TellingMoment> recovery{{"connect.task-started", "connect"}};
+  if (plan.cluster.connect_workers > 1) recovery.push_back({"connect.group-joined", "connect"});
+  // The event comes when the snapshot's rows have been read, and none has been sent.
+  if (plan.capture_delay > Duration::zero()) recovery.push_back({"cdc.snapshot-taken", "connect"});
+  attacks.push_back(kill_in_recovery("any connect", std::move(recovery)));
+}
+
+}  // namespace
+
+void add_attacks(const KafkaPlan& plan, FaultTargets& targets) {
+  if (plan.cluster.brokers > 0) add_broker_attacks(plan, targets.attacks);
+  if (!plan.consume.empty()) add_consumer_attacks(plan, targets.attacks);
+  if (plan.cluster.connect_workers > 0) add_connect_attacks(plan, targets.attacks);
+  if (!plan.cluster.databases.empty()) targets.attacks.push_back({cut_database_power, 5});
+}
+
+}  // namespace logquake::scenario
