@@ -30,6 +30,8 @@ add_library(logquake_engine
   process/process_limits.cc
   process/processor_time.cc
   process/worker_pool.cc
+  run/branch.cc
+  run/branch_point.cc
   run/break_point.cc
   run/concrete.cc
   run/determinism.cc

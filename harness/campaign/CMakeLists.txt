@@ -1,9 +1,11 @@
 add_library(logquake_campaign
+  branch_faults.cc
   campaign.cc
   coverage.cc
   exam.cc
   exam_paper.cc
   exam_report.cc
+  guided_search.cc
   hunt.cc
   hunt_directory.cc
   hunt_log.cc
@@ -13,7 +15,9 @@ add_library(logquake_campaign
   hunted_run.cc
   merge.cc
   run_summary.cc
+  seed_explorer.cc
   shard.cc
+  state_tracker.cc
   stories.cc)
 add_library(logquake::campaign ALIAS logquake_campaign)
 set_target_properties(logquake_campaign PROPERTIES EXPORT_NAME campaign)
@@ -24,6 +28,7 @@ target_link_libraries(logquake_campaign
 
 logquake_test(campaign
   SOURCES
+    branch_faults_test.cc
     coverage_test.cc
     exam_paper_test.cc
     exam_test.cc

@@ -75,6 +75,7 @@ Campaign campaign_of(const Json& json) {
   json.at("defects").get_to(campaign.defects);
   json.at("check_determinism").get_to(campaign.check_determinism);
   campaign.patience = Duration(json.at("patience_ns").get<std::int64_t>());
+  campaign.guided = json.value("guided", false);
   json.at("memory_bytes").get_to(campaign.memory_bytes);
   json.at("shard").at("index").get_to(campaign.shard.index);
   json.at("shard").at("count").get_to(campaign.shard.count);
@@ -174,20 +175,21 @@ std::string hash_of_this_binary() {
 std::string to_line(const Campaign& campaign) {
   Json scenarios = Json::array();
   for (const auto& scenario : campaign.scenarios) scenarios.push_back(json_of(scenario));
-  const Json out = {{"schema_version", schema_version},
-                    {"logquake", campaign.version},
-                    {"binary", campaign.binary},
-                    {"first_seed", campaign.first},
-                    {"last_seed", campaign.last ? Json(*campaign.last) : Json()},
-                    {"until_fail", campaign.until_fail},
-                    {"strategy", campaign.strategy},
-                    {"sets", campaign.sets},
-                    {"defects", campaign.defects},
-                    {"check_determinism", campaign.check_determinism},
-                    {"patience_ns", campaign.patience.count()},
-                    {"memory_bytes", campaign.memory_bytes},
-                    {"shard", {{"index", campaign.shard.index}, {"count", campaign.shard.count}}},
-                    {"scenarios", scenarios}};
+  Json out = {{"schema_version", schema_version},
+              {"logquake", campaign.version},
+              {"binary", campaign.binary},
+              {"first_seed", campaign.first},
+              {"last_seed", campaign.last ? Json(*campaign.last) : Json()},
+              {"until_fail", campaign.until_fail},
+              {"strategy", campaign.strategy},
+              {"sets", campaign.sets},
+              {"defects", campaign.defects},
+              {"check_determinism", campaign.check_determinism},
+              {"patience_ns", campaign.patience.count()},
+              {"memory_bytes", campaign.memory_bytes},
+              {"shard", {{"index", campaign.shard.index}, {"count", campaign.shard.count}}},
+              {"scenarios", scenarios}};
+  if (campaign.guided) out["guided"] = true;
   return out.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
@@ -234,6 +236,7 @@ std::string difference_of(const Campaign& left, const Campaign& right) {
   for (std::size_t at = 0; at < left.scenarios.size(); ++at)
     same_shard.scenarios[at].about = left.scenarios[at].about;
   if (left.check_determinism != right.check_determinism) return "--check-determinism";
+  if (left.guided != right.guided) return "--guided";
   return left == same_shard ? "" : "the checkers, probes or trace events of their models";
 }
 

@@ -53,6 +53,7 @@ struct Campaign {
   Duration patience = 300s;       // of real time for one run; longer is a hang
   std::int64_t memory_bytes = 0;  // for one worker; zero: no bound
   Shard shard;
+  bool guided = false;  // see guided_search.h
   bool operator==(const Campaign&) const = default;
 
   /// How many runs the shard has; nothing where no end is set.

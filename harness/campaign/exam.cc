@@ -5,9 +5,12 @@
 #include <map>
 #include <set>
 
+#include "harness/campaign/guided_search.h"
+#include "harness/campaign/hunted_run.h"
 #include "harness/document/json_fields.h"
 #include "harness/process/first_in_order.h"
 #include "harness/process/worker_pool.h"
+#include "harness/run/branch.h"
 #include "harness/run/failure.h"
 #include "harness/run/runner.h"
 #include "harness/shrink/shrink.h"
@@ -73,6 +76,25 @@ ExaminedRun understand(const Scenario& scenario, std::uint64_t seed, const WorkR
   return run;
 }
 
+/// In the parent: a seed of a guided search, with its branches.
+ExaminedRun understand_guided(const WorkResult& result) {
+  const auto line = from_json_line<HuntedRun>(result.payload);
+  ExaminedRun run{
+      .failed = line.verdict != report::Verdict::passed && line.verdict != report::Verdict::unknown,
+      .cpu = result.cpu};
+  if (run.failed) {
+    const auto& first = line.failures.front();
+    run.clause = first.clause.empty() ? first.checker : first.clause;
+    run.message = first.message;
+    run.name = line.name;
+    run.command = line.command;
+  }
+  for (const auto* each : runs_of_line(line)) {
+    for (const auto& anomaly : each->anomalies) run.anomalies.push_back(anomaly.clause);
+  }
+  return run;
+}
+
 /// Whether the run of `seed` also fails with the exam's defect switched off.
 bool fails_without_defect(const Scenario& scenario, std::uint64_t seed, Duration patience) {
   const auto control = [&] {
@@ -121,13 +143,16 @@ class Search {
     };
     const auto accepts = [&](std::uint64_t turn, const WorkResult& result) {
       const auto& scenario = *scenarios_[turn % count];
-      auto run = understand(scenario, first + turn / count, result);
+      auto run = request_.guided ? understand_guided(result)
+                                 : understand(scenario, first + turn / count, result);
       spent += run.cpu;
       const bool is_wanted = wanted(run, scenario, first + turn / count);
       runs.emplace(turn, std::move(run));
       return is_wanted;
     };
-    const auto found = first_in_order(pool, {.next = next}, accepts, go_on).number;
+    const auto found =
+        request_.guided ? guided_search(guided_from(first), {.next = next}, accepts, go_on).number
+                        : first_in_order(pool, {.next = next}, accepts, go_on).number;
     Found answer;
     for (auto& [turn, run] : runs) {
       ++answer.seeds;
@@ -142,6 +167,16 @@ class Search {
   }
 
  private:
+  GuidedSearch guided_from(std::uint64_t first) const {
+    return {.scenarios = scenarios_,
+            .first_seed = first,
+            .last_seed = first + static_cast<std::uint64_t>(request_.seeds) - 1,
+            .workers = {.jobs = request_.jobs, .patience = request_.patience},
+            .place_of = [first, count = scenarios_.size()](std::uint64_t turn) {
+              return RunPlace{first + turn / count, turn % count};
+            }};
+  }
+
   std::vector<const Scenario*> scenarios_;
   const ExamRequest& request_;
   std::optional<RealClock::time_point> until_;
@@ -249,7 +284,9 @@ class Examination {
     }
     if (first.run) answer.scenario = hunt.questions[first.scenario]->scenario;
     if (request_.shrinks && first.run && !is_over_) {
-      answer.story = steps_after_shrinking(*hunt.scenarios[first.scenario], catalog_, first.seed,
+      const auto& hunted = *hunt.scenarios[first.scenario];
+      const auto branch = branch_named(hunted, first.run->name);
+      answer.story = steps_after_shrinking(branch ? *branch : hunted, catalog_, first.seed,
                                            request_, [this] { return go_on(); });
     }
     tell(format("{}: {}", question.defect,
@@ -280,8 +317,9 @@ class Examination {
  private:
   bool is_find(const ExaminedRun& run, const Scenario& scenario, std::uint64_t seed) {
     if (!run.failed || !request_.runs_control) return run.failed;
-    if (!fails_without_defect(scenario, seed, request_.patience)) return true;
-    auto which = format("{}, seed {}", scenario.name, seed);
+    const auto branch = branch_named(scenario, run.name);
+    if (!fails_without_defect(branch ? *branch : scenario, seed, request_.patience)) return true;
+    auto which = branch ? run.name : format("{}, seed {}", scenario.name, seed);
     if (go_on() && !contains(failed_controls_, which)) failed_controls_.push_back(std::move(which));
     return false;
   }

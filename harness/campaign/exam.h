@@ -25,6 +25,7 @@ struct ExamRequest {
   std::optional<Duration> cpu{};
   /// Repeats a failed run without the defect. If that fails too, it is reported and is no find.
   bool runs_control = false;
+  bool guided = false;  // as `hunt --guided`; a seed then includes its branches
 };
 
 /// How small a failure has become.

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "harness/campaign/guided_search.h"
 #include "harness/campaign/hunt_directory.h"
 #include "harness/campaign/stories.h"
 #include "harness/inspect/directory_owner.h"
@@ -47,8 +48,8 @@ std::string news_of(const HuntedRun& run) {
   const auto& failure = run.failures.front();
   const auto said = failure.message.substr(0, failure.message.find('\n'));
   const bool is_promise = run.verdict == report::Verdict::violated;
-  return format("seed {} {}: {}{}", run.seed, name_of(run.verdict),
-                is_promise ? failure.checker + ": " : std::string(), said);
+  return format("{}seed {} {}: {}{}", run.added_steps > 0 ? "a branch of " : "", run.seed,
+                name_of(run.verdict), is_promise ? failure.checker + ": " : std::string(), said);
 }
 
 class Hunter {
@@ -137,7 +138,7 @@ class Hunter {
 
   void count(const HuntedRun& run, std::size_t scenario) {
     ++state_.runs;
-    coverage_.add(scenario, run);
+    for (const auto* each : runs_of_line(run)) coverage_.add(scenario, *each);
     if (run.verdict != report::Verdict::passed && !run.is_idle) ++state_.failures;
   }
 
@@ -153,7 +154,22 @@ class Hunter {
     }
   }
 
+  void run_guided() {
+    GuidedSearch search{.first_seed = campaign_.first,
+                        .last_seed = campaign_.last,
+                        .strategy = strategy_of(campaign_),
+                        .check_determinism = campaign_.check_determinism,
+                        .workers = {request_.jobs, campaign_.patience, campaign_.memory_bytes}};
+    for (const auto& scenario : scenarios_) search.scenarios.push_back(&scenario);
+    search.place_of = [this](std::uint64_t number) { return place_of(campaign_, number).value(); };
+    guided_search(
+        search, {.next = [this] { return next(); }, .together = scenarios_.size()},
+        [this](std::uint64_t number, const WorkResult& result) { return take(number, result); },
+        [this] { return tell({}); });
+  }
+
   void run_what_is_left() {
+    if (campaign_.guided) return run_guided();
     WorkerPool pool({.jobs = request_.jobs,
                      .patience = campaign_.patience,
                      .memory_bytes = campaign_.memory_bytes},
@@ -179,7 +195,7 @@ class Hunter {
                      .worker = result.worker};
     const auto run = understand(place, result);
     writer_->log.append(to_line(run), to_line(timing));
-    state_.simulated += run.simulated;
+    for (const auto* each : runs_of_line(run)) state_.simulated += each->simulated;
     count(run, place.scenario);
     if (const auto news = news_of(run); !news.empty()) tell(news);
     return campaign_.until_fail && is_failure(run.verdict);

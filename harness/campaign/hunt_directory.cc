@@ -94,7 +94,7 @@ HuntReport report_of(const Campaign& campaign, std::vector<LoggedRun> runs, std:
   for (const auto& run : runs) {
     const auto parsed = parse_hunted_run(text.substr(run.begin, run.size));
     LOGQUAKE_CHECK(parsed.ok(), "a line that was read before can be read again");
-    tally.add(*parsed);
+    for (const auto* each : runs_of_line(*parsed)) tally.add(*each);
   }
   return report;
 }

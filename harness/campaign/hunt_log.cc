@@ -44,6 +44,10 @@ std::string misplaced(const Campaign& campaign, const HuntedRun& run,
   if (run.seed < campaign.first || (campaign.last && run.seed > *campaign.last)) {
     return format("seed {} is outside the hunt's range", run.seed);
   }
+  for (const auto& other : run.others) {
+    if (other.seed != run.seed || other.content_hash != run.content_hash)
+      return format("seed {} has a branch of another seed or scenario", run.seed);
+  }
   if (!campaign.shard.owns(run.seed)) {
     return format("seed {} does not belong to shard {}", run.seed, to_string(campaign.shard));
   }

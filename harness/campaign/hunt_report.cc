@@ -50,6 +50,7 @@ void HuntTally::add(const HuntedRun& run) {
     ++report_.scenarios[*scenario].idle;
   }
   report_.last = std::max(report_.last, run.seed);
+  if (run.added_steps > 0) ++report_.branches;
   report_.events += run.events;
   report_.simulated += run.simulated;
   fingerprint_.fold(run.fingerprint);

@@ -88,6 +88,7 @@ struct HuntReport {
   std::vector<RunSummary> summaries;                // of each scenario
   /// The report pages of example runs, by their path in the hunt's directory.
   std::map<std::string, std::string> run_pages;
+  std::int64_t branches = 0;  // of the runs, those that a guided hunt added
 };
 
 /// Adds runs to a report. They must come by scenario, then by seed.

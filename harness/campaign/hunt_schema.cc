@@ -31,6 +31,7 @@ constexpr std::string_view report_schema = R"json({
     "not_checked": {"type": "object", "additionalProperties": {"type": "integer"},
                     "description": "data flows that could not be checked end to end, and in how many runs"},
     "runs": {"type": "integer", "minimum": 0},
+    "branches": {"type": "integer", "minimum": 0, "description": "runs in which --guided added faults to a seed"},
     "passed": {"type": "integer", "minimum": 0},
     "violated": {"type": "integer", "minimum": 0},
     "unknown": {"type": "integer", "minimum": 0},
@@ -122,6 +123,8 @@ constexpr std::string_view log_schema = R"json({
       "allowed_by": {"type": "array", "items": {"type": "string"}},
       "runs": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
     "not_checked": {"type": "array", "items": {"type": "string"}},
+    "added_steps": {"type": "integer", "description": "fault steps that --guided added to the seed; name includes them, content_hash does not"},
+    "others": {"type": "array", "items": {"type": "object"}, "description": "with --guided, the seed's other runs, in the same format; the line itself is the run that failed, or else the unchanged one"},
     "idle": {"const": 1, "description": "present if the verdict is unknown because random faults left nothing to check"}
   }
 }

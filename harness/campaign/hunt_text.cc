@@ -201,6 +201,11 @@ std::vector<std::string> headline_of(const HuntReport& report) {
                                 : "FAILED",
                     tally)};
   }
+  if (report.campaign.guided) {
+    lines.push_back(
+        format("guided: {} of the runs added faults to a seed, and count under that seed",
+               report.branches));
+  }
   for (const auto& total : counts.outcome) {
     const auto title = report::title_of(total.harm);
     lines.push_back(code == 0 ? format("{}: first in seed {}", title, total.first_seed)
@@ -270,6 +275,7 @@ std::string to_json(const HuntReport& report) {
                     {"harms", harms["harms"]},
                     {"not_checked", report.not_checked},
                     {"runs", report.counts.runs},
+                    {"branches", report.branches},
                     {"passed", report.counts.passed},
                     {"violated", report.counts.violated},
                     {"unknown", report.counts.unknown},

@@ -80,6 +80,13 @@ HuntedRun hunted_run_of(const RunResult& result) {
   return run;
 }
 
+std::vector<const HuntedRun*> runs_of_line(const HuntedRun& line) {
+  std::vector<const HuntedRun*> runs;
+  for (const auto& other : line.others) runs.push_back(&other);
+  runs.insert(line.added_steps == 0 ? runs.begin() : runs.end(), &line);
+  return runs;
+}
+
 std::string to_line(const HuntedRun& run) { return json_line(run); }
 
 Result<HuntedRun> parse_hunted_run(std::string_view line) { return parsed<HuntedRun>(line); }

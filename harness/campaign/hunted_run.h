@@ -67,6 +67,12 @@ struct HuntedRun {
   std::vector<std::string> not_checked{};  // flows that the ledger could not follow
   std::vector<FlowCounts> flows{};
   std::vector<report::Timing> timings{};
+  /// Of a branch in a guided hunt: so many assignments at the end of its name add fault steps.
+  /// `content_hash` is that of the scenario without them.
+  std::int64_t added_steps = 0;
+  /// A guided hunt has one line for each seed too: the run that failed, or else the seed's own.
+  /// These are the seed's other runs.
+  std::vector<HuntedRun> others{};
   bool operator==(const HuntedRun&) const = default;
 
   /// Its line of hunt.jsonl: a format that other versions read.
@@ -107,10 +113,14 @@ struct HuntedRun {
     io.unless_empty("not_checked", not_checked);
     io.unless_empty("flows", flows);
     io.unless_empty("timings", timings);
+    io.unless_zero("added_steps", added_steps);
+    io.unless_empty("others", others);
   }
 };
 
 HuntedRun hunted_run_of(const RunResult& result);
+/// All runs of one line, in the order in which they were made.
+std::vector<const HuntedRun*> runs_of_line(const HuntedRun& line);
 
 /// One line of JSON, without the line break; bytes that are no UTF-8 become U+FFFD.
 std::string to_line(const HuntedRun& run);

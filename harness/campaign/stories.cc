@@ -6,6 +6,7 @@
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/process/worker_pool.h"
+#include "harness/run/branch.h"
 #include "harness/run/runner.h"
 #include "reports/plain_text.h"
 #include "reports/text/text_report.h"
@@ -39,7 +40,9 @@ void tell_stories(HuntReport& report, std::span<const Scenario> scenarios, int j
                       request.strategy = *strategy;
                     }
                     request.record = true;
-                    auto result = run(scenarios[failure.scenario], request);
+                    const auto& hunted = scenarios[failure.scenario];
+                    const auto branch = branch_named(hunted, failure.cheapest.name);
+                    auto result = run(branch ? *branch : hunted, request);
                     result.report.wall = {};  // the same story whoever tells it
                     const auto* catalog = scenarios[failure.scenario].catalog;
                     return report::text_report(result.report,

@@ -1,5 +1,6 @@
 # The command line as a library, so that a user's own binary gets the same tool over other kits.
 add_library(logquake_cli
+  branch_command.cc
   clauses.cc
   command_line.cc
   command_table.cc
@@ -43,6 +44,7 @@ target_link_libraries(logquake_cli
 
 logquake_test(cli
   SOURCES
+    branch_command_test.cc
     clauses_test.cc
     command_line_test.cc
     diff_command_test.cc

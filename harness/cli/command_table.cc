@@ -93,6 +93,7 @@ const std::vector<Command>& all_commands() {
                  "jobs",
                  "time",
                  "until-fail",
+                 "guided",
                  "strategy",
                  "set",
                  "defect",
@@ -140,6 +141,21 @@ const std::vector<Command>& all_commands() {
        .examples = {{"replay store/latest"},
                     {"replay store/latest --around 4711"},
                     {"replay store/latest --break-at 4711", "under gdb -ex run --args"}}},
+      {.name = "branch",
+       .about = "Repeat a run with one more fault at a chosen event",
+       .run = branch_command,
+       .operands =
+           {{"RUN", "a run directory, a run name (lq1:...) or a hunt directory (its first failure)",
+             required, Completes::runs}},
+       .flags = {"branch:at", "fault", "out", "format", "keep", "patience", "memory", "trace",
+                 "full", "page"},
+       .notes = "The new run is identical up to that event, and can be replayed, shrunk and "
+                "branched again. In a fault, `teller` is the node that recorded the event. A fault "
+                "that cannot be injected there is refused with exit code 4.",
+       .examples =
+           {with_kafka("branch store/latest --at 4711 --fault \"power-off teller\""),
+            with_kafka("branch store/latest --at broker.isr-shrank --fault \"kill teller\""),
+            {"branch store/latest --at 6.5s --fault heal", "what if the faults had ended here?"}}},
       {.name = "shrink",
        .about = "Reduce a failing run to the fewest faults and operations that violate the same "
                 "invariant",
@@ -264,8 +280,8 @@ const std::vector<Command>& all_commands() {
                      "scenarios must show",
                      optional, Completes::defects}},
        .takes_several = true,
-       .flags = {"swarms", "campaigns", "exam:seeds", "exam:cpu", "jobs", "time", "no-shrink",
-                 "out", "format", "patience"},
+       .flags = {"swarms", "guided", "campaigns", "exam:seeds", "exam:cpu", "jobs", "time",
+                 "no-shrink", "out", "format", "patience"},
        .examples = {with_kafka("exam replica.skip-truncation --campaigns 1"),
                     {"exam --format json --out exam-results"}}},
       {.name = "schema",

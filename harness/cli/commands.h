@@ -24,6 +24,7 @@ int run_command(const Settings& settings, const Catalog& catalog);
 int hunt_command(const Settings& settings, const Catalog& catalog);
 int merge_command(const Settings& settings, const Catalog& catalog);
 int replay_command(const Settings& settings, const Catalog& catalog);
+int branch_command(const Settings& settings, const Catalog& catalog);
 int why_command(const Settings& settings, const Catalog& catalog);
 int diff_command(const Settings& settings, const Catalog& catalog);
 int regressions_command(const Settings& settings, const Catalog& catalog);

@@ -27,6 +27,7 @@ std::optional<ExamRequest> request_for(Settings settings) {
   request.seeds = arguments->most_seeds.value_or(request.seeds);
   request.time = arguments->time;
   request.patience = arguments->patience.value_or(request.patience);
+  request.guided = settings.guided;
   request.shrinks = !settings.no_shrink;
   request.jobs = arguments->jobs_or_all();
   return request;

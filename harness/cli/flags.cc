@@ -198,6 +198,17 @@ constexpr auto flag_table = std::to_array<Flag>({
     {"break-at", "EVENT",
      "run in this process and stop in the debugger at the event with this number",
      &Settings::break_at, as_event<&Arguments::break_at>},
+    {"branch:at", "EVENT",
+     "where to add the fault: an event's number, a time as the timeline prints it (6.451s), or the "
+     "Nth trace event of a kind during the workload (KIND or KIND:N)",
+     &Settings::at},
+    offering(Completes::faults, {"fault", "WORDS",
+                                 "the fault, written as for `ctl`; repeatable, and a later one may "
+                                 "begin with `after DURATION`",
+                                 &Settings::faults}),
+    {"guided", "",
+     "when a run reaches a new state or probe, repeat it with one more fault at that event",
+     &Settings::guided},
     {"no-shrink", "", "do not shrink the failures", &Settings::no_shrink},
     {"swarms", "",
      "hunt each bug with the general swarm scenarios instead of the scenario written for it",

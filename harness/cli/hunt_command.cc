@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "harness/campaign/branch_faults.h"
 #include "harness/campaign/hunt.h"
 #include "harness/campaign/hunt_directory.h"
 #include "harness/campaign/merge.h"
@@ -52,7 +53,7 @@ class HuntArguments {
   /// False after telling what is wrong.
   bool read(AskedHunt& asked) {
     return read_directory(asked) && read_request(asked) && read_shard(asked) &&
-           read_scenarios(asked) && read_gate(asked);
+           read_scenarios(asked) && read_gate(asked) && read_guidance(asked);
   }
 
  private:
@@ -215,6 +216,23 @@ class HuntArguments {
       auto scenario = stored_scenario(asked.request.directory, files[at], name, catalog_);
       if (!scenario) return false;
       asked.scenarios.push_back(std::move(*scenario));
+    }
+    return true;
+  }
+
+  bool read_guidance(AskedHunt& asked) const {
+    auto& campaign = asked.campaign;
+    campaign.guided = campaign.guided || settings_.guided;
+    if (!campaign.guided) return true;
+    if (!campaign.scenarios.front().varied.empty())
+      return fail("--guided conflicts with --vary: each configuration would get different faults");
+    for (const auto& scenario : asked.scenarios) {
+      if (scenario.journal) return fail("--guided: a served session cannot be branched");
+      if (allows_branch_faults(scenario.mix)) continue;
+      return fail(
+          format("--guided: {} has no random faults to aim: expected [faults] with a mix such as "
+                 "\"crash, network\"",
+                 scenario.asked_for));
     }
     return true;
   }

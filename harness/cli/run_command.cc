@@ -229,7 +229,8 @@ int check_command(const Settings& settings, const Catalog& catalog) {
   print(format("\n  fault plan of seed {}:{}\n", seed, plan.steps.empty() ? " no faults" : ""));
   for (std::size_t at = 0; at < plan.steps.size(); ++at) {
     const auto& step = plan.steps[at];
-    const bool drawn = at >= scenario->plan.steps.size();
+    const bool drawn = at >= scenario->plan.steps.size() &&
+                       at + scenario->branch_plan.steps.size() < plan.steps.size();
     print(format("  {:>3}  {}: {}{}{}\n", at, shown(sim::sentence_of(step.when)),
                  shown(sim::sentence_of(step.what)),
                  step.probability == Ratio{1, 1}

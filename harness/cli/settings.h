@@ -70,6 +70,8 @@ struct Settings {
   std::string ready_file;
   bool until_eof = false;
   std::string at;
+  std::vector<std::string> faults{};  // that `branch` adds
+  bool guided = false;
 };
 
 /// Seeds A to B, both included; without an end a hunt counts up.

@@ -2,6 +2,7 @@
 
 #include <iterator>
 
+#include "harness/run/branch.h"
 #include "harness/scenario/fault_sequence.h"
 #include "sim/random.h"
 
@@ -37,6 +38,7 @@ sim::FaultPlan plan_for(const Scenario& scenario, std::uint64_t seed) {
   plan.steps.insert(plan.steps.end(), std::make_move_iterator(drawn.begin()),
                     std::make_move_iterator(drawn.end()));
   draw_fault_sequences(scenario.document, targets, scenario.length, seed, plan);
+  append_steps(plan, scenario.branch_plan);
   sim::settle_occurrences(plan, seed);
   return plan;
 }

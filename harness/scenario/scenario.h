@@ -58,6 +58,8 @@ struct Scenario {
   Bans bans;                     // what `forbid` names, by harm
   bool has_own_settle = false;   // the file or --set gives `settle`
   bool has_default_mix = false;  // `faults.mix` is in the document, but not in the file
+  /// The steps with `branch = true`. They count from 0 here, and follow the random steps in a run.
+  sim::FaultPlan branch_plan{};
 
   /// Of the effective document, whatever its spacing and order of keys.
   std::uint64_t content_hash() const;

@@ -167,12 +167,15 @@ class Reader {
     for (const auto& site : scenario_.kit->yield_sites()) targets.sites.emplace_back(site.name);
     const auto fact_kinds = fact_kinds_of(*scenario_.kit);
     std::vector<int> numbers;
+    std::vector<int> branch_numbers;
     for (auto& table : root_.tables("fault")) {
-      if (auto step = read_fault_step(table, numbers, targets, fact_kinds)) {
+      const bool is_branch = table.has("branch") && table.boolean("branch", false);
+      if (auto step =
+              read_fault_step(table, is_branch ? branch_numbers : numbers, targets, fact_kinds)) {
         if (const auto* at = std::get_if<sim::AtInstant>(&step->when);
-            at != nullptr && at->since_start >= scenario_.length)
+            at != nullptr && !is_branch && at->since_start >= scenario_.length)
           late_steps_.emplace_back(table.place_of("at"), table.path());
-        scenario_.plan.steps.push_back(*step);
+        (is_branch ? scenario_.branch_plan : scenario_.plan).steps.push_back(*step);
       }
     }
     auto mix = root_.table("faults");
