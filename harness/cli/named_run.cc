@@ -14,6 +14,7 @@
 #include "harness/inspect/stored_files.h"
 #include "harness/lesson/lesson_shelf.h"
 #include "harness/process/worker_pool.h"
+#include "harness/run/branch.h"
 #include "harness/run/replay_command.h"
 #include "harness/run/runner.h"
 #include "harness/run/seed_choices.h"
@@ -242,9 +243,15 @@ std::optional<NamedRun> run_of_hunt(const std::string& directory, const std::str
   if (!name) return refuse(name.error().message);
   const auto text = read_hunt_file(directory, "hunt.jsonl");
   if (!text) return refuse(text.error().message);
-  const auto hash = report::hex(name->content_hash);
+  auto hash = report::hex(name->content_hash);
+  std::int64_t added_steps = 0;
   report::Recording recording;
   const auto log = parse_hunt_log(*text, [&](const HuntedRun& logged) {
+    // A branch is logged under the scenario that it was made from.
+    if (logged.added_steps > 0 && logged.name == token) {
+      hash = logged.content_hash;
+      added_steps = std::min(logged.added_steps, std::ssize(name->sets));
+    }
     if (logged.seed == name->seed && logged.content_hash == hash)
       recording = recording_of(logged.verdict, logged.fingerprint);
   });
@@ -256,6 +263,8 @@ std::optional<NamedRun> run_of_hunt(const std::string& directory, const std::str
   const auto files = scenario_file_names(log->campaign.scenarios.size());
   auto scenario = stored_scenario(directory, files[*place], *name, catalog);
   if (!scenario) return std::nullopt;
+  scenario->sets.erase(scenario->sets.end() - added_steps, scenario->sets.end());
+  if (auto branch = branch_named(*scenario, token)) scenario = std::move(branch);
   name->sets = scenario->sets;
   NamedRun named{std::move(*name), std::move(*scenario), std::nullopt, std::nullopt, recording};
   note_changed_scenario(named);
