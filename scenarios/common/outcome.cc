@@ -42,4 +42,11 @@ void add_cause(report::Flow& flow, report::FlowCause cause) {
   }
 }
 
+bool has_pending(const std::vector<report::Flow>& flows, const std::string& from,
+                 const std::string& to) {
+  return std::ranges::any_of(flows, [&](const report::Flow& flow) {
+    return flow.pending > 0 && flow.from == from && flow.to == to;
+  });
+}
+
 }  // namespace logquake::scenario::ledger

@@ -31,5 +31,8 @@ inline Outcome pending(std::string why) {
 void count(report::Flow& flow, const Outcome& outcome, std::int64_t count = 1);
 /// For a harm that has no column of its own. Equal causes are added up.
 void add_cause(report::Flow& flow, report::FlowCause cause);
+/// Whether the run was waiting for items of that flow when it ended.
+bool has_pending(const std::vector<report::Flow>& flows, const std::string& from,
+                 const std::string& to);
 
 }  // namespace logquake::scenario::ledger

@@ -6,6 +6,7 @@
 #include <map>
 #include <string>
 
+#include "reports/timing.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
@@ -25,6 +26,7 @@ struct Progress {
   bool is_processing = false;               // of a consumer: at work on what a poll has returned
   std::string trouble{};                    // what was said against what failed last
   std::map<std::string, LoadPart> parts{};  // by what they are: the texts of statements
+  report::TimingMeter writes{};             // of clients whose attempts leave no trace event
 
   void count(const std::string& part, bool is_done) {
     auto& tally = parts[part];

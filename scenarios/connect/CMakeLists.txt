@@ -16,6 +16,7 @@ logquake_library(connect_system
     ledger/connectors.cc
     ledger/copy_flow.cc
     ledger/query_answer.cc
+    ledger/row_times.cc
     plan/command_reader.cc
     plan/connect_reader.cc
     plan/curl_reader.cc

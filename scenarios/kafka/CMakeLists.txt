@@ -26,6 +26,7 @@ logquake_library(kafka_system
     ledger/partition_records.cc
     ledger/readers.cc
     ledger/record_fates.cc
+    ledger/send_times.cc
     ledger/topic_reader.cc
     ledger/topics.cc
     plan/admin_orders.cc

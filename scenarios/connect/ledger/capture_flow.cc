@@ -26,10 +26,7 @@ Outcome replaced() {
 
 Capture::Capture(const Connector& source, std::string table, const EndState& end)
     : source_(&source), table_(std::move(table)), end_(&end) {
-  const auto dot = table_.find('.');
-  const auto bare = table_ == connect::own_query ? std::string() : table_.substr(dot + 1);
-  first_topic_ = source.cdc ? source.cdc->topic_of(table_.substr(0, dot), bare)
-                            : source.placed.value("topic.prefix") + bare;
+  first_topic_ = first_topic_of(source, table_);
   topic_ = source.placed.routed(first_topic_);
   if (const auto reads = source.tables.find(table_); reads != source.tables.end())
     reads_ = &reads->second;
@@ -269,6 +266,13 @@ report::Flow Capture::flow(bool is_compared) const {
     }
   }
   return flow;
+}
+
+std::string first_topic_of(const Connector& source, const std::string& table) {
+  const auto dot = table.find('.');
+  const auto bare = table == connect::own_query ? std::string() : table.substr(dot + 1);
+  return source.cdc ? source.cdc->topic_of(table.substr(0, dot), bare)
+                    : source.placed.value("topic.prefix") + bare;
 }
 
 std::set<std::string> tables_of(const Connector& source) {

@@ -70,6 +70,8 @@ inline Outcome unseen_delete(sim::EventId fact) {
   return {Column::stale, "a polling JDBC source", "a polling query cannot see deletes", fact};
 }
 
+/// The table's topic before the source's transformations.
+std::string first_topic_of(const Connector& source, const std::string& table);
 /// The tables that the source's settings select.
 std::set<std::string> tables_of(const Connector& source);
 /// One for each of them.

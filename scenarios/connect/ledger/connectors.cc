@@ -104,6 +104,7 @@ void Connectors::on_source_fact(const sim::TraceEvent& event) {
     if (row == nullptr || records == nullptr) return;
     row_topics_.insert(records->topic);
     row->partition = records;
+    row->acknowledged = event.at;
     row->record = records->last_acknowledged;  // the producer has stated it just before
   } else if (const auto* asked = event.as<connect::QueryStarted>()) {
     query(*asked);

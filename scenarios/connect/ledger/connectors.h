@@ -30,6 +30,7 @@ struct RowRead {
   const PartitionRecords* partition = nullptr;  // where Kafka acknowledged it
   RecordNumber record = no_record;
   std::optional<Outcome> skipped{};
+  Instant acknowledged{};
 };
 
 struct TableReads {

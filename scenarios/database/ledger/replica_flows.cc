@@ -9,6 +9,7 @@ namespace logquake::scenario::ledger {
 
 void ReplicaFlows::on_fact(const sim::TraceEvent& event) {
   lag_.on_fact(event);
+  measure(event);
   if (const auto* steered = event.as<database::ReplicaSteered>()) {
     const std::string replica(event.node_name);
     if (!steered->runs) stops_[replica] = event.id;
@@ -20,6 +21,33 @@ void ReplicaFlows::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* failed = event.as<database::ReplicaFailed>()) {
     if (failed->stops) stops_[std::string(event.node_name)] = event.id;
   }
+}
+
+void ReplicaFlows::measure(const sim::TraceEvent& event) {
+  if (const auto* logged = event.as<database::GroupLogged>()) {
+    for (const auto& [replica, primary] : primaries_) {
+      if (primary == event.node_name) links_[{primary, replica}].unapplied[logged->gtid] = event.at;
+    }
+  } else if (const auto* applied = event.as<database::GroupApplied>()) {
+    for (auto& [ends, link] : links_) {
+      if (ends.second != event.node_name) continue;
+      if (const auto began = link.unapplied.extract(applied->gtid))
+        link.meter.succeeded(began.mapped(), event.at);
+    }
+  }
+}
+
+std::vector<report::Timing> ReplicaFlows::timings(Instant now) const {
+  std::vector<report::Timing> all;
+  for (const auto& [ends, link] : links_) {
+    auto meter = link.meter;
+    const auto& replica = lag_->servers().at(ends.second);
+    if (replica.primary == ends.first && lag_->behind(replica.primary, replica.position) > 0) {
+      for (const auto& [gtid, began] : link.unapplied) meter.waited(began, now);
+    }
+    all.push_back(meter.timing(ends.first, ends.second));
+  }
+  return all;
 }
 
 // From here on the two servers differ by design, so the flow is closed now.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/format.h"
+#include "sim/simulation.h"
 
 namespace logquake::scenario {
 namespace {
@@ -22,15 +23,23 @@ bool commits_each(const std::vector<std::string>& statements) {
   });
 }
 
+// A healthy server rejects bad data (22), a violated constraint (23) and a wrong statement (42) too.
+bool shows_outage(const database::SqlError& error) {
+  const auto kind = error.sqlstate.substr(0, 2);
+  return kind != "22" && kind != "23" && kind != "42";
+}
+
 // Executes one statement, however often the connection is lost meanwhile; whether the server took
 // it.
 bool execute(sim::Node& node, const SqlWorkload& workload, const std::string& statement,
              Progress& progress, std::optional<database::DatabaseClient>& client) {
+  const auto began = node.simulation().now();
   while (!progress.is_stopped) {
     if (!client || !client->is_open()) {
       auto connected = database::DatabaseClient::connect(node, workload.connection);
       if (!connected) {
         progress.trouble = to_string(connected.error());
+        progress.writes.failed(began, node.simulation().now());
         node.sleep_for(reconnect_after);
         continue;
       }
@@ -38,6 +47,11 @@ bool execute(sim::Node& node, const SqlWorkload& workload, const std::string& st
     }
     node.set_cause({});  // a statement comes from nothing that was said before
     const auto result = client->execute(statement);
+    if (result || !shows_outage(result.error())) {
+      progress.writes.succeeded(began, node.simulation().now());
+    } else {
+      progress.writes.failed(began, node.simulation().now());
+    }
     if (result) {
       const bool has_changed = !result->has_columns() && result->affected_rows > 0;
       if (has_changed && commits_each(workload.statements))

@@ -24,6 +24,14 @@ std::vector<Pending> DatabaseWorld::pending() const {
   return pending;
 }
 
+std::vector<report::Timing> DatabaseWorld::timings(
+    const std::vector<report::Flow>& /*flows*/) const {
+  std::vector<report::Timing> all;
+  for (std::size_t at = 0; at < clients().size(); ++at)
+    all.push_back(clients()[at]->writes.timing("clients", plan_.sql[at].connection.address.host));
+  return all;
+}
+
 bool DatabaseWorld::are_replicas_ready() const {
   std::set<std::string> delayed;  // their schema would arrive after the start-up timeout
   for (const auto& server : plan_.cluster.databases) {

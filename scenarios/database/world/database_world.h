@@ -25,6 +25,7 @@ class DatabaseWorld : public World {
   void stop_load() override { stop(clients()); }
   bool has_load() const override { return !plan_.sql.empty(); }
   std::vector<Pending> pending() const override;
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
   std::map<std::string, std::int64_t> counts() const override { return clients_.counts(); }
 
   const Loads& clients() const { return clients_.progress(); }

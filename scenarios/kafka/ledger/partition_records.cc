@@ -34,6 +34,7 @@ void PartitionRecords::append(const kafka::BatchAppended& fact, const sim::Trace
         .replaces = replaces,
         .fact = event.id,
         .at = event.at,
+        .sent = event.at,
         .sequence = is_idempotent ? kafka::wire::sequence_after(fact.base_sequence, delta) : -1,
         .epoch = fact.epoch.value(),
         .crc = fact.digest,
@@ -41,6 +42,7 @@ void PartitionRecords::append(const kafka::BatchAppended& fact, const sim::Trace
     // With acks=0 the producer reports success before the broker has the record.
     if (const auto early = unstored.find({stored.key, stored.value}); early != unstored.end()) {
       mark_acknowledged(stored, early->second.acks);
+      stored.sent = early->second.sent;
       unstored.erase(early);
     }
   }
@@ -48,7 +50,7 @@ void PartitionRecords::append(const kafka::BatchAppended& fact, const sim::Trace
 }
 
 void PartitionRecords::acknowledge(const kafka::client::RecordAcknowledged& fact,
-                                   const sim::TraceEvent& event) {
+                                   const sim::TraceEvent& event, Instant sent) {
   ++acknowledged;
   const auto is_it = [&](RecordNumber number) {
     const auto& record = (*this)[number];
@@ -67,13 +69,14 @@ void PartitionRecords::acknowledge(const kafka::client::RecordAcknowledged& fact
   last_acknowledged = number;
   if (number == no_record) {
     unstored.emplace(std::pair(fact.key_digest, fact.value_digest),
-                     UnstoredSend{fact.acks, event.id, event.at});
+                     UnstoredSend{fact.acks, event.id, event.at, sent});
     return;
   }
   auto& record = (*this)[number];
   mark_acknowledged(record, fact.acks);
   record.session = fact.session;
   record.send = fact.send;
+  record.sent = sent;
 }
 
 void PartitionRecords::acknowledge_batch(std::int64_t offset, std::int16_t acks) {

@@ -30,6 +30,7 @@ struct StoredRecord {
   RecordNumber replaces = no_record;  // what had this offset before
   sim::EventId fact{};
   Instant at{};
+  Instant sent{};  // of a real client: when it was appended
   std::int32_t sequence = -1;
   std::int32_t epoch = 0;
   std::uint32_t crc = 0;  // of its batch
@@ -47,6 +48,7 @@ struct UnstoredSend {
   std::int16_t acks = 0;
   sim::EventId fact{};
   Instant at{};
+  Instant sent{};
 };
 
 class PartitionRecords {
@@ -54,7 +56,8 @@ class PartitionRecords {
   PartitionRecords(std::size_t number, std::string partition);
 
   void append(const kafka::BatchAppended& fact, const sim::TraceEvent& event, bool keeps_content);
-  void acknowledge(const kafka::client::RecordAcknowledged& fact, const sim::TraceEvent& event);
+  void acknowledge(const kafka::client::RecordAcknowledged& fact, const sim::TraceEvent& event,
+                   Instant sent);
   /// For real clients, of which only the wire is known: the batch that begins at `offset`.
   void acknowledge_batch(std::int64_t offset, std::int16_t acks);
   /// Forgets the records below `number`.

@@ -6,6 +6,7 @@ namespace logquake::scenario::ledger {
 
 TopicReader::TopicReader(Options options, const Topics& topics)
     : options_(std::move(options)),
+      topics_(&topics),
       retired_{
           .kind = options_.kind,
           .from = "topic " + options_.topic,
@@ -181,6 +182,7 @@ Outcome TopicReader::why_repeated(const Progress& progress, std::int64_t offset)
 
 void TopicReader::retire(const RecordFates& fates) {
   const auto& records = fates.records();
+  measure(retired_times_, records, fates.end());
   for (auto number = records.begin(); number < fates.end(); ++number) {
     if (records[number].is_acknowledged) count(retired_, outcome(fates, number, true));
   }
@@ -213,6 +215,28 @@ report::Flow TopicReader::flow(const std::vector<RecordFates>& fates, bool has_s
   return flow;
 }
 
+void TopicReader::measure(report::TimingMeter& meter, const PartitionRecords& records,
+                          RecordNumber end) const {
+  for (auto number = records.begin(); number < end; ++number) {
+    if (const auto finished = finished_at(records, number); finished != Instant::max())
+      meter.succeeded(records[number].sent, finished, records.id);
+  }
+}
+
+report::Timing TopicReader::timing(const std::vector<report::Flow>& flows, Instant now) const {
+  auto meter = retired_times_;
+  const bool is_behind = has_pending(flows, retired_.from, retired_.to);
+  for (const auto& records : topics_->partitions()) {
+    if (records.topic != options_.topic) continue;
+    measure(meter, records, records.end());
+    if (!is_behind || records.is_deleted) continue;
+    auto unread = records.end();
+    while (unread > records.begin() && finished_at(records, unread - 1) == Instant::max()) --unread;
+    if (unread < records.end()) meter.waited(records[unread].sent, now, records.id);
+  }
+  return meter.timing(retired_.from, retired_.to);
+}
+
 TopicReader::Progress& TopicReader::progress_of(const PartitionRecords& records) {
   const auto [progress, is_new] = partitions_.try_emplace(records.id);
   if (is_new) progress->second.first = records.begin();
@@ -225,7 +249,9 @@ TopicReader::Mark* TopicReader::mark_at(const PartitionRecords& records, std::in
       records.find(offset, [&](RecordNumber each) { return seen(records, each).is_fetched; });
   if (number == no_record) return nullptr;
   progress.position = std::max(progress.position, offset + 1);
-  return &mark_of(records, number);
+  auto& mark = mark_of(records, number);
+  mark.finished = std::min(mark.finished, topics_->now());
+  return &mark;
 }
 
 TopicReader::Mark& TopicReader::mark_of(const PartitionRecords& records, RecordNumber number) {

@@ -58,6 +58,12 @@ class TopicReader {
   /// `fates` are those of all partitions, by id. `obstacle` is why it does not get on, if known.
   report::Flow flow(const std::vector<RecordFates>& fates, bool has_settled, Instant now,
                     const std::string& obstacle) const;
+  /// When it first processed or dropped the record; Instant::max() if it has not.
+  Instant finished_at(const PartitionRecords& records, RecordNumber number) const {
+    return seen(records, number).finished;
+  }
+  /// From each send() to that time.
+  report::Timing timing(const std::vector<report::Flow>& flows, Instant now) const;
 
  private:
   struct Mark {
@@ -66,6 +72,7 @@ class TopicReader {
     bool is_fetched = false;
     bool is_fetched_again = false;
     bool may_repeat = false;
+    Instant finished = Instant::max();
   };
   struct Jump {
     std::int64_t from = 0;
@@ -85,12 +92,15 @@ class TopicReader {
   Mark* mark_at(const PartitionRecords& records, std::int64_t offset);
   Mark& mark_of(const PartitionRecords& records, RecordNumber number);
   Mark seen(const PartitionRecords& records, RecordNumber number) const;
+  void measure(report::TimingMeter& meter, const PartitionRecords& records, RecordNumber end) const;
   std::uint32_t cause_of(const Outcome& outcome);
   static Outcome why_repeated(const Progress& progress, std::int64_t offset);
   Outcome why_unprocessed(const RecordFates& fates, RecordNumber number, bool has_settled) const;
   Outcome why_passed_over(const RecordFates& fates, RecordNumber number) const;
 
   Options options_;
+  const Topics* topics_;
+  report::TimingMeter retired_times_{report::TimingMeter::Of::flow};
   std::map<std::size_t, Progress> partitions_;  // by id
   std::vector<Outcome> causes_;
   report::Flow retired_;

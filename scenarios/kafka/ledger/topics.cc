@@ -32,13 +32,17 @@ bool Topics::has_topic(const std::string& topic) const {
 }
 
 void Topics::on_fact(const sim::TraceEvent& event) {
+  now_ = event.at;
   history_.on_fact(event);
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto* records = appended->as_leader ? partition(appended->partition) : nullptr;
     if (records != nullptr) records->append(*appended, event, keeps_content_);
   } else if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
+    const auto sent = sends_.acknowledge(*acknowledged, event.at);
     if (auto* records = partition(to_string(acknowledged->partition)))
-      records->acknowledge(*acknowledged, event);
+      records->acknowledge(*acknowledged, event, sent);
+  } else if (const auto* sending = event.as<kafka::client::RecordSent>()) {
+    sends_.send(*sending, event);
   } else if (const auto* answered = event.as<kafka::ProduceAcknowledged>()) {
     // Only served platforms keep content, and only there the wire is all that is known.
     if (auto* records = keeps_content_ ? partition(answered->partition) : nullptr)
@@ -71,6 +75,8 @@ void Topics::on_replication_fact(const sim::TraceEvent& event) {
     if (records != nullptr && records->leader == gone->broker) records->is_led = false;
   } else if (event.type->level < sim::Level::info) {
     return;
+  } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
+    sends_.fail(*failed, event.at);
   } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
     note_isr(*shrank);
   } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
@@ -88,11 +94,11 @@ void Topics::on_replication_fact(const sim::TraceEvent& event) {
     ended->erase_from(current_);
     once_deleted_.insert(ended->name());
   } else if (const auto* crashed = event.as<sim::NodeCrashed>()) {
-    stop_leading(crashed->node);
+    end_process(crashed->node);
   } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
-    stop_leading(dark->node);
+    end_process(dark->node);
   } else if (const auto* exited = event.as<sim::NodeExited>()) {
-    stop_leading(exited->node);
+    end_process(exited->node);
   }
 }
 
@@ -127,7 +133,8 @@ void Topics::mark(const std::string& name, kafka::BrokerId broker, std::int64_t 
   }
 }
 
-void Topics::stop_leading(const std::string& node) {
+void Topics::end_process(const std::string& node) {
+  sends_.end_process(node, now_);
   const auto broker = broker_of_node(node);
   for (auto& records : partitions_) records.is_led = records.is_led && records.leader != broker;
 }

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "scenarios/kafka/ledger/partition_records.h"
+#include "scenarios/kafka/ledger/send_times.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/trace/shared_view.h"
 
@@ -29,6 +30,9 @@ class Topics {
   bool has_topic(const std::string& topic) const;
   /// Only for naming causes, and as a fallback where a disk cannot be read.
   const CleanHistory& history() const { return *history_; }
+  /// The time of the latest trace event.
+  Instant now() const { return now_; }
+  std::vector<report::Timing> timings(Instant end) const { return sends_.timings(internal_, end); }
 
  private:
   void on_replication_fact(const sim::TraceEvent& event);
@@ -36,13 +40,15 @@ class Topics {
   void before_removal(const sim::TraceEvent& event);
   void mark(const std::string& name, kafka::BrokerId broker, std::int64_t from, std::int64_t to,
             bool StoredRecord::*flag);
-  void stop_leading(const std::string& node);
+  void end_process(const std::string& node);
 
   std::set<std::string> internal_;
   bool keeps_content_;
   std::deque<PartitionRecords> partitions_;  // by id
   std::map<std::string, PartitionRecords*, std::less<>> current_;
   std::set<std::string> once_deleted_;
+  SendTimes sends_;
+  Instant now_{};
   sim::SharedView<CleanHistory> history_;
 };
 

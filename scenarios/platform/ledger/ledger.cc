@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "scenarios/connect/ledger/copy_flow.h"
+#include "scenarios/connect/ledger/row_times.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/properties_text.h"
 #include "sim/injector.h"
@@ -194,6 +195,22 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
   std::erase_if(all, [](const report::Flow& flow) {
     return flow.total == 0 && flow.adds_up() && flow.not_checked.empty();
   });
+  return all;
+}
+
+void Ledger::start_load() { load_began_ = simulation_.now(); }
+
+std::vector<report::Timing> Ledger::timings(const std::vector<report::Flow>& last_flows) {
+  const auto now = simulation_.now();
+  auto all = topics_.timings(now);
+  for (const auto& reader : readers_.all()) {
+    // A copy's flow stands for its sink's, but is not timed where the source runs its own query.
+    if (!reader.is_hidden || reader.options().kind == "sink")
+      all.push_back(reader.timing(last_flows, now));
+  }
+  std::ranges::move(row_timings(connectors_, last_flows, load_began_, now),
+                    std::back_inserter(all));
+  std::ranges::move(replicas_.timings(now), std::back_inserter(all));
   return all;
 }
 

@@ -28,6 +28,8 @@ class Ledger {
   /// of connectors that real clients have posted. Waits for a limited time.
   bool is_in_flight();
   std::vector<report::Flow> flows(bool has_settled);
+  void start_load();
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& last_flows);
   /// Sources without a table and sinks without a record, as flows that are not checked.
   std::vector<report::Flow> idle_connectors() const;
   std::vector<LeadsToResult> judge_leads_to(bool has_settled);
@@ -56,6 +58,7 @@ class Ledger {
   bool has_run_sql_ = false;
   std::optional<Instant> first_look_;
   Instant next_look_{};
+  Instant load_began_ = Instant::max();
 };
 
 /// The topics in which Kafka and Connect keep their own state.

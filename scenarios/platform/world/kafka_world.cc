@@ -61,6 +61,7 @@ bool KafkaWorld::is_complete() const {
 
 void KafkaWorld::start_load() {
   if (is_complete()) {
+    ledger_->start_load();
     CompositeWorld::start_load();
   } else {
     unready_ = cluster_.never_ready(operator_->refused);
@@ -158,6 +159,12 @@ std::vector<std::string> KafkaWorld::idle() const {
 
 std::vector<report::Flow> KafkaWorld::flows(bool has_settled) const {
   return ledger_->flows(has_settled);
+}
+
+std::vector<report::Timing> KafkaWorld::timings(const std::vector<report::Flow>& flows) const {
+  auto all = CompositeWorld::timings(flows);
+  std::ranges::move(ledger_->timings(flows), std::back_inserter(all));
+  return all;
 }
 
 ledger::Readers& KafkaWorld::readers() const { return ledger_->readers(); }

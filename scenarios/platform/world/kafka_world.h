@@ -37,6 +37,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders {
   std::vector<Pending> pending() const override;
   bool is_settled() const override;
   std::vector<report::Flow> flows(bool has_settled) const override;
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
   ledger::Readers& readers() const override;
   Sight sight() const override { return status_->tables(cluster_.view()); }
 

@@ -15,6 +15,7 @@ void QueueFlows::on_fact(const sim::TraceEvent& event) {
     auto& message = messages_.try_emplace(published->body, Message{published->exchange, event.id})
                         .first->second;
     ++message.publishes;
+    if (!message.first_published) message.first_published = event.at;
     const auto number =
         parse_number<std::size_t>(event.node_name.substr(event.node_name.rfind('-') + 1));
     if (number && *number <= plan_.publishers.size() &&
@@ -34,7 +35,11 @@ void QueueFlows::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* received = event.as<queue::MessageReceived>()) {
     queues_[received->queue][received->body].was_redelivered |= received->is_redelivered;
   } else if (const auto* processed = event.as<MessageProcessed>()) {
-    ++queues_[processed->queue][processed->body].processed;
+    const bool is_first = ++queues_[processed->queue][processed->body].processed == 1;
+    if (const auto began = messages_[processed->body].first_published; began && is_first) {
+      meters_.try_emplace(processed->queue, report::TimingMeter::Of::flow)
+          .first->second.succeeded(*began, event.at);
+    }
   } else if (const auto* recovered = event.as<queue::QueueRecovered>()) {
     recover(*recovered, event.id);
   }
@@ -106,6 +111,22 @@ std::vector<report::Flow> QueueFlows::flows(bool has_settled) const {
   }
   for (auto& [name, flow] : exchanges) flows.push_back(std::move(flow));
   return flows;
+}
+
+std::vector<report::Timing> QueueFlows::timings(const std::vector<report::Flow>& last_flows,
+                                                Instant now) const {
+  auto meters = meters_;
+  std::vector<report::Timing> all;
+  for (const auto& [queue, copies] : queues_) {
+    auto& meter = meters.try_emplace(queue, report::TimingMeter::Of::flow).first->second;
+    const bool is_behind = has_pending(last_flows, "queue " + queue, "its consumers");
+    for (const auto& [body, copy] : copies) {
+      if (is_behind && copy.processed == 0 && !copy.held.empty())
+        meter.waited(messages_.at(body).first_published.value_or(now), now);
+    }
+    all.push_back(meter.timing("queue " + queue, "its consumers"));
+  }
+  return all;
 }
 
 Outcome QueueFlows::outcome_of(const std::string& queue, const Message& message, const Copy& copy,

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/timing.h"
 #include "scenarios/common/outcome.h"
 #include "scenarios/queue/plan/queue_plan.h"
 #include "scenarios/queue/views/message_moves.h"
@@ -18,6 +19,9 @@ class QueueFlows {
   explicit QueueFlows(const QueuePlan& plan) : plan_(plan) {}
   void on_fact(const sim::TraceEvent& event);
   std::vector<report::Flow> flows(bool has_settled) const;
+  /// From the first publish of a message until a consumer has processed it.
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& last_flows,
+                                      Instant now) const;
 
  private:
   struct Message {
@@ -29,6 +33,7 @@ class QueueFlows {
     bool is_returned = false;
     bool is_routed = false;
     sim::EventId last_enqueued{};
+    std::optional<Instant> first_published{};
   };
   /// Of one message in one queue.
   struct Copy {
@@ -47,6 +52,7 @@ class QueueFlows {
 
   const QueuePlan& plan_;
   MoveFilter moves_;
+  std::map<std::string, report::TimingMeter> meters_;  // by queue
   std::map<std::string, Message> messages_;
   std::map<std::string, std::map<std::string, Copy>> queues_;
   std::map<std::int64_t, std::string> bodies_;  // by serial

@@ -9,6 +9,7 @@
 
 #include "scenarios/queue/facts.h"
 #include "sim/base/format.h"
+#include "sim/simulation.h"
 
 namespace logquake::scenario {
 namespace {
@@ -39,6 +40,7 @@ class Publisher {
       message.body = format("m{}.{}", node_.name().substr(node_.name().rfind('-') + 1), round);
       if (!channel_) connect();
       node_.set_cause({});
+      if (load_.has_confirms) first_sent_[message.body] = now();
       publish(std::move(message));
       listen_for(load_.rhythm.every);
     }
@@ -46,11 +48,23 @@ class Publisher {
   }
 
  private:
+  Instant now() const { return node_.simulation().now(); }
+
+  void measure(std::int64_t number, bool is_confirmed) {
+    const auto message = unconfirmed_.find(number);
+    if (message == unconfirmed_.end()) return;
+    const auto sent = first_sent_.extract(message->second.body).mapped();
+    if (is_confirmed) return progress_.writes.succeeded(sent, now());
+    progress_.writes.failed(sent, now());
+  }
+
   // What was not confirmed may or may not be there: it is sent again (S-QUE-28).
   void connect() {
+    const auto began = now();
     channel_.emplace(open_channel(node_, load_.client, progress_, [this](queue::Channel& channel) {
       return load_.has_confirms ? channel.confirm_select() : Status();
     }));
+    if (load_.has_confirms) progress_.writes.waited(began, now());
     for (auto& [number, message] : std::exchange(unconfirmed_, {})) publish(std::move(message));
   }
 
@@ -71,6 +85,7 @@ class Publisher {
       if (!frame) {
         connect();
       } else if (frame->method != queue::Method::returned) {
+        measure(frame->number, frame->method == queue::Method::ack);
         unconfirmed_.erase(frame->number);
         if (frame->method == queue::Method::ack) ++progress_.done_so_far;
         if (frame->method == queue::Method::nack) progress_.trouble = "basic.nack";
@@ -83,6 +98,7 @@ class Publisher {
   Progress& progress_;
   std::optional<queue::Channel> channel_;
   std::map<std::int64_t, queue::Message> unconfirmed_;
+  std::map<std::string, Instant> first_sent_;  // of those, by body
 };
 
 }  // namespace

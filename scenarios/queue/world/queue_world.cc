@@ -129,6 +129,13 @@ class QueueWorld : public World {
     return flows_->flows(has_settled);
   }
 
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override {
+    auto all = flows_->timings(flows, platform_.simulation.now());
+    for (const auto& publisher : publishers_)
+      all.push_back(publisher->writes.timing("publishers", "RabbitMQ"));
+    return all;
+  }
+
   std::map<std::string, std::int64_t> counts() const override {
     std::map<std::string, std::int64_t> counts{{"messages published", sum_done(publishers_)},
                                                {"messages processed", sum_done(receivers_)}};

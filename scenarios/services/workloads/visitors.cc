@@ -15,6 +15,7 @@
 #include "scenarios/services/facts.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
+#include "sim/simulation.h"
 
 namespace logquake::scenario {
 namespace {
@@ -177,10 +178,16 @@ void make_requests(sim::Node& node, const RequestsWorkload& load,
     auto request = load.request;
     for (auto& [name, text] : request.fields) text = for_round(text, round);
     const auto began = node.now();
+    const auto sent = node.simulation().now();  // the node's clock may drift
     node.set_cause({});
     const auto answer = balancer->call(load.service, request, load.options);
-    if (answer) ++progress.done_so_far;
-    if (!answer) progress.trouble = answer.error().message;
+    if (answer) {
+      ++progress.done_so_far;
+      progress.writes.succeeded(sent, node.simulation().now());
+    } else {
+      progress.trouble = answer.error().message;
+      progress.writes.failed(sent, node.simulation().now());
+    }
     const auto* outcome = answer                                  ? "ok"
                           : answer.is(ErrorCode::unknown_outcome) ? "unknown"
                                                                   : "failed";

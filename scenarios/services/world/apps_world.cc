@@ -247,6 +247,14 @@ class AppsWorld : public World {
     return lines;
   }
 
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& /*flows*/) const override {
+    std::vector<report::Timing> all;
+    for (std::size_t at = 0; at < callers_.size(); ++at)
+      all.push_back(
+          callers_[at]->writes.timing("clients", "service " + plan_.requests[at].service));
+    return all;
+  }
+
   std::map<std::string, std::int64_t> counts() const override {
     std::map<std::string, std::int64_t> counts;
     if (!callers_.empty()) counts["requests answered"] = sum_done(callers_);

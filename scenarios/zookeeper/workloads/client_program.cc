@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sim/simulation.h"
+
 namespace logquake::scenario {
 namespace {
 
@@ -31,7 +33,11 @@ sim::Program client_program(ClientPlan plan, std::function<ClientStep()> make,
       const auto state = client.state();
       if (state == zookeeper::SessionState::expired || state == zookeeper::SessionState::closed)
         client.open_session();
-      if (!client.wait_until_connected(patience)) continue;
+      const auto began = node.simulation().now();
+      if (!client.wait_until_connected(patience)) {
+        progress->requests.failed(began, node.simulation().now());
+        continue;
+      }
       ClientAtWork work{node, client, bell, *progress, life, ++number};
       step(work);
       node.sleep_for(plan.every);

@@ -12,6 +12,7 @@
 
 #include "models/zookeeper/client/recipes/event_bell.h"
 #include "models/zookeeper/client/zookeeper_client.h"
+#include "reports/timing.h"
 #include "scenarios/zookeeper/plan/zookeeper_plan.h"
 #include "sim/node.h"
 
@@ -27,6 +28,7 @@ struct ClientProgress {
   bool is_stopped = false;       // set from outside: begin nothing more
   bool is_finished = false;
   std::optional<Instant> last_chance;  // until when it may go on though told to stop
+  report::TimingMeter requests{};
 
   /// Whether to begin something. Who has achieved nothing when told to stop tries a while longer:
   /// the faults are healed then, and a load that had no chance before shows what it is for.

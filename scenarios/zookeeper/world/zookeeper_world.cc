@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "harness/scenario/grants.h"
+#include "models/zookeeper/client/client_facts.h"
 #include "models/zookeeper/history_facts.h"
 #include "models/zookeeper/server/zookeeper_server.h"
 #include "models/zookeeper/storage/storage.h"
@@ -27,6 +28,30 @@ void write_once(ClientAtWork& work) {
   if (written.is(zookeeper::ErrorCode::node_exists)) ++work.progress.done_so_far;  // an earlier try
   work.progress.is_stopped = work.progress.done_so_far > 0;
 }
+
+// By trace events, because a workload's step may also wait for a lock.
+struct ZookeeperRequestTimer {
+  void operator()(const sim::TraceEvent& event) {
+    if (const auto* sent = event.as<zookeeper::RequestSent>()) {
+      if (sent->xid > 0) open[{event.node, sent->xid}] = event.at;
+    } else if (const auto* reply = event.as<zookeeper::ReplyReceived>()) {
+      finish(event, reply->xid, true);
+    } else if (const auto* lost = event.as<zookeeper::RequestLost>()) {
+      finish(event, lost->xid, false);
+    }
+  }
+
+  void finish(const sim::TraceEvent& event, std::int32_t xid, bool is_answered) {
+    const auto began = open.extract({event.node, xid});
+    const auto client = clients.find(event.node_name);
+    if (!began || client == clients.end()) return;
+    if (is_answered) return client->second->requests.succeeded(began.mapped(), event.at);
+    client->second->requests.failed(began.mapped(), event.at);
+  }
+
+  std::map<std::string, std::shared_ptr<ClientProgress>, std::less<>> clients;
+  std::map<std::pair<sim::NodeId, std::int32_t>, Instant> open;
+};
 
 }  // namespace
 
@@ -72,6 +97,7 @@ bool ZookeeperWorld::is_ready() const {
 
 void ZookeeperWorld::start_load() {
   const auto nodes = client_nodes(plan_);
+  ZookeeperRequestTimer timer;
   // Workloads of one type take turns at one lock, and it protects one resource.
   std::map<std::string, std::shared_ptr<FencedResource>> resources;
   for (const auto& workload : plan_.workloads) {
@@ -81,12 +107,22 @@ void ZookeeperWorld::start_load() {
     for (int client = 0; client < workload.clients; ++client) {
       const auto& name = nodes[clients_.size()];
       clients_.push_back(std::make_shared<ClientProgress>());
+      timer.clients[name] = clients_.back();
       const auto make = [&workload, &type, resource] { return type.step(workload, resource); };
       sim::NodeOptions options;
       options.restart_delay = 500ms;  // chosen: of those who vanish to come back soon
       simulation_.add_node(name, client_program(workload.client, make, clients_.back()), options);
     }
   }
+  simulation_.trace().subscribe(std::move(timer));
+}
+
+std::vector<report::Timing> ZookeeperWorld::timings(
+    const std::vector<report::Flow>& /*flows*/) const {
+  std::vector<report::Timing> all;
+  for (const auto& client : clients_)
+    all.push_back(client->requests.timing("clients", "ZooKeeper"));
+  return all;
 }
 
 bool ZookeeperWorld::load_done() const {

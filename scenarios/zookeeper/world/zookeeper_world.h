@@ -9,6 +9,7 @@
 #include "scenarios/zookeeper/plan/zookeeper_plan.h"
 #include "scenarios/zookeeper/views/ensemble_view.h"
 #include "scenarios/zookeeper/views/lost_history.h"
+#include "scenarios/zookeeper/workloads/client_program.h"
 
 namespace logquake::scenario {
 
@@ -27,6 +28,7 @@ class ZookeeperWorld : public World {
   std::vector<std::string> idle() const override;
   bool has_load() const override { return !plan_.workloads.empty(); }
   std::map<std::string, std::int64_t> counts() const override;
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
 
  private:
   void add_roles();

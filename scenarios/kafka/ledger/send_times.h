@@ -1,0 +1,41 @@
+// How long simulated producers wait for their acknowledgements.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "models/client/facts.h"
+#include "reports/timing.h"
+
+namespace logquake::scenario::ledger {
+
+class SendTimes {
+ public:
+  void send(const kafka::client::RecordSent& fact, const sim::TraceEvent& event);
+  /// Returns when the record was sent.
+  Instant acknowledge(const kafka::client::RecordAcknowledged& fact, Instant now);
+  void fail(const kafka::client::RecordFailed& fact, Instant now);
+  /// The process has ended, so nobody waits for its sends any more.
+  void end_process(const std::string& node, Instant now);
+
+  /// One for each topic that is not `internal`.
+  std::vector<report::Timing> timings(const std::set<std::string>& internal, Instant now) const;
+
+ private:
+  struct OpenSend {
+    Instant at;
+    kafka::TopicPartition partition;
+    std::string node;
+  };
+  using SendKey = std::pair<std::int64_t, std::int64_t>;  // session and send
+
+  Instant close(SendKey key, Instant now);
+
+  std::map<SendKey, OpenSend> open_;
+  std::map<std::string, report::TimingMeter> topics_;
+};
+
+}  // namespace logquake::scenario::ledger
