@@ -15,6 +15,10 @@ bool takes_node_out(const sim::Fault& fault) {
 }
 
 bool is_in_mix(const sim::Fault& fault, const FaultMix& mix) {
+  // The aimed mix cuts the power only at chosen moments, and injects no disk errors.
+  if (mix.families.contains(FaultFamily::aimed) && traits_of(fault).family != FaultFamily::disk &&
+      !std::holds_alternative<sim::PowerLoss>(fault))
+    return true;
   return mix.families.contains(traits_of(fault).family) ||
          (takes_node_out(fault) && mix.families.contains(FaultFamily::moment)) ||
          (std::holds_alternative<sim::ProcessCrash>(fault) &&

@@ -30,6 +30,7 @@ Keys drawn(std::set<FaultFamily> families, const std::vector<std::string>& spare
 TEST(BranchFaults, ComeFromTheFamiliesOfTheMix) {
   EXPECT_EQ(drawn({crash}), (Keys{"pause", "power_loss", "process_crash", "restart"}));
   EXPECT_EQ(drawn({network}), (Keys{"break", "isolate", "stall"}));
+  EXPECT_EQ(drawn({aimed}, {"network", "disk"}), (Keys{"pause", "process_crash", "restart"}));
   EXPECT_EQ(drawn({FaultFamily::clock}), Keys{});
 }
 
