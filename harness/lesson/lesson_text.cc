@@ -72,6 +72,12 @@ std::string told_fix(const std::vector<std::string>& assignments) {
   return text;
 }
 
+std::string told_finding(const Lesson& lesson, const report::RunReport& failure,
+                         Language language) {
+  const auto* note = lesson.note_on(reason_of(failure));
+  return note != nullptr ? note->say.in(language) : told_reason(failure, language);
+}
+
 std::string line_of_run(bool is_end, Instant at, std::string_view text) {
   const auto head = format("{} {:>8}  ", is_end ? "!" : " ", report::seconds_text(at));
   return head + broken_at(text, page_columns, std::string(head.size(), ' '), head.size()) + "\n";
@@ -169,8 +175,8 @@ std::string told_explanation(const ShelvedLesson& lesson, const ShownRun& shown,
                                said.stations.at(sighting.station).say.in(language)));
   }
   if (!shown.report.violations.empty()) {
-    text +=
-        line_of_run(true, shown.report.violations.front().at, told_reason(shown.report, language));
+    text += line_of_run(true, shown.report.violations.front().at,
+                        told_finding(said, shown.report, language));
   }
   const auto places = LessonPlaces::of(lesson);
   text += "\n" + labelled(is_korean ? "왜 그럴까요?" : "Why?", said.why.in(language));
@@ -191,10 +197,9 @@ std::string told_check(const std::vector<ShelvedLesson>& lessons, const ShelvedL
            told_next(lessons, progress, language, &lesson);
   }
   const auto seed = failure->seed;
-  const auto* note = lesson.lesson.note_on(reason_of(*failure));
   auto text = labelled(
       is_korean ? format("아직입니다. 시드 {}에서:", seed) : format("Not yet. With seed {}:", seed),
-      note != nullptr ? note->say.in(language) : told_reason(*failure, language));
+      told_finding(lesson.lesson, *failure, language));
   const auto page = LessonPlaces::of(lesson).own + "/report.html";
   text += pointed(is_korean ? "그림으로 보기" : "report", page);
   return text + pointed(is_korean ? "힌트" : "hint", command_of(lesson.lesson, "--hint"));
