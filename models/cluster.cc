@@ -121,6 +121,7 @@ Result<Brokers> brokers_of(const Cluster& cluster) {
     if (!config) return config.error();
     brokers[node].config = std::move(*config);
     brokers[node].follows_settings = settings.follows_settings;
+    brokers[node].request_faults = settings.request_faults;
   }
   const bool has_several = std::ranges::any_of(
       brokers, [](const auto& each) { return each.second.config.directories().size() > 1; });

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,6 +17,9 @@
 
 namespace logquake::connect {
 struct WorkerSettings;
+}
+namespace logquake::kafka {
+class RequestFaults;
 }
 namespace logquake::database {
 struct ServerSettings;
@@ -69,6 +73,8 @@ struct ClusterSettings {
   bool has_schema_registry = false;
   /// The API versions, setting defaults and features of every broker.
   kafka::Release release = kafka::kafka_3_7();
+  /// Of the one simulation that the cluster is placed on. Null: requests cannot be failed on purpose.
+  std::shared_ptr<kafka::RequestFaults> request_faults{};
 };
 
 /// What `invoke` calls to stop a broker's process in order; its argument is the broker's node.

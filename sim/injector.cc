@@ -246,6 +246,7 @@ void Injector::strike_unplanned(const Fault& fault, EventId cause) {
 EventId Injector::heal_all(EventId cause, const std::set<NodeId>& gone) {
   simulation_.network().heal_all();
   simulation_.site_holds().end_all();
+  for (const auto& heal : healers_) heal();
   std::string what = "all faults heal: network, disks and clocks";
   for (const NodeId id : gone)
     what += format("{}{}", id == *gone.begin() ? "; never to come back: " : ", ",

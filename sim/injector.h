@@ -43,6 +43,8 @@ class Injector {
   void add_action(std::string name, Action action) {
     actions_[std::move(name)] = std::move(action);
   }
+  /// heal_all() calls `heal`, which ends the lasting faults that a model's actions began.
+  void on_heal(std::function<void()> heal) { healers_.push_back(std::move(heal)); }
   const std::map<std::string, Role, std::less<>>& roles() const { return roles_; }
   const std::map<std::string, Action, std::less<>>& actions() const { return actions_; }
 
@@ -114,6 +116,7 @@ class Injector {
   std::vector<Once> onces_;
   bool is_armed_ = true;
   bool is_listening_ = false;
+  std::vector<std::function<void()>> healers_;
 };
 
 }  // namespace logquake::sim

@@ -56,6 +56,8 @@ add_library(logquake_broker
   server/control_handler.cc
   server/controlled_shutdown.cc
   server/coordinator_finder.cc
+  server/error_responses.cc
+  server/faulty_dispatch.cc
   server/fetch_handler.cc
   server/fetch_session.cc
   server/fetch_sessions.cc
@@ -78,6 +80,8 @@ add_library(logquake_broker
   protocol_level.cc
   release.cc
   replication_facts.cc
+  request_fault.cc
+  request_faults.cc
   storage_facts.cc
   topic_facts.cc
   metadata/size_limits.cc)
@@ -116,6 +120,8 @@ logquake_test(broker
     replication/partition_replica_test.cc
     replication/partition_test.cc
     replication/replica_keys_test.cc
+    request_fault_test.cc
+    server/error_responses_test.cc
     server/fetch_session_test.cc
     server/fetch_sessions_test.cc
     server/request_dispatcher_test.cc

@@ -21,6 +21,8 @@ struct RequestEnvelope {
   /// In which its fields are meant (versions.h); -1: the newest that the broker has. Not described:
   /// whoever writes bytes writes this header itself.
   std::int16_t api_version = -1;
+  /// A lookup that the wire protocol needs to serve a real client. Request faults ignore it.
+  bool is_internal = false;
 
   LOGQUAKE_FIELDS(api_key, correlation_id, client_id);
 };

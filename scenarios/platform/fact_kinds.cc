@@ -4,6 +4,7 @@
 #include "models/broker/facts.h"
 #include "models/broker/follower_facts.h"
 #include "models/broker/leader_facts.h"
+#include "models/broker/request_faults.h"
 #include "models/client/facts.h"
 #include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/facts.h"
@@ -25,10 +26,11 @@ std::vector<sim::FactShape> kafka_facts() {
   using WorkloadFacts = sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered,
                                       CommandRan, BatchAcknowledgedOutside, ChangeAnsweredOutside>;
   auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
-                              kafka::LeaderFacts, kafka::ReplicationFacts, kafka::StorageFacts,
-                              kafka::TopicFacts, kafka::client::ClientFacts, connect::ConnectFacts,
-                              connect::WorkerGroupFacts, connect::JdbcFacts, connect::CdcFacts,
-                              database::DatabaseFacts, database::ReplicaFacts, WorkloadFacts>();
+                              kafka::LeaderFacts, kafka::ReplicationFacts, kafka::RequestFaultFacts,
+                              kafka::StorageFacts, kafka::TopicFacts, kafka::client::ClientFacts,
+                              connect::ConnectFacts, connect::WorkerGroupFacts, connect::JdbcFacts,
+                              connect::CdcFacts, database::DatabaseFacts, database::ReplicaFacts,
+                              WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))
       facts.push_back(std::move(fact));  // no recipe runs here

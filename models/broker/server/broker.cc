@@ -24,6 +24,7 @@
 #include "models/broker/server/control_handler.h"
 #include "models/broker/server/controlled_shutdown.h"
 #include "models/broker/server/coordinator_finder.h"
+#include "models/broker/server/faulty_dispatch.h"
 #include "models/broker/server/fetch_handler.h"
 #include "models/broker/server/group_requests.h"
 #include "models/broker/server/metadata_handler.h"
@@ -66,6 +67,7 @@ class BrokerProcess {
         follows_settings_(settings.follows_settings),
         asks_controller_(config_.features().alters_through_controller),
         stop_switch_(settings.stop_switch),
+        request_faults_(settings.request_faults),
         client_(
             node,
             {.servers = std::move(zookeeper), .session_timeout = config_.zookeeper_session_timeout},
@@ -332,10 +334,14 @@ class BrokerProcess {
       if (!message || is_closed_) return;
       const auto* request = message->as<RequestEnvelope>();
       if (request == nullptr) return;
+      const RequestContext context{.client_id = request->client_id,
+                                   .client_host = host,
+                                   .api_version = dispatcher_.negotiated_version(*request)};
       Answer answer =
-          dispatcher_.dispatch(*request, {.client_id = request->client_id,
-                                          .client_host = host,
-                                          .api_version = dispatcher_.negotiated_version(*request)});
+          !request_faults_ || request_faults_->all().empty()
+              ? dispatcher_.dispatch(*request, context)
+              : FaultyDispatch{node_, connection, *request_faults_, dispatcher_, fetch_}.dispatch(
+                    *request, context);
       if (answer.kind == Answer::Kind::close) return;
       if (answer.kind == Answer::Kind::silent) continue;
       const auto sent = connection.send(ResponseEnvelope{.correlation_id = request->correlation_id,
@@ -350,6 +356,7 @@ class BrokerProcess {
   const bool follows_settings_;
   const bool asks_controller_;  // for another ISR
   std::shared_ptr<StopSwitch> stop_switch_;
+  std::shared_ptr<RequestFaults> request_faults_;
   zookeeper::ZooKeeperClient client_;
   ZookeeperStore store_;
   SettingsListener settings_;

@@ -16,6 +16,8 @@
 
 namespace logquake::kafka {
 
+class RequestFaults;
+
 /// What a stop script does to the process: set while a broker runs, empty while none does.
 struct StopSwitch {
   /// What SIGTERM does: hands the leaderships over (K-CTL-14), closes the logs in order (K-REC-3),
@@ -31,6 +33,7 @@ struct BrokerSettings {
   bool follows_settings = true;
   /// Whether another broker has several log directories, of whose failures a controller must hear.
   bool watches_directories = false;
+  std::shared_ptr<RequestFaults> request_faults{};  // may be null
 };
 
 /// The servers of `zookeeper.connect`: "zookeeper-1:2181,zookeeper-2:2181". Ports default to 2181.

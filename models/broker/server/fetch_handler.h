@@ -17,6 +17,7 @@ class FetchHandler {
   /// Reads what is there; if that is too little, blocks until there is enough or max_wait_ms is
   /// over. In a session only what is news there is answered.
   FetchResponse handle(const FetchRequest& request);
+  const FetchSessions& sessions() const { return sessions_; }
 
  private:
   void serve(const FetchRequest& request, FetchSession& session);

@@ -67,6 +67,16 @@ void FetchSession::enter(FetchTargets::iterator target) {
   known_[target->id] = target;
 }
 
+std::map<TopicPartition, FetchPartition> FetchSession::requested() const {
+  std::map<TopicPartition, FetchPartition> all;
+  for (const auto& [name, target] : known_) {
+    const auto& ask = target->ask;
+    all[name] = {name.partition,         ask.current_epoch, ask.offset,
+                 ask.last_fetched_epoch, ask.log_start,     target->max_bytes};
+  }
+  return all;
+}
+
 void FetchSession::update(const FetchRequest& request) {
   const auto each_named = [&](const auto& deed) {
     for (const auto& topic : request.topics) {

@@ -81,6 +81,8 @@ struct FetchSession {
   ~FetchSession();
 
   std::size_t size() const { return targets.size() + resting_.size() + woken_.size(); }
+  /// What the reader last asked of each partition.
+  std::map<TopicPartition, FetchPartition> requested() const;
   /// Takes over what a request names anew, and forgets what it forgets.
   void update(const FetchRequest& request);
   /// Lets targets rest where nothing is to be done until something changes; after tell().

@@ -55,6 +55,24 @@ std::shared_ptr<FetchSession> FetchSessions::open(bool is_follower, FetchTargets
   return session;
 }
 
+FetchRequest FetchSessions::in_full(FetchRequest request) const {
+  const auto found = sessions_.find(request.session_id);
+  if (request.session_epoch <= 0 || found == sessions_.end()) return request;
+  auto all = found->second->requested();
+  for (const auto& topic : std::exchange(request.topics, {})) {
+    for (const auto& each : topic.partitions) all[{topic.topic, each.partition}] = each;
+  }
+  for (const auto& topic : std::exchange(request.forgotten_topics, {})) {
+    for (const auto index : topic.partitions) all.erase({topic.topic, index});
+  }
+  for (const auto& [name, partition] : all) {
+    if (request.topics.empty() || request.topics.back().topic != name.topic)
+      request.topics.push_back({name.topic});
+    request.topics.back().partitions.push_back(partition);
+  }
+  return request;
+}
+
 bool FetchSessions::make_room(bool is_follower, std::size_t partitions, Instant now) {
   if (slots_ == 0) return false;
   if (sessions_.size() < slots_) return true;

@@ -29,6 +29,8 @@ class FetchSessions {
   /// A session of `targets` for the reader of a full fetch, or null where there is no room
   /// (K-API-1d).
   std::shared_ptr<FetchSession> open(bool is_follower, FetchTargets& targets, Instant now);
+  /// The request with the partitions that an incremental one leaves out. Changes no session.
+  FetchRequest in_full(FetchRequest request) const;
   void close(std::int32_t id) { sessions_.erase(id); }
   std::size_t size() const { return sessions_.size(); }
 

@@ -35,6 +35,7 @@ sim::Payload carried(const RequestEnvelope& request) {
   LOGQUAKE_CHECK(bytes.ok(), to_string(bytes.error()));
   auto read = decode_request(*bytes);
   if (read) read->api_version = request.api_version;  // -1 says that nobody chose
+  if (read) read->is_internal = request.is_internal;
   return arrived(api_of(request.api_key)->request, request.api_key, request, std::move(read));
 }
 

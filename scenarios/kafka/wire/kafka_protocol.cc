@@ -87,7 +87,10 @@ class KafkaInterpreter : public Interpreter {
       return true;
     }
     if (needs_topic_ids(*request, ids_) && !std::exchange(has_asked_for_ids_, true)) {
-      ask({.api_key = kafka::ApiKey::metadata, .client_id = request->client_id, .api_version = 11},
+      ask({.api_key = kafka::ApiKey::metadata,
+           .client_id = request->client_id,
+           .api_version = 11,
+           .is_internal = true},
           {{kafka::MetadataRequest{}},
            [this](const auto& answers) {
              ids_.learn(*answers.front().template as<kafka::MetadataResponse>());
@@ -134,7 +137,7 @@ class KafkaInterpreter : public Interpreter {
     if (api == nullptr || api->accepts(version)) return false;
     kafka::ApiVersionsResponse response{kafka::ErrorCode::unsupported_version,
                                         {{key, api->oldest, api->newest}}};
-    ask({.api_key = key, .correlation_id = correlation, .api_version = 0},
+    ask({.api_key = key, .correlation_id = correlation, .api_version = 0, .is_internal = true},
         {{kafka::ApiVersionsRequest{}}, [response](const auto&) { return sim::Payload(response); }},
         passage);
     return true;
@@ -149,7 +152,8 @@ class KafkaInterpreter : public Interpreter {
       const auto range = release_.handled_versions(key);
       passage.inward.emplace_back(kafka::RequestEnvelope{
           key, request.correlation_id, request.client_id, std::move(question),
-          range ? std::clamp(request.api_version, range->min, range->max) : request.api_version});
+          range ? std::clamp(request.api_version, range->min, range->max) : request.api_version,
+          request.is_internal || key != request.api_key});
     }
     if (!exchange.answer) return;
     open_.push_back(
@@ -160,7 +164,10 @@ class KafkaInterpreter : public Interpreter {
   void state_acknowledged(const kafka::ProduceResponse& response, Passage& passage) const {
     for (const auto& topic : response.responses) {
       for (const auto& each : topic.partition_responses) {
-        if (each.error_code != kafka::ErrorCode::none) {
+        // Clients report DUPLICATE_SEQUENCE_NUMBER to the application as a success.
+        const bool is_duplicate = each.error_code == kafka::ErrorCode::duplicate_sequence_number &&
+                                  each.base_offset != kafka::no_offset;
+        if (each.error_code != kafka::ErrorCode::none && !is_duplicate) {
           if (!is_retriable(each.error_code))
             passage.refusals.emplace_back(
                 format("answered a Produce with {}", name_of(each.error_code)),
@@ -181,8 +188,13 @@ class KafkaInterpreter : public Interpreter {
       if (body.empty()) continue;
       if (const auto* produced = body.as<kafka::ProduceResponse>())
         state_acknowledged(*produced, passage);
+      // Clients read this error in version 0, whatever they asked for (K-API-18).
+      const auto* versions = body.as<kafka::ApiVersionsResponse>();
+      const bool is_rejected =
+          versions != nullptr && versions->error_code == kafka::ErrorCode::unsupported_version;
       const auto bytes = kafka::wire::encode_response_as_far_as_it_fits(
-          {first.correlation, std::move(body)}, first.key, first.version);
+          {first.correlation, std::move(body)}, first.key,
+          is_rejected ? std::int16_t{0} : first.version);
       if (!bytes) {
         passage.hang_up = bytes.error().message;
         return;

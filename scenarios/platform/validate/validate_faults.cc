@@ -3,6 +3,7 @@
 #include <string>
 
 #include "harness/document/suggestion.h"
+#include "models/broker/request_fault.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
 #include "scenarios/platform/validate/validation.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
@@ -65,6 +66,11 @@ class FaultValidation : Validation {
     } else if (action == reconfigure_broker_action) {
       if (const auto fits = Cluster(plan.cluster).try_reconfiguration(argument); !fits)
         fail(fits.error().message);
+    } else if (action == kafka::fail_requests_action ||
+               action == kafka::clear_request_faults_action) {
+      const auto problem =
+          kafka::request_fault_problem(action, argument, Cluster(plan.cluster).broker_nodes());
+      if (!problem.empty()) fail(problem);
     } else if (action == "drop-table") {
       const auto database = argument.substr(0, argument.find('.'));
       if (!databases.has_database(database) || database.size() + 1 >= argument.size())

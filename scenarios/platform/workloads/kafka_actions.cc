@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/broker/request_fault.h"
 #include "models/connect/worker/rest.h"
 #include "models/database/client/database_client.h"
 #include "models/database/execution/script.h"
@@ -332,6 +333,12 @@ constexpr auto action_table = std::to_array<Action>({
     {"impersonate",
      "argument: a node; another client tries to resume its ZooKeeper session with a wrong password",
      begin_with_session<impersonate>},
+    {kafka::fail_requests_action,
+     "argument: \"Produce error=NOT_ENOUGH_REPLICAS count=3\"; brokers answer requests of that API "
+     "with an error, late or not at all",
+     nullptr},
+    {kafka::clear_request_faults_action,
+     "argument: an API, or nothing for all; ends what fail-requests began", nullptr},
 });
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "models/broker/request_faults.h"
 #include "scenarios/common/listening.h"
 #include "scenarios/platform/ledger/ledger.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
@@ -38,7 +39,10 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
   operator_->silent_connectors = [this] { return connect_.silent_connectors(); };
   operator_->dead_sessions = [this] { return databases_.dead_sessions(); };
   add_kafka_actions(simulation, plan);
-  Cluster(plan.cluster).place(simulation);
+  request_faults_ = kafka::RequestFaults::install(simulation, Cluster(plan.cluster).broker_nodes());
+  auto settings = plan.cluster;
+  settings.request_faults = request_faults_;
+  Cluster(std::move(settings)).place(simulation);
   simulation.add_node(std::string(operator_node), operator_at_work(plan.operations, operator_));
 }
 
@@ -155,6 +159,22 @@ std::vector<std::string> KafkaWorld::idle() const {
       lines.push_back(std::move(flow.not_checked));
   }
   return lines;
+}
+
+Sight KafkaWorld::sight() const {
+  auto tables = status_->tables(cluster_.view());
+  SightTable faults{"Request faults", {"api", "state", "hits", "fault"}};
+  for (const auto& fault : request_faults_->all()) {
+    const bool is_active = request_faults_->is_active(*fault);
+    // Newest first, because `ctl wait` reads the first row of an API.
+    faults.rows.insert(
+        faults.rows.begin(),
+        SightTable::Row{{std::string(name_of(fault->rule.api)), is_active ? "active" : "over",
+                         format("{}", fault->hits), fault->text},
+                        is_active});
+  }
+  if (!faults.rows.empty()) tables.push_back(std::move(faults));
+  return tables;
 }
 
 std::vector<report::Flow> KafkaWorld::flows(bool has_settled) const {

@@ -39,7 +39,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders {
   std::vector<report::Flow> flows(bool has_settled) const override;
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
   ledger::Readers& readers() const override;
-  Sight sight() const override { return status_->tables(cluster_.view()); }
+  Sight sight() const override;
 
  private:
   /// Whether everything that the workloads need exists.
@@ -53,6 +53,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders {
   DatabaseWorld databases_;
   ConnectWorld connect_;
   std::shared_ptr<ledger::Ledger> ledger_;
+  std::shared_ptr<kafka::RequestFaults> request_faults_;
   std::shared_ptr<PlatformSight> status_ = std::make_shared<PlatformSight>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::optional<Hopeless> unready_;  // why no workload was started

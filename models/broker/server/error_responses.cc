@@ -1,0 +1,351 @@
+#include "models/broker/server/error_responses.h"
+
+#include <optional>
+#include <string>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "models/protocol/admin.h"
+#include "models/protocol/alter_configs.h"
+#include "models/protocol/api_versions.h"
+#include "models/protocol/create_partitions.h"
+#include "models/protocol/delete_records.h"
+#include "models/protocol/describe_cluster.h"
+#include "models/protocol/elect_leaders.h"
+#include "models/protocol/fetch.h"
+#include "models/protocol/group_admin.h"
+#include "models/protocol/group_deletion.h"
+#include "models/protocol/group_membership.h"
+#include "models/protocol/group_offsets.h"
+#include "models/protocol/init_producer_id.h"
+#include "models/protocol/list_offsets.h"
+#include "models/protocol/metadata.h"
+#include "models/protocol/offset_for_leader_epoch.h"
+#include "models/protocol/partition_reassignments.h"
+#include "models/protocol/produce.h"
+
+namespace logquake::kafka {
+namespace injected {
+namespace {
+
+/// Whether an entry of a request or response is about `topic`. All are if that is empty.
+template <class Entry>
+bool is_about(const Entry& entry, const std::string& topic) {
+  if (topic.empty()) return true;
+  if constexpr (requires { entry.resource_name; }) {
+    return entry.resource_type == ConfigResourceType::topic && entry.resource_name == topic;
+  } else if constexpr (requires { entry.topic; }) {
+    return entry.topic == topic;
+  } else if constexpr (requires { entry.name; }) {
+    return entry.name == topic;
+  } else {
+    return entry == topic;
+  }
+}
+
+template <class Entry>
+std::vector<Entry>* list_in(std::vector<Entry>& list) {
+  return &list;
+}
+template <class Entry>
+std::vector<Entry>* list_in(std::optional<std::vector<Entry>>& list) {
+  return list ? &*list : nullptr;
+}
+
+/// The request's entries per topic or resource. Null if it is about all topics, or never names any.
+template <class Request>
+auto* entries_of(Request& request) {
+  if constexpr (requires { request.topic_data; }) {
+    return &request.topic_data;
+  } else if constexpr (requires { request.topic_names; }) {
+    return &request.topic_names;
+  } else if constexpr (requires { request.resources; }) {
+    return &request.resources;
+  } else if constexpr (requires { request.topic_partitions; }) {
+    return list_in(request.topic_partitions);
+  } else if constexpr (requires { request.topics; }) {
+    return list_in(request.topics);
+  } else {
+    return static_cast<std::vector<std::string>*>(nullptr);
+  }
+}
+
+template <class... Requests, class Visitor>
+void visit_one_of(const sim::Payload& body, const Visitor& visit) {
+  ((body.as<Requests>() != nullptr ? visit(*body.as<Requests>()) : void()), ...);
+}
+
+template <class Visitor>
+void visit_request(const sim::Payload& body, const Visitor& visit) {
+  visit_one_of<ProduceRequest, FetchRequest, ListOffsetsRequest, MetadataRequest,
+               OffsetCommitRequest, OffsetFetchRequest, FindCoordinatorRequest, JoinGroupRequest,
+               HeartbeatRequest, LeaveGroupRequest, SyncGroupRequest, DescribeGroupsRequest,
+               ListGroupsRequest, ApiVersionsRequest, CreateTopicsRequest, DeleteTopicsRequest,
+               DeleteRecordsRequest, InitProducerIdRequest, OffsetForLeaderEpochRequest,
+               DescribeConfigsRequest, AlterConfigsRequest, CreatePartitionsRequest,
+               DeleteGroupsRequest, ElectLeadersRequest, IncrementalAlterConfigsRequest,
+               AlterPartitionReassignmentsRequest, ListPartitionReassignmentsRequest,
+               OffsetDeleteRequest, DescribeClusterRequest>(body, visit);
+}
+
+class Failure {
+ public:
+  Failure(std::int16_t version, const RequestFault& fault, const ExecuteRequest& execute)
+      : version_(version), error_(fault.error), topic_(fault.topic), execute_(execute) {}
+
+  /// Requests about configurations, and all whose response has one error for the whole.
+  template <class Request>
+  typename Request::Response of(const Request& request) const {
+    if constexpr (requires { request.resources; }) {
+      auto [failed, response] = split(request);
+      for (const auto& each : failed) {
+        if constexpr (std::is_same_v<Request, DescribeConfigsRequest>) {
+          response.results.push_back({error_, {}, each.resource_type, each.resource_name});
+        } else {
+          response.responses.push_back({error_, {}, each.resource_type, each.resource_name});
+        }
+      }
+      return response;
+    } else {
+      return {.error_code = error_};
+    }
+  }
+
+  ProduceResponse of(const ProduceRequest& request) const {
+    // A broker gives these only for a batch that is in its log. Clients take the last for a success.
+    if (error_ == ErrorCode::not_enough_replicas_after_append ||
+        error_ == ErrorCode::request_timed_out || error_ == ErrorCode::duplicate_sequence_number)
+      return after_append(request);
+    auto [failed, response] = split(request);
+    for (const auto& topic : failed) {
+      response.responses.push_back({topic.name});
+      for (const auto& each : topic.partition_data)
+        response.responses.back().partition_responses.push_back({each.index, error_});
+    }
+    return response;
+  }
+
+  FetchResponse of(FetchRequest request) const {
+    // The session would not know what the client was told, so it is closed (K-API-1b).
+    if (request.session_id != 0) (void)run(FetchRequest{.session_id = request.session_id});
+    constexpr std::int16_t has_sessions = 7;
+    if (version_ >= has_sessions && (error_ == ErrorCode::fetch_session_id_not_found ||
+                                     error_ == ErrorCode::invalid_fetch_session_epoch ||
+                                     error_ == ErrorCode::fetch_session_topic_id_error))
+      return {.error_code = error_};
+    request.session_epoch = -1;
+    request.max_wait_ms = 0;  // an error is returned at once
+    auto [failed, response] = split(request);
+    for (const auto& topic : failed) {
+      response.responses.push_back({topic.topic});
+      for (const auto& each : topic.partitions)
+        response.responses.back().partitions.push_back({each.partition, error_});
+    }
+    return response;
+  }
+
+  MetadataResponse of(MetadataRequest request) const {
+    const auto failed = take_failed(request);
+    auto response = run(request);  // clients need the list of brokers in any case
+    for (auto& topic : response.topics) {
+      if (is_about(topic, topic_)) topic = {error_, topic.name};
+    }
+    for (const auto& topic : failed) response.topics.push_back({error_, topic.name});
+    return response;
+  }
+
+  OffsetFetchResponse of(const OffsetFetchRequest& request) const {
+    constexpr std::int16_t has_group_error = 2;
+    if (version_ >= has_group_error && !is_partition_error()) return {.error_code = error_};
+    auto response = run(request);
+    for (auto& topic : response.topics) {
+      if (!is_about(topic, topic_)) continue;
+      for (auto& each : topic.partitions)
+        each = {.partition_index = each.partition_index, .metadata = "", .error_code = error_};
+    }
+    return response;
+  }
+
+  OffsetDeleteResponse of(const OffsetDeleteRequest& request) const {
+    return is_partition_error() ? per_partition(request) : OffsetDeleteResponse{error_};
+  }
+  OffsetCommitResponse of(const OffsetCommitRequest& request) const {
+    return per_partition(request);
+  }
+  ListOffsetsResponse of(const ListOffsetsRequest& request) const { return per_partition(request); }
+  DeleteRecordsResponse of(const DeleteRecordsRequest& request) const {
+    return per_partition(request);
+  }
+
+  OffsetForLeaderEpochResponse of(const OffsetForLeaderEpochRequest& request) const {
+    auto [failed, response] = split(request);
+    for (const auto& topic : failed) {
+      response.topics.push_back({topic.topic});
+      for (const auto& each : topic.partitions)
+        response.topics.back().partitions.push_back({error_, each.partition});
+    }
+    return response;
+  }
+
+  ElectLeadersResponse of(const ElectLeadersRequest& request) const {
+    auto [failed, response] = split(request);
+    auto& results = response.replica_election_results;
+    if (results.empty() && response.error_code == ErrorCode::none) response.error_code = error_;
+    for (const auto& topic : failed) {
+      results.push_back({topic.topic});
+      for (const auto each : topic.partitions)
+        results.back().partition_result.push_back({each, error_});
+    }
+    return response;
+  }
+
+  AlterPartitionReassignmentsResponse of(const AlterPartitionReassignmentsRequest& request) const {
+    auto [failed, response] = split(request);
+    if (response.responses.empty() && response.error_code == ErrorCode::none)
+      response.error_code = error_;
+    fail_partitions(failed, response.responses);
+    return response;
+  }
+
+  CreateTopicsResponse of(const CreateTopicsRequest& request) const {
+    auto [failed, response] = split(request);
+    for (const auto& topic : failed)
+      response.topics.push_back({.name = topic.name, .error_code = error_});
+    return response;
+  }
+
+  DeleteTopicsResponse of(const DeleteTopicsRequest& request) const {
+    auto [failed, response] = split(request);
+    for (const auto& topic : failed) response.responses.push_back({topic, error_});
+    return response;
+  }
+
+  CreatePartitionsResponse of(const CreatePartitionsRequest& request) const {
+    auto [failed, response] = split(request);
+    for (const auto& topic : failed) response.results.push_back({topic.name, error_});
+    return response;
+  }
+
+  DescribeGroupsResponse of(const DescribeGroupsRequest& request) const {
+    DescribeGroupsResponse response;
+    for (const auto& group : request.groups) response.groups.push_back({error_, group});
+    return response;
+  }
+
+  DeleteGroupsResponse of(const DeleteGroupsRequest& request) const {
+    DeleteGroupsResponse response;
+    for (const auto& group : request.groups_names) response.results.push_back({group, error_});
+    return response;
+  }
+
+  JoinGroupResponse of(const JoinGroupRequest& request) const {
+    return {.error_code = error_, .protocol_name = "", .member_id = request.member_id};
+  }
+
+ private:
+  /// In responses about a group's offsets, any other error is the whole group's.
+  bool is_partition_error() const {
+    return error_ == ErrorCode::unknown_topic_or_partition ||
+           error_ == ErrorCode::topic_authorization_failed ||
+           error_ == ErrorCode::unstable_offset_commit ||
+           error_ == ErrorCode::group_subscribed_to_topic;
+  }
+
+  template <class Request, class Response = typename Request::Response>
+  Response run(const Request& request) const {
+    const sim::Payload body = execute_(request);
+    const auto* response = body.as<Response>();
+    return response != nullptr ? *response : Response{};
+  }
+
+  template <class Request>
+  using Entries = std::remove_pointer_t<decltype(entries_of(std::declval<Request&>()))>;
+
+  template <class Request>
+  Entries<Request> take_failed(Request& request) const {
+    Entries<Request> failed;
+    if (auto* entries = entries_of(request)) {
+      for (const auto& entry : std::exchange(*entries, {}))
+        (is_about(entry, topic_) ? failed : *entries).push_back(entry);
+    }
+    return failed;
+  }
+
+  template <class Request>
+  struct Split {
+    Entries<Request> failed;
+    typename Request::Response response_to_rest{};
+  };
+
+  template <class Request>
+  Split<Request> split(Request request) const {
+    Split<Request> parts{take_failed(request)};
+    if (const auto* rest = entries_of(request); rest != nullptr && !rest->empty())
+      parts.response_to_rest = run(request);
+    return parts;
+  }
+
+  template <class Topics, class Results>
+  void fail_partitions(const Topics& topics, Results& results) const {
+    for (const auto& topic : topics) {
+      results.push_back({topic.name});
+      for (const auto& each : topic.partitions)
+        results.back().partitions.push_back(
+            {.partition_index = each.partition_index, .error_code = error_});
+    }
+  }
+
+  template <class Request>
+  typename Request::Response per_partition(const Request& request) const {
+    auto [failed, response] = split(request);
+    fail_partitions(failed, response.topics);
+    return response;
+  }
+
+  ProduceResponse after_append(const ProduceRequest& request) const {
+    auto response = run(request);
+    for (auto& topic : response.responses) {
+      for (auto& each : topic.partition_responses) {
+        if (is_about(topic, topic_) && each.error_code == ErrorCode::none) each.error_code = error_;
+      }
+    }
+    return response;
+  }
+
+  std::int16_t version_;
+  ErrorCode error_;
+  const std::string& topic_;
+  const ExecuteRequest& execute_;
+};
+
+}  // namespace
+}  // namespace injected
+
+bool can_fail(const sim::Payload& request, const RequestFault& fault) {
+  if (fault.error == ErrorCode::none) {
+    const auto* produce = request.as<ProduceRequest>();
+    // With acks=0 there is no response to delay or to drop.
+    if (produce != nullptr && produce->acks == 0 && fault.drop != RequestFault::Drop::connection)
+      return false;
+    if (fault.topic.empty()) return true;
+  }
+  bool found = false;
+  injected::visit_request(request, [&](auto typed) {
+    const auto* entries = injected::entries_of(typed);
+    found = entries == nullptr;
+    if (found) return;
+    for (const auto& entry : *entries) found = found || injected::is_about(entry, fault.topic);
+  });
+  return found;
+}
+
+sim::Payload error_response(const sim::Payload& request, std::int16_t version,
+                            const RequestFault& fault, const ExecuteRequest& execute) {
+  const injected::Failure failure(version, fault, execute);
+  sim::Payload response;
+  injected::visit_request(request, [&](const auto& typed) { response = failure.of(typed); });
+  return response;
+}
+
+}  // namespace logquake::kafka
