@@ -62,6 +62,7 @@ logquake_test(reports
     story/story_test.cc
     text/text_report_test.cc
     story/timeline_test.cc
+    timing_test.cc
     story/way_story_test.cc
     story/ways_test.cc
   LIBRARIES logquake::reports logquake::sim_testing nlohmann_json::nlohmann_json rapidcheck ZLIB::ZLIB)

@@ -49,6 +49,7 @@ struct CampaignSummary {
   std::vector<std::string> missing_probes;  // that were required and not reached
   bool interrupted = false;
   std::vector<std::string> headline{};  // the verdict, then what happened to the data
+  std::string comparison{};             // of the configurations, already in Markdown
 };
 
 }  // namespace logquake::report

@@ -1,6 +1,7 @@
 add_library(logquake_campaign
   branch_faults.cc
   campaign.cc
+  comparison.cc
   coverage.cc
   exam.cc
   exam_paper.cc
@@ -9,16 +10,19 @@ add_library(logquake_campaign
   hunt.cc
   hunt_directory.cc
   hunt_log.cc
+  hunt_page.cc
   hunt_report.cc
   hunt_schema.cc
   hunt_text.cc
   hunted_run.cc
   merge.cc
+  run_pages.cc
   run_summary.cc
   seed_explorer.cc
   shard.cc
   state_tracker.cc
-  stories.cc)
+  stories.cc
+  vary.cc)
 add_library(logquake::campaign ALIAS logquake_campaign)
 set_target_properties(logquake_campaign PROPERTIES EXPORT_NAME campaign)
 logquake_public_headers(logquake_campaign)

@@ -7,6 +7,7 @@
 
 #include "harness/campaign/guided_search.h"
 #include "harness/campaign/hunt_directory.h"
+#include "harness/campaign/run_pages.h"
 #include "harness/campaign/stories.h"
 #include "harness/inspect/directory_owner.h"
 #include "harness/process/first_in_order.h"
@@ -247,6 +248,8 @@ class Hunter {
     }
     if (!is_interrupted_) {
       tell_stories(report, scenarios_, request_.jobs, [this] { return progress_(state_); });
+      if (request_.makes_run_pages)
+        make_run_pages(report, scenarios_, request_.jobs, [this] { return progress_(state_); });
     }
     std::vector<NamedFile> files;
     const auto timings = read_hunt_file(directory, "timings.jsonl");

@@ -26,6 +26,7 @@ struct HuntRequest {
   Duration sync_every = 200ms;
   bool require_probes = false;
   std::vector<std::string> required_probes;  // see Coverage::missing()
+  bool makes_run_pages = false;              // see run_pages.h
 };
 
 /// How far a hunt is.

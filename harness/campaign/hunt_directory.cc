@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <map>
 
+#include "harness/campaign/hunt_page.h"
 #include "harness/campaign/hunt_text.h"
 #include "harness/campaign/stories.h"
 #include "harness/inspect/directory_owner.h"
@@ -132,6 +133,8 @@ std::vector<NamedFile> files_of_report(const HuntReport& report) {
   // Several checkers may have failed in one run: it is told once.
   std::sort(files.begin(), files.end());
   files.erase(std::unique(files.begin(), files.end()), files.end());
+  files.insert(files.end(), report.run_pages.begin(), report.run_pages.end());
+  files.emplace_back("hunt.html", hunt_page(report));
   files.emplace_back("junit.xml", report::junit_report(summary));
   files.emplace_back("summary.md", report::markdown_summary(summary));
   files.emplace_back("hunt.json", to_json(report));

@@ -5,8 +5,8 @@
 //     timings.jsonl   how long they took
 //     hunt.json       the report; while it is missing or says `interrupted`, the hunt can go on
 //     scenario.toml   as run; scenario-1.toml and so on where there are several
-//     stories/        the cheapest run of each kind of failure, told
-//     junit.xml, summary.md
+//     stories/        the cheapest run of each kind of failure, told; pages of notable runs
+//     hunt.html, junit.xml, summary.md
 #pragma once
 
 #include <string>
@@ -45,7 +45,7 @@ HuntReport report_of(const Campaign& campaign, std::vector<LoggedRun> runs, std:
 std::string sorted_timings(std::string_view text, const Campaign& campaign,
                            const std::vector<LoggedRun>& runs, Duration& cpu);
 
-/// hunt.json, junit.xml, summary.md and the stories. hunt.json comes last.
+/// hunt.json, hunt.html, junit.xml, summary.md and the stories. hunt.json comes last.
 std::vector<NamedFile> files_of_report(const HuntReport& report);
 /// Puts each file in its place at once, the last one last. Errors: io_error, no_space.
 Status replace_files(const std::string& directory, const std::vector<NamedFile>& files);

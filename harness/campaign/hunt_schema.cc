@@ -67,7 +67,22 @@ constexpr std::string_view report_schema = R"json({
                "description": "how often each kind was injected"},
     "probes": {"type": "object", "additionalProperties": {"type": "integer"},
                "description": "runs that reached each probe"},
-    "scenarios": {"type": "array", "items": {"type": "object", "description": "the counts of each scenario"}},
+    "scenarios": {"type": "array", "items": {"type": "object", "description": "the counts of each scenario, or of each configuration of --vary", "properties": {
+      "varied": {"type": "array", "items": {"type": "string"}, "description": "KEY=VALUE for each --vary"},
+      "harms": {"type": "array", "items": {"type": "object"}, "description": "as above"},
+      "flows": {"type": "array", "items": {"type": "object"}, "description": "the sums of the flows in hunt.jsonl; empty if not measured"},
+      "writes": {"type": "object", "description": "in simulated time; null means not measured", "properties": {
+        "unavailable": {"type": ["object", "null"], "description": "per run", "properties": {
+          "runs": {"type": "integer"}, "mean_ns": {"type": "integer"}, "max_ns": {"type": "integer"}}},
+        "latency": {"type": ["object", "null"], "description": "of the slowest kind", "properties": {
+          "p50_ns": {"type": "integer"}, "p99_ns": {"type": "integer"}, "max_ns": {"type": "integer"}}}}},
+      "end_to_end": {"type": "object", "description": "like writes, for flows"},
+      "timings": {"type": "array", "items": {"type": "object", "description": "like writes, for one kind of write or one flow", "properties": {
+        "write": {"type": "boolean"}, "from": {"type": "string"}, "to": {"type": "string"},
+        "unavailable": {"type": "object"}, "latency": {"type": ["object", "null"]}}}},
+      "first_runs": {"type": "array", "description": "the first failed run, and the first of each harm", "items": {"type": "object", "properties": {
+        "shows": {"type": "array", "items": {"type": "string"}}, "seed": {"type": "integer"},
+        "name": {"type": "string"}, "reproduce": {"type": "string"}}}}}}},
     "coverage": {"type": "object", "properties": {
       "probes": {"type": "object", "additionalProperties": {"type": "object", "properties": {
         "kind": {"enum": ["", "reachable", "sometimes", "always", "unreachable", "number"]},
@@ -104,7 +119,7 @@ constexpr std::string_view log_schema = R"json({
     "signature": {"type": "string", "description": "the message without its numbers"},
     "message": {"type": "string"},
     "also": {"type": "array", "description": "the first violations of other checkers", "items": {"type": "object"}},
-    "reproduce": {"type": "string", "description": "present if the run did not pass"},
+    "reproduce": {"type": "string", "description": "present if the run did not pass, or has harms"},
     "name": {"type": "string", "description": "the run's name, for `logquake replay`"},
     "fingerprint": {"type": "string", "pattern": "^[0-9a-f]{16}$"},
     "events": {"type": "integer", "minimum": 0},
@@ -123,6 +138,16 @@ constexpr std::string_view log_schema = R"json({
       "allowed_by": {"type": "array", "items": {"type": "string"}},
       "runs": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
     "not_checked": {"type": "array", "items": {"type": "string"}},
+    "flows": {"type": "array", "description": "the checked data flows", "items": {"type": "object", "properties": {
+      "kind": {"type": "string"}, "from": {"type": "string"}, "to": {"type": "string"}, "unit": {"type": "string"},
+      "total": {"type": "integer"}, "delivered": {"type": "integer"}, "duplicated": {"type": "integer"}, "lost": {"type": "integer"},
+      "stale": {"type": "integer"}, "pending": {"type": "integer"}, "removed": {"type": "integer"}}}},
+    "timings": {"type": "array", "description": "of each kind of write and each flow, in simulated time", "items": {"type": "object", "properties": {
+      "write": {"type": "boolean"}, "from": {"type": "string"}, "to": {"type": "string"},
+      "latency": {"type": "object", "description": "a histogram", "properties": {
+        "up_to_us": {"type": "array", "items": {"type": "integer"}}, "counts": {"type": "array", "items": {"type": "integer"}}}},
+      "stalls": {"type": "array", "description": "when it was unavailable", "items": {"type": "object", "properties": {
+        "from_ns": {"type": "integer"}, "to_ns": {"type": "integer"}}}}}}},
     "added_steps": {"type": "integer", "description": "fault steps that --guided added to the seed; name includes them, content_hash does not"},
     "others": {"type": "array", "items": {"type": "object"}, "description": "with --guided, the seed's other runs, in the same format; the line itself is the run that failed, or else the unchanged one"},
     "idle": {"const": 1, "description": "present if the verdict is unknown because random faults left nothing to check"}

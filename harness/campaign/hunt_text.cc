@@ -4,6 +4,8 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "harness/campaign/comparison.h"
+#include "harness/campaign/vary.h"
 #include "harness/document/json_fields.h"
 #include "harness/run/failure.h"
 #include "reports/outcome.h"
@@ -21,19 +23,53 @@ double seconds(Duration duration) {
          1000;
 }
 
-std::string scenario_names(const Campaign& campaign) {
-  std::string names;
-  for (const auto& scenario : campaign.scenarios) {
-    names += (names.empty() ? "" : ", ") + scenario.name;
+/// `percentile` gives a latency. What was not measured is null.
+template <class Percentile>
+Json measurements_json(const Unavailability& time, Percentile percentile) {
+  Json out = {{"unavailable", nullptr}, {"latency", nullptr}};
+  if (const auto mean = time.mean())
+    out["unavailable"] = {
+        {"runs", time.runs}, {"mean_ns", mean->count()}, {"max_ns", time.longest.count()}};
+  if (percentile(50)) {
+    out["latency"] = {{"p50_ns", percentile(50)->count()},
+                      {"p99_ns", percentile(99)->count()},
+                      {"max_ns", percentile(100)->count()}};
   }
-  return names;
+  return out;
+}
+
+Json comparison_json(const CampaignScenario& scenario, const RunSummary& summary) {
+  Json out;
+  JsonWriter fields(out);
+  fields("varied", scenario.varied);
+  fields("harms", summary.outcome);
+  fields("flows", summary.flows);
+  out["writes"] = measurements_json(summary.writes_unavailable,
+                                    [&](int percent) { return summary.write_latency(percent); });
+  out["end_to_end"] = measurements_json(
+      summary.flows_unavailable, [&](int percent) { return summary.end_to_end_latency(percent); });
+  out["timings"] = Json::array();
+  for (const auto& timing : summary.timings) {
+    Json one = {{"write", timing.is_write}, {"from", timing.from}, {"to", timing.to}};
+    one.update(measurements_json(timing.unavailable,
+                                 [&](int percent) { return timing.latency.percentile(percent); }));
+    out["timings"].push_back(std::move(one));
+  }
+  out["first_runs"] = Json::array();
+  for (const auto& [shows, example] : notable_runs(summary)) {
+    out["first_runs"].push_back({{"shows", shows},
+                                 {"seed", example.seed},
+                                 {"name", example.name},
+                                 {"reproduce", example.command}});
+  }
+  return out;
 }
 
 Json failures_of(const HuntReport& report) {
   Json failures = Json::array();
   for (const auto& failure : failures_that_count(report)) {
     const auto& cheapest = failure.cheapest;
-    failures.push_back({{"scenario", report.campaign.scenarios[failure.scenario].name},
+    failures.push_back({{"scenario", name_with_values(report.campaign.scenarios[failure.scenario])},
                         {"checker", failure.checker},
                         {"signature", failure.signature},
                         {"verdict", report::name_of(failure.verdict)},
@@ -92,6 +128,7 @@ Json scenarios_of(const HuntReport& report) {
                          {"crashed", counts.crashed},
                          {"nondeterministic", counts.nondeterministic},
                          {"idle", counts.idle}});
+    scenarios.back().update(comparison_json(scenario, report.summaries[at]));
   }
   return scenarios;
 }
@@ -242,6 +279,18 @@ std::string shard_text(const Campaign& campaign) {
 
 }  // namespace
 
+std::string scenario_names(const Campaign& campaign) {
+  std::string names;
+  const CampaignScenario* previous = nullptr;
+  for (const auto& scenario : campaign.scenarios) {
+    const bool repeats = previous != nullptr && !scenario.varied.empty() &&
+                         previous->asked_for == scenario.asked_for;
+    if (!repeats) names += (names.empty() ? "" : ", ") + scenario.name;
+    previous = &scenario;
+  }
+  return names;
+}
+
 std::string to_json(const HuntReport& report) {
   const auto& campaign = report.campaign;
   Json probes = Json::object();
@@ -303,7 +352,8 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
   auto text = format("{}: {} runs, seeds {} to {}{}{}\n",
                      report::readable(scenario_names(campaign)), counts.runs, campaign.first,
                      report.last, shard_text(campaign), report.interrupted ? ", interrupted" : "");
-  for (std::size_t at = 0; campaign.scenarios.size() > 1 && at < campaign.scenarios.size(); ++at) {
+  const bool lists_scenarios = campaign.scenarios.size() > 1 && !is_comparison(campaign);
+  for (std::size_t at = 0; lists_scenarios && at < campaign.scenarios.size(); ++at) {
     text += format("    {}: {} runs, {}\n", report::readable(campaign.scenarios[at].name),
                    report.scenarios[at].runs, counts_text(report.scenarios[at]));
   }
@@ -339,6 +389,7 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
             : format(", shortest in seed {} ({} events)", cheapest.seed, cheapest.events),
         cheapest.message, cheapest.command);
   }
+  if (is_comparison(campaign)) text += comparison_text(report);
   return text + verdict_text(report);
 }
 
@@ -349,6 +400,7 @@ report::CampaignSummary summary_of(const HuntReport& report) {
                          report.last, shard_text(campaign));
   summary.interrupted = report.interrupted;
   summary.headline = headline_of(report);
+  if (is_comparison(campaign)) summary.comparison = comparison_markdown(report);
   summary.coverage = coverage_lines(report);
   summary.probes_are_required = report.probes_are_required;
   summary.missing_probes = report.missing_probes;
@@ -356,7 +408,8 @@ report::CampaignSummary summary_of(const HuntReport& report) {
   for (std::size_t at = 0; at < campaign.scenarios.size(); ++at) {
     const auto& known = campaign.scenarios[at];
     const auto& counts = report.scenarios[at];
-    report::ScenarioSummary scenario{.name = known.name, .about = known.about, .file = {}};
+    report::ScenarioSummary scenario{
+        .name = name_with_values(known), .about = known.about, .file = {}};
     if (known.asked_for.find('/') != std::string::npos || known.asked_for.ends_with(".toml")) {
       scenario.file =
           known.asked_for.starts_with("./") ? known.asked_for.substr(2) : known.asked_for;

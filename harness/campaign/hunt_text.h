@@ -9,6 +9,9 @@
 
 namespace logquake::scenario {
 
+/// Separated by commas; once for all configurations of a scenario.
+std::string scenario_names(const Campaign& campaign);
+
 /// hunt.json. Only `seconds` and `cpu_seconds` differ between hunts with the same runs.
 std::string to_json(const HuntReport& report);
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "harness/campaign/hunt_directory.h"
+#include "harness/campaign/run_pages.h"
 #include "harness/campaign/stories.h"
 #include "harness/document/document.h"
 #include "harness/document/text_files.h"
@@ -24,6 +25,7 @@ struct ShardResult {
   std::string text;
   Duration wall{};
   report::Secrets secrets{};
+  std::vector<std::string> missing_probes{};  // by --require-probes, which only hunt.json records
 };
 
 Result<ShardResult> read_shard(const std::string& directory) {
@@ -50,6 +52,10 @@ Result<ShardResult> read_shard(const std::string& directory) {
     if (milliseconds >= 0 && milliseconds < 1e12) {
       shard.wall = std::chrono::milliseconds(static_cast<std::int64_t>(milliseconds + 0.5));
     }
+  }
+  const nlohmann::json::json_pointer missing("/coverage/required_probes_missing");
+  for (const auto& probe : json.contains(missing) ? json.at(missing) : nlohmann::json()) {
+    if (probe.is_string()) shard.missing_probes.push_back(probe.get<std::string>());
   }
   return shard;
 }
@@ -121,7 +127,8 @@ std::uint64_t first_failure_in(const std::vector<ShardResult>& shards) {
 }
 
 /// The stories that the shards have told of the same runs.
-void find_stories(HuntReport& report, const std::vector<ShardResult>& shards) {
+void find_stories(HuntReport& report, std::span<const ShardResult> shards) {
+  for (const auto& shard : shards) find_run_pages(report, shard.directory);
   for (std::size_t at = 0; at < report.failures.size() && at < most_stories; ++at) {
     auto& failure = report.failures[at];
     for (const auto& shard : shards) {
@@ -154,6 +161,8 @@ Result<HuntReport> report_in(const std::string& directory) {
   auto runs = runs_that_count(shard->log.campaign, std::move(shard->log.runs));
   auto report = report_of(shard->log.campaign, runs, shard->text);
   report.wall = shard->wall;
+  report.missing_probes = shard->missing_probes;
+  find_stories(report, {&*shard, 1});
   return report;
 }
 

@@ -78,7 +78,9 @@ RunClass class_of(const HuntedRun& run) {
   if (std::ranges::count(run.outcome, report::Harm::loss, &report::HarmTotal::harm) > 0)
     return RunClass::loss;
   if (is_unknown) return RunClass::unknown;
-  return run.outcome.empty() ? RunClass::clean : RunClass::other_harm;
+  // Without a ledger, as in hunts of earlier releases, any anomaly may be lost data.
+  const bool is_clean = run.outcome.empty() && (run.anomalies.empty() || !run.flows.empty());
+  return is_clean ? RunClass::clean : RunClass::other_harm;
 }
 
 void RunSummary::add(const HuntedRun& run) {

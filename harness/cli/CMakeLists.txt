@@ -55,6 +55,7 @@ logquake_test(cli
     regressions_command_test.cc
     replay_command_test.cc
     shrink_command_test.cc
+    vary_command_test.cc
     why_command_test.cc
     ../scenario/trial_kit.cc
     stored_directory_test.cc

@@ -182,6 +182,10 @@ constexpr auto flag_table = std::to_array<Flag>({
      "override a value of the scenario, such as cluster.brokers=5 or workload.0.every=5ms; "
      "repeatable",
      &Settings::sets},
+    {"vary", "KEY=A,B",
+     "compare configurations: run the same seeds with each value, as --set would set it; "
+     "repeatable, for at most 32 combinations",
+     &Settings::varied},
     offering(Completes::defects, {"defect", "NAME", "inject a bug from `list defects`; repeatable",
                                   &Settings::defects}),
     offering(Completes::bars,

@@ -3,11 +3,13 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "harness/campaign/branch_faults.h"
 #include "harness/campaign/hunt.h"
 #include "harness/campaign/hunt_directory.h"
 #include "harness/campaign/merge.h"
+#include "harness/campaign/vary.h"
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/destination.h"
@@ -20,6 +22,7 @@
 #include "harness/scenario/default_mix.h"
 #include "harness/shrink/document_path.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -34,6 +37,7 @@ struct AskedHunt {
   Campaign campaign;
   std::vector<Scenario> scenarios;
   HuntRequest request;
+  std::vector<VariedValues> varied;  // of each scenario; empty without --vary
 };
 
 /// Bazel fails a sharded test that does not touch this file.
@@ -95,6 +99,7 @@ class HuntArguments {
     }
     request.jobs = arguments->jobs_or_all();
     request.time = arguments->time;
+    request.makes_run_pages = true;
     campaign.patience = arguments->patience.value_or(campaign.patience);
     if (!request.resume) campaign.memory_bytes = usual_memory;
     campaign.memory_bytes = arguments->memory.value_or(campaign.memory_bytes);
@@ -133,10 +138,19 @@ class HuntArguments {
     campaign.version = std::string(version());
     campaign.binary = hash_of_this_binary();
     campaign.sets = asked.scenarios.front().sets;
+    asked.varied.resize(asked.scenarios.size());
+    // The varied values and their pins come last, and are not common to all.
+    const auto& values = asked.varied.front();
+    campaign.sets.resize(campaign.sets.size() - values.size() -
+                         swarm_pins(asked.scenarios.front().swarm, values).size());
     campaign.scenarios.clear();
     for (const auto& scenario : asked.scenarios) {
       auto known = campaign_scenario_of(scenario);
+      known.varied = asked.varied[campaign.scenarios.size()];
       if (const auto same = campaign.find(known.content_hash)) {
+        if (const auto& other = campaign.scenarios[*same].varied; other != known.varied)
+          return fail(format("--vary: {} and {} give the same scenario", joined(other),
+                             joined(known.varied)));
         return fail(format("hunt: {} and {} are the same scenario",
                            campaign.scenarios[*same].asked_for, scenario.asked_for));
       }
@@ -148,6 +162,11 @@ class HuntArguments {
   bool read_named(AskedHunt& asked) {
     if (settings_.subjects.empty())
       return fail("SCENARIO is required (see `logquake hunt --help`)");
+    if (!settings_.varied.empty()) return read_configurations(asked);
+    if (is_comparison(asked.campaign))
+      return fail(
+          "--resume: repeat the hunt's --vary and --set flags, or omit SCENARIO to continue with "
+          "the stored copies");
     Settings one = settings_;
     one.defects = asked.campaign.defects;
     const bool has_stored_sets = settings_.sets.empty() && !asked.campaign.sets.empty();
@@ -158,6 +177,32 @@ class HuntArguments {
       for (const auto& earlier : asked.campaign.scenarios)
         use_recorded_mix(*scenario, earlier.content_hash);
       asked.scenarios.push_back(std::move(*scenario));
+    }
+    return true;
+  }
+
+  bool read_configurations(AskedHunt& asked) const {
+    const auto configurations = configurations_of(settings_.varied, settings_.sets);
+    if (!configurations) return fail(configurations.error().message);
+    std::set<std::string> printed;
+    for (const auto& name : settings_.subjects) {
+      for (auto values : *configurations) {
+        Problems problems("logquake");
+        auto scenario = load_configuration(name, catalog_, {settings_.sets, asked.campaign.defects},
+                                           values, problems);
+        if (!scenario) {
+          print_error(problems.to_text());
+          std::ranges::transform(values, values.begin(), report::without_secrets);
+          return fail(format("--vary: cannot run {} with {}", name, joined(values)));
+        }
+        for (auto notice : problems.notices()) {
+          notice.message = "notice: " + notice.message;
+          if (printed.insert(name + notice.message).second) print_error(to_string(notice) + "\n");
+        }
+        const auto masked = scenario->sets.begin() + std::ssize(settings_.sets);
+        asked.varied.emplace_back(masked, masked + std::ssize(values));
+        asked.scenarios.push_back(std::move(*scenario));
+      }
     }
     return true;
   }
@@ -201,6 +246,8 @@ class HuntArguments {
   }
 
   bool read_stored(AskedHunt& asked) const {
+    if (!settings_.varied.empty())
+      return fail("--vary needs SCENARIO; --resume alone continues with the stored configurations");
     const auto& campaign = asked.campaign;
     const auto files = scenario_file_names(campaign.scenarios.size());
     for (std::size_t at = 0; at < files.size(); ++at) {
@@ -215,6 +262,9 @@ class HuntArguments {
       name.sets = are_recorded ? campaign.sets : settings_.sets;
       auto scenario = stored_scenario(asked.request.directory, files[at], name, catalog_);
       if (!scenario) return false;
+      const auto& values = asked.varied.emplace_back(campaign.scenarios[at].varied);
+      std::ranges::copy(values, std::back_inserter(scenario->sets));
+      std::ranges::copy(swarm_pins(scenario->swarm, values), std::back_inserter(scenario->sets));
       asked.scenarios.push_back(std::move(*scenario));
     }
     return true;

@@ -31,7 +31,8 @@ void annotate_for_github(const HuntReport& report, bool is_json) {
 int tell_hunt(const HuntReport& report, const std::string& directory, const Settings& settings) {
   const bool is_json = settings.format == "json";
   print(is_json ? to_json(report)
-                : format("{}/hunt.json\n", directory) + to_text(report, settings.coverage));
+                : format("{0}/hunt.json\n{0}/hunt.html\n", directory) +
+                      to_text(report, settings.coverage));
   if (settings.annotations == "github") annotate_for_github(report, is_json);
   if (report.interrupted) {
     print_error(format("logquake: continue with `logquake hunt --resume {}`\n", directory));

@@ -1,6 +1,7 @@
 // replay and report: a run that is there already, once more.
 #include <filesystem>
 
+#include "harness/campaign/hunt_page.h"
 #include "harness/campaign/hunt_text.h"
 #include "harness/campaign/merge.h"
 #include "harness/cli/arguments.h"
@@ -125,6 +126,12 @@ int report_command(const Settings& settings, const Catalog& catalog) {
     if (settings.format != "json") {
       const auto hunt = report_in(folder);
       if (!hunt) return bad_input(format("report: {}", hunt.error().message));
+      // A hunt on a read-only disk can still be read.
+      if (const auto page = folder + "/hunt.html"; replace_file(page, hunt_page(*hunt))) {
+        print(page + "\n");
+      } else {
+        print_error(format("logquake: warning: {}: cannot be written\n", page));
+      }
       print(to_text(*hunt, settings.coverage));
       return 0;
     }

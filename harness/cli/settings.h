@@ -72,6 +72,7 @@ struct Settings {
   std::string at;
   std::vector<std::string> faults{};  // that `branch` adds
   bool guided = false;
+  std::vector<std::string> varied;  // each --vary
 };
 
 /// Seeds A to B, both included; without an end a hunt counts up.

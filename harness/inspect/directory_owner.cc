@@ -65,7 +65,7 @@ std::set<std::string> own_names_in(const fs::path& directory) {
   } else if (is_stamped(
                  nlohmann::json::parse(first_line_in(directory / "hunt.jsonl"), nullptr, false))) {
     for (const std::string name :
-         {"hunt.jsonl", "timings.jsonl", "hunt.json", "junit.xml", "summary.md"})
+         {"hunt.jsonl", "timings.jsonl", "hunt.json", "hunt.html", "junit.xml", "summary.md"})
       names.insert({name, name + ".new"});
     int number = 1;
     while (add_scenario_files(directory, format("scenario-{}.toml", number), names)) ++number;
@@ -121,6 +121,8 @@ bool holds_unfinished_hunt(const fs::path& directory) {
 }
 
 bool is_story_name(const std::string& name) {
+  if (name.starts_with("run-seed-") && (name.ends_with(".html") || name.ends_with(".html.new")))
+    return true;
   return name.find("-seed-") != std::string::npos &&
          (name.ends_with(".txt") || name.ends_with(".txt.new"));
 }

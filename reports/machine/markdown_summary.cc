@@ -36,6 +36,7 @@ std::string markdown_summary(const CampaignSummary& summary) {
   auto text = format("### logquake: {}{}\n\n", markdown_escaped(summary.title),
                      summary.interrupted ? ", interrupted" : "");
   for (const auto& line : summary.headline) text += markdown_escaped(line) + "\n\n";
+  text += summary.comparison;
   text += "| scenario | runs | passed | violated | crashed | unknown | nondeterministic |\n";
   text += "|---|---:|---:|---:|---:|---:|---:|\n";
   for (const auto& scenario : summary.scenarios) {

@@ -48,6 +48,7 @@ logquake_test(program
     exam_command_test.cc
     help_test.cc
     korean_test.cc
+    measurements_test.cc
     outcome_test.cc
     passwords_test.cc
     project_files_test.cc
