@@ -79,8 +79,9 @@ class Random {
 /// A value that depends on (seed, label, occurrence) and nothing else: how everything is settled
 /// that can only be settled while the run is under way. Equal in every run that meets the same
 /// occurrence.
-constexpr std::uint64_t keyed_value(std::uint64_t seed, std::uint64_t label_hash,
-                                    std::uint64_t occurrence) {
+[[gnu::always_inline]] constexpr std::uint64_t keyed_value(std::uint64_t seed,
+                                                           std::uint64_t label_hash,
+                                                           std::uint64_t occurrence) {
   return mix64(mix64(seed ^ mix64(label_hash)) + occurrence * 0x9e3779b97f4a7c15ULL);
 }
 /// Brings a keyed value into [0, bound), bound at least 1; the bias is below bound / 2^32.

@@ -57,7 +57,8 @@ struct Exception {
   std::string_view name;
   std::string_view why;
 };
-constexpr std::array<Exception, 4> exceptions{{
+constexpr std::array<Exception, 5> exceptions{{
+    {"sim/base/built_once.h", "static", "constant tables, built without arguments"},
     {"models/database/", "double", "FLOAT and DOUBLE are SQL's own types"},
     {"models/database/", "float", "FLOAT and DOUBLE are SQL's own types"},
     {"models/connect/", "double", "JSON's numbers and Connect's FLOAT64"},
@@ -85,7 +86,7 @@ class Judge {
   void judge() {
     for (std::size_t at = 0; at < tokens_.size(); ++at) {
       name(at);
-      if (tokens_[at].text == "static") statics(at);
+      if (tokens_[at].text == "static" && !is_excepted(file_.path, "static")) statics(at);
       if (tokens_[at].text == "catch") catches(at);
     }
   }

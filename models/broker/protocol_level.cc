@@ -23,6 +23,8 @@ std::optional<ProtocolLevel> ProtocolLevel::of(std::string_view text) {
                                                           {3, 6, 2},
                                                           {3, 7, 4}});
   for (const auto& release : releases) {
+    if (text.size() < 3 || text[0] - '0' != release.major || text[2] - '0' != release.minor)
+      continue;
     const auto name = format("{}.{}", release.major, release.minor);
     if (text == name || text.starts_with(name + ".")) return release;
     for (int step = 0; step <= release.step; ++step) {

@@ -17,6 +17,7 @@
 #include "models/client/producer_batch.h"
 #include "models/client/sequences.h"
 #include "models/protocol/errors.h"
+#include "sim/base/cached_map.h"
 #include "sim/random.h"
 
 namespace logquake::kafka {
@@ -117,7 +118,7 @@ class Accumulator {
   Sequences sequences_;
   CompressionRatios ratios_;
   std::map<BatchId, ProducerBatch> batches_;
-  std::map<TopicPartition, Queue> queues_;
+  CachedMap<TopicPartition, Queue> queues_;
   std::map<BrokerId, std::size_t> next_partition_;  // where the next drain begins
   BatchId next_batch_{1};
   std::int64_t used_ = 0;  // Invariant: the sum of what the batches reserved

@@ -14,7 +14,7 @@ ConsumerPositions::Partition* ConsumerPositions::find(const TopicPartition& name
 }
 
 void ConsumerPositions::assign(const std::vector<TopicPartition>& partitions) {
-  std::map<TopicPartition, Partition> next;
+  CachedMap<TopicPartition, Partition> next;
   for (const auto& name : partitions) {
     auto* before = find(name);
     next[name] = before ? std::move(*before) : Partition{};

@@ -14,6 +14,7 @@
 #include "models/protocol/errors.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/offset_for_leader_epoch.h"
+#include "sim/base/cached_map.h"
 
 namespace logquake::kafka {
 
@@ -114,7 +115,7 @@ class ConsumerPositions {
   Partition* find(const TopicPartition& name);
 
   OffsetReset policy_;
-  std::map<TopicPartition, Partition> partitions_;
+  CachedMap<TopicPartition, Partition> partitions_;
   std::optional<TopicPartition>
       last_taken_;  // the next take() begins after it: no partition starves
   std::optional<Error> error_;

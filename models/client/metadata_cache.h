@@ -11,6 +11,7 @@
 
 #include "models/protocol/fetch.h"
 #include "models/protocol/metadata.h"
+#include "sim/base/cached_map.h"
 #include "sim/network/connection.h"
 
 namespace logquake::kafka {
@@ -58,7 +59,7 @@ class MetadataCache {
   std::map<BrokerId, sim::Address> brokers_;
   void forget(const std::string& topic);
 
-  std::map<std::string, Topic> topics_;
+  CachedMap<std::string, Topic> topics_;
   std::map<std::string, Topic> forgotten_;  // the last answer did not know them
   std::map<std::string, ErrorCode> errors_;
   BrokerId controller_ = no_broker;

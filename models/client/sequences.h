@@ -10,6 +10,7 @@
 #include "models/client/producer_batch.h"
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
+#include "sim/base/cached_map.h"
 
 namespace logquake::kafka {
 
@@ -77,7 +78,7 @@ class Sequences {
   SequenceMistakes mistakes_;
   ProducerId producer_id_ = no_producer_id;
   ProducerEpoch producer_epoch_ = no_producer_epoch;
-  std::map<TopicPartition, Partition> partitions_;
+  CachedMap<TopicPartition, Partition> partitions_;
   bool is_bump_requested_ = false;
   std::set<TopicPartition> to_restart_;
 };

@@ -24,6 +24,7 @@ target_link_libraries(logquake_base PUBLIC fmt::fmt PRIVATE isal pcre2-8 logquak
 logquake_test(base
   SOURCES
     ascii_test.cc
+    cached_map_test.cc
     base64_test.cc
     bytes_test.cc
     describe_test.cc

@@ -12,11 +12,11 @@
 
 namespace logquake {
 
-std::uint64_t hash64(ByteView bytes, std::uint64_t seed) {
+[[gnu::flatten]] std::uint64_t hash64(ByteView bytes, std::uint64_t seed) {
   return XXH64(bytes.data(), bytes.size(), seed);
 }
 
-std::uint64_t hash64(std::string_view text, std::uint64_t seed) {
+[[gnu::flatten]] std::uint64_t hash64(std::string_view text, std::uint64_t seed) {
   return hash64(view_of(text), seed);
 }
 

@@ -46,15 +46,9 @@ class SharedView {
   }
   ~SharedView() = default;
 
-  void on_fact(const TraceEvent& event) {
-    if (event.trace != nullptr) {
-      if (!has_begun_) join(*event.trace);
-      if (std::exchange(common_->last, event.id) == event.id) return;
-    }
-    for (const auto& each : common_->previews) {
-      if (const auto preview = each.lock()) (*preview)(event);
-    }
-    common_->view.on_fact(event);
+  [[gnu::always_inline]] void on_fact(const TraceEvent& event) {
+    // All listeners but the first get here with an event that the view has already.
+    if (common_->last != event.id || event.trace == nullptr || !has_begun_) feed(event);
   }
 
   /// For whoever is no listener: the trace gives the view its facts from now on.
@@ -76,6 +70,17 @@ class SharedView {
     EventId last{};                                  // the fact that it has taken in
     std::vector<std::weak_ptr<Preview>> previews{};  // a listener may end before the others
   };
+
+  void feed(const TraceEvent& event) {
+    if (event.trace != nullptr) {
+      if (!has_begun_) join(*event.trace);
+      if (std::exchange(common_->last, event.id) == event.id) return;
+    }
+    for (const auto& each : common_->previews) {
+      if (const auto preview = each.lock()) (*preview)(event);
+    }
+    common_->view.on_fact(event);
+  }
 
   void join(Trace& trace) {
     has_begun_ = true;

@@ -10,6 +10,7 @@
 
 #include "models/broker/replication/partition.h"
 #include "models/protocol/fetch.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/time.h"
 
 namespace logquake::kafka {
@@ -111,9 +112,9 @@ struct FetchSession {
   void enter(FetchTargets::iterator target);
   void wake(FetchTargets::iterator target);
 
-  std::map<TopicPartition, FetchTargets::iterator> known_;  // all, wherever they are
-  FetchTargets resting_;                                    // with their alarms set
-  FetchTargets woken_;                                      // to be gathered
+  CachedMap<TopicPartition, FetchTargets::iterator> known_;  // all, wherever they are
+  FetchTargets resting_;                                     // with their alarms set
+  FetchTargets woken_;                                       // to be gathered
   std::int64_t last_place_ = 0;
 };
 

@@ -102,6 +102,8 @@ std::uint32_t Reader::unsigned_varint() {
 }
 
 std::int32_t Reader::varint() {
+  if (!failed_ && left() > 0 && bytes_[position_] < std::byte{0x80})  // most have one byte
+    return static_cast<std::int32_t>(unzigzag(std::to_integer<std::uint64_t>(bytes_[position_++])));
   const auto start = position_;
   const auto value = groups_of_seven(5, "a varint");
   if (value > std::numeric_limits<std::uint32_t>::max()) {

@@ -2,6 +2,7 @@
 // Source: K-WIRE-4, K-WIRE-5.
 #pragma once
 
+#include <boost/endian/conversion.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -78,20 +79,17 @@ class Reader {
 
  private:
   template <class Unsigned>
-  Unsigned big_endian(std::string_view what) {
+  [[gnu::always_inline]] Unsigned big_endian(std::string_view what) {
     if (!need(sizeof(Unsigned), what)) return 0;
-    std::uint64_t value = 0;
-    for (std::size_t i = 0; i < sizeof(Unsigned); ++i) {
-      value = (value << 8) | std::to_integer<std::uint64_t>(bytes_[position_ + i]);
-    }
+    const auto* first = reinterpret_cast<const unsigned char*>(bytes_.data() + position_);
     position_ += sizeof(Unsigned);
-    return static_cast<Unsigned>(value);
+    return boost::endian::endian_load<Unsigned, sizeof(Unsigned), boost::endian::order::big>(first);
   }
   bool need(std::size_t size, std::string_view what) {
     if (!failed_ && size > left()) fail_to_find(size, what);
     return !failed_;
   }
-  void fail_to_find(std::size_t size, std::string_view what);
+  [[gnu::cold]] void fail_to_find(std::size_t size, std::string_view what);
   std::uint64_t groups_of_seven(int most_bytes, std::string_view what);
 
   ByteView bytes_;

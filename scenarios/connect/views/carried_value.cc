@@ -161,11 +161,12 @@ bool is_zero_date(std::string_view text) { return text.starts_with("0000-00-00")
 // Debezium has a date as days since 1970, a date-time as milliseconds or microseconds.
 bool is_counted_from_1970(const std::string& sent, const std::string& found) {
   const auto count = parse_number<std::int64_t>(found);
-  const auto first_day = *day_in("1970-01-01");
   if (is_zero_date(sent)) return count == 0 || found.starts_with("1970-01-01");
+  if (!count) return false;
+  const auto first_day = *day_in("1970-01-01");
   if (const auto day = day_in(sent)) return count == *day - first_day;
   const auto moment = moment_in(sent);
-  if (!moment || !moment->has_date || !count) return false;
+  if (!moment || !moment->has_date) return false;
   const auto micros = moment->micros - first_day * 86'400'000'000;
   return *count == micros || (moment->digits <= 3 && *count == micros / 1000);
 }

@@ -16,13 +16,22 @@
 namespace logquake::scenario {
 
 void Obstacles::on_fact(const sim::TraceEvent& event) {
-  if (event.kind().starts_with("connect.") || event.kind().starts_with("jdbc-") ||
-      event.kind().starts_with("cdc.")) {
+  enum Source : std::uint8_t { unseen, of_connect, of_database, of_broker, of_others };
+  auto& source = sources_[event.type->kind_hash];
+  if (source == unseen) {
+    const auto kind = event.kind();
+    source = kind.starts_with("connect.") || kind.starts_with("jdbc-") || kind.starts_with("cdc.")
+                 ? of_connect
+             : kind.starts_with("database.") ? of_database
+             : kind.starts_with("broker.")   ? of_broker
+                                             : of_others;
+  }
+  if (source == of_connect) {
     on_connect_fact(event);
-  } else if (event.kind().starts_with("database.")) {
+  } else if (source == of_database) {
     if (event.as<database::ConnectionOpened>() != nullptr)
       databases_.insert(std::string(event.node_name));
-  } else if (event.kind().starts_with("broker.")) {
+  } else if (source == of_broker) {
     on_broker_fact(event);
   } else {
     on_group_fact(event);

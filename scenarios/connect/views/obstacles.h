@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/connect/views/row_tracker.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -69,6 +70,7 @@ class Obstacles {
   /// where none is known to.
   std::optional<Obstacle> of_connector(const std::string& type, const std::string& served) const;
 
+  CachedMap<std::uint64_t, std::uint8_t> sources_;  // of trace events, by the hash of their kind
   std::map<std::string, Connector> connectors_;
   std::vector<Obstacle> ended_silences_;
   std::set<std::string> databases_;                 // their machines

@@ -20,6 +20,7 @@
 #include "scenarios/connect/views/query_rows.h"
 #include "scenarios/connect/views/skipped_records.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/shared_view.h"
 
@@ -87,7 +88,7 @@ class RowTracker {
 
   const RowRoute& route() const { return route_; }
   const std::map<std::string, SourceRow>& source() const {
-    return source_;
+    return source_.entries();
   }  // by the key column's text
   /// The rows that came, by the server's own row key; not those that the table had from the start.
   const std::map<std::string, TargetRow>& target() const { return target_; }
@@ -167,7 +168,7 @@ class RowTracker {
 
   RowRoute route_;
   std::shared_ptr<QueryRows> query_rows_;  // made with the first fact: not before the last copy
-  std::map<std::string, SourceRow> source_;
+  CachedMap<std::string, SourceRow> source_;
   std::map<std::string, TargetRow> target_;
   /// What the target's server put there itself, by its initial SQL, by key and row key.
   std::map<std::pair<std::string, std::string>, database::RowImage> initial_;

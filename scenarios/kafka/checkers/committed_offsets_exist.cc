@@ -4,6 +4,7 @@
 
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -33,7 +34,7 @@ class CommittedOffsetsExist : public Checker {
   }
 
  private:
-  std::map<std::string, kafka::Offset> ends_;  // the furthest that any replica's log reached
+  CachedMap<std::string, kafka::Offset> ends_;  // the furthest that any replica's log reached
   std::int64_t commits_ = 0;
 };
 

@@ -5,6 +5,7 @@
 
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -40,7 +41,7 @@ class FollowersCopyTheirTerm : public Checker {
     kafka::LeaderEpoch epoch;
     sim::EventId fact;
   };
-  std::map<std::pair<std::string, kafka::BrokerId>, Term> terms_;
+  CachedMap<std::pair<std::string, kafka::BrokerId>, Term> terms_;
   std::int64_t copies_ = 0;
 };
 

@@ -10,6 +10,7 @@
 #include "models/client/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/handovers.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -117,8 +118,8 @@ class GroupsGoForward : public Checker {
   }
 
   Handovers handovers_;
-  std::map<std::tuple<sim::NodeId, kafka::TopicPartition, std::string>, Reading> reads_;
-  std::map<std::string, kafka::Offset> committed_;  // the highest watermark that a leader had
+  CachedMap<std::tuple<sim::NodeId, kafka::TopicPartition, std::string>, Reading> reads_;
+  CachedMap<std::string, kafka::Offset> committed_;  // the highest watermark that a leader had
   std::map<std::pair<kafka::BrokerId, std::string>, kafka::Generation> generations_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> stored_;  // by group and partition
   std::int64_t commits_ = 0;

@@ -9,6 +9,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/replica_logs.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -58,8 +59,8 @@ class HighWatermarkNeverFalls : public Checker {
       fact = event.id;
     } else if (const auto* started = event.as<kafka::BrokerStarted>()) {
       // A new life of the broker begins with what its checkpoint knew (K-LOG-31).
-      std::erase_if(highest_,
-                    [&](const auto& entry) { return std::get<1>(entry.first) == started->broker; });
+      erase_if(highest_,
+               [&](const auto& entry) { return std::get<1>(entry.first) == started->broker; });
     } else if (const auto ended = TopicIncarnation::ended_at(event)) {
       ended->erase_from(highest_);
     }
@@ -69,8 +70,8 @@ class HighWatermarkNeverFalls : public Checker {
   }
 
  private:
-  std::map<std::tuple<std::string, kafka::BrokerId, kafka::LeaderEpoch>,
-           std::pair<kafka::Offset, sim::EventId>>
+  CachedMap<std::tuple<std::string, kafka::BrokerId, kafka::LeaderEpoch>,
+            std::pair<kafka::Offset, sim::EventId>>
       highest_;
   std::int64_t moves_ = 0;
 };

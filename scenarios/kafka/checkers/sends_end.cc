@@ -8,6 +8,7 @@
 #include "scenarios/common/named_machines.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 #include "sim/fault.h"
 #include "sim/trace/kernel_facts.h"
@@ -96,7 +97,7 @@ class EverySendEnds : public Checker {
   }
 
   std::map<std::string, Duration> timeouts_;  // by client
-  std::map<std::string, Producer> producers_;
+  CachedMap<std::string, Producer> producers_;
   std::set<std::string> excused_;  // their machines were struck
   std::int64_t ended_ = 0;
 };

@@ -9,6 +9,7 @@
 #include "scenarios/kafka/ledger/partition_records.h"
 #include "scenarios/kafka/ledger/send_times.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::ledger {
@@ -45,7 +46,7 @@ class Topics {
   std::set<std::string> internal_;
   bool keeps_content_;
   std::deque<PartitionRecords> partitions_;  // by id
-  std::map<std::string, PartitionRecords*, std::less<>> current_;
+  CachedMap<std::string, PartitionRecords*, std::less<>> current_;
   std::set<std::string> once_deleted_;
   SendTimes sends_;
   Instant now_{};

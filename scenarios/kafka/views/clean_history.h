@@ -13,6 +13,7 @@
 #include "models/broker/facts.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/views/replica_logs.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -135,7 +136,7 @@ class CleanHistory {
   void lead_uncleanly(Partition& partition, const kafka::BecameLeader& fact) const;
   void lose(const std::string& node, bool Replica::*what);
 
-  std::map<std::string, Partition> partitions_;
+  CachedMap<std::string, Partition> partitions_;
   DiskDamage damage_;
   ReplicaLogs logs_;
   std::vector<Miscount> miscounts_;

@@ -103,7 +103,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   }
   if (doomed_.is_empty()) return;
   const auto is_doomed = [this](const auto& entry) { return doomed_.has_partition(entry.first); };
-  std::erase_if(partitions_, is_doomed);
+  erase_if(partitions_, is_doomed);
   std::erase_if(assigned_, is_doomed);
   std::erase_if(losses_, is_doomed);
   std::erase_if(stored_, is_doomed);

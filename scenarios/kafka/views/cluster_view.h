@@ -15,6 +15,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/doomed_topics.h"
 #include "scenarios/kafka/views/unheard_settings.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -39,7 +40,7 @@ class ClusterView {
 
   void on_fact(const sim::TraceEvent& event);
 
-  const std::map<std::string, Partition>& partitions() const { return partitions_; }
+  const std::map<std::string, Partition>& partitions() const { return partitions_.entries(); }
   bool has_topic(std::string_view name) const { return replicas_.contains(std::string(name)); }
   std::optional<kafka::BrokerId> controller() const { return controller_; }
   /// The node of the ZooKeeper server that leads, or is alone; empty while there is none.
@@ -102,7 +103,7 @@ class ClusterView {
   void take_back(const kafka::BecameLeader& fact);
   std::int32_t replicas_of(const std::string& partition) const;
 
-  std::map<std::string, Partition> partitions_;
+  CachedMap<std::string, Partition> partitions_;
   std::map<std::string, std::int32_t> replicas_;  // by topic
   /// Where a partition is to be, once it was assigned anew (K-REP-43).
   struct Assigned {
@@ -115,7 +116,7 @@ class ClusterView {
       stored_;  // states in ZooKeeper, since the last controller came
   zookeeper::Zxid stored_up_to_{};
   UnheardSettings settings_;
-  std::map<std::pair<std::string, std::string>, kafka::Offset> delivered_;
+  CachedMap<std::pair<std::string, std::string>, kafka::Offset> delivered_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> read_before_loss_;
   std::multimap<std::string, Loss> losses_;                             // by partition
   std::map<std::pair<std::string, std::string>, std::string> readers_;  // by group and partition

@@ -13,6 +13,7 @@
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/views/doomed_topics.h"
 #include "scenarios/kafka/views/replica_logs.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -90,7 +91,7 @@ class ReplicaEnds {
  private:
   void note_trouble(const sim::TraceEvent& event);
 
-  std::map<std::string, Partition, std::less<>> partitions_;
+  CachedMap<std::string, Partition, std::less<>> partitions_;
   std::set<kafka::BrokerId> lost_power_;   // since they loaded all their logs last
   std::set<kafka::BrokerId> half_loaded_;  // a directory has failed in this life
   DiskDamage damage_;

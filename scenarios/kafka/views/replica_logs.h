@@ -12,6 +12,7 @@
 #include "models/broker/facts.h"
 #include "models/broker/storage_facts.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -62,7 +63,7 @@ class ReplicaLogs {
   /// What one fact changed in the model, for those who build on it.
   void on_fact(const sim::TraceEvent& event);
 
-  const std::map<std::string, PartitionLogs>& partitions() const { return partitions_; }
+  const std::map<std::string, PartitionLogs>& partitions() const { return partitions_.entries(); }
   PartitionLogs& partition(const std::string& name) { return partitions_[name]; }
   /// The broker's log of the partition, or null where no fact has told of one.
   const ReplicaLog* find(const std::string& partition, kafka::BrokerId broker) const;
@@ -76,7 +77,7 @@ class ReplicaLogs {
   void load(const kafka::LogLoaded& fact);
   void clean(const kafka::LogCleaned& fact);
 
-  std::map<std::string, PartitionLogs> partitions_;
+  CachedMap<std::string, PartitionLogs> partitions_;
 };
 
 }  // namespace logquake::scenario

@@ -11,6 +11,7 @@
 #include "models/broker/follower_facts.h"
 #include "models/broker/leader_facts.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -41,7 +42,7 @@ class StuckFollowers {
   void give_up(const kafka::PartitionFailed& fact);
   void give_up(const kafka::IsrChangeAbandoned& fact);
 
-  std::map<std::string, Partition> partitions_;
+  CachedMap<std::string, Partition> partitions_;
   std::string controller_;  // the machine of the newest
   kafka::ControllerEpoch controller_epoch_{};
 };

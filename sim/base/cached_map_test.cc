@@ -1,0 +1,49 @@
+#include "sim/base/cached_map.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "sim/base/hash.h"
+
+namespace logquake {
+namespace {
+
+TEST(CachedMap, BehavesLikeAMapWhileEntriesComeAndGo) {
+  CachedMap<std::string, int> cached;
+  std::map<std::string, int> plain;
+  const auto is_even = [](const auto& entry) { return entry.second % 2 == 0; };
+  for (std::uint64_t step = 0; step < 5000; ++step) {
+    const auto key = "t-" + std::to_string(mix64(step) % 40);  // t-11 and t-21 share a slot
+    const auto choice = mix64(~step) % 100;
+    if (choice == 0) {
+      cached.clear();
+      plain.clear();
+    } else if (choice < 3) {
+      erase_if(cached, is_even);
+      erase_if(plain, is_even);
+    } else if (choice < 15) {
+      ASSERT_EQ(cached.erase(key), plain.erase(key));
+    } else {
+      ASSERT_EQ(++cached[key], ++plain[key]);
+    }
+    ASSERT_EQ(cached.contains(key), plain.contains(key));
+  }
+  EXPECT_EQ(cached.entries(), plain);
+}
+
+TEST(CachedMap, CopiesAndMovesDoNotShareEntries) {
+  CachedMap<std::string, int> original;
+  original["a"] = 1;
+  ++original.at("a");
+  auto copy = original;
+  ++copy["a"];
+  EXPECT_EQ(original.at("a"), 2);
+  original = std::move(copy);
+  EXPECT_EQ(original.at("a"), 3);
+  original = {};
+  EXPECT_FALSE(original.contains("a"));
+}
+
+}  // namespace
+}  // namespace logquake
