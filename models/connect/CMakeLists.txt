@@ -26,6 +26,7 @@ add_library(logquake_connect
   data/converter.cc
   data/decimal.cc
   data/error.cc
+  data/compact_json.cc
   data/json.cc
   data/json_converter.cc
   data/json_payload.cc
@@ -133,6 +134,7 @@ logquake_test(connect
     cdc/cdc_task_test.cc
     data/json_converter_test.cc
     data/avro_converter_test.cc
+    data/compact_json_test.cc
     data/json_test.cc
     registry/subjects_test.cc
     data/number_converter_test.cc

@@ -42,6 +42,7 @@ add_library(logquake_database
   sql/select_parser.cc
   sql/session_parser.cc
   sql/statement_parts.cc
+  sql/statement_cache.cc
   sql/system_variables.cc
   sql/table_definition.cc
   sql/table_options.cc

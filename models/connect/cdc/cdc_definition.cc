@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/connect/cdc/column_rules.h"
+#include "sim/base/built_once.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
@@ -230,7 +231,7 @@ bool is_history_producer_key(std::string_view name) {
          !name.starts_with("security.") && name != "bootstrap.servers";
 }
 
-ConfigDefinition cdc_definition() {
+static ConfigDefinition build_cdc_definition() {
   using Type = ConfigType;
   std::vector<ConfigKey> keys{
       required_key("topic.prefix", Type::string).non_empty(),
@@ -303,6 +304,8 @@ ConfigDefinition cdc_definition() {
     keys.push_back(key(each.name, Type::string, each.usual));
   return ConfigDefinition(std::move(keys));
 }
+
+ConfigDefinition cdc_definition() { return built_once<build_cdc_definition>(); }
 
 std::vector<ConfigProblem> cdc_problems(const Properties& config) {
   std::vector<ConfigProblem> problems;

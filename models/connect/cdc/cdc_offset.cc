@@ -50,7 +50,8 @@ Json CdcOffset::json() const {
 CdcOffset CdcOffset::of(const Json& json) {
   CdcOffset offset;
   if (json.object() == nullptr) return offset;
-  for (const auto& [name, value] : *json.object()) {
+  for (const auto& [member, value] : *json.object()) {
+    const std::string_view name = member;  // compares lengths first, unlike string == "text"
     const std::int64_t number = value.integer() == nullptr ? 0 : *value.integer();
     const std::string text = value.text() == nullptr ? std::string() : *value.text();
     if (name == "file") offset.start.file = text;

@@ -226,13 +226,15 @@ std::vector<std::string> ParsedConfig::list(std::string_view name) const {
 }
 
 void ConfigDefinition::add(const ConfigDefinition& other) {
-  keys_.insert(keys_.end(), other.keys_.begin(), other.keys_.end());
+  auto all = keys();
+  all.insert(all.end(), other.keys().begin(), other.keys().end());
+  keys_ = std::make_shared<Keys>(std::move(all));
 }
 
 const ConfigKey* ConfigDefinition::find(std::string_view name) const {
-  const auto at =
-      std::find_if(keys_.begin(), keys_.end(), [&](const ConfigKey& k) { return k.name == name; });
-  return at == keys_.end() ? nullptr : &*at;
+  const auto at = std::find_if(keys().begin(), keys().end(),
+                               [&](const ConfigKey& k) { return k.name == name; });
+  return at == keys().end() ? nullptr : &*at;
 }
 
 std::vector<ConfigProblem> ConfigDefinition::validate(const Properties& properties) const {
@@ -242,7 +244,7 @@ std::vector<ConfigProblem> ConfigDefinition::validate(const Properties& properti
 std::vector<ConfigProblem> ConfigDefinition::validate_behind(const std::string& prefix,
                                                              const Properties& properties) const {
   std::vector<ConfigProblem> problems;
-  for (const ConfigKey& defined : keys_) {
+  for (const ConfigKey& defined : keys()) {
     const auto at = properties.find(defined.name);
     if (at == properties.end()) {
       if (defined.required) problems.push_back(missing_problem(defined, prefix));
@@ -258,7 +260,7 @@ Result<ParsedConfig> ConfigDefinition::parse(const Properties& properties) const
   if (!problems.empty()) return Error{ErrorCode::config, problems.front().message};
   ParsedConfig config;
   config.values_.emplace("", "");  // what text() lends for null
-  for (const ConfigKey& defined : keys_) {
+  for (const ConfigKey& defined : keys()) {
     const auto at = properties.find(defined.name);
     if (at == properties.end()) {
       config.values_.insert_or_assign(defined.name, defined.fallback);

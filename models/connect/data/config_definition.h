@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -101,10 +102,11 @@ class ParsedConfig {
 class ConfigDefinition {
  public:
   ConfigDefinition() = default;
-  explicit ConfigDefinition(std::vector<ConfigKey> keys) : keys_(std::move(keys)) {}
+  explicit ConfigDefinition(std::vector<ConfigKey> keys)
+      : keys_(std::make_shared<Keys>(std::move(keys))) {}
   void add(const ConfigDefinition& other);
 
-  const std::vector<ConfigKey>& keys() const { return keys_; }
+  const std::vector<ConfigKey>& keys() const { return *keys_; }
   const ConfigKey* find(std::string_view name) const;
   /// Every problem, in the order of the keys.
   std::vector<ConfigProblem> validate(const Properties& properties) const;
@@ -116,7 +118,8 @@ class ConfigDefinition {
   Result<ParsedConfig> parse(const Properties& properties) const;
 
  private:
-  std::vector<ConfigKey> keys_;
+  using Keys = const std::vector<ConfigKey>;
+  std::shared_ptr<Keys> keys_ = std::make_shared<Keys>();  // shared: definitions are often copied
 };
 
 /// "a, b ,c" as its trimmed parts; nothing for blank text.

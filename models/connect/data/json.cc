@@ -6,6 +6,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "models/connect/data/compact_json.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -175,7 +176,7 @@ Json::Json(const Json& other) {
     value_ = other.value_;
   }
 }
-Json::Json(Json&&) noexcept = default;
+[[gnu::flatten]] Json::Json(Json&&) noexcept = default;
 Json& Json::operator=(const Json&) = default;
 Json& Json::operator=(Json&&) noexcept = default;
 Json::~Json() {
@@ -189,7 +190,7 @@ Json::Json(std::int64_t value) : value_(value) {}
 Json::Json(double value) : value_(Number{value, {}}) {}
 Json::Json(double value, std::string spelling) : value_(Number{value, std::move(spelling)}) {}
 Json::Json(const char* value) : value_(std::string(value)) {}
-Json::Json(std::string_view value) : value_(std::string(value)) {}
+Json::Json(std::string_view value) : value_(std::in_place_type<std::string>, value) {}
 Json::Json(std::string value) : value_(std::move(value)) {}
 Json::Json(Array value) : value_(std::move(value)) {}
 Json::Json(Object value) : value_(std::move(value)) {}
@@ -237,6 +238,9 @@ logquake::Result<Json, JsonError> parse_nested_json(std::string_view text, int d
         JsonError::Code::too_long,
         format("a document of {} bytes, expected at most {}", text.size(), max_json_bytes)};
   }
+  constexpr int compact_levels = 12;  // chosen: that reader recurses, on a task's small stack
+  if (auto json = parse_compact_json(text, std::min(compact_levels, max_json_depth - depth)))
+    return std::move(*json);
   Builder builder(depth);
   if (nlohmann::json::sax_parse(text.begin(), text.end(), &builder)) return std::move(builder.root);
   JsonError error{JsonError::Code::syntax, reason_in(builder.error_message)};

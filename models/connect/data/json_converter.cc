@@ -95,8 +95,10 @@ Result<std::optional<std::string>> JsonConverter::from_connect(const SchemaRef& 
       written_text_ = schema_text(*schema);
       written_schema_ = schema;
     }
-    out += "{\"schema\":" + (schema == nullptr ? std::string("null") : written_text_) +
-           ",\"payload\":";
+    out.reserve(written_text_.size() * 5 / 4);  // a payload is mostly far shorter than its schema
+    out += R"({"schema":)";
+    out += schema == nullptr ? std::string_view("null") : written_text_;
+    out += R"(,"payload":)";
   }
   append_payload(out, schema.get(), value, settings_.decimal_numeric);
   if (settings_.schemas_enable) out += '}';

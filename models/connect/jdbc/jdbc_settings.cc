@@ -4,6 +4,7 @@
 #include <array>
 
 #include "models/database/values/time_zone.h"
+#include "sim/base/built_once.h"
 
 namespace logquake::connect {
 namespace {
@@ -110,7 +111,7 @@ ConfigKey isolation_key() {
 }  // namespace
 
 // Names and defaults: C-JSO-1. What is not modelled yet says so when it is asked for.
-ConfigDefinition jdbc_source_definition() {
+static ConfigDefinition build_jdbc_source_definition() {
   std::vector<ConfigKey> keys;
   keys.push_back(key("connection.url", string, ""));  // looked at when connecting only (C-JSO-3)
   keys.push_back(key("connection.user", string, std::nullopt));
@@ -156,8 +157,10 @@ ConfigDefinition jdbc_source_definition() {
   return ConfigDefinition(std::move(keys));
 }
 
+ConfigDefinition jdbc_source_definition() { return built_once<build_jdbc_source_definition>(); }
+
 // Names and defaults: C-JSI-1.
-ConfigDefinition jdbc_sink_definition() {
+static ConfigDefinition build_jdbc_sink_definition() {
   std::vector<ConfigKey> keys;
   keys.push_back(required_key("connection.url", string));
   keys.push_back(key("connection.user", string, std::nullopt));
@@ -183,5 +186,7 @@ ConfigDefinition jdbc_sink_definition() {
   keys.push_back(key("trim.sensitive.log", boolean, "false"));
   return ConfigDefinition(std::move(keys));
 }
+
+ConfigDefinition jdbc_sink_definition() { return built_once<build_jdbc_sink_definition>(); }
 
 }  // namespace logquake::connect

@@ -6,15 +6,17 @@
 #include "models/connect/cdc_sink/cdc_sink_task.h"
 #include "models/connect/jdbc/jdbc_plugins.h"
 #include "models/connect/plugins/unmodelled.h"
+#include "sim/base/built_once.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
 namespace {
 
 /// Every connector class, in the order of the names. Another one is another row.
-constexpr ConnectorClass (*registered[])() = {
-    jdbc_sink_class, jdbc_source_class, cdc_sink_class, mariadb_cdc_class, mysql_cdc_class,
-};
+std::vector<ConnectorClass> registered_classes() {
+  return {jdbc_sink_class(), jdbc_source_class(), cdc_sink_class(), mariadb_cdc_class(),
+          mysql_cdc_class()};
+}
 
 constexpr std::string_view connector_suffix = "Connector";
 
@@ -36,14 +38,16 @@ std::string description_of(const ConnectorPlugin& plugin) {
 
 std::vector<ConnectorPlugin> connector_plugins() {
   std::vector<ConnectorPlugin> plugins;
-  for (const auto make_class : registered) plugins.push_back(make_class().plugin);
+  for (const auto& each : built_once<registered_classes>()) plugins.push_back(each.plugin);
   return plugins;
 }
 
 Result<ConnectorPlugin> find_connector_plugin(std::string_view name) {
+  for (const auto& each : built_once<registered_classes>()) {
+    if (answers_to(each.plugin, name)) return each.plugin;
+  }
   std::string available;
   for (const ConnectorPlugin& plugin : connector_plugins()) {
-    if (answers_to(plugin, name)) return plugin;
     available += (available.empty() ? "" : ", ") + description_of(plugin);
   }
   if (const auto other = unmodelled_system({{"connector.class", std::string(name)}}))
@@ -60,8 +64,7 @@ Result<ConnectorPlugin> plugin_of(const Properties& config) {
 }
 
 ConnectorClass class_of(const ConnectorPlugin& plugin) {
-  for (const auto make_class : registered) {
-    ConnectorClass each = make_class();
+  for (const auto& each : built_once<registered_classes>()) {
     if (each.plugin.class_name == plugin.class_name) return each;
   }
   LOGQUAKE_CHECK(false, "a plugin is one of those that are registered");

@@ -14,6 +14,7 @@
 #include "models/connect/transforms/routers.h"
 #include "models/connect/transforms/timestamp_converter.h"
 #include "models/connect/transforms/value_transforms.h"
+#include "sim/base/built_once.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/suggestion.h"
@@ -34,7 +35,7 @@ struct KnownClass {
   std::optional<PredicateClass> predicate{};
 };
 
-std::vector<KnownClass> known_classes() {
+std::vector<KnownClass> build_known_classes() {
   std::vector<KnownClass> known;
   for (const auto& family :
        {field_transformations(), value_transformations(), std::vector{timestamp_converter()},
@@ -62,6 +63,8 @@ std::vector<KnownClass> known_classes() {
   return known;
 }
 
+const std::vector<KnownClass>& known_classes() { return built_once<build_known_classes>(); }
+
 /// One of the names in `transforms` or in `predicates`.
 class Member {
  public:
@@ -71,14 +74,14 @@ class Member {
       if (name.starts_with(prefix_)) own_[name.substr(prefix_.size())] = value;
     }
     type_ = trimmed_value(setting_in(own_, "type"));
-    for (KnownClass& each : known_classes()) {
-      if (each.name == type_ || each.alias == type_) known_ = std::move(each);
+    for (const KnownClass& each : known_classes()) {
+      if (each.name == type_ || each.alias == type_) known_ = &each;
     }
   }
 
   /// Null where `type` names none of its kind.
   const KnownClass* known() const {
-    return known_ && known_->predicate.has_value() == is_predicate_ ? &*known_ : nullptr;
+    return known_ && known_->predicate.has_value() == is_predicate_ ? known_ : nullptr;
   }
   const Properties& settings() const { return own_; }
   const std::string& prefix() const { return prefix_; }
@@ -135,7 +138,7 @@ class Member {
   bool is_predicate_;
   Properties own_;
   std::string type_;
-  std::optional<KnownClass> known_;
+  const KnownClass* known_ = nullptr;
 };
 
 std::vector<Member> members_of(const Properties& connector) {

@@ -61,7 +61,7 @@ Session::Session(Engine& engine, SessionSettings settings)
 }
 
 SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Value> parameters) {
-  auto statement = parse_statement(sql, parameters);
+  auto statement = parsed_.parse(sql, parameters);
   const auto* show = statement ? std::get_if<Show>(&*statement) : nullptr;
   const bool keeps_warnings = show != nullptr && show->what == Show::What::warnings;
   if (!keeps_warnings) context_.warnings.clear();

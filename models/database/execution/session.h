@@ -10,6 +10,7 @@
 #include "models/database/execution/session_variables.h"
 #include "models/database/rows/statement_context.h"
 #include "models/database/sql/statement.h"
+#include "models/database/sql/statement_cache.h"
 #include "models/database/storage/engine.h"
 #include "models/database/wire/result_set.h"
 
@@ -74,6 +75,7 @@ class Session {
 
   StatementContext context_;
   SessionVariables variables_;
+  StatementCache parsed_;
   std::uint64_t statements_ = 0;
 };
 

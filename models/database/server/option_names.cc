@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/database/sql/system_variables.h"
+#include "sim/base/built_once.h"
 #include "sim/base/contains.h"
 
 namespace logquake::database {
@@ -113,12 +114,14 @@ std::vector<std::string_view> option_names_in(std::string_view list) {
     names.push_back(list.substr(at, list.find_first_of(" \n", at) - at));
   return names;
 }
+std::vector<std::string_view> mariadb_option_list() { return option_names_in(mariadb_options); }
+std::vector<std::string_view> mysql_option_list() { return option_names_in(mysql_options); }
 
 }  // namespace
 
 OptionDialect dialect_of_option(std::string_view name) {
   const auto is_prefix = [name](std::string_view prefix) { return name.starts_with(prefix); };
-  if (contains(option_names_in(mysql_options), name) ||
+  if (contains(built_once<mysql_option_list>(), name) ||
       std::ranges::any_of(mysql_option_prefixes, is_prefix)) {
     // A misspelt semi-sync option must not pass for a harmless one.
     const bool is_misspelt =
@@ -127,7 +130,7 @@ OptionDialect dialect_of_option(std::string_view name) {
     return is_misspelt ? OptionDialect::unknown : OptionDialect::mysql_only;
   }
   if (!find_system_variable(name).name.empty() ||
-      contains(option_names_in(mariadb_options), name) ||
+      contains(built_once<mariadb_option_list>(), name) ||
       std::ranges::any_of(mariadb_option_prefixes, is_prefix))
     return OptionDialect::mariadb;
   return OptionDialect::unknown;

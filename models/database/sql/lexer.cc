@@ -252,7 +252,7 @@ Token Lexer::number_or_word() {
     if (!is_name) return token(kind);
   }
   const auto at_delimiter = [&] {
-    return !delimiter_.empty() && sql_.substr(i).starts_with(delimiter_);
+    return delimiter_.starts_with(sql_[i]) && sql_.substr(i).starts_with(delimiter_);
   };
   while (i < sql_.size() && is_name_letter(sql_[i]) && !at_delimiter()) ++i;
   return token(Token::Kind::word);

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <vector>
 
 #include "models/database/values/schema.h"
+#include "sim/base/built_once.h"
 
 namespace logquake::database {
 namespace {
@@ -303,6 +305,14 @@ SystemVariable next_of(std::string_view& rest) {
                                 : VariableKind::text};
 }
 
+std::vector<SystemVariable> listed_variables() {
+  std::vector<SystemVariable> variables;
+  std::string_view rest = table;
+  for (auto variable = next_of(rest); !variable.name.empty(); variable = next_of(rest))
+    variables.push_back(variable);
+  return variables;
+}
+
 }  // namespace
 
 Value SystemVariable::value() const {
@@ -319,8 +329,7 @@ SystemVariable find_system_variable(std::string_view name) {
   for (const SystemVariable& other : others) {
     if (same_name(other.name, name)) return other;
   }
-  std::string_view rest = table;
-  for (auto variable = next_of(rest); !variable.name.empty(); variable = next_of(rest)) {
+  for (const SystemVariable& variable : built_once<listed_variables>()) {
     if (same_name(variable.name, name)) return variable;
   }
   return {};

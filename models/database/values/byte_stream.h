@@ -30,7 +30,10 @@ class ByteWriter {
     number(is_short ? 252 : 254, 1);
     number(value, is_short ? 2 : 8);
   }
-  void raw(ByteView bytes) { out_.insert(out_.end(), bytes.begin(), bytes.end()); }
+  void raw(ByteView bytes) {
+    if (out_.capacity() == 0) out_.reserve(64);  // chosen: saves the first six reallocations
+    out_.insert(out_.end(), bytes.begin(), bytes.end());
+  }
   void raw(std::string_view text) { raw(view_of(text)); }
   /// With its length in front, in `size` bytes.
   void text(std::string_view text, std::size_t size = 4) {

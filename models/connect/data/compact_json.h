@@ -1,0 +1,16 @@
+// A fast reader for the JSON that converters and offsets mostly consist of.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "models/connect/data/json.h"
+
+namespace logquake::connect {
+
+/// Reads small documents of integers and ASCII strings, without blanks, escapes or repeated member
+/// names, nested at most `levels` deep. Returns nothing for any other text, valid or not:
+/// parse_json() then uses the full parser.
+std::optional<Json> parse_compact_json(std::string_view text, int levels);
+
+}  // namespace logquake::connect
