@@ -9,6 +9,7 @@
 #include "harness/run/runner.h"
 #include "harness/scenario/fact_kinds.h"
 #include "reports/run_report.h"
+#include "sim/base/checksum.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 #include "sim/trace/kernel_facts.h"
@@ -163,13 +164,13 @@ CampaignScenario campaign_scenario_of(const Scenario& scenario) {
 }
 
 std::string hash_of_this_binary() {
-  std::ifstream file("/proc/self/exe", std::ios::binary | std::ios::ate);
-  const auto size = file.tellg();
-  if (!file || size <= 0) return {};
-  std::string bytes(static_cast<std::size_t>(size), '\0');
-  file.seekg(0);
-  if (!file.read(bytes.data(), size)) return {};
-  return report::hex(hash64(bytes));
+  // Two different CRCs give 64 bits, and the processor computes them much faster than a hash.
+  std::ifstream file("/proc/self/exe", std::ios::binary);
+  std::string block(1 << 16, ' ');
+  Fingerprint digest;
+  while (file.read(block.data(), std::ssize(block)).gcount() > 0)
+    digest.fold(std::uint64_t{crc32c(view_of(block))} << 32 | crc32_ieee(view_of(block)));
+  return file.eof() ? report::hex(digest.value()) : std::string();
 }
 
 std::string to_line(const Campaign& campaign) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
@@ -9,6 +10,7 @@
 #include "harness/document/text_files.h"
 #include "harness/scenario/content_hash.h"
 #include "harness/scenario/default_mix.h"
+#include "harness/scenario/exam_file.h"
 #include "harness/scenario/scenario_reader.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
@@ -169,6 +171,14 @@ std::optional<std::string> find_scenario(const std::string& name, const Catalog&
   if (name.find('/') != std::string::npos || name.ends_with(".toml") || name == "." ||
       name == ".." || is_of_a_platform(name))
     return name;
+  // Listing the library parses all of its files, so try the file name first.
+  for (const auto& folder : catalog.library_folders()) {
+    const auto path = std::filesystem::path(folder) / (name + ".toml");
+    std::error_code unreadable;
+    if (path.stem() == name && path.filename() != exam_file &&
+        std::filesystem::exists(path, unreadable))
+      return path.string();
+  }
   auto library = catalog.library();
   for (auto& lesson : catalog.lessons()) library.push_back(std::move(lesson));
   std::vector<std::string> known;
