@@ -3,6 +3,7 @@ add_library(logquake_reports
   html/compared_run.cc
   html/deflate.cc
   story/field_values.cc
+  story/clues.cc
   text/flow_table.cc
   machine/github_annotations.cc
   harm.cc
@@ -47,6 +48,7 @@ target_link_libraries(logquake_reports
 logquake_test(reports
   SOURCES
     story/field_values_test.cc
+    story/clues_test.cc
     secrets/hidden_passwords_test.cc
     html/html_report_test.cc
     story/interest_test.cc

@@ -161,7 +161,8 @@ bool Node::is_current_task_dead() const { return scheduler_.is_current_task_dead
                    .node_name = name_,
                    .node_hash = name_hash_,
                    .type = &type,
-                   .fact = fact};
+                   .fact = fact,
+                   .machine = this};
   const EventId id = trace_.state(event);
   if (task != nullptr) task->cause = id;
   return id;

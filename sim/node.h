@@ -88,6 +88,7 @@ class alignas(64) Node {
   Result<Datagram> receive_datagram(Duration timeout);
 
   Disk& disk() { return *disk_; }
+  const Disk& disk() const { return *disk_; }
   /// This process's stream, another one after each start; split it further by purpose.
   Random& random() { return random_; }
 

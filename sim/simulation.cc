@@ -194,7 +194,7 @@ void Simulation::lose_power(NodeId id, EventId cause, PowerFate fate) {
     kill_process(struck, true);
     struck.powered_ = false;
     const auto losses = struck.disk_->lose_power(fate);
-    const NodeLostPower fact{struck.name(), losses.pages_lost, losses.pages_torn};
+    const NodeLostPower fact{struck.name(), losses.pages_lost, losses.pages_torn, losses.files};
     struck.state_fact(fact_type<NodeLostPower>, &fact, &cause);
   });
 }

@@ -76,6 +76,8 @@ constexpr std::array all_clauses{
     Clause{"K-INV-19", "A broker's state for an idempotent producer matches its log."},
     Clause{"K-INV-20", "Log recovery adds no record, and drops none that was intact on disk."},
     Clause{"K-INV-21", "Compaction keeps the newest record of each key."},
+    Clause{"K-INV-22", "Retention deletes only what the settings of the topic allow."},
+    Clause{"K-INV-23", "What a broker treats as flushed or recovered is so on its disk."},
     Clause{"K-INV-40",
            "An idempotent producer's record is in the log once, however often it was sent."},
     Clause{"K-INV-41",
@@ -107,6 +109,7 @@ constexpr std::array all_clauses{
     Clause{"K-INV-80",
            "Once all brokers are back, every partition has a leader and all its replicas in sync."},
     Clause{"K-INV-81", "Once all brokers are back, producers and consumers make progress."},
+    Clause{"K-INV-82", "After healing, nothing stalls for longer than the timeouts explain."},
     Clause{
         "K-ISR-7",
         "A leader stops requesting ISR changes for a partition that the controller does not know."},
@@ -174,6 +177,7 @@ constexpr std::array all_clauses{
     Clause{"C-INV-18", "No row arrives that the source never had."},
     Clause{"C-INV-20", "No stored source offset runs ahead of what Kafka has acknowledged."},
     Clause{"C-INV-21", "No sink commits an offset before its database has the rows."},
+    Clause{"C-INV-26", "A worker or source task starts with what was last stored."},
     Clause{"C-INV-31",
            "Eventually each task is assigned to one worker, and the assignment is balanced."},
     Clause{"C-INV-40",
@@ -194,6 +198,7 @@ constexpr std::array all_clauses{
            "A connector skips a record only if its settings allow that, and writes it to the dead "
            "letter queue if there is one."},
     Clause{"C-INV-82", "At the same GTID a replica has the tables of its primary."},
+    Clause{"C-INV-85", "A commit is as durable as the settings require before anyone sees it."},
     Clause{
         "C-DB-64",
         "Events that are purged from a binary log are lost to readers that had not reached them."},
@@ -270,6 +275,7 @@ constexpr std::array all_clauses{
            "Writes by Kafka's controllers are ordered by controller epoch, and each epoch belongs "
            "to one broker."},
     Clause{"Z-INV-28", "Without faults, every request is answered promptly."},
+    Clause{"Z-INV-29", "What a server treats as durable would survive a power loss."},
     Clause{"Z-MU-5", "A create within a multi is answered with the node's path."},
     Clause{"Z-RC-2",
            "An election by sequential nodes: the lowest number leads, each watches the one before "
@@ -325,6 +331,7 @@ constexpr std::array all_clauses{
     Clause{"S-INV-14", "A cache forwards nothing twice."},
     Clause{"S-INV-15", "A changed topology may leave state behind under its old name."},
     Clause{"S-INV-16", "A zombie writes older values of the same keys after newer ones."},
+    Clause{"S-INV-18", "A task starts where its last commit ended."},
     Clause{"S-INV-30",
            "A confirmed message stays in its queue until it is consumed or explicitly discarded."},
     Clause{"S-INV-31", "A message is delivered to one consumer at a time."},

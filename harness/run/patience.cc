@@ -1,6 +1,7 @@
 #include "harness/run/patience.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
@@ -14,7 +15,25 @@ Patience::Patience(const Scenario& scenario, const World& world, Instant healed)
       healed_(healed),
       timeout_(scenario.has_own_settle ? std::nullopt : scenario.setup->longest_timeout()) {}
 
+void Patience::note_stalls(Instant now) {
+  constexpr Duration interval = 10s;  // chosen: short against the timeouts of Kafka
+  if (now < sampled_ + interval) return;
+  sampled_ = now;
+  auto before = std::exchange(pending_since_, {});
+  for (const auto& each : world_.pending()) {
+    const auto since = pending_since_[each.line] = before.try_emplace(each.line, now).first->second;
+    const PendingStall stall{each.line, each.clause, now - since, since};
+    const auto longest = std::ranges::find(stalls_, each.clause, &PendingStall::clause);
+    if (longest == stalls_.end()) {
+      stalls_.push_back(stall);
+    } else if (stall.length > longest->length) {
+      *longest = stall;
+    }
+  }
+}
+
 void Patience::glance(Instant now) {
+  note_stalls(now);
   // A look reads every log, and most runs have converged before the first.
   if (has_looked_ || now < healed_ + settle_ / 4) return;
   has_looked_ = true;

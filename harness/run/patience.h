@@ -26,12 +26,14 @@ class Patience {
   std::optional<Duration> more_time(const std::vector<Pending>& pending);
 
   Duration time_given() const { return given_; }
+  const std::vector<PendingStall>& stalls() const { return stalls_; }
   /// Whether the time ran out while the backlog was shrinking.
   bool is_still_catching_up() const { return is_still_catching_up_; }
   /// For a run that has converged: reports the outage if it needed the long time-out.
   void report_slow_recovery(Instant now, Findings& findings) const;
 
  private:
+  void note_stalls(Instant now);
   /// Whether some flow has less pending than at every earlier look. A backlog that only rises and
   /// falls, as that of a source in bulk mode does, soon stops reaching new lows.
   bool has_backlog_shrunk();
@@ -43,8 +45,11 @@ class Patience {
   Duration given_;
   Instant healed_;
   std::optional<Timeout> timeout_;
-  std::optional<Pending> stalled_;             // for which the time-out was given
-  std::map<std::string, std::int64_t> least_;  // pending, by flow
+  std::optional<Pending> stalled_;                // for which the time-out was given
+  std::map<std::string, std::int64_t> least_;     // pending, by flow
+  std::map<std::string, Instant> pending_since_;  // by line
+  std::vector<PendingStall> stalls_;
+  Instant sampled_ = healed_;
   int rounds_ = 1;
   bool has_looked_ = false;
   bool is_still_catching_up_ = false;

@@ -306,7 +306,7 @@ class OneRun {
     if (violated_) return;
     has_settled_ = true;
     const bool is_whole = pending_.size() == unexplained.size();
-    Ending ending{simulation_.now(), is_whole, pending_lines(), gone_, {}};
+    Ending ending{simulation_.now(), is_whole, pending_lines(), gone_, {}, stalls_};
     for (const auto& each : pending_) {
       const auto is_it = [&each](const Pending& one) { return one.line == each.line; };
       if (std::none_of(unexplained.begin(), unexplained.end(), is_it))
@@ -337,6 +337,7 @@ class OneRun {
       if (is_done || stop_.reason == Reason::idle || is_deadlocked()) break;
     }
     time_given_ = patience.time_given();
+    stalls_ = patience.stalls();
     is_still_catching_up_ = patience.is_still_catching_up();
     if (!pending_.empty()) return true;
     auto& findings = own_findings_.emplace_back(findings_of(std::string(liveness_checker)));
@@ -521,6 +522,7 @@ class OneRun {
   std::map<std::string, std::int64_t> fault_counts_;
   FactCounter fact_counter_;
   std::vector<Pending> pending_;
+  std::vector<PendingStall> stalls_;
   std::set<std::string> gone_;  // machines that never come back
   std::optional<Instant> load_began_;
   std::optional<Instant> healing_began_;

@@ -81,6 +81,14 @@ class Findings {
   std::map<std::pair<std::string, std::string>, Folded> folded_;  // by clause and message
 };
 
+/// Something that was pending after healing, and did not change for at least `length`.
+struct PendingStall {
+  std::string line;
+  std::string clause;
+  Duration length{};
+  Instant since{};
+};
+
 /// How the run came to its end.
 struct Ending {
   Instant now{};
@@ -91,6 +99,7 @@ struct Ending {
   // Of `pending` what, by the system's own rules, can never happen any more: told as excused by the
   // runner, so nobody else needs to.
   std::vector<std::string> excused{};
+  std::vector<PendingStall> stalls{};  // the longest of each clause
 };
 
 /// Where users plug in. Memory linear in what is live; never draws, blocks or states facts.

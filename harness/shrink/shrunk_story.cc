@@ -14,6 +14,7 @@
 #include "reports/machine/markdown_summary.h"
 #include "reports/plain_text.h"
 #include "reports/secrets/secret_scan.h"
+#include "reports/story/clues.h"
 #include "reports/story/story.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -139,6 +140,9 @@ std::string break_section(const Shrunk& shrunk, const report::RunReport& failing
   const auto clauses = cited_clauses(failing, shrunk.scenario.catalog);
   if (const auto* clause = report::find_clause(clauses, failure.clause))
     text += format("\n{}: {} (`{}`)\n", clause->name, clause->sentence, clause->command);
+  const auto clues = report::clues_of(failing, broken->at);
+  if (!clues.empty()) text += "\nPossible causes:\n\n";
+  for (const auto& clue : clues) text += format("- {}\n", safe(clue));
   const auto moments = report::tell_violation(failing, *broken, 20);
   if (moments.empty()) return text;
   text += "\nThe events that led to it (evidence in bold):\n\n";

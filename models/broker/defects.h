@@ -65,10 +65,32 @@ inline constexpr sim::Defect high_watermark_unclamped{
     .breaks = "K-INV-8, K-REC-5",
     .needs = "a power loss in which a replica loses committed records"};
 
+inline constexpr sim::Defect flush_without_sync{
+    .name = "log.flush-without-sync",
+    .about = "A flush advances the recovery point without syncing its last segment.",
+    .source = "logquake",
+    .breaks = "K-REC-2, K-INV-23",
+    .needs = "a segment rolls, or a broker shuts down"};
+
+inline constexpr sim::Defect retention_undershoots{
+    .name = "retention.one-segment-too-many",
+    .about = "Retention deletes segments until the log is smaller than retention.bytes.",
+    .source = "logquake",
+    .breaks = "K-RET-1, K-INV-22",
+    .needs = "a log larger than retention.bytes"};
+
+inline constexpr sim::Defect tombstones_expire_early{
+    .name = "cleaner.expire-tombstones-early",
+    .about = "Compaction ignores delete.retention.ms, and drops a tombstone in its next pass.",
+    .source = "logquake",
+    .breaks = "K-RET-5, K-INV-21",
+    .needs = "a tombstone in a compacted segment"};
+
 inline constexpr std::array log_defects{
-    marker_delete_late,      marker_write_unloaded, retention_ignores_high_watermark,
-    recovery_skips_crc,      sequences_unchecked,   cleaning_ignores_high_watermark,
-    high_watermark_unclamped};
+    marker_delete_late,       marker_write_unloaded, retention_ignores_high_watermark,
+    recovery_skips_crc,       sequences_unchecked,   cleaning_ignores_high_watermark,
+    high_watermark_unclamped, flush_without_sync,    retention_undershoots,
+    tombstones_expire_early};
 
 // ---- groups ----
 inline constexpr sim::Defect offsets_acknowledged_early{

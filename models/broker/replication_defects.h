@@ -160,6 +160,13 @@ inline constexpr sim::Defect joiners_do_not_count{
     .breaks = "K-INV-6, K-INV-16, K-REP-21",
     .needs = "records are produced while a follower rejoins the ISR"};
 
+inline constexpr sim::Defect long_fetch_backoff{
+    .name = "replica.long-backoff",
+    .about = "After an error a follower waits 200 times replica.fetch.backoff.ms.",
+    .source = "logquake",
+    .breaks = "K-INV-82",
+    .needs = "a fetch of a follower fails"};
+
 inline constexpr std::array replication_defects{ack_before_replication, stores_nothing,
                                                 skip_truncation,        truncate_to_high_watermark,
                                                 no_fetch_fencing,       read_past_stale_bound,
@@ -168,6 +175,7 @@ inline constexpr std::array replication_defects{ack_before_replication, stores_n
                                                 expiry_not_first,       late_handlers,
                                                 no_owner_check,         stale_controller_read,
                                                 hasty_handover,         deaf_after_expiry,
-                                                joiners_do_not_count,   overrides_forgotten};
+                                                joiners_do_not_count,   overrides_forgotten,
+                                                long_fetch_backoff};
 
 }  // namespace logquake::kafka

@@ -13,6 +13,8 @@
 
 namespace logquake::kafka {
 
+struct TopicConfig;
+
 /// A partition's log as it stands after being read from disk: what a restart has kept (K-REC-4, 5).
 struct LogLoaded {
   static constexpr std::string_view kind = "broker.log-loaded";
@@ -21,8 +23,9 @@ struct LogLoaded {
   std::string partition;
   Offset log_start;
   Offset log_end;
-  Offset high_watermark;   // the checkpoint's, clamped
-  bool recovered = false;  // scanned after an unclean stop
+  Offset high_watermark;      // the checkpoint's, clamped
+  bool recovered = false;     // scanned after an unclean stop
+  std::string_view folder{};  // for checkers: borrowed, and not shown
   LOGQUAKE_FIELDS(broker, partition, log_start, log_end, high_watermark, recovered);
   std::string sentence() const;
 };
@@ -121,7 +124,8 @@ struct SegmentDeleted {
   Offset base_offset;
   Offset end_offset;
   Offset high_watermark;
-  std::string why;  // "size", "time", "log start"
+  std::string why;                      // "size", "time", "log start"
+  const TopicConfig* config = nullptr;  // for checkers: borrowed, and not shown
   LOGQUAKE_FIELDS(broker, partition, base_offset, end_offset, high_watermark, why);
   std::string sentence() const;
 };
@@ -155,6 +159,10 @@ struct LogCleaned {
   std::int64_t bytes_after = 0;
   std::vector<OffsetRange> removed{};  // the offsets that went
   std::vector<RewrittenBatch> rewritten{};
+  // For checkers: borrowed, and not shown.
+  ByteView input{};  // the segments that were replaced
+  const TopicConfig* config = nullptr;
+  std::int64_t began_ms = 0;  // on the wall clock
   LOGQUAKE_FIELDS(broker, partition, first_dirty, end, high_watermark, bytes_before, bytes_after,
                   removed, rewritten);
   std::string sentence() const;

@@ -129,20 +129,30 @@ inline constexpr sim::Defect keep_stale_window{
     .breaks = "C-DBZ-72, C-INV-64",
     .needs = "a row's last change falls between the read of its chunk and the closing watermark"};
 
-inline constexpr std::array<sim::Defect, 15> connect_defects{commit_offset_before_send,
-                                                             offset_commit_waits_for_all_in_flight,
-                                                             commit_sink_offsets_before_put,
-                                                             keep_insert_after_delete,
-                                                             read_nothing,
-                                                             drop_everything,
-                                                             tolerate_always,
-                                                             forget_dead_letters,
-                                                             commit_before_dead_letters,
-                                                             keep_work_without_coordinator,
-                                                             ignore_revocations,
-                                                             forget_rebalance_delay,
-                                                             position_after_snapshot,
-                                                             skip_rest_of_transaction,
-                                                             keep_stale_window};
+inline constexpr sim::Defect stale_source_offsets{
+    .name = "connect.stale-source-offsets",
+    .about =
+        "A worker gives a starting task its cached offsets without reading the offsets topic to "
+        "its end.",
+    .source = "logquake",
+    .breaks = "C-INV-26",
+    .needs = "a source task restarts or moves after an offset commit"};
+
+inline constexpr std::array connect_defects{commit_offset_before_send,
+                                            offset_commit_waits_for_all_in_flight,
+                                            commit_sink_offsets_before_put,
+                                            keep_insert_after_delete,
+                                            read_nothing,
+                                            drop_everything,
+                                            tolerate_always,
+                                            forget_dead_letters,
+                                            commit_before_dead_letters,
+                                            keep_work_without_coordinator,
+                                            ignore_revocations,
+                                            forget_rebalance_delay,
+                                            position_after_snapshot,
+                                            skip_rest_of_transaction,
+                                            keep_stale_window,
+                                            stale_source_offsets};
 
 }  // namespace logquake::connect

@@ -55,8 +55,15 @@ inline constexpr sim::Defect semi_sync_one_behind{
     .breaks = "C-DB-72",
     .needs = "a commit under semi-synchronous replication"};
 
-inline constexpr std::array<sim::Defect, 7> database_defects{
-    autoinc_persist_off,   commit_without_sync,    stores_nothing,      logs_before_prepare,
-    recovers_all_prepared, replica_position_apart, semi_sync_one_behind};
+inline constexpr sim::Defect binlog_sync_one_behind{
+    .name = "db.binlog-sync-one-behind",
+    .about = "the binary log is synced one commit later than sync_binlog requires",
+    .source = "logquake",
+    .breaks = "C-DB-61, C-INV-85",
+    .needs = "a commit with sync_binlog=1"};
+
+inline constexpr std::array database_defects{
+    autoinc_persist_off,   commit_without_sync,    stores_nothing,       logs_before_prepare,
+    recovers_all_prepared, replica_position_apart, semi_sync_one_behind, binlog_sync_one_behind};
 
 }  // namespace logquake::database

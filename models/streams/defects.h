@@ -96,10 +96,24 @@ inline constexpr sim::Defect cache_stays_dirty{
     .breaks = "S-INV-6, S-INV-14",
     .needs = "two commits"};
 
-inline constexpr std::array<sim::Defect, 13> streams_defects{
-    process_nothing,       assign_task_twice, commit_before_flush,  restore_half,
-    standby_skips_records, log_nothing,       take_late_records,    keep_final_results,
-    join_beyond_bounds,    forget_unmatched,  ignore_right_updates, time_follows_records,
-    cache_stays_dirty};
+inline constexpr sim::Defect forget_stream_time{
+    .name = "streams.forget-stream-time",
+    .about = "A task starts without the stream time of its last commit.",
+    .source = "logquake",
+    .breaks = "S-INV-12, S-INV-18",
+    .needs = "a task restarts or moves after a commit"};
+
+inline constexpr sim::Defect purge_uncommitted{
+    .name = "streams.purge-uncommitted",
+    .about = "A purge of a repartition topic also deletes the record at the committed offset.",
+    .source = "logquake",
+    .breaks = "S-NAM-1, S-INV-18",
+    .needs = "a purge while records are in flight"};
+
+inline constexpr std::array streams_defects{
+    process_nothing,       assign_task_twice,  commit_before_flush,  restore_half,
+    standby_skips_records, log_nothing,        take_late_records,    keep_final_results,
+    join_beyond_bounds,    forget_unmatched,   ignore_right_updates, time_follows_records,
+    cache_stays_dirty,     forget_stream_time, purge_uncommitted};
 
 }  // namespace logquake::streams

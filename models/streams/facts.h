@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -92,6 +94,9 @@ struct StoreRestored {
   }
 };
 
+/// What the logged stores of a task hold at the time of the call.
+using StoreContents = std::function<std::vector<StoreRestored>()>;
+
 struct TaskStarted {
   static constexpr std::string_view kind = "streams.task-started";
   static constexpr sim::Level level = sim::Level::info;
@@ -101,6 +106,7 @@ struct TaskStarted {
   std::string instance{};
   std::int64_t restored = 0;  // records of changelogs
   std::int64_t stream_time = 0;
+  std::weak_ptr<const StoreContents> stores{};  // for checkers; expires with the task
   LOGQUAKE_FIELDS(application, task, life, instance, restored, stream_time);
   std::string sentence() const {
     return format("{} runs task {} of {}, having restored {} records", instance, task, application,

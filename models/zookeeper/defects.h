@@ -148,14 +148,35 @@ inline constexpr sim::Defect stores_nothing{
     .needs = "a client that reads what it has written",
 };
 
+inline constexpr sim::Defect sync_before_write{
+    .name = "zk.sync-before-write",
+    .about = "A server syncs its transaction log before it writes a batch, not after.",
+    .source = "logquake",
+    .breaks = "Z-BC-2, Z-INV-29",
+    .needs = "two writes"};
+
+inline constexpr sim::Defect purge_too_much{
+    .name = "zk.purge-too-much",
+    .about = "A purge keeps only the newest snapshot and its logs.",
+    .source = "logquake",
+    .breaks = "Z-INV-29",
+    .needs = "autopurge and two snapshots"};
+
+inline constexpr sim::Defect log_misses_wakeup{
+    .name = "zk.log-misses-wakeup",
+    .about = "A proposal that arrives during an fsync is not logged until the next one arrives.",
+    .source = "logquake",
+    .breaks = "Z-INV-28",
+    .needs = "two writes in quick succession, then a pause"};
+
 /// Every defect of this folder.
-inline constexpr std::array<sim::Defect, 17> quorum_defects{
+inline constexpr std::array quorum_defects{
     wallclock_expiry,      delayed_ephemeral_delete, drop_before_password,
     ack_before_sync,       close_keeps_child_count,  reply_before_watch,
     snapshot_uncommitted,  retain_db_without_replay, snapshot_before_epoch_no_recovery,
     reply_session_moved,   skip_leader_self_report,  no_vote_refresh_after_sync,
     watch_modes_overwrite, check_watches_of_all,     multi_create_without_stat,
-    readonly_stale_window, stores_nothing,
-};
+    readonly_stale_window, stores_nothing,           sync_before_write,
+    purge_too_much,        log_misses_wakeup};
 
 }  // namespace logquake::zookeeper

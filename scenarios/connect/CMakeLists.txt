@@ -10,6 +10,7 @@ logquake_library(connect_system
     checkers/rows_converge.cc
     checkers/sinks_write_rows.cc
     checkers/table_is_fold.cc
+    checkers/tasks_resume.cc
     checkers/tasks_run_once.cc
     connect_subsystem.cc
     ledger/capture_flow.cc

@@ -14,9 +14,12 @@ logquake_library(kafka_system
     checkers/history.cc
     checkers/leadership.cc
     checkers/log_bounds.cc
+    checkers/log_durability.cc
     checkers/order_per_key.cc
     checkers/orders_fit_lives.cc
     checkers/promises_when_made.cc
+    checkers/recovery_time.cc
+    checkers/removals.cc
     checkers/replaced_members.cc
     checkers/replicas_agree.cc
     checkers/sends_end.cc

@@ -194,6 +194,9 @@ std::vector<Choice> services_checkers() {
       {"tasks-keep-order",
        "S-INV-1, S-INV-2, S-INV-12: a task has one owner per generation and commits after "
        "processing, and its stream time never decreases"},
+      {"tasks-resume-from-commits",
+       "S-INV-18: a task starts at the offsets and stream time of its last commit, and only "
+       "committed records are purged"},
       {"stores-are-restored",
        "S-INV-4, S-INV-13, S-INV-15: a restored store or a standby matches its changelog"},
       {"counts-add-up",

@@ -6,6 +6,7 @@ logquake_library(streams_system
     checkers/streams_are_joined.cc
     checkers/tables_are_joined.cc
     checkers/tasks_keep_order.cc
+    checkers/tasks_resume.cc
     ledger/streams_flows.cc
     plan/streams_plan.cc
     streams_subsystem.cc

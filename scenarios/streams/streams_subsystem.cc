@@ -161,9 +161,10 @@ class StreamsFamily : public Family {
   std::vector<CheckerFactory> checkers() const override {
     if (plan_.applications.empty()) return {};
     const auto watched = watch_applications(plan_);
-    return {tasks_keep_order(watched),   stores_are_restored(watched),
-            counts_add_up(watched),      final_results_are_final(watched),
-            streams_are_joined(watched), tables_are_joined(watched)};
+    return {
+        tasks_keep_order(watched),         stores_are_restored(watched), counts_add_up(watched),
+        final_results_are_final(watched),  streams_are_joined(watched),  tables_are_joined(watched),
+        tasks_resume_from_commits(watched)};
   }
 
   void add_targets(FaultTargets& targets) const override {

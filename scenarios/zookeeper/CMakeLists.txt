@@ -5,6 +5,7 @@ add_library(logquake_zookeeper_scenarios
   checkers/committed.cc
   checkers/deadlines.cc
   checkers/delivery.cc
+  checkers/durability.cc
   checkers/epochs.cc
   checkers/holes.cc
   views/horizon.cc

@@ -50,7 +50,10 @@ TEST_P(ZookeeperDefects, BreakTheirClauseAndNothingElseDoes) {
 
 INSTANTIATE_TEST_SUITE_P(
     Stories, ZookeeperDefects,
-    ::testing::Values(Story{"kept-snapshot", zookeeper::snapshot_uncommitted, "Z-INV-7"},
+    ::testing::Values(Story{"kept-snapshot", zookeeper::snapshot_uncommitted, "Z-INV-29"},
+                      Story{"purge", zookeeper::sync_before_write, "Z-INV-29"},
+                      Story{"purge", zookeeper::purge_too_much, "Z-INV-29"},
+                      Story{"purge", zookeeper::log_misses_wakeup, "Z-INV-28"},
                       Story{"half-adopted", zookeeper::snapshot_before_epoch_no_recovery,
                             "Z-INV-25"},
                       Story{"moved-session", zookeeper::reply_session_moved, "Z-SE-15"},

@@ -37,6 +37,24 @@ class SyncTurn {
   detail::Inode& inode_;
 };
 
+FileState file_state(const detail::Files::value_type& file, std::size_t journalled) {
+  const auto& pages = file.second->pages;
+  return {file.first, pages.size(), pages.synced_bytes(), pages.has_cut_after(journalled),
+          file.second->was_renamed_unsynced};
+}
+
+/// The first byte that a power loss takes; the size of the file if it takes none.
+std::int64_t first_lost_byte(const PageCache& pages, const std::vector<std::int64_t>& dirty,
+                             const SettledPages& settled) {
+  for (std::size_t at = 0; at < dirty.size(); ++at) {
+    if (settled.fates[at] == PageCache::Fate::kept) continue;
+    const auto intact = settled.fates[at] == PageCache::Fate::torn ? settled.torn_at : 0;
+    return std::clamp(dirty[at] * PageCache::page_bytes + intact, pages.synced_bytes(),
+                      pages.size());
+  }
+  return pages.size();
+}
+
 }  // namespace
 
 // ---- File ----
@@ -149,6 +167,7 @@ Status Disk::rename(std::string_view from, std::string_view to) {
   if (found == names_.end()) return Error{ErrorCode::not_found, std::string(from)};
   const auto inode = found->second;
   inode->path = std::string(to);
+  inode->was_renamed_unsynced = !inode->pages.is_clean();
   journal({.kind = NameChange::Kind::rename,
            .path = std::string(from),
            .to = std::string(to),
@@ -227,6 +246,43 @@ Status Disk::truncate(detail::Inode& inode, std::int64_t length) {
   return {};
 }
 
+// ---- for checkers ----
+
+std::optional<FileState> Disk::inspect(std::string_view path) const {
+  const auto found = names_.find(path);
+  if (found == names_.end()) return std::nullopt;
+  return file_state(*found, journal_start_);
+}
+
+std::vector<FileState> Disk::inspect_all(std::string_view prefix) const {
+  std::vector<FileState> files;
+  for (auto at = names_.lower_bound(prefix); at != names_.end() && at->first.starts_with(prefix);
+       ++at)
+    files.push_back(file_state(*at, journal_start_));
+  return files;
+}
+
+Bytes Disk::peek(std::string_view path, std::int64_t offset, std::int64_t length) const {
+  const auto found = names_.find(path);
+  if (found == names_.end()) return {};
+  const auto bytes = found->second->pages.read(offset, length);
+  return {bytes.begin(), bytes.end()};
+}
+
+bool Disk::is_name_durable(std::string_view path) const {
+  const auto now = names_.find(path);
+  const auto durable = durable_names_.find(path);
+  return now != names_.end() && durable != durable_names_.end() && now->second == durable->second;
+}
+
+std::vector<std::string> Disk::durable_paths(std::string_view prefix) const {
+  std::vector<std::string> paths;
+  for (auto at = durable_names_.lower_bound(prefix);
+       at != durable_names_.end() && at->first.starts_with(prefix); ++at)
+    paths.push_back(at->first);
+  return paths;
+}
+
 // ---- what befalls it ----
 
 Disk::Losses Disk::lose_power(PowerFate fate) {
@@ -239,18 +295,30 @@ Disk::Losses Disk::lose_power(PowerFate fate) {
   const std::size_t written = journal_start_;
   journal_start_ += journal_.size();
   journal_.clear();
+  std::multimap<std::int64_t, std::string, std::greater<>> taken;  // by bytes
+  for (const auto& [path, inode] : names_) {
+    if (inode->pages.size() > 0 && !is_name_durable(path))
+      taken.emplace(
+          inode->pages.size(),
+          (durable_names_.contains(path) ? "the new version of " : "the new file ") + path);
+  }
   names_ = durable_names_;
   Losses losses;
   for (auto& [path, inode] : names_) {
     inode->path = path;
     inode->pages.commit_cuts(written);
-    const auto settled = settle_power_loss(inode->pages.dirty_pages(now), path, fate, key);
+    const auto dirty = inode->pages.dirty_pages(now);
+    const auto settled = settle_power_loss(dirty, path, fate, key);
+    const auto size = inode->pages.size();
+    if (const auto first = first_lost_byte(inode->pages, dirty, settled); first < size)
+      taken.emplace(size - first, format("{} from byte {} of {}", path, first, size));
     auto next = settled.fates.begin();
     inode->pages.lose_power([&next](std::int64_t) { return *next++; }, settled.torn_at);
     using Fate = PageCache::Fate;
     losses.pages_lost += std::count(settled.fates.begin(), settled.fates.end(), Fate::lost);
     losses.pages_torn += std::count(settled.fates.begin(), settled.fates.end(), Fate::torn);
   }
+  for (auto& [bytes, text] : taken) losses.files.push_back(std::move(text));
   return losses;
 }
 

@@ -62,6 +62,15 @@ class File {
 
 enum class Open { existing, create, create_new };
 
+/// How durable a file is now. Write-back is left out, because no program may rely on it.
+struct FileState {
+  std::string_view path;  // valid until the disk changes
+  std::int64_t size = 0;
+  std::int64_t synced = 0;            // bytes at its front that survive any power loss
+  bool has_unsynced_cut = false;      // a power loss may undo a truncation
+  bool was_renamed_unsynced = false;  // it got its name before its content was durable
+};
+
 struct DiskOptions {
   Duration sync_low = 200us;  // of one sync, drawn for each
   Duration sync_high = 2ms;
@@ -89,12 +98,25 @@ class Disk {
   /// Removes every file below `folder`.
   Status remove_folder(std::string_view folder);
 
+  // ---- for checkers: none of this blocks, fails or changes the run ----
+
+  std::optional<FileState> inspect(std::string_view path) const;
+  /// The files whose paths start with `prefix`, sorted.
+  std::vector<FileState> inspect_all(std::string_view prefix) const;
+  /// Bytes as they were written, without injected corruption; none if there is no such file.
+  Bytes peek(std::string_view path, std::int64_t offset, std::int64_t length) const;
+  /// Whether a sync has made `path` the name of the file that has it now.
+  bool is_name_durable(std::string_view path) const;
+  /// The paths with that prefix as of the last sync: a power loss may go back to them.
+  std::vector<std::string> durable_paths(std::string_view prefix) const;
+
   // ---- what befalls it; none of this blocks, all is called from outside all tasks ----
   DiskFaults& faults() { return *faults_; }
   const DiskFaults& faults() const { return *faults_; }
   struct Losses {
     std::int64_t pages_lost = 0;
     std::int64_t pages_torn = 0;
+    std::vector<std::string> files{};  // "a.log from byte 512 of 900", the largest loss first
   };
   /// What is unsynced is kept, lost or torn.
   Losses lose_power(PowerFate fate = PowerFate::drawn);

@@ -30,6 +30,27 @@ TEST(Disk, OpensWhatIsThereAndMakesWhatIsAskedFor) {
   });
 }
 
+TEST(Disk, ShowsCheckersWhatIsDurable) {
+  run_program([](Node& node) {
+    Disk& disk = node.disk();
+    auto file = *disk.open("draft", Open::create);
+    ASSERT_TRUE(file.append(view_of("safe")) && file.sync() && file.append(view_of(" not yet")));
+    ASSERT_TRUE(disk.rename("draft", "final").ok());
+
+    EXPECT_EQ(disk.inspect("final")->synced, 4);
+    EXPECT_TRUE(disk.inspect("final")->was_renamed_unsynced);
+    EXPECT_FALSE(disk.is_name_durable("final"));
+    EXPECT_EQ(disk.durable_paths(""), std::vector<std::string>{"draft"});
+
+    ASSERT_TRUE(file.sync() && file.write(2, view_of("l")) && file.truncate(8));
+    EXPECT_TRUE(disk.is_name_durable("final"));
+    EXPECT_EQ(disk.inspect("final")->synced, 2);
+    EXPECT_TRUE(disk.inspect("final")->has_unsynced_cut);
+    EXPECT_EQ(disk.lose_power(PowerFate::lost).files,
+              std::vector<std::string>{"final from byte 2 of 8"});
+  });
+}
+
 TEST(Disk, RenamingReplacesAndRemovingForgets) {
   run_program([](Node& node) {
     Disk& disk = node.disk();

@@ -14,6 +14,7 @@ struct Inode : std::enable_shared_from_this<Inode> {
   std::string path;  // where it was opened or last renamed to
   PageCache pages;
   bool is_syncing = false;
+  bool was_renamed_unsynced = false;
   WaitQueue sync_done;  // those who wait for their turn to sync
 };
 

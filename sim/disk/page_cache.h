@@ -69,6 +69,12 @@ class PageCache {
     }
     forget_cache();
   }
+  /// How many bytes at the front a power loss would certainly leave as they are.
+  std::int64_t synced_bytes() const;
+  /// Whether a power loss may undo a cut, if the journal has been written up to that change.
+  bool has_cut_after(std::size_t written) const {
+    return !open_cuts_.empty() && open_cuts_.back().change > written;
+  }
   bool is_clean() const { return dirty_.empty() && cached_.size() == durable_.size(); }
   /// How many pages at the front of the file could be cold, and whether one of them is: neither
   /// written to since it became durable nor cut.

@@ -132,6 +132,7 @@ inline constexpr FactType fact_type{
     },
 };
 
+class Node;
 class Trace;
 
 /// One fact on its way past the listeners. It is borrowed: copy out what must last.
@@ -146,6 +147,8 @@ class TraceEvent {
   const FactType* type;
   const void* fact;
   Trace* trace = nullptr;  // that passes it on; for SharedView
+  /// The node, for checkers that read its disk or clock. Null outside the nodes and in hand-made events.
+  const Node* machine = nullptr;
 
   /// The fact as its own type, or null where it is another.
   template <FactLike Fact>

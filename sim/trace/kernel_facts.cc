@@ -24,4 +24,13 @@ std::string FaultMissed::sentence() const {
   return format("fault not injected: {} ({})", description.empty() ? what : description, reason());
 }
 
+std::string NodeLostPower::sentence() const {
+  constexpr std::size_t most = 4;  // chosen: two lines
+  auto text =
+      format("{} loses power; unsynced pages: {} lost, {} torn", node, pages_lost, pages_torn);
+  for (std::size_t at = 0; at < files.size() && at < most; ++at)
+    text += format("{}{}", at == 0 ? files_follow : ", ", files[at]);
+  return files.size() > most ? format("{} and {} more", text, files.size() - most) : text;
+}
+
 }  // namespace logquake::sim

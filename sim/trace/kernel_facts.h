@@ -41,10 +41,10 @@ struct NodeLostPower {
   std::string node;
   std::int64_t pages_lost = 0;
   std::int64_t pages_torn = 0;
+  std::vector<std::string> files{};  // what it took; not hashed
+  static constexpr std::string_view files_follow = "; it loses ";
   LOGQUAKE_FIELDS(node, pages_lost, pages_torn);
-  std::string sentence() const {
-    return format("{} loses power; unsynced pages: {} lost, {} torn", node, pages_lost, pages_torn);
-  }
+  std::string sentence() const;
   Subject subject() const { return {Subject::Kind::machine, node}; }
   std::string state() const { return "down"; }
 };

@@ -388,6 +388,7 @@ Outcome<> Log::flush_below(Offset offset, bool also_active) {
     if (at->first >= offset && !also_active) break;
     files.push_back(at->second.file());
   }
+  if (directory_.defects().flush_skips_a_segment && !files.empty()) files.pop_back();
   for (auto& file : files) {
     if (auto synced = file.sync(); !synced) return failed("flush", synced.error());
   }

@@ -102,6 +102,7 @@ Outcome<> Log::clean_group(std::span<const OldSegment> group, const NewestOffset
       .delete_retention_ms =
           std::chrono::duration_cast<std::chrono::milliseconds>(config_->delete_retention).count(),
       .last_of_producers = {}};
+  if (directory_.defects().tombstones_expire_early) rules.delete_retention_ms = 0;
   for (const auto& [id, state] : producers_.producers()) {
     if (!state.batches.empty()) rules.last_of_producers[id] = state.batches.back().last_offset;
   }
@@ -136,7 +137,10 @@ Outcome<> Log::clean_group(std::span<const OldSegment> group, const NewestOffset
                              .bytes_before = static_cast<std::int64_t>(all.size()),
                              .bytes_after = static_cast<std::int64_t>(cleaned->batches.size()),
                              .removed = cleaned->removed,
-                             .rewritten = cleaned->rewritten});
+                             .rewritten = cleaned->rewritten,
+                             .input = all,
+                             .config = &*config_,
+                             .began_ms = rules.now});
   }
   if (auto synced = fresh->file().sync(); !synced) return failed("clean", synced.error());
   return {};

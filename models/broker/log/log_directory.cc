@@ -20,7 +20,10 @@ LogDirectory::LogDirectory(sim::Node& node, BrokerId broker, std::string path)
                .cleaning_ignores_high_watermark = node.has(cleaning_ignores_high_watermark),
                .marker_is_removed_late = node.has(marker_delete_late),
                .marker_is_written_unloaded = node.has(marker_write_unloaded),
-               .high_watermark_is_unclamped = node.has(high_watermark_unclamped)},
+               .high_watermark_is_unclamped = node.has(high_watermark_unclamped),
+               .flush_skips_a_segment = node.has(flush_without_sync),
+               .retention_undershoots = node.has(retention_undershoots),
+               .tombstones_expire_early = node.has(tombstones_expire_early)},
       went_offline_(node, "the log directory to fail"),
       has_rolled_(node, "a segment to be rolled") {}
 

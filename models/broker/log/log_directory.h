@@ -22,6 +22,9 @@ struct LogDefects {
   bool marker_is_removed_late = false;
   bool marker_is_written_unloaded = false;
   bool high_watermark_is_unclamped = false;
+  bool flush_skips_a_segment = false;
+  bool retention_undershoots = false;
+  bool tombstones_expire_early = false;
 };
 
 /// One directory of log.dirs. Lives as long as the broker's process.

@@ -62,7 +62,8 @@ Outcome<> Log::load(const LogStart& start) {
                           .log_start = log_start_,
                           .log_end = log_end_,
                           .high_watermark = high_watermark_,
-                          .recovered = !start.was_clean});
+                          .recovered = !start.was_clean,
+                          .folder = folder_});
   return {};
 }
 

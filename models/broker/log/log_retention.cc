@@ -30,7 +30,8 @@ Outcome<int> Log::apply_retention() {
   if (config_->retention_bytes >= 0) {
     std::int64_t excess = size_bytes() - config_->retention_bytes;
     done = run("size", [&](const Segment& segment, const Segment*) {
-      if (excess < segment.size_bytes()) return false;
+      if (excess < (directory_.defects().retention_undershoots ? 1 : segment.size_bytes()))
+        return false;
       excess -= segment.size_bytes();
       return true;
     });
@@ -73,7 +74,8 @@ Outcome<int> Log::delete_while(std::string_view why, const Doomed& doomed) {
                                  .base_offset = base,
                                  .end_offset = std::next(at)->first,
                                  .high_watermark = high_watermark_,
-                                 .why = std::string(why)});
+                                 .why = std::string(why),
+                                 .config = &*config_});
     if (auto gone = discard(at->second); !gone) return gone.error();
     segments_.erase(at);
     note_change();

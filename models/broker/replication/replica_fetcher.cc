@@ -349,7 +349,7 @@ void ReplicaFetchers::follow(Partition& partition, LeaderEpoch epoch, BrokerId l
         .min_bytes = config_.replica_fetch_min_bytes,
         .partition_max_bytes = config_.replica_fetch_max_bytes,
         .response_max_bytes = config_.replica_fetch_response_max_bytes,
-        .backoff = config_.replica_fetch_backoff,
+        .backoff = config_.replica_fetch_backoff * (node_.has(long_fetch_backoff) ? 200 : 1),
         .socket_timeout = config_.replica_socket_timeout,
         .sends_leader_epoch = !node_.has(no_fetch_fencing),
         .truncates = !node_.has(skip_truncation) && !node_.has(truncate_to_high_watermark),

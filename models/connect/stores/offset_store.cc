@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/connect/defects.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -11,7 +12,9 @@ std::string offset_key(std::string_view connector, const Json& partition) {
 }
 
 OffsetStore::OffsetStore(sim::Node& node, TopicLog::Settings settings)
-    : node_(node), log_(node, std::move(settings), [this](const kafka::ConsumerRecord& consumed) {
+    : node_(node),
+      mistakes_{.trusts_cache = node.has(stale_source_offsets)},
+      log_(node, std::move(settings), [this](const kafka::ConsumerRecord& consumed) {
         const auto& record = consumed.record;
         if (!record.key) return;
         const std::string key(text_of(*record.key));
@@ -26,7 +29,8 @@ OffsetStore::OffsetStore(sim::Node& node, TopicLog::Settings settings)
 
 Result<std::vector<Json>> OffsetStore::read(std::string_view connector,
                                             const std::vector<Json>& partitions, Duration timeout) {
-  if (auto read = log_.read_to_end(timeout); !read.ok()) return read.error();
+  if (auto read = mistakes_.trusts_cache ? Status() : log_.read_to_end(timeout); !read.ok())
+    return read.error();
   std::vector<Json> found;
   for (const Json& partition : partitions) {
     const auto at = offsets_.find(offset_key(connector, partition));

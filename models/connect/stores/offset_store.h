@@ -34,7 +34,12 @@ class OffsetStore {
   std::vector<PartitionOffset> known(std::string_view connector) const;
 
  private:
+  struct Mistakes {
+    bool trusts_cache = false;
+  };
+
   sim::Node& node_;
+  const Mistakes mistakes_;
   std::map<std::string, Json> offsets_;  // by record key; erased by null
   TopicLog log_;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/database/defects.h"
 #include "models/database/probes.h"
 #include "sim/base/format.h"
 
@@ -17,7 +18,10 @@ std::string name_in(const std::string& path) { return path.substr(binlog_folder.
 }  // namespace
 
 BinlogFiles::BinlogFiles(sim::Node& node, BinaryLog& log)
-    : node_(node), log_(log), progress_(node, "the binary log") {}
+    : node_(node),
+      log_(log),
+      mistakes_{.syncs_late = node.has(binlog_sync_one_behind)},
+      progress_(node, "the binary log") {}
 
 void BinlogFiles::expect(std::string_view deed, const Status& status) {
   if (!status.ok())
@@ -86,7 +90,8 @@ void BinlogFiles::write(bool syncs) {
   }
   const bool is_new = ends.back().file != name_;
   for (const auto& [name, end] : ends) write_file(name, end);
-  const std::int64_t between = log_.settings().groups_between_syncs;
+  const std::int64_t between =
+      log_.settings().groups_between_syncs + (mistakes_.syncs_late ? 1 : 0);
   if (syncs || is_new || (between > 0 && groups - synced_groups_ >= between)) {
     node_.yield(between_binlog_write_and_sync);
     expect("sync", file_.sync());

@@ -31,12 +31,17 @@ class BinlogFiles {
   sim::Signal& progress() { return progress_; }
 
  private:
+  struct Mistakes {
+    bool syncs_late = false;
+  };
+
   void remove_purged();
   void write_file(const std::string& name, std::int64_t end);
   void expect(std::string_view deed, const Status& status);
 
   sim::Node& node_;
   BinaryLog& log_;
+  const Mistakes mistakes_;
   sim::Signal progress_;
   sim::File file_;
   std::string name_;    // of file_; empty before the first

@@ -66,9 +66,12 @@ void ActiveTask::start(const kafka::Offsets& committed, std::set<kafka::TopicPar
       known = std::max(known, time);
     }
   }
+  if (instance_.mistakes.forgets_stream_time)
+    options.progress.stream_time = TaskProgress{}.stream_time;
   state_.tell(life_);
+  contents_ = std::make_shared<const StoreContents>([this] { return state_.contents(life_); });
   node_.record(TaskStarted{config.application_id, to_string(id_), life_, node_.name(),
-                           state_.restored(), options.progress.stream_time});
+                           state_.restored(), options.progress.stream_time, contents_});
   TaskHost& host = *this;
   task_ = std::make_unique<Task>(instance_.topology,
                                  instance_.parts.at(static_cast<std::size_t>(id_.sub_topology)),

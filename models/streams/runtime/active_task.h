@@ -14,6 +14,7 @@
 
 #include "models/client/consumer.h"
 #include "models/client/producer.h"
+#include "models/streams/facts.h"
 #include "models/streams/runtime/instance.h"
 #include "models/streams/runtime/local_state.h"
 #include "models/streams/topology/task.h"
@@ -73,6 +74,7 @@ class ActiveTask : private TaskHost {
   std::vector<kafka::TopicPartition> partitions_;
   std::int64_t life_;
   LocalState state_;
+  std::shared_ptr<const StoreContents> contents_;
   std::map<std::string, std::string> sources_;  // their names in the topology, by topic
   std::map<std::pair<std::string, std::int64_t>, sim::EventId> deliveries_;  // of what is buffered
   kafka::Offsets consumed_;

@@ -29,7 +29,9 @@ Instance::Instance(sim::Node& machine, Topology built, StreamsConfig settings)
                             .forgets_unmatched = node.has(forget_unmatched),
                             .ignores_right_updates = node.has(ignore_right_updates),
                             .cache_stays_dirty = node.has(cache_stays_dirty),
-                            .time_follows_records = node.has(time_follows_records)}},
+                            .time_follows_records = node.has(time_follows_records)},
+               .forgets_stream_time = node.has(forget_stream_time),
+               .purges_uncommitted = node.has(purge_uncommitted)},
       // Java draws it once, and keeps it in the state directory.
       process_id(
           format("{:08x}", node.simulation().random("streams/" + node.name()).next() >> 32U)),

@@ -26,6 +26,8 @@ struct RuntimeMistakes {
   bool standby_skips = false;
   bool logs_nothing = false;
   TaskMistakes of_tasks{};
+  bool forgets_stream_time = false;
+  bool purges_uncommitted = false;
 };
 
 struct Instance {

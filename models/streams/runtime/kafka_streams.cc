@@ -72,7 +72,8 @@ void keep_purging(Instance& instance) {
   while (admin && !instance.is_ending()) {
     instance.node.sleep_for(std::max<Duration>(instance.config.purge_interval, 100ms));
     for (const auto& [partition, offset] : std::exchange(instance.purgeable, {}))
-      (void)admin->delete_records(partition, offset);
+      (void)admin->delete_records(partition,
+                                  offset + (instance.mistakes.purges_uncommitted ? 1 : 0));
   }
 }
 

@@ -103,6 +103,11 @@ void LocalState::restore(const std::string& store, const kafka::ConsumerRecord& 
 }
 
 void LocalState::tell(std::int64_t life) const {
+  for (const auto& store : contents(life)) instance_.node.record(store);
+}
+
+std::vector<StoreRestored> LocalState::contents(std::int64_t life) const {
+  std::vector<StoreRestored> all;
   for (const auto& [name, offset] : *offsets_) {
     const auto& store = stores_.at(name);
     std::uint64_t digest = 0;
@@ -113,9 +118,10 @@ void LocalState::tell(std::int64_t life) const {
                                   kafka::client::digest_of(to_bytes(entry.value)));
       }
     }
-    instance_.node.record(StoreRestored{life, to_string(instance_.changelog_of(name, task_)),
-                                        offset, static_cast<std::int64_t>(digest)});
+    all.push_back({life, to_string(instance_.changelog_of(name, task_)), offset,
+                   static_cast<std::int64_t>(digest)});
   }
+  return all;
 }
 
 void LocalState::checkpoint(bool always) {

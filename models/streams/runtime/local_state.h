@@ -6,8 +6,10 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "models/client/consumer.h"
+#include "models/streams/facts.h"
 #include "models/streams/runtime/instance.h"
 
 namespace logquake::streams {
@@ -32,6 +34,7 @@ class LocalState {
   std::int64_t restored() const { return restored_; }
   /// States how far each store is, and what it holds.
   void tell(std::int64_t life) const;
+  std::vector<StoreRestored> contents(std::int64_t life) const;
   void wipe();
 
   /// Blocks for the disk. Unless `always`, only after ten thousand records. A failure leaves the

@@ -21,7 +21,8 @@ MemberHistory::MemberHistory(sim::Node& node, const ServerSettings& settings)
     : node_(node),
       mistakes_{.refuses_newer_history = node.has(snapshot_before_epoch_no_recovery),
                 .misstates_window = node.has(readonly_stale_window),
-                .drops_unapplied = node.has(retain_db_without_replay)},
+                .drops_unapplied = node.has(retain_db_without_replay),
+                .misses_wakeup = node.has(log_misses_wakeup)},
       database_(node, settings),
       epochs_(node.disk(), settings.data_dir),
       has_queued_(node, "a transaction to log"),
@@ -61,6 +62,7 @@ void MemberHistory::log_for_ever() {
     is_writing_ = false;
     is_idle_.notify_all();
     if (on_durable) on_durable(batch.back().zxid);
+    if (mistakes_.misses_wakeup) has_queued_.wait();
   }
 }
 

@@ -73,6 +73,7 @@ class MemberHistory {
     bool refuses_newer_history = false;
     bool misstates_window = false;
     bool drops_unapplied = false;
+    bool misses_wakeup = false;
   };
   void must(const logquake::Status& status, std::string_view deed);
   void reload();

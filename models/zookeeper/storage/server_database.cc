@@ -25,7 +25,9 @@ ServerDatabase::ServerDatabase(sim::Node& node, const ServerSettings& settings)
       settings_(settings),
       random_(node.random().split("zookeeper/snapshots")),
       mistakes_{.stores_nothing = node.has(stores_nothing),
-                .keeps_cut_snapshots = node.has(snapshot_uncommitted)},
+                .keeps_cut_snapshots = node.has(snapshot_uncommitted),
+                .syncs_before_write = node.has(sync_before_write),
+                .purges_too_much = node.has(purge_too_much)},
       snapshot_done_(node, "a snapshot") {
   snapshot_after_ = random_.between(settings_.snap_count / 2 + 1, settings_.snap_count);  // Z-ST-5
 }
@@ -56,9 +58,12 @@ void ServerDatabase::flush() {
   const auto writes = std::exchange(unflushed_, 0);
   since_snapshot_ += writes;
   if (writes > 1) node_.measure(grouped_sync, writes);
+  const auto durable = log_->durable_to();
+  if (mistakes_.syncs_before_write) must(log_->sync(), "sync the transaction log");
   must(log_->write(), "append to the transaction log");
   if (!settings_.force_sync) return;
-  must(log_->sync(), "sync the transaction log");
+  if (log_->durable_to() == durable || !mistakes_.syncs_before_write)
+    must(log_->sync(), "sync the transaction log");
   node_.record(LogSynced{log_->durable_to()});
   node_.yield(synced_not_applied);
 }
@@ -132,7 +137,9 @@ void ServerDatabase::save(Zxid zxid, const Bytes& bytes) {
   must(save_snapshot(node_.disk(), settings_.data_dir, zxid, bytes), "save a snapshot");
   node_.record(SnapshotTaken{zxid, static_cast<std::int64_t>(bytes.size())});
   if (settings_.snapshots_to_keep > 0)
-    must(purge(node_.disk(), settings_.data_dir, settings_.snapshots_to_keep), "purge");
+    must(purge(node_.disk(), settings_.data_dir,
+               mistakes_.purges_too_much ? 1 : settings_.snapshots_to_keep),
+         "purge");
 }
 
 void ServerDatabase::must(const logquake::Status& status, std::string_view deed) {

@@ -56,6 +56,8 @@ class ServerDatabase {
   struct Mistakes {
     bool stores_nothing = false;
     bool keeps_cut_snapshots = false;
+    bool syncs_before_write = false;
+    bool purges_too_much = false;
   };
   void take_fuzzy_snapshot();
   void save(Zxid zxid, const Bytes& bytes);

@@ -13,6 +13,7 @@
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/row_route_reader.h"
 #include "scenarios/database/checkers/catalog.h"
+#include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
@@ -32,6 +33,14 @@ CheckerFactory watch_drops(const ConnectPlan& plan) {
       tolerant.insert(connector.name);
   }
   return no_silent_drop(std::move(tolerant));
+}
+
+CheckerFactory watch_restarts(const ConnectPlan& plan) {
+  auto settings = read_properties(plan.cluster.connect_properties).values();
+  settings.try_emplace("offset.storage.topic", "connect-offsets");
+  settings.try_emplace("config.storage.topic", "connect-configs");
+  return tasks_resume_from_offsets(settings["offset.storage.topic"],
+                                   settings["config.storage.topic"]);
 }
 
 std::vector<KeyChoice> route_keys() {
@@ -77,6 +86,10 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
     {"tasks-run-once",
      "C-INV-40: each worker runs only its assigned tasks, and stops them when it loses its group",
      has_workers, without_arguments<tasks_run_once>},
+    {"tasks-resume-from-offsets",
+     "C-INV-26: a worker or source task starts with the configuration and offset that were last "
+     "stored",
+     has_connect, watch_restarts},
     {.name = "source-offsets-are-stored",
      .about = "C-SRC-4: a source offset is stored soon after Kafka acknowledges its record",
      .keys = patience_key,

@@ -200,6 +200,17 @@ bool CapturedChanges::was_captured_in_time(const database::BinlogPosition& trans
   return group != groups_.end() && group->second.is_safe;
 }
 
+std::optional<std::string> CapturedChanges::skipped_by(const std::string& source_offset) const {
+  if (open_.empty() || excuse_ || !lost_.empty() || has_unlogged_ || snapshots_.empty() ||
+      capture_.settings.skips_unknown_tables)
+    return std::nullopt;
+  const auto offset = connect::CdcOffset::of(connect::parse_json(source_offset).value());
+  const auto& gtid = groups_.at(*open_.begin()).gtid;
+  const bool is_behind = offset.gtids.empty() ? *open_.begin() < offset.start
+                                              : sequence_of(gtid) <= sequence_of(offset.gtids);
+  return is_behind && !offset.is_in_snapshot ? std::optional(gtid) : std::nullopt;
+}
+
 std::optional<std::string> CapturedChanges::lack() const {
   const std::string& name = capture_.connector;
   if (is_at_rest_ || excuse_ || never_ran()) return std::nullopt;

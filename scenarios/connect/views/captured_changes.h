@@ -31,6 +31,8 @@ class CapturedChanges {
   const PlannedCapture& capture() const { return capture_; }
   /// What has yet to reach Kafka; nothing where all is there, or is not asked for.
   std::optional<std::string> lack() const;
+  /// The GTID of a transaction that Kafka lacks, and that a restart from this offset would skip.
+  std::optional<std::string> skipped_by(const std::string& source_offset) const;
   /// Its task failed before any fault and never started: failures-are-explained reports why.
   bool never_ran() const { return never_ran_ && life_ == 0; }
   /// Row changes that are in Kafka, or were dropped as the settings say.

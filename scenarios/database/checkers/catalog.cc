@@ -33,6 +33,9 @@ constexpr auto checker_rows = std::to_array<CheckerRow<DatabasePlan, DatabaseDra
      "C-INV-82, C-DB-72: a replica has the same tables as its primary, and every transaction that "
      "it acknowledged",
      has_replicas, without_arguments<replicas_follow>},
+    {"commits-are-synced",
+     "C-INV-85: a commit is on disk, as the settings require, before clients or replicas see it",
+     has_databases, without_arguments<commits_are_synced>},
     {.name = "ids-are-new",
      .about = "C-DB-15: a table never reuses the id of an earlier row",
      .keys = table_key,

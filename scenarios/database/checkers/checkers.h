@@ -36,4 +36,7 @@ CheckerFactory replicas_follow();
 /// for by scenarios in which the database alone gives the ids: a client may name an old one itself.
 CheckerFactory ids_are_new(std::string table);
 
+/// C-INV-85: whenever a server shows a commit, its disk has it as durably as the settings require.
+CheckerFactory commits_are_synced();
+
 }  // namespace logquake::scenario

@@ -67,6 +67,26 @@ CheckerFactory watch_group_offsets(const ClusterPlan& plan) {
                                               : Duration{});
 }
 
+CheckerFactory watch_removals(const ClusterPlan& plan) {
+  const bool are_alike = plan.cluster.own_broker_properties.empty();
+  return removals_are_allowed(are_alike ? brokers_of(plan).producer_id_expiration / 2 : Duration{});
+}
+
+CheckerFactory read_recovery(TableReader& parameters, const ClusterDraft& plan) {
+  if (!has_brokers(plan)) parameters.fail("checker", "\"recovers-in-time\" needs a [cluster]");
+  const auto broker = brokers_of(plan);
+  // Connect and Streams have the default, or a shorter one.
+  Duration session = kafka::ConsumerConfig{}.session_timeout;
+  for (const auto& each : plan.consume) {
+    if (const auto config = kafka::parse_consumer_config(each.workload.config))
+      session = std::max(session, config->session_timeout);
+  }
+  return recovers_in_time(
+      {2 * std::max(broker.replica_lag_time_max, broker.zookeeper_session_timeout) +
+           broker.replica_socket_timeout + broker.controller_socket_timeout,
+       2 * session});
+}
+
 CheckerFactory read_shares(TableReader&, const ClusterDraft& plan) {
   std::map<std::string, std::optional<EvenGroup>> alike;
   for (const auto& each : plan.consume) {
@@ -164,6 +184,16 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      "Z-INV-12, 13, Z-SE-13: a session expires only after its timeout, its ephemeral znodes are "
      "deleted, and a wrong password cannot disconnect it",
      has_brokers, without_arguments<sessions_end_right>},
+    {"logs-are-durable",
+     "K-INV-23: what a broker treats as flushed, recovered or cleanly shut down is so on its disk",
+     has_brokers, without_arguments<logs_are_durable>},
+    {"removals-are-allowed",
+     "K-INV-21, 22: retention and compaction remove only what the topic's settings allow",
+     has_brokers, watch_removals},
+    {.name = "recovers-in-time",
+     .about =
+         "K-INV-82: after healing, nothing stalls for longer than the timeouts in force explain",
+     .read = read_recovery},
     {.name = "answers-come-in-time",
      .about =
          "K-REP-26, K-API-1e: a leader responds promptly to every request that it can complete",

@@ -62,6 +62,21 @@ CheckerFactory log_start_within_watermark();
 /// No follower copies a batch that was written in a later leader epoch than the one it follows in.
 CheckerFactory followers_copy_their_term();
 
+/// K-INV-23: recovery points, the clean shutdown marker and recovered logs agree with the disk.
+CheckerFactory logs_are_durable();
+
+/// K-INV-21, K-INV-22: retention and compaction remove only what the topic's settings allow. Brokers
+/// must remember a producer for at least `producer_age`.
+CheckerFactory removals_are_allowed(Duration producer_age);
+
+/// How long the timeouts in force can hold up a recovery.
+struct RecoveryTimes {
+  Duration brokers{};
+  Duration clients{};  // after the brokers
+};
+/// K-INV-82: after healing, nothing stalls for longer than that.
+CheckerFactory recovers_in_time(RecoveryTimes times);
+
 // ---- Controllers ----
 
 /// K-INV-14: only the controller of the highest epoch writes partition states.

@@ -48,6 +48,17 @@ class GroupOffsetsAreKept : public Checker {
                                             admitted->member, admitted->generation));
     } else if (const auto* expired = event.as<kafka::OffsetExpired>()) {
       judge(*expired, event.at, findings);
+      check_unused(*expired, event, findings);
+    } else if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
+      auto& use = uses_[event.node][changed->group];
+      use.emptied = changed->to == "Empty" ? std::optional(event.at) : std::nullopt;
+      if (changed->to != "Stable") use.assigned.clear();
+    } else if (const auto* assigned = event.as<kafka::GroupAssigned>()) {
+      for (const auto& share : assigned->shares)
+        uses_[event.node][assigned->group].assigned.insert(share.partitions.begin(),
+                                                           share.partitions.end());
+    } else if (event.as<kafka::GroupsLoaded>() != nullptr) {
+      uses_.erase(event.node);
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {
       constexpr std::array of_clocks{sim::ClockStep::key, sim::ClockDrift::key,
                                      sim::ClockOffset::key, sim::ClockSmear::key};
@@ -76,6 +87,26 @@ class GroupOffsetsAreKept : public Checker {
                            to_text(std::chrono::round<std::chrono::seconds>(now - first->second))));
   }
 
+  struct Use {
+    std::set<std::string> assigned;
+    std::optional<Instant> emptied;
+  };
+
+  void check_unused(const kafka::OffsetExpired& fact, const sim::TraceEvent& event,
+                    Findings& findings) {
+    const auto& use = uses_[event.node][fact.group];
+    const bool is_assigned = use.assigned.contains(fact.partition);
+    if (!findings.violations().empty() ||
+        (!is_assigned && (!use.emptied || event.at - *use.emptied >= least_age_)))
+      return;
+    findings.violation("K-INV-62",
+                       format("offset {} of {} expires although its group {} {}", fact.offset,
+                              fact.partition, fact.group,
+                              is_assigned ? "is consuming that partition"
+                                          : "had members within offsets.retention.minutes"));
+  }
+
+  std::map<sim::NodeId, std::map<std::string, Use>> uses_;  // by coordinator and group
   Duration least_age_;
   std::map<std::string, Instant> first_commits_;  // by group
   std::int64_t commits_ = 0;

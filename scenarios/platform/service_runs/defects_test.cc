@@ -1,4 +1,5 @@
-// Which checker catches which defect of streams, queues, schedulers and services.
+// Which checker catches which defect of streams, queues, schedulers and services, and the
+// defects that are caught before they do harm.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -26,7 +27,7 @@ const std::vector<Catch> catches{
     {"streams.commit-before-flush", "streams-swarm", "tasks-keep-order"},
     {"streams.restore-half", "streams-counts", "stores-are-restored"},
     {"streams.standby-skips-records", "streams-swarm", "stores-are-restored"},
-    {"streams.log-nothing", "streams-counts", "counts-add-up"},
+    {"streams.log-nothing", "streams-counts", "stores-are-restored"},
     {"streams.take-late-records", "streams-swarm", "counts-add-up"},
     {"streams.keep-final-results", "streams-swarm", "final-results-are-final"},
     {"streams.join-beyond-bounds", "streams-swarm", "streams-are-joined"},
@@ -51,6 +52,20 @@ const std::vector<Catch> catches{
     {"service.autocommit-all", "services-swarm", "query-holds"},
     {"outbox.delete-before-sending", "services-swarm", "events-follow-commits"},
     {"events.replay-skips-one", "services-swarm", "notifications-arrive"},
+    // K-INV-21, K-INV-22, K-INV-23, K-INV-82, C-INV-26, C-INV-85, S-INV-18.
+    {"log.flush-without-sync", "defects/kept-tombstones", "logs-are-durable"},
+    {"retention.one-segment-too-many", "defects/tiny-retention", "removals-are-allowed"},
+    {"cleaner.expire-tombstones-early", "defects/kept-tombstones", "removals-are-allowed"},
+    {"replica.long-backoff", "defects/slow-rejoin", "recovers-in-time"},
+    {"db.binlog-sync-one-behind", "database-swarm", "commits-are-synced"},
+    {"connect.stale-source-offsets", "workers-swarm", "tasks-resume-from-offsets"},
+    {"streams.forget-stream-time", "streams-swarm", "tasks-resume-from-commits"},
+    {"streams.purge-uncommitted", "streams-swarm", "tasks-resume-from-commits"},
+    {"recovery.skip-crc", "defects/torn-batch", "logs-are-durable"},
+    {"recovery.marker-delete-late", "defects/late-marker", "logs-are-durable"},
+    {"recovery.marker-write-unloaded", "defects/early-marker", "logs-are-durable"},
+    {"db.commit-without-sync", "defects/powerless-database", "commits-are-synced"},
+    {"db.logs-before-prepare", "database-swarm", "commits-are-synced"},
 };
 
 class ServicesDefects : public ::testing::TestWithParam<Catch> {};

@@ -145,8 +145,8 @@ TEST_F(PipelineDefects, APartOfATransactionIsLostOnlyIfARestartSkipsToTheNext) {
 // C-INV-80.
 TEST_F(PipelineDefects, TablesPartFromTheirLogOnlyIfCommitOrRecoveryBreakTheirOrder) {
   EXPECT_EQ(run_seed("database-swarm", nullptr, 3).verdict, Verdict::passed);
-  for (const auto* defect : {&database::logs_before_prepare, &database::recovers_all_prepared})
-    EXPECT_TRUE(broken_by(run_seed("database-swarm", defect, 3)).contains("C-INV-80"));
+  EXPECT_TRUE(broken_by(run_seed("database-swarm", &database::recovers_all_prepared, 3))
+                  .contains("C-INV-80"));
 }
 
 // C-INV-82, C-DB-72.

@@ -24,4 +24,7 @@ CheckerFactory tables_are_joined(Watched watched);        // S-INV-11
 /// What applications write to the topic, as "a=1@9" or "a=1".
 CheckerFactory outputs_are(std::string topic, std::vector<std::string> records);
 
+/// S-INV-18: a task starts where its last commit ended, and only committed records are purged.
+CheckerFactory tasks_resume_from_commits(Watched watched);
+
 }  // namespace logquake::scenario

@@ -1,6 +1,8 @@
 // A store that is restored holds what its changelog does, and all of it.
+#include <bit>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -27,6 +29,14 @@ class StoresAreRestored : public Checker {
     lives_.on_fact(event);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
       if (acknowledged->acks == -1) note(*acknowledged);
+      if (!acknowledged->is_idempotent || acknowledged->offset.value() < 0)
+        inexact_.insert(acknowledged->client);
+    } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
+      inexact_.insert(failed->client);
+    } else if (const auto* started = event.as<streams::TaskStarted>()) {
+      running_[started->life] = {started->stores};
+    } else if (const auto* committed = event.as<kafka::client::OffsetCommitted>()) {
+      check_commit(*committed, findings);
     } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
       note(*delivered);
     } else if (const auto* assigned = event.as<streams::TaskAssigned>()) {
@@ -115,6 +125,38 @@ class StoresAreRestored : public Checker {
                        lives_.losses().grant_in({restored.changelog}));
   }
 
+  struct Running {
+    std::weak_ptr<const streams::StoreContents> stores;
+    std::uint64_t commits = 0;
+  };
+
+  // A restore that began now would have to rebuild the stores as they are.
+  void check_commit(const kafka::client::OffsetCommitted& commit, Findings& findings) {
+    std::erase_if(running_, [](const auto& each) { return each.second.stores.expired(); });
+    const auto producer = commit.client.substr(0, commit.client.rfind('-')) + "-producer";
+    if (inexact_.contains(producer) || lives_.unanswered(producer) > 0) return;
+    const auto input = format("{}@{}", commit.partition, commit.offset - 1);
+    for (auto& [id, running] : running_) {
+      const auto& life = lives_.life(id);
+      if (life.producer != producer || life.input != input ||
+          lives_.history(life.task) != TaskLives::History::clean)
+        continue;
+      // It reads whole stores, so only commits 1, 2, 4, 8 and so on are checked.
+      if (!std::has_single_bit(++running.commits)) continue;
+      for (const auto& store : (*running.stores.lock())()) {
+        if (store.digest == 0 || store.digest == digest_up_to(logs_[store.changelog], store.to) ||
+            lives_.losses().grant_in({store.changelog}))
+          continue;
+        return findings.violation(
+            "S-INV-4",
+            format("task {} commits, but its store differs from {}: a restore would not rebuild it",
+                   life.task, store.changelog));
+      }
+    }
+  }
+
+  std::map<std::int64_t, Running> running_;  // by life
+  std::set<std::string> inexact_;  // producers whose acknowledgements may not match the changelog
   TaskLives lives_;
   std::map<std::string, Changelog> logs_;
   std::map<std::string, std::vector<std::string>> in_use_;  // by task

@@ -10,6 +10,8 @@
 #include "models/zookeeper/facts.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "sim/base/format.h"
+#include "sim/node.h"
+#include "sim/simulation.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -23,6 +25,15 @@ constexpr Duration longest_wait = 1s;
 // Chosen: a ping may have to wait for a sync of the disk. Who is less patient than that loses
 // healthy peers, and has himself to thank for it.
 constexpr Duration least_patience = 200ms;
+
+/// Where no task is held back, an answer needs only its messages and a few fsyncs. One that takes longer
+/// has waited for some other client's request.
+Duration longest_wait_with(const sim::Options& options) {
+  if (options.strategy.kind != sim::Strategy::Kind::fifo) return longest_wait;
+  constexpr int hops = 12;  // twice those of a write through a follower
+  return std::min<Duration>(
+      longest_wait, hops * (options.network.latency_high + options.network.pair_offset) + 30ms);
+}
 
 class Answers : public Checker {
  public:
@@ -45,6 +56,8 @@ class Answers : public Checker {
     }
     judge_waiting(event.at, findings);
     if (const auto* sent = event.as<zookeeper::RequestSent>()) {
+      if (event.machine != nullptr)
+        longest_wait_ = longest_wait_with(event.machine->simulation().options());
       waiting_.push_back(
           {sent->session, sent->xid, std::string(event.node_name), event.at, event.id});
     } else if (const auto* reply = event.as<zookeeper::ReplyReceived>()) {
@@ -102,12 +115,12 @@ class Answers : public Checker {
         [](const Waiting& left, const Waiting& right) { return left.since < right.since; });
     if (longest == waiting_.end()) return;
     const auto& first = *longest;
-    next_due_ = first.since + longest_wait;
+    next_due_ = first.since + longest_wait_;
     if (now <= next_due_) return;
     findings.violation("Z-INV-28",
                        format("session {} has waited for the reply to request {} for more than {}, "
                               "although no fault had been injected",
-                              hex_of(first.session), first.xid, to_text(longest_wait)),
+                              hex_of(first.session), first.xid, to_text(longest_wait_)),
                        {first.fact});
   }
   void judge_expiry(const zookeeper::SessionExpired& expired, Findings& findings) const {
@@ -127,6 +140,7 @@ class Answers : public Checker {
   }
 
   std::int64_t counter_limit_;
+  Duration longest_wait_ = longest_wait;
   Duration least_timeout_;           // of sessions that must not be lost
   bool servers_are_patient_ = true;  // with each other
   bool is_calm_ = false;

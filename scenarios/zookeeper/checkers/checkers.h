@@ -145,4 +145,8 @@ CheckerFactory zookeeper_deadlines(const zookeeper::ServerSettings& settings);
 /// add to one value of a counter.
 CheckerFactory zookeeper_recipes();
 
+/// Z-INV-29: each step that a server treats as durable would survive a power loss. It reads disks, so
+/// it needs the events of a real simulation.
+CheckerFactory zookeeper_durability(const zookeeper::ServerSettings& settings);
+
 }  // namespace logquake::scenario

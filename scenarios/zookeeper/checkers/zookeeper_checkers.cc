@@ -53,6 +53,9 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
      [](const ZookeeperPlan& plan) {
        return zookeeper_epochs(plan.settings.force_sync, plan.ensemble);
      }},
+    {"zookeeper-durability",
+     "Z-INV-29: each step that a server treats as durable would survive a power loss",
+     by_settings<zookeeper_durability>},
     {"zookeeper-protocol",
      "Z-INV-24: no server drops a peer or exits because of a protocol violation",
      plain<zookeeper_protocol>},

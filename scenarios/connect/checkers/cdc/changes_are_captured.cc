@@ -2,6 +2,7 @@
 #include <vector>
 
 #include "harness/scenario/grants.h"
+#include "models/connect/facts.h"
 #include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/captured_changes.h"
@@ -17,8 +18,20 @@ class ChangesAreCaptured : public Checker {
     for (const auto& capture : captures) views_.push_back(shared_changes(capture));
   }
 
-  void on_fact(const sim::TraceEvent& event, Findings&) override {
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     for (auto& view : views_) view.on_fact(event);
+    // The offsets of a stopped connector can be set by hand.
+    if (const auto* status = event.as<connect::StatusWritten>())
+      was_stopped_ = was_stopped_ || status->status == "STOPPED";
+    const auto* stored = event.as<connect::SourceOffsetsCommitted>();
+    if (stored == nullptr || was_stopped_) return;
+    for (const auto& view : views_) {
+      if (view->capture().connector != stored->connector) continue;
+      if (const auto gtid = view->skipped_by(stored->source_offset))
+        findings.violation("C-INV-15", format("{} stores the offset {}, but Kafka lacks changes of "
+                                              "GTID {}: a restart would skip them",
+                                              stored->connector, stored->source_offset, *gtid));
+    }
   }
 
   void at_end(const Ending& ending, Findings& findings) override {
@@ -46,6 +59,7 @@ class ChangesAreCaptured : public Checker {
 
  private:
   std::vector<sim::SharedView<CapturedChanges>> views_;
+  bool was_stopped_ = false;
 };
 
 }  // namespace

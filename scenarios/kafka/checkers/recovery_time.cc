@@ -1,0 +1,56 @@
+// K-INV-82: bounds each stall after healing by the timeouts that can explain it.
+#include <set>
+
+#include "models/broker/facts.h"
+#include "models/broker/group_facts.h"
+#include "scenarios/common/checker_factory.h"
+#include "scenarios/kafka/checkers/checkers.h"
+#include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+namespace {
+
+class RecoversInTime : public Checker {
+ public:
+  explicit RecoversInTime(RecoveryTimes times) : times_(times) {}
+
+  void on_fact(const sim::TraceEvent& event, Findings&) override {
+    if (event.as<kafka::GroupsLoaded>() != nullptr) {
+      coordinators_.insert(event.node);
+    } else if (event.as<sim::NodeLostPower>() != nullptr) {
+      may_wait_long_ = may_wait_long_ || coordinators_.contains(event.node);
+    } else if (event.as<kafka::TopicGrown>() != nullptr ||
+               event.as<kafka::DeletionOrdered>() != nullptr) {
+      may_wait_long_ = true;
+    }
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    if (!ending.pending.empty()) return;  // the runner reports what never recovered
+    for (const auto& stall : ending.stalls) {
+      const bool is_of_brokers = stall.clause == "K-INV-80" || stall.clause == "K-OPS-41";
+      if (!is_of_brokers && may_wait_long_) continue;
+      const auto bound = times_.brokers + (is_of_brokers ? Duration{} : times_.clients);
+      if (stall.length > bound)
+        return findings.violation(
+            "K-INV-82",
+            format("no progress for {} after healing, although the timeouts explain only {}: {}",
+                   logquake::to_text(stall.length), logquake::to_text(bound), stall.line));
+    }
+    findings.promise("K-INV-82", "no stall after healing outlasted the timeouts in force");
+  }
+
+ private:
+  RecoveryTimes times_;
+  std::set<sim::NodeId> coordinators_;
+  bool may_wait_long_ = false;  // for max.poll.interval.ms or metadata.max.age.ms
+};
+
+}  // namespace
+
+CheckerFactory recovers_in_time(RecoveryTimes times) {
+  return factory_of<RecoversInTime>("recovers-in-time", times);
+}
+
+}  // namespace logquake::scenario
