@@ -57,7 +57,12 @@ void TopicReader::process(const PartitionRecords& records, std::int64_t offset) 
   if (mark == nullptr) return;
   if (std::exchange(mark->may_repeat, false) && mark->times > 0) return;
   if (mark->times == 1) {
-    mark->cause = cause_of(why_repeated(progress_of(records), offset));
+    auto why = why_repeated(progress_of(records), offset);
+    if (why.allowed_by.empty() && records.follows_deleted) {
+      why = {Column::duplicated, "topic deletion",
+             "a member kept its position from the deleted topic of the same name"};
+    }
+    mark->cause = cause_of(why);
     has_repeated_ = true;
   }
   if (mark->times < UINT8_MAX) ++mark->times;
