@@ -6,6 +6,7 @@ add_library(logquake_engine
   document/text_files.cc
   document/text_source.cc
   document/toml_bounds.cc
+  document/setting_edit.cc
   document/utf16.cc
   document/value.cc
   inspect/cited_clauses.cc
@@ -92,6 +93,7 @@ logquake_test(engine
     document/document_test.cc
     document/problems_test.cc
     document/text_files_test.cc
+    document/setting_edit_test.cc
     document/value_test.cc
     inspect/cited_clauses_test.cc
     inspect/lines_from_the_end_test.cc

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "harness/document/document.h"
+#include "harness/document/setting_edit.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -316,27 +317,6 @@ Value* reach(Value& table, std::string_view key, std::string& trouble) {
   }
 }
 
-/// The text of properties with `name` set: in the line that has it, or in a new one.
-std::string with_property(std::string_view properties, std::string_view name,
-                          std::string_view value) {
-  std::string text;
-  bool found = false;
-  for (auto rest = properties; !rest.empty();) {
-    const auto end = std::min(rest.find('\n'), rest.size());
-    const auto line = rest.substr(0, end);
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-    const auto start = std::min(line.find_first_not_of(" \t"), line.size());
-    const auto stop = std::min(line.find_first_of("=: \t", start), line.size());
-    if (line.substr(start, stop - start) == name) {
-      if (!found) text += format("{}={}\n", name, value);
-      found = true;
-    } else {
-      text += format("{}\n", line);
-    }
-  }
-  return found ? text : text + format("{}={}\n", name, value);
-}
-
 /// "cluster.properties/min.insync.replicas".
 std::string assign_property(Value& table, std::string_view key, std::string_view name,
                             std::string_view text) {
@@ -352,12 +332,9 @@ std::string assign_property(Value& table, std::string_view key, std::string_view
   const auto value = value_of(text);
   if (value.text().find('\n') != std::string::npos)
     return format("{}/{}: expected a value of one line, found several", key, name);
-  const auto place = at->place;
-  *at =
-      Value::of_text(with_property(is_new ? std::string_view() : std::string_view(at->text()), name,
-                                   value.is(Value::Kind::text) ? value.text() : std::string(text)));
-  at->place = place;
-  return {};
+  if (is_new) *at = Value::of_text({});
+  trouble = set_in_text(*at, name, value.is(Value::Kind::text) ? value.text() : std::string(text));
+  return trouble.empty() ? trouble : format("{}/{}: {}", key, name, trouble);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <functional>
 
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
@@ -29,15 +30,21 @@ bool is_of_a_platform(std::string_view name) {
 
 /// `--set` and `--defect` become part of the document, so that the run's name and its files hold
 /// them.
-void apply(const Overrides& overrides, Value& document, Problems& problems) {
+void apply(const Overrides& overrides, Value& document, Problems& problems,
+           const std::function<void()>& read_files) {
+  std::set<std::string> replaced;
   for (const auto& assignment : overrides.sets) {
     const auto equals = assignment.find('=');
     if (equals == std::string::npos) {
       problems.add({}, format("--set {}: expected KEY=VALUE", assignment));
       continue;
     }
-    const auto trouble =
-        assign(document, assignment.substr(0, equals), assignment.substr(equals + 1));
+    const auto key = assignment.substr(0, equals);
+    // An earlier --set may have named a file here, whose setting this one changes.
+    if (replaced.erase(key.substr(0, key.find('/'))) > 0 && key.find('/') != std::string::npos)
+      read_files();
+    replaced.insert(key);
+    const auto trouble = assign(document, key, assignment.substr(equals + 1));
     if (!trouble.empty()) problems.add({}, format("--set {}", trouble));
   }
   if (overrides.defects.empty()) return;
@@ -92,7 +99,8 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
     for (const auto& kit : catalog.kits()) kit->import_configuration(scenario.document, problems);
   };
   read_files();
-  apply(with_secrets_restored(overrides, scenario, problems), scenario.document, problems);
+  apply(with_secrets_restored(overrides, scenario, problems), scenario.document, problems,
+        read_files);
   if (!overrides.sets.empty()) read_files();
   // Texts for learners: a run stays the same whatever they say.
   if (const auto* lesson = scenario.document.find("lesson")) {
