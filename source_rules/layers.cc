@@ -149,6 +149,7 @@ constexpr auto layers = std::to_array<Layer>({
      "sim/base"},
     {"harness/inspect", "harness/run harness/scenario harness/document reports/* sim sim/base"},
     {"harness/campaign", "harness/shrink ENGINE"},
+    {"harness/advise", "harness/campaign harness/shrink ENGINE"},
     {"harness/serve", "ENGINE"},
     {"harness/lesson", "harness/shrink ENGINE"},
     {"harness/linearizability", "ENGINE"},
@@ -167,8 +168,11 @@ constexpr auto layers = std::to_array<Layer>({
     {"scenarios/queue", "scenarios/kafka scenarios/common models/* ENGINE"},
     {"scenarios/services",
      "scenarios/queue scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
+    {"scenarios/remedies",
+     "scenarios/connect scenarios/database scenarios/config scenarios/common models/* ENGINE"},
     {"scenarios/platform",
-     "scenarios/services scenarios/queue scenarios/streams scenarios/connect scenarios/kafka "
+     "scenarios/remedies scenarios/services scenarios/queue scenarios/streams scenarios/connect "
+     "scenarios/kafka "
      "scenarios/database scenarios/zookeeper scenarios/config scenarios/common models/* ENGINE"},
     {"scenarios/init", "scenarios/* models/* harness/cli ENGINE"},
     {"scenarios/program", "ALL"},

@@ -1,6 +1,7 @@
 # The command line as a library, so that a user's own binary gets the same tool over other kits.
 add_library(logquake_cli
   branch_command.cc
+  advise_command.cc
   clauses.cc
   command_line.cc
   command_table.cc
@@ -40,7 +41,7 @@ set_target_properties(logquake_cli PROPERTIES EXPORT_NAME cli)
 logquake_public_headers(logquake_cli)
 target_link_libraries(logquake_cli
   PUBLIC logquake::campaign logquake::engine
-  PRIVATE logquake::gateway logquake::lesson logquake::shrink CLI11::CLI11 nlohmann_json::nlohmann_json logquake::warnings)
+  PRIVATE logquake::advise logquake::gateway logquake::lesson logquake::shrink CLI11::CLI11 nlohmann_json::nlohmann_json logquake::warnings)
 
 logquake_test(cli
   SOURCES

@@ -45,7 +45,20 @@ const std::vector<Command>& all_commands() {
                      optional, Completes::directories}},
        .notes = "The scenario is written to FOLDER/logquake.toml. An existing file is never "
                 "overwritten.",
-       .examples = {{"init"}, {"hunt logquake.toml"}}},
+       .examples = {{"init"}, {"advise logquake.toml"}, {"hunt logquake.toml"}}},
+      {.name = "advise",
+       .about = "Find data loss, duplicates and outages, and the settings that fix them",
+       .run = advise_command,
+       .operands = {{"SCENARIO", "a library scenario, or the path of a scenario file", required,
+                     Completes::scenarios}},
+       .flags = {"advise:seeds", "advise:runs", "jobs", "set", "out", "advise:format"},
+       .notes =
+           "Each change is verified on the failing seeds and on fresh ones, and is shown with its "
+           "price. A scenario without faults gets random ones, aimed at its configuration. Your "
+           "files are not changed. The exit code is 0 whatever is found, and 2 if --runs ended the "
+           "search or no run had a verdict; to fail a build, use `hunt --forbid`.",
+       .examples = {{"advise logquake.toml"},
+                    with_kafka("advise kafka-acks-1 --seeds 1..20 --format markdown")}},
       {.name = "list",
        .about = "List or search scenarios, checkers, faults, injectable bugs and more",
        .run = list_command,
@@ -274,9 +287,9 @@ const std::vector<Command>& all_commands() {
        .run = schema_command,
        .operands = {{"NAME", "the schema to print; default: list the names", optional,
                      Completes::schemas}},
-       .notes =
-           "There are schemas for result.json, trace.jsonl, messages.jsonl, hunt.json, hunt.jsonl "
-           "and exam.json, and for the output of `replay --around`, `diff` and `regressions`.",
+       .notes = "There are schemas for result.json, advice.json, trace.jsonl, messages.jsonl, "
+                "hunt.json, hunt.jsonl "
+                "and exam.json, and for the output of `replay --around`, `diff` and `regressions`.",
        .examples = {{"schema result"}}},
       {.name = "completion",
        .about = "Print the completion script for bash or zsh",

@@ -22,6 +22,7 @@ int explain_command(const Settings& settings, const Catalog& catalog);
 int check_command(const Settings& settings, const Catalog& catalog);
 int run_command(const Settings& settings, const Catalog& catalog);
 int hunt_command(const Settings& settings, const Catalog& catalog);
+int advise_command(const Settings& settings, const Catalog& catalog);
 int merge_command(const Settings& settings, const Catalog& catalog);
 int replay_command(const Settings& settings, const Catalog& catalog);
 int branch_command(const Settings& settings, const Catalog& catalog);

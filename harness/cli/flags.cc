@@ -69,6 +69,10 @@ std::string check_format(const std::string& found) {
   if (found == "text" || found == "json") return {};
   return format("expected \"text\" or \"json\", found \"{}\"", found);
 }
+std::string check_advice_format(const std::string& found) {
+  if (found == "markdown" || check_format(found).empty()) return {};
+  return format("expected \"text\", \"json\" or \"markdown\", found \"{}\"", found);
+}
 std::string check_page(const std::string& found) {
   if (found == "whole" || found == "small") return {};
   return format("expected \"whole\" or \"small\", found \"{}\"", found);
@@ -105,6 +109,14 @@ constexpr auto flag_table = std::to_array<Flag>({
     {"exam:seeds", "N",
      "the maximum number of seeds in one campaign; default: 500, or a million with --cpu",
      &Settings::seeds, as_count<&Arguments::most_seeds>},
+    {"advise:seeds", "A..B",
+     "the seeds to hunt; as many fresh ones verify the advice; default: 1..100", &Settings::seeds,
+     as_parsed<&Arguments::seeds, parse_seeds>},
+    {"advise:runs", "N", "the limit on all runs together; default: 20 per seed, at least 2000",
+     &Settings::runs, as_count<&Arguments::runs>},
+    offering("text json markdown",
+             {"advise:format", "FORMAT", "text, json or markdown; default: text", &Settings::format,
+              nullptr, check_advice_format}),
     {"campaigns", "N",
      "how many times to hunt each bug, each time with different seeds; default: 5",
      &Settings::campaigns, as_count<&Arguments::campaigns>},

@@ -51,8 +51,8 @@ int init_command(const Settings& settings, const Catalog& catalog) {
   print_draft_section("Found", draft.found);
   print_draft_section("Guessed (check these: the verdict depends on them)", draft.guessed);
   print_draft_section("Skipped", draft.skipped);
-  print(format("Wrote {}. Next:\n  {} hunt {}\n", path, shell_quoted(catalog.program()),
-               shell_quoted(path)));
+  print(format("Wrote {0}. Next:\n  {1} advise {2}    # which settings to change\n  {1} hunt {2}\n",
+               path, shell_quoted(catalog.program()), shell_quoted(path)));
   return 0;
 }
 

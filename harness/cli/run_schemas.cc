@@ -1,5 +1,7 @@
 #include "harness/cli/run_schemas.h"
 
+#include "harness/advise/advice.h"
+
 namespace logquake::scenario {
 namespace {
 
@@ -96,9 +98,10 @@ constexpr std::string_view regressions_schema = R"json({
 
 }  // namespace
 
-std::vector<std::string> run_schema_names() { return {"around", "diff", "regressions"}; }
+std::vector<std::string> run_schema_names() { return {"around", "diff", "regressions", "advice"}; }
 
 std::string_view run_schema(std::string_view name) {
+  if (name == "advice") return advice::json_schema();
   if (name == "around") return around_schema;
   if (name == "diff") return diff_schema;
   return name == "regressions" ? regressions_schema : std::string_view();

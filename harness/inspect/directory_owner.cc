@@ -69,6 +69,11 @@ std::set<std::string> own_names_in(const fs::path& directory) {
       names.insert({name, name + ".new"});
     int number = 1;
     while (add_scenario_files(directory, format("scenario-{}.toml", number), names)) ++number;
+  } else if (is_stamped(json_in(directory / "advice.json"))) {
+    names = {"advice.json", "advice.md"};
+    int number = 1;
+    while (add_scenario_files(directory, format("example-{}.toml", number), names)) ++number;
+    return names;
   } else if (first_line_in(directory / journal).starts_with("logquake journal")) {
     names = {journal, "verdict.json"};
   } else {

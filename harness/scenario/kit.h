@@ -17,6 +17,7 @@
 #include "harness/document/table_reader.h"
 #include "harness/scenario/checker.h"
 #include "harness/scenario/choice.h"
+#include "harness/scenario/remedy.h"
 #include "harness/serve/endpoint/door.h"
 #include "harness/serve/endpoint/sight.h"
 #include "reports/threads.h"
@@ -305,6 +306,12 @@ class Kit {
   /// The tables of a running system that a report shows at any instant, as text in TOML: see
   /// docs/writing-a-model.md. Empty for none.
   virtual std::string views() const { return {}; }
+  /// What `logquake advise` tries against a harm, the most promising first. `document` is a valid
+  /// scenario with the changes so far; leave out what it already has.
+  virtual std::vector<Remedy> remedies(const Value& /*document*/,
+                                       const Symptom& /*symptom*/) const {
+    return {};
+  }
 };
 
 }  // namespace logquake::scenario

@@ -27,7 +27,7 @@ logquake_library(kafka_scenarios
     world/idle_load.cc
     world/kafka_world.cc
   PUBLIC logquake::connect_system
-  PRIVATE logquake::config logquake::interpreters logquake::zookeeper_scenarios)
+  PRIVATE logquake::config logquake::interpreters logquake::remedies logquake::zookeeper_scenarios)
 logquake_embed(logquake_kafka_scenarios threads.toml kafka_threads_toml)
 logquake_embed(logquake_kafka_scenarios views.toml kafka_views_toml)
 

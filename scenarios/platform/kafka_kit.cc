@@ -28,6 +28,7 @@
 #include "scenarios/platform/fact_kinds.h"
 #include "scenarios/platform/kafka_setup.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
+#include "scenarios/remedies/remedies.h"
 #include "scenarios/zookeeper/excuses.h"
 
 namespace logquake::scenario {
@@ -55,6 +56,9 @@ class KafkaKit : public Kit {
   }
   std::vector<Choice> keys() const override { return KafkaSetup::keys(); }
   std::vector<std::string> file_keys() const override { return KafkaSetup::file_keys(); }
+  std::vector<Remedy> remedies(const Value& document, const Symptom& symptom) const override {
+    return scenario::remedies::of_platform(document, symptom);
+  }
   void import_configuration(Value& document, Problems& problems) const override {
     config::import_configuration(document, problems);
   }

@@ -74,6 +74,9 @@ class ServicesKit : public Kit {
     return followed_by(kafka_->file_keys(), {"streams.*.properties", "service.*.properties",
                                              "service.*.listener.*.properties"});
   }
+  std::vector<Remedy> remedies(const Value& document, const Symptom& symptom) const override {
+    return kafka_->remedies(document, symptom);
+  }
   void import_configuration(Value& document, Problems& problems) const override {
     kafka_->import_configuration(document, problems);
   }

@@ -44,6 +44,7 @@ endif()
 
 logquake_test(program
   SOURCES
+    advise_test.cc
     catalogue_test.cc
     exam_command_test.cc
     help_test.cc
@@ -54,8 +55,14 @@ logquake_test(program
     project_files_test.cc
     readme_test.cc
     reference_pages_test.cc
-  LIBRARIES logquake::cli logquake::config logquake::gossip_kit logquake::init logquake::lesson logquake::services_kit logquake::zookeeper_scenarios nlohmann_json::nlohmann_json
+  LIBRARIES logquake::advise logquake::cli logquake::config logquake::gossip_kit logquake::init logquake::lesson logquake::services_kit logquake::zookeeper_scenarios nlohmann_json::nlohmann_json
   LABEL scenario)
+
+if(LOGQUAKE_BUILD_TESTS)
+  add_test(NAME program.AdvisesOnClassicMistakes
+    COMMAND program_test --gtest_also_run_disabled_tests --gtest_filter=Advise.DISABLED_*)
+  set_tests_properties(program.AdvisesOnClassicMistakes PROPERTIES LABELS "scenario;release" TIMEOUT 1800)
+endif()
 
 # Every question of scenarios/library/exam.toml, from one campaign's seeds.
 if(LOGQUAKE_BUILD_TESTS)

@@ -227,6 +227,16 @@ std::vector<std::string> DatabaseTrial::columns(const std::string& database,
   return names;
 }
 
+std::string DatabaseTrial::update_time_column(const std::string& database,
+                                              const std::string& table) const {
+  const auto* found = find(database, table);
+  if (found == nullptr) return {};
+  for (const auto& column : found->schema().columns) {
+    if (column.on_update_current_timestamp) return column.name;
+  }
+  return {};
+}
+
 bool DatabaseTrial::is_nullable(const std::string& database, const std::string& table,
                                 const std::string& column) const {
   const auto* found = find(database, table);

@@ -89,6 +89,8 @@ class DatabaseTrial {
   std::vector<std::string> columns(const std::string& database, const std::string& table) const;
   /// The column that is the whole primary key; empty where there is none such.
   std::string key_column(const std::string& database, const std::string& table) const;
+  /// The first column with ON UPDATE CURRENT_TIMESTAMP; empty if there is none.
+  std::string update_time_column(const std::string& database, const std::string& table) const;
   bool has_rows(const std::string& database, const std::string& table) const;
   /// Of a column that is there.
   bool is_nullable(const std::string& database, const std::string& table,

@@ -1,0 +1,13 @@
+# Searches for the settings that remove a harm, and verifies them; knows no model.
+logquake_library(advise
+  SOURCES
+    advice_json.cc
+    advice_text.cc
+    advise.cc
+    evidence.cc
+    example.cc
+    experiments.cc
+    fix_search.cc
+    symptoms.cc
+  PUBLIC logquake::campaign
+  PRIVATE logquake::shrink nlohmann_json::nlohmann_json)

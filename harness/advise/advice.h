@@ -1,0 +1,93 @@
+// The result of `logquake advise`. It has no real time in it, so it is the same on every machine.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "harness/inspect/run_directory.h"
+#include "harness/scenario/remedy.h"
+#include "sim/base/time.h"
+
+namespace logquake::scenario::advice {
+
+/// In how many runs something happened.
+struct Frequency {
+  std::string kind;  // see Symptom::kind
+  std::int64_t before = 0;
+  std::int64_t after = 0;               // the same seeds, changed
+  std::optional<std::int64_t> fresh{};  // seeds that the search never saw, with all changes
+  LOGQUAKE_FIELDS(kind, before, after, fresh);
+};
+
+struct Price {
+  std::string measure;  // "writes unavailable"
+  Duration before_ns{};
+  Duration after_ns{};
+  LOGQUAKE_FIELDS(measure, before_ns, after_ns);
+};
+
+/// One run with the harm, without the faults that it does not need.
+struct Example {
+  std::uint64_t seed = 0;
+  std::string file;
+  std::vector<std::string> faults;
+  LOGQUAKE_FIELDS(seed, file, faults);
+};
+
+/// Measured on top of the fixes before it.
+struct Fix {
+  Symptom symptom;
+  std::vector<SettingChange> changes{};
+  std::vector<std::string> notes{};
+  Frequency runs{};                  // with the symptom
+  std::int64_t still_harmed = 0;     // failing runs that keep the harm, for whatever cause
+  std::vector<Frequency> effects{};  // on every kind of harm, whatever its cause
+  std::vector<Price> prices{};
+  std::vector<std::string> reduced_flows{};
+  std::optional<Example> example{};
+  LOGQUAKE_FIELDS(symptom, changes, notes, runs, still_harmed, effects, prices, reduced_flows,
+                  example);
+};
+
+/// A harm that is there with all fixes applied.
+struct Remainder {
+  Symptom symptom;
+  std::int64_t runs = 0;             // of the hunted and the fresh seeds
+  std::vector<std::string> notes{};  // what was tried, or why nothing was
+  std::string reproduce{};
+  std::optional<Example> example{};
+  LOGQUAKE_FIELDS(symptom, runs, notes, reproduce, example);
+};
+
+struct Advice {
+  std::int64_t schema_version = 1;
+  std::string logquake;
+  std::string scenario;
+  std::uint64_t first_seed = 1;
+  std::int64_t seeds = 0;
+  std::uint64_t first_fresh_seed = 0;
+  std::int64_t fresh_seeds = 0;
+  std::int64_t runs = 0;
+  std::int64_t configurations = 0;
+  bool random_faults = true;
+  bool complete = true;  // false: the budget ended the search, or no run could be judged
+  std::vector<Frequency> harms;
+  std::vector<Fix> fixes;
+  std::vector<Remainder> remaining;
+  std::vector<std::string> not_checked;
+  std::string verify;            // the hunt of the fresh seeds with all changes
+  std::vector<NamedFile> files;  // of the examples
+  LOGQUAKE_FIELDS(schema_version, logquake, scenario, first_seed, seeds, first_fresh_seed,
+                  fresh_seeds, runs, configurations, random_faults, complete, harms, fixes,
+                  remaining, not_checked, verify);
+};
+
+std::string text_of(const Advice& advice, std::size_t columns);
+std::string markdown_of(const Advice& advice);
+std::string json_of(const Advice& advice);
+std::string_view json_schema();
+
+}  // namespace logquake::scenario::advice

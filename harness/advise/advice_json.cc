@@ -1,0 +1,70 @@
+// advice.json and its schema.
+#include "harness/advise/advice.h"
+#include "harness/document/json_fields.h"
+
+namespace logquake::scenario::advice {
+
+std::string json_of(const Advice& advice) {
+  return OrderedJson::parse(json_line(advice)).dump(2) + "\n";
+}
+
+std::string_view json_schema() {
+  return R"json({
+  "$schema": "https://json-schema.org/draft/2020-12/schema",
+  "$id": "urn:logquake:advice:1",
+  "title": "advice.json: verified changes of settings, and the harm that remains",
+  "type": "object",
+  "required": ["schema_version", "logquake", "scenario", "first_seed", "seeds", "first_fresh_seed", "fresh_seeds", "runs",
+               "configurations", "random_faults", "complete", "harms", "fixes", "remaining", "not_checked", "verify"],
+  "properties": {
+    "schema_version": {"const": 1}, "logquake": {"type": "string"}, "scenario": {"type": "string"},
+    "first_seed": {"type": "integer"}, "seeds": {"type": "integer"}, "first_fresh_seed": {"type": "integer"},
+    "fresh_seeds": {"type": "integer", "description": "0 without a fix"},
+    "runs": {"type": "integer"}, "configurations": {"type": "integer"}, "random_faults": {"type": "boolean"},
+    "complete": {"type": "boolean", "description": "false if --runs ended the search, or no run had a verdict"},
+    "harms": {"type": "array", "items": {"$ref": "#/$defs/frequency"}},
+    "fixes": {"type": "array", "description": "each is measured on top of those before it", "items": {
+      "type": "object",
+      "required": ["symptom", "changes", "notes", "runs", "still_harmed", "effects", "prices", "reduced_flows", "example"],
+      "properties": {
+        "symptom": {"$ref": "#/$defs/symptom"}, "changes": {"type": "array", "items": {"$ref": "#/$defs/change"}},
+        "notes": {"$ref": "#/$defs/texts"}, "runs": {"$ref": "#/$defs/frequency"},
+        "still_harmed": {"type": "integer", "description": "failing runs that keep the harm, for whatever cause"},
+        "effects": {"type": "array", "items": {"$ref": "#/$defs/frequency"}},
+        "prices": {"type": "array", "items": {"type": "object", "required": ["measure", "before_ns", "after_ns"]}},
+        "reduced_flows": {"$ref": "#/$defs/texts"}, "example": {"$ref": "#/$defs/example"}}}},
+    "remaining": {"type": "array", "items": {
+      "type": "object", "required": ["symptom", "runs", "notes", "reproduce", "example"],
+      "properties": {
+        "symptom": {"$ref": "#/$defs/symptom"}, "runs": {"type": "integer", "description": "of seeds + fresh_seeds"},
+        "notes": {"$ref": "#/$defs/texts"}, "reproduce": {"type": "string"}, "example": {"$ref": "#/$defs/example"}}}},
+    "not_checked": {"$ref": "#/$defs/texts"},
+    "verify": {"type": "string", "description": "the hunt of the fresh seeds with all changes"}
+  },
+  "$defs": {
+    "texts": {"type": "array", "items": {"type": "string"}},
+    "kind": {"type": "string", "description": "an anomaly class, internal-loss, violation or unjudged"},
+    "frequency": {
+      "type": "object", "required": ["kind", "before", "after", "fresh"], "description": "numbers of runs",
+      "properties": {"kind": {"$ref": "#/$defs/kind"}, "before": {"type": "integer"}, "after": {"type": "integer"},
+                     "fresh": {"type": ["integer", "null"]}}},
+    "symptom": {
+      "type": "object", "required": ["kind", "stage", "cause", "where", "why", "scopes", "count"],
+      "properties": {"kind": {"$ref": "#/$defs/kind"}, "scopes": {"$ref": "#/$defs/texts"},
+                     "count": {"type": "integer", "description": "records, rows or findings in all runs"}}},
+    "change": {
+      "type": "object", "required": ["set", "setting", "owner", "was", "file", "line", "written"],
+      "properties": {"set": {"type": "string", "description": "the argument of --set"},
+                     "was": {"type": "string", "description": "empty if it is not set"},
+                     "file": {"type": "string", "description": "empty for the scenario itself"},
+                     "line": {"type": "integer", "description": "0 if unknown"},
+                     "written": {"type": "string", "description": "the setting as that file spells it"}}},
+    "example": {
+      "type": ["object", "null"], "required": ["seed", "file", "faults"],
+      "properties": {"seed": {"type": "integer"}, "file": {"type": "string"}, "faults": {"$ref": "#/$defs/texts"}}}
+  }
+}
+)json";
+}
+
+}  // namespace logquake::scenario::advice

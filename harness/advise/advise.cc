@@ -1,0 +1,204 @@
+#include "harness/advise/advise.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "harness/advise/evidence.h"
+#include "harness/advise/example.h"
+#include "harness/advise/fix_search.h"
+#include "harness/advise/symptoms.h"
+#include "harness/document/document_secrets.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario::advice {
+namespace {
+
+std::string identity_of(const Symptom& symptom) {
+  return format("{}/{}/{}", symptom.kind, symptom.stage, symptom.cause);
+}
+
+class Adviser {
+ public:
+  Adviser(const Scenario& scenario, const Request& request)
+      : scenario_(scenario),
+        request_(request),
+        experiments_(scenario, request.jobs, request.progress) {
+    advice_.logquake = version();
+    advice_.scenario = scenario.asked_for;
+    advice_.first_seed = advice_.first_fresh_seed = request.first_seed;
+    advice_.seeds = request.seeds;
+    advice_.random_faults = !scenario.mix.families.empty();
+  }
+
+  Result<Advice> run() && {
+    experiments_.limit_runs(request_.most_runs);
+    experiments_.announce("hunting");
+    original_ = experiments_.hunt({}, request_.first_seed, request_.seeds);
+    do {
+      search();
+    } while (!holds_on_fresh_seeds());
+    sum_up();
+    add_examples();
+    if (experiments_.is_interrupted())
+      return Error{ErrorCode::timed_out, format("interrupted after {} runs", experiments_.runs())};
+    advice_.runs = experiments_.runs();
+    advice_.configurations = experiments_.configurations();
+    hide_passwords();
+    return std::move(advice_);
+  }
+
+ private:
+  void start_over() {
+    fixed_ = {{}, original_};
+    advice_.fixes.clear();
+    failing_.clear();
+    fresh_.clear();
+  }
+
+  void search() {
+    start_over();
+    experiments_.limit_runs(request_.most_runs - request_.seeds);  // the rest is for fresh seeds
+    while (fix_one(false) || fix_one(true)) {
+    }
+    advice_.complete = !experiments_.is_stopped();
+    experiments_.limit_runs(request_.most_runs);
+  }
+
+  bool fix_one(bool takes_last_resorts) {
+    for (const auto& symptom : symptoms_in(fixed_.sample)) {
+      auto failing = runs_with(fixed_.sample, symptom);
+      auto fix = FixSearch(experiments_, fixed_, symptom, attempts_[identity_of(symptom)],
+                           takes_last_resorts)
+                     .run();
+      if (!fix) continue;
+      advice_.fixes.push_back(std::move(*fix));
+      failing_.push_back(std::move(failing));
+      return true;
+    }
+    return false;
+  }
+
+  /// Otherwise one fix is rejected. The seeds that decided this are not fresh any more.
+  bool holds_on_fresh_seeds() {
+    if (advice_.fixes.empty()) return true;
+    experiments_.announce("verifying on fresh seeds");
+    advice_.first_fresh_seed += static_cast<std::uint64_t>(request_.seeds);
+    fresh_ = experiments_.hunt(fixed_.sets, advice_.first_fresh_seed, request_.seeds);
+    if (fresh_.empty()) {
+      start_over();
+      advice_.complete = false;
+    }
+    for (auto& fix : advice_.fixes) {
+      const auto runs = std::ssize(runs_with(fresh_, fix.symptom));
+      fix.runs.fresh = runs;
+      if (runs * 2 <= fix.runs.before) continue;
+      attempts_[identity_of(fix.symptom)].reject(
+          fix.changes, format("it still happens in {} of {} fresh runs, was {}", runs,
+                              fresh_.size(), fix.runs.before));
+      return false;
+    }
+    return true;
+  }
+
+  Sample final_runs() const {
+    auto runs = fixed_.sample;
+    runs.insert(runs.end(), fresh_.begin(), fresh_.end());
+    return runs;
+  }
+
+  void sum_up() {
+    const auto runs = final_runs();
+    advice_.fresh_seeds = std::ssize(fresh_);
+    advice_.harms = effects_of(original_, runs);
+    for (auto& harm : advice_.harms) {
+      harm.after = runs_with_kind(fixed_.sample, harm.kind);
+      if (!fresh_.empty()) harm.fresh = runs_with_kind(fresh_, harm.kind);
+    }
+    for (const auto& symptom : symptoms_in(runs))
+      advice_.remaining.push_back(remainder_of(symptom, runs_with(runs, symptom)));
+    if (runs_with_kind(runs, "unjudged") == std::ssize(runs)) advice_.complete = false;
+    for (const auto* seen : runs) {
+      for (const auto& line : seen->run.not_checked) {
+        if (!contains(advice_.not_checked, line)) advice_.not_checked.push_back(line);
+      }
+    }
+    if (fresh_.empty()) return;
+    advice_.verify = format("{} hunt {} --seeds {}..{}", shell_quoted(scenario_.catalog->program()),
+                            shell_quoted(scenario_.asked_for), fresh_.front()->run.seed,
+                            fresh_.back()->run.seed);
+    for (const auto& set : experiments_.configuration(fixed_.sets)->sets)
+      advice_.verify += " --set " + shell_quoted(set);
+  }
+
+  Remainder remainder_of(const Symptom& symptom, const Sample& failing) {
+    const auto& fixed = *experiments_.configuration(fixed_.sets);
+    auto& attempts = attempts_[identity_of(symptom)];
+    for (const auto& remedy : fixed.kit->remedies(fixed.document, symptom)) {
+      if (remedy.changes.empty()) {
+        attempts.note(remedy.note);
+      } else if (runs_with(fixed_.sample, symptom).empty()) {
+        attempts.note("Only fresh seeds show it; use more --seeds to search for a fix.");
+      } else if (!advice_.complete) {
+        attempts.note("The budget ended the search for a fix; raise --runs.");
+      }
+    }
+    if (attempts.notes.empty() && symptom.kind != "unjudged")
+      attempts.note("logquake knows no further setting for this.");
+    const auto seed = failing.front()->run.seed;
+    return {symptom, std::ssize(failing), attempts.notes,
+            command_for(fixed, seed, strategy_for(fixed, seed))};
+  }
+
+  void add_examples() {
+    experiments_.announce("shrinking examples");
+    int number = 1;
+    const auto example = [&](const Symptom& symptom, const Sample& failing) {
+      auto made = example_of(experiments_, symptom, failing, format("example-{}.toml", number),
+                             advice_.files);
+      if (made) ++number;
+      return made;
+    };
+    for (std::size_t at = 0; at < failing_.size(); ++at)
+      advice_.fixes[at].example = example(advice_.fixes[at].symptom, failing_[at]);
+    for (auto& left : advice_.remaining) {
+      // Removing a fault leaves such a run without a verdict for another reason.
+      if (left.symptom.kind != "unjudged")
+        left.example = example(left.symptom, runs_with(final_runs(), left.symptom));
+    }
+  }
+
+  /// Runs hide their own; a changed URL may still have one.
+  void hide_passwords() {
+    const auto secrets = secrets_of(scenario_.document);
+    for (auto& fix : advice_.fixes) {
+      for (auto& change : fix.changes) {
+        for (auto* text : {&change.set, &change.setting, &change.was, &change.written})
+          *text = secrets.hide(*text);
+      }
+    }
+    for (auto& left : advice_.remaining) {
+      for (auto& note : left.notes) note = secrets.hide(note);
+    }
+  }
+
+  const Scenario& scenario_;
+  const Request& request_;
+  Experiments experiments_;
+  Advice advice_;
+  Sample original_;
+  Baseline fixed_;
+  Sample fresh_;
+  std::vector<Sample> failing_;  // for each fix
+  std::map<std::string, Attempts> attempts_;
+};
+
+}  // namespace
+
+Result<Advice> advise(const Scenario& scenario, const Request& request) {
+  return Adviser(scenario, request).run();
+}
+
+}  // namespace logquake::scenario::advice

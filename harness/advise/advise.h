@@ -1,0 +1,23 @@
+// Hunts for harm, and finds the settings that remove it.
+#pragma once
+
+#include <cstdint>
+
+#include "harness/advise/advice.h"
+#include "harness/advise/experiments.h"
+
+namespace logquake::scenario::advice {
+
+struct Request {
+  std::uint64_t first_seed = 1;
+  std::int64_t seeds = 100;       // as many fresh ones follow them
+  std::int64_t most_runs = 2000;  // at least twice `seeds`
+  int jobs = 1;
+  Experiments::Progress progress{};
+};
+
+/// Blocks until it is done. The result does not depend on `jobs` or on the machine.
+/// Errors: timed_out, if `progress` returned false.
+Result<Advice> advise(const Scenario& scenario, const Request& request);
+
+}  // namespace logquake::scenario::advice

@@ -1,0 +1,135 @@
+#include "harness/advise/evidence.h"
+
+#include <algorithm>
+#include <map>
+
+#include "harness/advise/symptoms.h"
+#include "harness/campaign/run_summary.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario::advice {
+namespace {
+
+bool shows(const Observation& seen, const Symptom& symptom) {
+  return std::ranges::any_of(seen.symptoms,
+                             [&](const Symptom& own) { return own.is_like(symptom); });
+}
+
+std::map<std::string, std::int64_t> arrived_in(const Sample& sample) {
+  std::map<std::string, std::int64_t> all;
+  for (const auto* seen : sample) {
+    for (const auto& [flow, count] : seen->arrived) all[flow] += count;
+  }
+  return all;
+}
+
+RunSummary summed(const Sample& sample) {
+  RunSummary summary;
+  for (const auto* seen : sample) summary.add(seen->run);
+  return summary;
+}
+
+}  // namespace
+
+std::vector<Symptom> symptoms_in(const Sample& sample) {
+  std::vector<Symptom> all;
+  for (const auto* seen : sample) {
+    for (const auto& symptom : seen->symptoms) add_symptom(all, symptom);
+  }
+  std::ranges::stable_sort(all, [&sample](const Symptom& left, const Symptom& right) {
+    if (left.kind != right.kind) return is_worse(left.kind, right.kind);
+    return runs_with(sample, left).size() > runs_with(sample, right).size();
+  });
+  return all;
+}
+
+Sample runs_with(const Sample& sample, const Symptom& symptom) {
+  auto runs = sample;
+  std::erase_if(runs, [&](const Observation* seen) { return !shows(*seen, symptom); });
+  return runs;
+}
+
+std::int64_t runs_with_kind(const Sample& sample, const std::string& kind) {
+  return std::ranges::count_if(sample, [&kind](const Observation* seen) {
+    return std::ranges::count(seen->symptoms, kind, &Symptom::kind) > 0;
+  });
+}
+
+Residue residue_of(const Symptom& target, const Sample& baseline, const Sample& changed) {
+  Residue left;
+  for (const auto* seen : changed) {
+    const auto& before = *baseline.at(seen->run.seed - baseline.front()->run.seed);
+    bool is_harmed = false;
+    for (const auto& symptom : seen->symptoms) {
+      // A run that ends early would hide the harm.
+      const bool may_be_it = (symptom.kind == target.kind && symptom.stage == target.stage) ||
+                             symptom.kind == "violation" || symptom.cause == "crashed";
+      if (!symptom.is_like(target) && (!may_be_it || shows(before, symptom))) continue;
+      add_symptom(left.symptoms, symptom);
+      left.items += symptom.count;
+      is_harmed = true;
+    }
+    if (is_harmed) left.runs.push_back(seen);
+  }
+  return left;
+}
+
+std::vector<Frequency> effects_of(const Sample& before, const Sample& after) {
+  std::vector<Frequency> effects;
+  for (const auto& kind : kinds()) {
+    const Frequency runs{kind, runs_with_kind(before, kind), runs_with_kind(after, kind)};
+    if (runs.before + runs.after > 0) effects.push_back(runs);
+  }
+  return effects;
+}
+
+// Two standard deviations of the difference of two Poisson counts.
+bool is_clear_rise(std::int64_t before, std::int64_t after) {
+  return after > before && (after - before) * (after - before) >= 4 * (before + after);
+}
+
+std::vector<std::string> reduced_flows(const Sample& before, const Sample& after, int percent) {
+  std::vector<std::string> lines;
+  auto now = arrived_in(after);
+  for (const auto& [flow, count] : arrived_in(before)) {
+    if (now[flow] * 100 < count * percent)
+      lines.push_back(format("{} delivers {} % of what it did", flow, now[flow] * 100 / count));
+  }
+  return lines;
+}
+
+std::vector<Price> prices_of(const Sample& before, const Sample& after) {
+  const auto was = summed(before);
+  const auto is = summed(after);
+  std::vector<Price> prices;
+  const auto add = [&](const char* measure, std::optional<Duration> old,
+                       std::optional<Duration> now) {
+    if (old && now) prices.push_back({measure, *old, *now});
+  };
+  add("writes unavailable", was.writes_unavailable.mean(), is.writes_unavailable.mean());
+  add("delivery unavailable", was.flows_unavailable.mean(), is.flows_unavailable.mean());
+  add("median write latency", was.write_latency(50), is.write_latency(50));
+  add("median end-to-end latency", was.end_to_end_latency(50), is.end_to_end_latency(50));
+  return prices;
+}
+
+std::string objection_to(const Symptom& target, const Sample& before, const Sample& after) {
+  if (const auto stopped = reduced_flows(before, after, 50); !stopped.empty())
+    return "it stops the data: " + stopped.front();
+  const auto was = std::ssize(runs_with(before, target));
+  const auto is = std::ssize(runs_with(after, target));
+  if (is * 2 > was)
+    return format("it still happens in {} of {} runs, was {}", is, after.size(), was);
+  for (const auto& effect : effects_of(before, after)) {
+    const bool may_hide = effect.kind == "violation" || effect.kind == "unjudged";
+    if (!may_hide && is_worse(target.kind, effect.kind)) continue;  // a price, and reported as one
+    const bool cancels_gain = effect.before == 0 && effect.after >= was - is;
+    if (cancels_gain || is_clear_rise(effect.before, effect.after)) {
+      return format("it causes {}: {} of {} runs, was {}", title_of(effect.kind), effect.after,
+                    after.size(), effect.before);
+    }
+  }
+  return {};
+}
+
+}  // namespace logquake::scenario::advice

@@ -1,0 +1,19 @@
+// Shrinks a run to the faults that one harm needs.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/advise/advice.h"
+#include "harness/advise/experiments.h"
+
+namespace logquake::scenario::advice {
+
+/// Unlike shrink(), it keeps the harm's cause and never changes a setting. Adds the scenario to
+/// `files` under `name`. `failing` is not empty.
+std::optional<Example> example_of(Experiments& experiments, const Symptom& symptom,
+                                  const Sample& failing, const std::string& name,
+                                  std::vector<NamedFile>& files);
+
+}  // namespace logquake::scenario::advice

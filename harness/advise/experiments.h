@@ -1,0 +1,78 @@
+// Runs variants of one scenario in worker processes. No run is done or counted twice.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "harness/campaign/hunted_run.h"
+#include "harness/scenario/remedy.h"
+#include "harness/scenario/scenario.h"
+
+namespace logquake::scenario::advice {
+
+/// Assignments for --set, on top of the scenario.
+using Sets = std::vector<std::string>;
+
+struct Observation {
+  HuntedRun run;
+  std::vector<Symptom> symptoms;
+  std::map<std::string, std::int64_t> arrived;  // by flow
+  std::vector<std::string> faults;
+  std::vector<int> struck;  // numbers of steps
+  Sets sets;
+  LOGQUAKE_FIELDS(symptoms, arrived, faults, struck);
+};
+/// The observations live as long as their Experiments.
+using Sample = std::vector<const Observation*>;
+
+/// Functions that run return an empty sample if it would exceed the limit, or are interrupted.
+class Experiments {
+ public:
+  /// `goes_on` is asked some times a second, with the runs so far and the present activity.
+  using Progress = std::function<bool(std::int64_t runs, const std::string& activity)>;
+  Experiments(const Scenario& scenario, int jobs, Progress goes_on);
+
+  /// The scenario with these changes and without `forbid`, which would end a run at its first harm.
+  const Result<Scenario>& configuration(const Sets& sets);
+
+  Sample hunt(const Sets& sets, std::uint64_t first_seed, std::int64_t seeds);
+  /// Those runs with the faults that they had, even if `sets` would draw others.
+  Sample repeat(const Sets& sets, const Sample& runs);
+  Sample run_one(const Scenario& scenario, std::uint64_t seed);
+  /// The scenario of that run, with its faults and settings written out.
+  Result<Scenario> written_out(const Observation& seen);
+
+  void limit_runs(std::int64_t most) { most_runs_ = most, is_exhausted_ = false; }
+  void announce(std::string activity) { activity_ = std::move(activity); }
+  std::int64_t runs() const { return runs_; }
+  std::int64_t configurations() const { return std::ssize(configurations_); }
+  bool is_interrupted() const { return is_interrupted_; }
+  bool is_stopped() const { return is_interrupted_ || is_exhausted_; }
+
+ private:
+  struct Job {
+    const Scenario* scenario;
+    std::uint64_t seed;
+  };
+  Sample perform(const std::vector<Job>& jobs, const Sets& sets);
+
+  const Scenario& scenario_;
+  int jobs_;
+  Progress goes_on_;
+  std::string activity_;
+  std::map<Sets, Result<Scenario>> configurations_;
+  std::map<std::pair<std::uint64_t, std::uint64_t>, Observation> seen_;  // by content hash and seed
+  std::int64_t runs_ = 0;
+  std::int64_t most_runs_ = 0;
+  bool is_exhausted_ = false;
+  bool is_interrupted_ = false;
+};
+
+/// `document` with the assignments, read like `original`. Errors: invalid_argument.
+Result<Scenario> variant_of(const Scenario& original, Value document, const Sets& sets);
+
+}  // namespace logquake::scenario::advice

@@ -1,0 +1,62 @@
+// Finds a minimal set of remedies for one harm.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "harness/advise/advice.h"
+#include "harness/advise/evidence.h"
+#include "harness/advise/experiments.h"
+
+namespace logquake::scenario::advice {
+
+/// What has been tried in vain against one harm.
+struct Attempts {
+  std::set<std::string> rejected;  // assignments
+  std::vector<std::string> notes;
+
+  void note(const std::string& text);
+  void reject(const std::vector<SettingChange>& changes, const std::string& why);
+};
+
+/// A configuration and its runs of the hunted seeds.
+struct Baseline {
+  Sets sets;
+  Sample sample;
+};
+
+class FixSearch {
+ public:
+  FixSearch(Experiments& experiments, Baseline& baseline, Symptom target, Attempts& attempts,
+            bool takes_last_resorts);
+
+  /// If there is a fix, the baseline becomes the fixed configuration.
+  std::optional<Fix> run();
+
+ private:
+  using Remedies = std::vector<Remedy>;
+
+  Sets sets_with(const Remedies& remedies) const;
+  Residue left_by(const Remedies& remedies, const Sample& runs);
+  std::optional<Remedy> next_remedy(const Residue& left);
+  bool extend();
+  void minimize();
+  bool helps(const Sample& runs);
+  std::optional<Fix> verify();
+
+  Experiments& experiments_;
+  Baseline& baseline_;
+  Symptom target_;
+  Attempts& attempts_;
+  bool takes_last_resorts_;
+  Sample failing_;
+  Sample witnesses_;  // the few runs that each candidate is tried on
+  Remedies chosen_;
+};
+
+/// "acks=all, min.insync.replicas=2".
+std::string settings_text(const std::vector<SettingChange>& changes);
+
+}  // namespace logquake::scenario::advice

@@ -1,0 +1,99 @@
+// advise: which settings to change, verified by runs.
+#include <chrono>
+
+#include "harness/advise/advise.h"
+#include "harness/cli/arguments.h"
+#include "harness/cli/commands.h"
+#include "harness/cli/destination.h"
+#include "harness/cli/interruption.h"
+#include "harness/cli/status_line.h"
+#include "harness/document/document_secrets.h"
+#include "reports/plain_text.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+Result<advice::Request> advice_request(const Arguments& arguments) {
+  constexpr std::uint64_t most_seeds = 10'000;  // every run's summary stays in memory
+  advice::Request request{.jobs = arguments.jobs_or_all()};
+  if (const auto& seeds = arguments.seeds) {
+    if (*seeds->last == seeds->first || *seeds->last - seeds->first >= most_seeds ||
+        *seeds->last > UINT64_MAX / 2) {
+      return Error{
+          ErrorCode::invalid_argument,
+          format("--seeds: expected a range of 2 to {} seeds below 2^63, such as \"1..200\"",
+                 most_seeds)};
+    }
+    request.first_seed = seeds->first;
+    request.seeds = static_cast<std::int64_t>(*seeds->last - seeds->first) + 1;
+  }
+  request.most_runs = arguments.runs.value_or(std::max(request.most_runs, 20 * request.seeds));
+  if (request.most_runs >= 3 * request.seeds) return request;
+  return Error{ErrorCode::invalid_argument,
+               format("--runs: expected at least {}, to verify one change on {} seeds; found {}",
+                      3 * request.seeds, request.seeds, request.most_runs)};
+}
+
+Result<advice::Advice> advise_with_progress(const Scenario& scenario, advice::Request request) {
+  const Interruption interruption;
+  const auto secrets = secrets_of(scenario.document);
+  const auto start = std::chrono::steady_clock::now();
+  StatusLine line;
+  request.progress = [&](std::int64_t runs, const std::string& activity) {
+    const Duration elapsed = std::chrono::steady_clock::now() - start;
+    line.show(elapsed, [&] {
+      const auto text = format("{}, {} of at most {} runs: {}", clock_text(elapsed), runs,
+                               request.most_runs, secrets.hide(activity));
+      return report::clipped(report::readable(text), 79);
+    });
+    return !Interruption::has_come();
+  };
+  auto result = advice::advise(scenario, request);
+  line.end();
+  return result;
+}
+
+}  // namespace
+
+int advise_command(const Settings& settings, const Catalog& catalog) {
+  const auto arguments = read_arguments(settings);
+  if (!arguments) return exit_bad_input;
+  const auto request = advice_request(*arguments);
+  if (!request) return bad_input(request.error().message);
+  auto scenario = load(settings, catalog);
+  if (!scenario) return exit_bad_input;
+  if (scenario->journal)
+    return bad_input("advise: expected a scenario with workloads, found a served session");
+  const auto* faults = scenario->document.find("faults");
+  if (scenario->plan.steps.empty() && scenario->mix.families.empty() &&
+      (faults == nullptr || faults->find("mix") == nullptr)) {
+    auto aimed = advice::variant_of(*scenario, scenario->document, {"faults.mix=aimed"});
+    if (!aimed) return bad_input(aimed.error().message);
+    scenario = std::move(*aimed);
+  }
+  Destination destination;
+  if (const int code = destination.claim(settings.out, scenario->name + "-advice"); code != 0)
+    return code;
+
+  const auto result = advise_with_progress(*scenario, *request);
+  if (!result) {
+    print_error(format("logquake: advise: {}\n", result.error().message));
+    return 128 + Interruption::signal();
+  }
+  const auto json = advice::json_of(*result);
+  const auto markdown = advice::markdown_of(*result);
+  print(settings.format == "json"       ? json
+        : settings.format == "markdown" ? markdown
+                                        : advice::text_of(*result, columns_to_print()));
+  auto files = result->files;
+  files.insert(files.end(), {{"advice.json", json}, {"advice.md", markdown}});
+  if (const auto kept = write_directory(destination.path(), files); !kept)
+    return harness_trouble(kept.error().message);
+  (settings.format == "text" ? print : print_error)(
+      format("Wrote advice.md, advice.json{} to {}\n",
+             result->files.empty() ? "" : " and the examples for `run`", destination.path()));
+  return result->complete ? 0 : exit_code_of(report::Verdict::unknown);
+}
+
+}  // namespace logquake::scenario

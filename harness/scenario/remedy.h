@@ -1,0 +1,48 @@
+// What `logquake advise` asks a plugin: which changes might remove this harm?
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/base/fields.h"
+
+namespace logquake::scenario {
+
+/// One harm with one cause, in one or more runs.
+struct Symptom {
+  /// An anomaly class such as "loss", or "violation", "internal-loss" or "unjudged".
+  std::string kind;
+  std::string stage{};  // where on its way: Flow::kind, or "checkers"
+  std::string cause{};  // FlowCause::allowed_by or Excuse::allowed_by; of a violation, its checker
+  std::string where{};  // of one example: "topic orders -> group billing"
+  std::string why{};    // of one example
+  std::vector<std::string> scopes{};  // "topic=orders"
+  std::int64_t count = 1;             // records or rows
+
+  bool is_like(const Symptom& other) const {
+    return kind == other.kind && stage == other.stage && cause == other.cause;
+  }
+  LOGQUAKE_FIELDS(kind, stage, cause, where, why, scopes, count);
+};
+
+struct SettingChange {
+  std::string set;        // for --set: "cluster.properties/min.insync.replicas=2"
+  std::string setting{};  // "min.insync.replicas=2"
+  std::string owner{};    // "the brokers"
+  std::string was{};      // empty if it was not set
+  std::string file{};     // empty: the scenario
+  std::int64_t line = 0;  // of the setting, or of its neighbours if it is new; 0 if unknown
+  std::string written{};  // as that file spells it: "KAFKA_MIN_INSYNC_REPLICAS: 2"
+  LOGQUAKE_FIELDS(set, setting, owner, was, file, line, written);
+};
+
+/// Changes that only make sense together. Without changes, `note` says why no setting helps.
+struct Remedy {
+  std::vector<SettingChange> changes;
+  std::string note{};
+  /// Costly or a guess. It is tried after all others, and only for a harm that several runs show.
+  bool is_last_resort = false;
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,151 @@
+// Settings of Connect's workers and connectors.
+#include <set>
+
+#include "scenarios/config/patterns.h"
+#include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/database/plan/database_trial.h"
+#include "scenarios/remedies/remedies.h"
+#include "scenarios/remedies/section.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::scenario::remedies {
+namespace {
+
+PlacedConnector connector_of(const Section& section) {
+  return read_connector(placed(*section.table->find("json")), section.path, section.path);
+}
+
+class ConnectRemedies {
+ public:
+  ConnectRemedies(const Value& document, const Symptom& symptom)
+      : document_(document), symptom_(symptom), connectors_(sections(document, "connector")) {}
+
+  std::vector<Remedy> all() && {
+    for (const auto& each : connectors_) {
+      if (connector_of(each).is_source()) {
+        fix_source(each);
+      } else {
+        fix_sink(each);
+      }
+      const auto url = each.settings.value("connection.url");
+      if (is("no socketTimeout") && !url.empty() && !config::has_match(url, "socketTimeout"))
+        each.set(next(), "connection.url",
+                 url + (config::has_match(url, "[?]") ? "&" : "?") + "socketTimeout=30000");
+    }
+    for (const auto& worker : sections(document_, "connect")) {
+      if (is("^replace.null.with.default")) {
+        auto& remedy = next();
+        for (const auto& each : connectors_)
+          (each.has("value.converter") ? each : worker)
+              .set(remedy, "value.converter.replace.null.with.default", "false");
+      }
+      if (is("before the snapshot's offset|a second snapshot"))
+        shorten(worker, "offset.flush.interval.ms", 1000,
+                "This narrows the window, but does not close it.");
+      if (is("a client timeout") && worker.key("workers", "1") != "1")
+        shorten(worker, "scheduled.rebalance.max.delay.ms", 10000,
+                "Tasks then also move during a worker's restart.");
+    }
+    return std::move(remedies_);
+  }
+
+ private:
+  bool is(const char* cause) const { return config::has_match(symptom_.cause, cause); }
+  Remedy& next(const char* note = "") { return remedies_.emplace_back(Remedy{{}, note}); }
+
+  void shorten(const Section& section, const std::string& name, std::int64_t wanted,
+               const char* note) {
+    if (section.number(name, wanted + 1) <= wanted) return;
+    section.set(next(note), name, std::to_string(wanted));
+    remedies_.back().is_last_resort = true;
+  }
+
+  using ColumnOf = std::string (DatabaseTrial::*)(const std::string&, const std::string&) const;
+
+  /// The column that all source tables of this source or sink agree on, or "".
+  std::string common_column(const Section& section, ColumnOf column_of) {
+    for (const auto& database : sections(document_, "database")) {
+      if (!databases_.has_database(database.key("name")))
+        databases_.create(database.key("server", "database-1"), database.key("name"),
+                          database.key("sql"));
+    }
+    const auto own = connector_of(section);
+    std::set<std::string> columns;
+    for (const auto& each : connectors_) {
+      const auto source = connector_of(each);
+      if (!source.is_source()) continue;
+      for (const auto& table : source.tables_read(databases_)) {
+        if (each.path == section.path || own.reads(source.topic_of(table).value_or("")))
+          columns.insert((databases_.*column_of)(source.database(), table));
+      }
+    }
+    return columns.size() == 1 ? *columns.begin() : "";
+  }
+
+  void fix_source(const Section& source) {
+    if (is("^mode=incrementing") && source.value("mode") == "incrementing") {
+      const auto column = common_column(source, &DatabaseTrial::update_time_column);
+      if (column.empty()) return;
+      auto& remedy = next("Index that column. Polling still cannot see deletes.");
+      source.set(remedy, "mode", "timestamp+incrementing");
+      source.set(remedy, "timestamp.column.name", column);
+    }
+    if (is("^mode=timestamp|^timestamp.delay") && source.value("mode").starts_with("timestamp") &&
+        source.number("timestamp.delay.interval.ms", 0) < 10000)
+      source.set(next("The delay must be longer than your longest transaction."),
+                 "timestamp.delay.interval.ms", "10000");
+    if (is("a schema history") && source.has("schema.history.internal.kafka.topic"))
+      source.set(next(), "schema.history.internal.producer.acks", "all");
+  }
+
+  void fix_sink(const Section& sink) {
+    const std::string key = connector_of(sink).is_cdc_sink() ? "primary.key" : "pk";
+    const bool repeats =
+        symptom_.kind == "duplicates" &&
+        (symptom_.stage == "copy" || symptom_.stage == "sink" || is("without a key|^insert.mode"));
+    const bool has_wrong_key = is(R"(^(pk|primary\.key)\.fields=)");
+    if (repeats || has_wrong_key || is("^insert.mode=update")) {
+      auto& remedy = next("A target table that already exists needs that primary key too.");
+      sink.set(remedy, "insert.mode", "upsert");
+      if (has_wrong_key || !sink.value(key + ".mode").starts_with("record_")) {
+        const auto column = common_column(sink, &DatabaseTrial::key_column);
+        sink.set(remedy, key + ".mode", column.empty() ? "record_key" : "record_value");
+        if (!column.empty()) sink.set(remedy, key + ".fields", column);
+      }
+    }
+    if (is("delete.enabled=false|the handling of deletes|ExtractNewRecordState|tombstones")) {
+      auto& remedy = next();
+      sink.set(remedy, "delete.enabled", "true");
+      sink.set(remedy, key + ".mode", "record_key");
+      for (const auto& each : connectors_) keep_tombstones(remedy, each);
+    }
+    if (is("^errors.tolerance=all") && sink.value("errors.tolerance") == "all" &&
+        !sink.has("errors.deadletterqueue.topic.name"))
+      sink.set(next("The records are kept there, but still do not reach the table."),
+               "errors.deadletterqueue.topic.name", "dead-letters");
+  }
+
+  static void keep_tombstones(Remedy& remedy, const Section& connector) {
+    if (connector.has("tombstones.on.delete"))
+      connector.set(remedy, "tombstones.on.delete", "true");
+    for (const auto& alias : list_value(connector.settings.value("transforms"))) {
+      if (connector.value(format("transforms.{}.type", alias)).ends_with("extractnewrecordstate"))
+        connector.set(remedy, format("transforms.{}.drop.tombstones", alias), "false");
+    }
+  }
+
+  const Value& document_;
+  const Symptom& symptom_;
+  std::vector<Section> connectors_;
+  DatabaseTrial databases_;
+  std::vector<Remedy> remedies_;
+};
+
+}  // namespace
+
+std::vector<Remedy> of_connect(const Value& document, const Symptom& symptom) {
+  return ConnectRemedies(document, symptom).all();
+}
+
+}  // namespace logquake::scenario::remedies

@@ -1,0 +1,254 @@
+// Settings of brokers, topics, producers and consumers. Each is changed at the level that wins.
+#include <algorithm>
+
+#include "scenarios/config/patterns.h"
+#include "scenarios/remedies/remedies.h"
+#include "scenarios/remedies/section.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::scenario::remedies {
+namespace {
+
+/// Where one client is configured. Later levels override earlier ones.
+struct Client {
+  struct Level {
+    Section section;
+    std::string prefix{};
+  };
+  std::vector<Level> levels;
+
+  const Level& level_of(const std::string& name) const {
+    for (auto level = levels.rbegin(); level != levels.rend(); ++level) {
+      if (level->section.has(level->prefix + name)) return *level;
+    }
+    return levels.back();
+  }
+  std::string value(const std::string& name) const {
+    return level_of(name).section.value(level_of(name).prefix + name);
+  }
+  void set(Remedy& remedy, const std::string& name, const std::string& wanted) const {
+    level_of(name).section.set(remedy, level_of(name).prefix + name, wanted);
+  }
+};
+
+class KafkaRemedies {
+ public:
+  KafkaRemedies(const Value& document, const Symptom& symptom)
+      : document_(document), symptom_(symptom), cluster_(sections(document, "cluster").front()) {}
+
+  std::vector<Remedy> all() && {
+    const bool is_internal = symptom_.kind == "internal-loss";
+    if (is("^acks="))
+      for (const auto& each : clients("producer")) require_all_acks(next(), each);
+    if (is("^enable.idempotence=false")) enable_idempotence();
+    if (is("^unclean.leader"))
+      set_for_topics(next(), "unclean.leader.election.enable", "", "false", "false");
+    if (is("^replication.factor=1|loss of all in-sync")) replicate_data(next(), 3);
+    if (is_internal || is("^offsets.topic.replication|^auto.offset.reset=earliest"))
+      replicate_internal_topics(next(), 3);
+    if (is("^min.insync.replicas=1") || (is_internal && is("^power loss"))) require_two_replicas();
+    if (is("^power loss before fsync") && !is_internal) survive_power_loss();
+    if (is("^retention")) keep_longer();
+    if (is("^auto.offset.reset=(latest|none)")) {
+      for (const auto& each : clients("consumer")) {
+        if (!each.value("auto.offset.reset").empty() ||
+            each.levels[0].section.path.starts_with("service"))
+          each.set(next("A new group then reads all that the topic retains."), "auto.offset.reset",
+                   "earliest");
+      }
+    }
+    if (is("^enable.auto.commit=true|^a commit before processing")) commit_after_processing();
+    return std::move(remedies_);
+  }
+
+ private:
+  bool is(const char* cause) const { return config::has_match(symptom_.cause, cause); }
+  Remedy& next(const char* note = "") { return remedies_.emplace_back(Remedy{{}, note}); }
+
+  std::vector<Client> clients(const std::string& role) const {
+    const bool produces = role == "producer";
+    std::vector<Client> found;
+    for (const auto& load : sections(document_, "workload")) {
+      const auto type = load.key("type");
+      if (produces ? (type == "produce" || type == "records") &&
+                         concerns(symptom_, "topic", load.key("topic"))
+                   : type == "consume" && concerns(symptom_, "group", load.key("group")))
+        found.push_back({{{load}}});
+    }
+    for (const auto& service : sections(document_, produces ? "service" : "service.listener"))
+      found.push_back({{{service}}});
+    for (const auto& streams : sections(document_, "streams"))
+      found.push_back({{{streams}, {streams, role + "."}}});
+    for (const auto& connector : sections(document_, "connector")) {
+      if (produces == (connector.has("topics") || connector.has("topics.regex"))) continue;
+      auto& levels = found.emplace_back().levels;
+      for (const auto& worker : sections(document_, "connect"))
+        levels.push_back({worker, role + "."});
+      levels.push_back({connector, role + ".override."});
+    }
+    return found;
+  }
+
+  static void require_all_acks(Remedy& remedy, const Client& producer) {
+    if (producer.value("acks") == "0" || producer.value("acks") == "1")
+      producer.set(remedy, "acks", "all");
+  }
+
+  void enable_idempotence() {
+    for (const auto& producer : clients("producer")) {
+      auto& remedy = next();
+      producer.set(remedy, "enable.idempotence", "true");
+      require_all_acks(remedy, producer);
+      const std::string in_flight = "max.in.flight.requests.per.connection";
+      if (whole_number_value(producer.value(in_flight)) > 5) producer.set(remedy, in_flight, "5");
+      if (producer.value("retries") == "0") producer.set(remedy, "retries", "2147483647");
+    }
+  }
+
+  void commit_after_processing() {
+    for (const auto& consumer : clients("consumer")) {
+      const auto& own = consumer.levels.back().section;
+      if (own.key("in_background") == "true") {
+        auto& remedy = next(
+            "This needs a change of your code: finish processing a poll's records, then call "
+            "commitSync().");
+        consumer.set(remedy, "enable.auto.commit", "false");
+        own.set_key(remedy, "commits_after_each_poll", "true");
+        own.set_key(remedy, "in_background", "false");
+      } else if (own.key("type") != "consume" && consumer.value("enable.auto.commit") == "true") {
+        consumer.set(next(), "enable.auto.commit", "false");
+      }
+    }
+  }
+
+  void set_for_brokers(Remedy& remedy, const std::string& name, const std::string& wanted) const {
+    cluster_.set(remedy, name, wanted);
+    for (const auto& broker : sections(document_, "broker")) {
+      if (broker.has(name)) broker.set(remedy, name, wanted);
+    }
+  }
+
+  /// Calls `visit` for each topic.creation.GROUP.`name` of a source connector.
+  template <class Visit>
+  void visit_topic_creation(const std::string& name, Visit visit) const {
+    for (const auto& connector : sections(document_, "connector")) {
+      for (const auto& setting : connector.settings.all) {
+        if (setting.name.starts_with("topic.creation.") && setting.name.ends_with("." + name))
+          visit(connector, setting.name);
+      }
+    }
+  }
+
+  /// True if it changes the brokers' default. `usual` is the value if nobody sets it.
+  bool set_for_topics(Remedy& remedy, const std::string& name, std::string broker_name,
+                      const std::string& wanted, const std::string& usual) const {
+    if (broker_name.empty()) broker_name = name;
+    const auto is_weaker = [&](const std::string& value) {
+      return name == "min.insync.replicas" ? value == "1" : value != wanted;
+    };
+    for (const auto& topic : sections(document_, "topic")) {
+      if (concerns(symptom_, "topic", topic.key("name")) && is_weaker(topic.value(name, wanted)))
+        topic.set(remedy, name, wanted);
+    }
+    if (symptom_.kind != "internal-loss") {
+      visit_topic_creation(name, [&](const Section& connector, const std::string& key) {
+        if (is_weaker(connector.value(key))) connector.set(remedy, key, wanted);
+      });
+    }
+    // If the overrides are not enough, the search asks again.
+    if (!remedy.changes.empty() || !is_weaker(cluster_.value(broker_name, usual))) return false;
+    set_for_brokers(remedy, broker_name, wanted);
+    return true;
+  }
+
+  void add_brokers(Remedy& remedy) const {
+    if (whole_number_value(cluster_.key("brokers", "3")) >= 3) return;
+    cluster_.set_key(remedy, "brokers", "3");
+    remedy.note += " Your cluster needs three brokers for this.";
+  }
+
+  void note_replication(Remedy& remedy, std::size_t earlier_changes) const {
+    if (remedy.changes.size() == earlier_changes) return;
+    remedy.note = "Topics that exist keep their replicas: reassign their partitions.";
+    add_brokers(remedy);
+  }
+
+  /// Gives three replicas to the topics that have fewer than `enough`.
+  void replicate_data(Remedy& remedy, int enough, bool of_all_topics = false) const {
+    const auto known = remedy.changes.size();
+    auto undeclared = scoped_names(symptom_, "topic");
+    bool uses_default =
+        undeclared.empty() || (of_all_topics && document_.find("connector") != nullptr);
+    for (const auto& topic : sections(document_, "topic")) {
+      if (!of_all_topics && !concerns(symptom_, "topic", topic.key("name"))) continue;
+      std::erase(undeclared, topic.key("name"));
+      const auto replicas = whole_number_value(topic.key("replicas"));
+      uses_default = uses_default || !replicas;
+      if (replicas && *replicas < enough) topic.set_key(remedy, "replicas", "3");
+    }
+    visit_topic_creation(
+        "replication.factor", [&](const Section& connector, const std::string& key) {
+          if (const auto factor = connector.number(key, -1); factor > 0 && factor < enough)
+            connector.set(remedy, key, "3");
+        });
+    if ((uses_default || !undeclared.empty()) &&
+        cluster_.number("default.replication.factor", 1) < enough)
+      set_for_brokers(remedy, "default.replication.factor", "3");
+    note_replication(remedy, known);
+  }
+
+  void replicate_internal_topics(Remedy& remedy, int enough) const {
+    const auto known = remedy.changes.size();
+    if (cluster_.number("offsets.topic.replication.factor", 3) < enough)
+      set_for_brokers(remedy, "offsets.topic.replication.factor", "3");
+    for (const auto& worker : sections(document_, "connect")) {
+      for (const auto* topic : {"config", "offset", "status"}) {
+        const auto name = format("{}.storage.replication.factor", topic);
+        auto factor = worker.number(name, 3);
+        if (factor < 0) factor = cluster_.number("default.replication.factor", 1);
+        if (factor < enough) worker.set(remedy, name, "3");
+      }
+    }
+    note_replication(remedy, known);
+    if (is("^offsets.topic.replication")) add_brokers(remedy);
+  }
+
+  // A topic with one replica would refuse every write.
+  void require_two_replicas() {
+    auto& remedy = next();
+    const bool is_for_all = set_for_topics(remedy, "min.insync.replicas", "", "2", "1");
+    if (remedy.changes.empty()) return;
+    replicate_data(remedy, 2, is_for_all);
+    if (is_for_all) replicate_internal_topics(remedy, 2);
+  }
+
+  void survive_power_loss() {
+    replicate_data(next(), 3);
+    auto& remedy = next(
+        "An fsync for every write costs much throughput, which is not simulated. Most clusters "
+        "rely on racks with independent power instead.");
+    remedy.is_last_resort = true;
+    set_for_topics(remedy, "flush.messages", "log.flush.interval.messages", "1", "");
+  }
+
+  void keep_longer() {
+    const auto* note = "The brokers need the disk space for it.";
+    set_for_topics(next(note), "retention.bytes", "log.retention.bytes", "-1", "-1");
+    set_for_topics(next(note), "retention.ms", "log.retention.ms", "604800000", "");
+  }
+
+  const Value& document_;
+  const Symptom& symptom_;
+  Section cluster_;
+  std::vector<Remedy> remedies_;
+};
+
+}  // namespace
+
+std::vector<Remedy> of_kafka(const Value& document, const Symptom& symptom) {
+  if (document.find("cluster") == nullptr) return {};
+  return KafkaRemedies(document, symptom).all();
+}
+
+}  // namespace logquake::scenario::remedies

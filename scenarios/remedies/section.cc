@@ -1,0 +1,125 @@
+#include "scenarios/remedies/section.h"
+
+#include <algorithm>
+
+#include "models/database/server/option_lines.h"
+#include "scenarios/common/container_environment.h"
+#include "scenarios/connect/plan/placed_connector.h"
+#include "sim/base/ascii.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+
+namespace logquake::scenario::remedies {
+namespace {
+
+config::Settings settings_in(const PlacedText& text, const Section& section) {
+  config::Settings settings;
+  if (section.text_key == "json") {
+    const auto connector = read_connector(text, section.key("name", section.path), section.path);
+    for (const auto& [name, value] : connector.config)
+      settings.set({name, value, config::location_in(text, connector.offset_of(name))});
+  } else if (section.text_key == "my_cnf") {
+    for (const auto& option : database::read_option_lines(text.text).options)
+      settings.set({option.name, option.value,
+                    config::location_in(text, text.offset_of(option.place.line, 1))});
+  } else {
+    settings = config::parse_settings(
+        without_variables(text, section.path == "connect" ? Container::worker : Container::broker));
+  }
+  return settings;
+}
+
+std::string owner_of(const Section& section, std::string_view name) {
+  if (name == "cluster") return "all brokers";
+  if (name == "connect") return "Connect workers";
+  if (name == "connector") return "connector " + section.settings.value("name");
+  if (section.text_key == "my_cnf")
+    return "server " + section.key("server", name == "database" ? "database-1" : section.path);
+  if (section.key("type") == "produce") return "producer of " + section.key("topic");
+  if (const auto group = section.key("group", section.settings.value("group.id")); !group.empty())
+    return "group " + group;
+  return section.key("name").empty() ? section.path : format("{} {}", name, section.key("name"));
+}
+
+void collect_sections(const Value& value, const std::string& path, std::string_view name,
+                      std::vector<Section>& all) {
+  for (std::size_t at = 0; at < value.elements().size(); ++at)
+    collect_sections(value.elements()[at], format("{}.{}", path, at), name, all);
+  if (!value.is(Value::Kind::table)) return;
+  Section section{&value, path,
+                  name == "connector"                       ? "json"
+                  : name == "database" || name == "replica" ? "my_cnf"
+                                                            : "properties",
+                  ""};
+  if (const auto* text = value.find(section.text_key))
+    section.settings = settings_in(placed(*text), section);
+  section.owner = owner_of(section, name);
+  all.push_back(std::move(section));
+}
+
+void add_change(Remedy& remedy, SettingChange change) {
+  if (std::ranges::count(remedy.changes, change.set, &SettingChange::set) == 0)
+    remedy.changes.push_back(std::move(change));
+}
+
+}  // namespace
+
+std::string Section::key(std::string_view name, std::string_view otherwise) const {
+  const auto* found = table->find(name);
+  if (found == nullptr) return std::string(otherwise);
+  return found->is(Value::Kind::text) ? found->text() : canonical_text(*found);
+}
+
+std::string Section::value(std::string_view name, std::string_view otherwise) const {
+  return lower_case(trimmed_value(settings.value(name, otherwise)));
+}
+
+std::int64_t Section::number(std::string_view name, std::int64_t otherwise) const {
+  return whole_number_value(settings.value(name)).value_or(otherwise);
+}
+
+void Section::set(Remedy& remedy, const std::string& name, const std::string& wanted) const {
+  if (value(name) == lower_case(wanted)) return;
+  SettingChange change{format("{}.{}/{}={}", path, text_key, name, wanted),
+                       format("{}={}", name, wanted), owner, settings.value(name)};
+  spell(change, *this, name, wanted);
+  add_change(remedy, std::move(change));
+}
+
+void Section::set_key(Remedy& remedy, const std::string& name, const std::string& toml) const {
+  const auto* found = table->find(name);
+  if (found != nullptr && canonical_text(*found) == toml) return;
+  add_change(remedy,
+             {format("{}.{}={}", path, name, toml), format("{}={}", name, toml), owner, key(name),
+              "", (found == nullptr ? table : found)->place.line, format("{} = {}", name, toml)});
+}
+
+std::vector<Section> sections(const Value& document, std::string_view name) {
+  std::vector<Section> all;
+  if (const auto dot = name.find('.'); dot != std::string_view::npos) {
+    const auto inner = name.substr(dot + 1);
+    for (const auto& outer : sections(document, name.substr(0, dot))) {
+      if (const auto* found = outer.table->find(inner))
+        collect_sections(*found, format("{}.{}", outer.path, inner), inner, all);
+    }
+  } else if (const auto* found = document.find(name)) {
+    collect_sections(*found, std::string(name), name, all);
+  }
+  return all;
+}
+
+std::vector<std::string> scoped_names(const Symptom& symptom, const std::string& kind) {
+  std::vector<std::string> names;
+  for (const auto& scope : symptom.scopes) {
+    if (scope.starts_with(kind + "=")) names.push_back(scope.substr(kind.size() + 1));
+  }
+  return names;
+}
+
+bool concerns(const Symptom& symptom, const std::string& kind, const std::string& name) {
+  const auto names = scoped_names(symptom, kind);
+  return names.empty() || name.empty() || contains(names, name);
+}
+
+}  // namespace logquake::scenario::remedies
