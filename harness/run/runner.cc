@@ -15,6 +15,7 @@
 #include "harness/run/patience.h"
 #include "harness/run/report_secrets.h"
 #include "harness/run/stage.h"
+#include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/grants.h"
 #include "harness/scenario/healing.h"
 #include "harness/scenario/run_facts.h"
@@ -565,7 +566,7 @@ RunResult run(const Scenario& scenario, const RunRequest& request) {
   const auto strategy = request.strategy.value_or(strategy_for(scenario, request.seed));
   RunResult result;
   result.report = head_of(scenario, request.seed, strategy);
-  if (scenario.swarm.settings.empty()) {
+  if (scenario.swarm.settings.empty() && !has_fault_sequences(scenario.document)) {
     OneRun(scenario, request, strategy).run(result);
   } else if (const auto own = for_seed(scenario, request.seed)) {
     OneRun(*own, request, strategy).run(result);

@@ -181,6 +181,11 @@ void draw_sequence(FaultSequence sequence, const FaultTargets& targets, Duration
 
 }  // namespace
 
+bool has_fault_sequences(const Value& document) {
+  const auto* faults = document.find("faults");
+  return faults != nullptr && faults->find("sequence") != nullptr;
+}
+
 void check_fault_sequences(TableReader& faults, const FaultTargets& targets,
                            const std::vector<std::string>& fact_kinds) {
   auto& problems = faults.problems();
@@ -205,11 +210,9 @@ void check_fault_sequences(TableReader& faults, const FaultTargets& targets,
 
 void draw_fault_sequences(const Value& document, const FaultTargets& targets, Duration length,
                           std::uint64_t seed, sim::FaultPlan& plan) {
-  const auto* faults = document.find("faults");
-  const auto* sequences = faults == nullptr ? nullptr : faults->find("sequence");
-  if (sequences == nullptr) return;
+  if (!has_fault_sequences(document)) return;
   Problems reported_by_check("");
-  for (const auto& each : sequences->elements()) {
+  for (const auto& each : document.find("faults")->find("sequence")->elements()) {
     TableReader table(each, "", reported_by_check);
     auto sequence = read_sequence(table, targets);
     auto random = sim::Random(seed).split("faults/sequence").split(sequence.name);

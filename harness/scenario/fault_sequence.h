@@ -11,6 +11,8 @@
 
 namespace logquake::scenario {
 
+bool has_fault_sequences(const Value& document);
+
 /// Reads every alternative of the sequences in [faults], and reports what is wrong with them.
 void check_fault_sequences(TableReader& faults, const FaultTargets& targets,
                            const std::vector<std::string>& fact_kinds);

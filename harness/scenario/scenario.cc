@@ -12,6 +12,8 @@
 #include "harness/scenario/content_hash.h"
 #include "harness/scenario/default_mix.h"
 #include "harness/scenario/exam_file.h"
+#include "harness/scenario/fault_sequence.h"
+#include "harness/scenario/fault_writer.h"
 #include "harness/scenario/scenario_reader.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
@@ -120,6 +122,27 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
   return scenario;
 }
 
+/// Kits prepare their models and checkers for the admin operations that they find in [[fault]], so
+/// they must see those that the seed picks from sequences too.
+std::optional<Scenario> prepared_for_sequences(Scenario scenario, std::uint64_t seed,
+                                               Problems& problems) {
+  if (!has_fault_sequences(scenario.document)) return scenario;
+  auto plan = scenario.plan;
+  draw_fault_sequences(scenario.document, scenario.setup->targets(), scenario.length, seed, plan);
+  const auto invokes = [](const sim::FaultStep& step) {
+    return std::holds_alternative<sim::Invoke>(step.what);
+  };
+  if (std::ranges::none_of(plan.steps, invokes)) return scenario;
+  Value document = scenario.document;
+  document.set("fault", *to_value(plan).find("fault"));
+  auto prepared =
+      read_scenario(std::move(document), scenario.asked_for, *scenario.catalog, {}, problems);
+  if (!prepared) return std::nullopt;
+  prepared->plan = std::move(scenario.plan);
+  prepared->document = std::move(scenario.document);
+  return prepared;
+}
+
 }  // namespace
 
 std::vector<std::string> file_keys_of(const Kit& kit) {
@@ -214,6 +237,7 @@ Result<Scenario> for_seed(const Scenario& scenario, std::uint64_t seed) {
   Problems problems(scenario.asked_for);
   auto own =
       read_scenario(std::move(document), scenario.asked_for, *scenario.catalog, {}, problems);
+  if (own) own = prepared_for_sequences(std::move(*own), seed, problems);
   if (!own) return Error{ErrorCode::invalid_argument, problems.to_text()};
   own->sets = scenario.sets;
   own->overridden_defects = scenario.overridden_defects;

@@ -1,9 +1,11 @@
 #include "scenarios/kafka/plan/admin_orders.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <utility>
 
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -50,7 +52,9 @@ std::multimap<std::string, AdminOrder> orders_in(const Value& document) {
 void prepare_for(const std::multimap<std::string, AdminOrder>& orders, const ClusterDraft& plan) {
   auto& durability = plan.durability;
   for (const auto& [action, order] : orders) {
-    if (action != set_brokers_action) plan.own_min_insync.clear();
+    constexpr auto keep_topics = std::to_array<std::string_view>(
+        {set_brokers_action, "stop-broker", "expire-session", "impersonate", "elect-leader"});
+    if (!contains(keep_topics, action)) plan.own_min_insync.clear();
     const auto in_sync = number_of<std::int32_t>(order, "min.insync.replicas");
     if (in_sync) {
       durability.min_insync_replicas = std::min(durability.min_insync_replicas, *in_sync);
