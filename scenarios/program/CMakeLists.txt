@@ -55,6 +55,7 @@ logquake_test(program
     project_files_test.cc
     readme_test.cc
     reference_pages_test.cc
+    swarm_coverage_test.cc
   LIBRARIES logquake::advise logquake::cli logquake::config logquake::gossip_kit logquake::init logquake::lesson logquake::services_kit logquake::zookeeper_scenarios nlohmann_json::nlohmann_json
   LABEL scenario)
 

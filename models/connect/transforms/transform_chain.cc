@@ -111,8 +111,7 @@ class Member {
       return {name,
               format("Class class {} does not implement the {} interface", known_->name, kind), ""};
     }
-    std::vector<std::string> names;
-    for (const KnownClass& each : known_classes()) names.push_back(each.name);
+    const auto names = transformation_names();
     if (std::ranges::count(names, type_ + "$Key") > 0) {
       return {
           name,
@@ -173,6 +172,12 @@ std::vector<ConfigProblem> transform_problems(const Properties& connector) {
           {format("transforms.{}.type", alias), stage.error().message, "", false, true});
   }
   return problems;
+}
+
+std::vector<std::string> transformation_names() {
+  std::vector<std::string> names;
+  for (const KnownClass& each : known_classes()) names.push_back(each.name);
+  return names;
 }
 
 std::vector<std::string> transform_keys(const Properties& connector) {

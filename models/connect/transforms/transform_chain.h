@@ -11,6 +11,8 @@
 
 namespace logquake::connect {
 
+/// The full class names of all transformations and predicates.
+std::vector<std::string> transformation_names();
 /// What is wrong with them, also what only the task would fail of.
 std::vector<ConfigProblem> transform_problems(const Properties& connector);
 /// The keys that the connector's transformations and predicates read: "transforms.a.type".

@@ -81,12 +81,18 @@ StreamsConfig::Remark set_of_clients(StreamsConfig& config, std::string name,
   if (reads) config.consumer[name] = value;
   if (writes) config.producer[name] = value;
   if (reads || writes) return {};
-  std::vector<std::string> known{"application.id", "processing.guarantee"};
-  for (const auto& each : number_settings) known.emplace_back(each.name);
+  auto known = modelled_settings();
+  known.insert(known.begin(), {"application.id", "processing.guarantee"});
   return {format("unknown setting {}{}", written, suggestion(written, known, 0)), true};
 }
 
 }  // namespace
+
+std::vector<std::string> modelled_settings() {
+  std::vector<std::string> names{"default.timestamp.extractor"};
+  for (const auto& each : number_settings) names.emplace_back(each.name);
+  return names;
+}
 
 std::string_view name_of(FailureResponse response) {
   constexpr std::array names{"replace-thread", "shutdown-client", "shutdown-application"};

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "models/client/config.h"
 #include "sim/base/time.h"
@@ -51,5 +52,8 @@ struct StreamsConfig {
   };
   Remark set(const std::string& name, const std::string& value);
 };
+
+/// The settings of Streams itself that change a run, apart from names and addresses.
+std::vector<std::string> modelled_settings();
 
 }  // namespace logquake::streams
