@@ -56,6 +56,7 @@ logquake_test(program
     readme_test.cc
     reference_pages_test.cc
     swarm_coverage_test.cc
+    ../../harness/scenario/trial_kit.cc
   LIBRARIES logquake::advise logquake::cli logquake::config logquake::gossip_kit logquake::init logquake::lesson logquake::services_kit logquake::zookeeper_scenarios nlohmann_json::nlohmann_json
   LABEL scenario)
 

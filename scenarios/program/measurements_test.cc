@@ -56,10 +56,10 @@ pause = { node = "broker-1", for = "11s" }
 }
 
 TEST_F(Measurements, TellAFrozenDatabaseFromAFrozenWorker) {
-  const auto rows =
-      rows_of({LOGQUAKE_SOURCE_DIR "/examples/first-pipeline.toml", "--set",
-               R"(fault=[{ at = "5s", pause = { node = "connect-1", for = "15s" } }])", "--vary",
-               "fault.0.pause.node=database-1,connect-1"});
+  const std::string pipeline = LOGQUAKE_SOURCE_DIR "/examples/first-pipeline.toml";
+  const auto rows = rows_of(
+      {pipeline, "--set", R"(fault=[{ at = "5s", pause = { node = "connect-1", for = "15s" } }])",
+       "--vary", "fault.0.pause.node=database-1,connect-1"});
 
   EXPECT_NEAR(seconds_unavailable(rows[0], "writes"), 15, 1);
   EXPECT_EQ(seconds_unavailable(rows[1], "writes"), 0);
