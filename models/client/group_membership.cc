@@ -98,7 +98,10 @@ Outcome<> GroupMembership::find_coordinator() {
   if (answer->error_code != ErrorCode::none) {
     return kafka::Error{answer->error_code, "find the coordinator of group " + options_.group_id};
   }
-  coordinator_ = sim::Address{answer->host, static_cast<std::uint16_t>(answer->port)};
+  // The Java client has one lookup in flight. Here another task may have finished a later one, and
+  // this response may come from a broker that was frozen and still names itself.
+  if (!coordinator_)
+    coordinator_ = sim::Address{answer->host, static_cast<std::uint16_t>(answer->port)};
   return {};
 }
 

@@ -214,6 +214,12 @@ bool ProducerCore::is_leader_missing() const {
 void ProducerCore::keep_metadata() {
   while (!is_closed_) {
     if (!cluster_.wants_refresh() && !is_leader_missing()) {
+      // A send() that waited for a new topic may have fetched the metadata that names a new broker.
+      const auto lacks_link = [this](const TopicPartition& partition) {
+        const auto leader = cluster_.metadata().leader(partition);
+        return leader && !links_.contains(leader->leader_id);
+      };
+      if (std::ranges::any_of(accumulator_.waiting(), lacks_link)) add_links();
       cluster_.wait_for_request(config_.client.metadata_max_age);
       continue;
     }
