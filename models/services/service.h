@@ -47,6 +47,7 @@ struct Listener {
   bool has_dead_letters = false;  // what fails for good goes to TOPIC.DLT, and is not just skipped
   std::int64_t concurrency = 1;
   kafka::Config consumer{};
+  bool acknowledges_last = false;  // the handler does nothing after it acknowledges
 
   std::string group_on(const std::string& instance) const;
 };

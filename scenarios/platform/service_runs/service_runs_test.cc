@@ -51,6 +51,21 @@ TEST(Listeners, RepeatAfterACrashWhatTheirModeHasNotCommitted) {
   EXPECT_EQ(after_a_crash("ack_mode = 'MANUAL_IMMEDIATE'", "if {m} != 2: acknowledge"), "123445");
 }
 
+TEST(Listeners, LoseARecordInAnImmediateAcknowledgementOnlyIfWorkFollowsIt) {
+  const auto lost_by = [](const std::string& script) {
+    const Played run(listening("ack_mode = 'MANUAL_IMMEDIATE'", script,
+                               "[[fault]]\non = { fact = 'broker.offset-committed', occurrence = 2 "
+                               "}\nprocess_crash = { node = 'app-1' }\n"));
+    std::int64_t lost = 0;
+    for (const auto& flow : run.report.flows) lost += flow.lost;
+    EXPECT_EQ(run.report.violations.empty(), lost == 0);
+    return lost;
+  };
+
+  EXPECT_EQ(lost_by("work 10ms\nacknowledge"), 0);
+  EXPECT_EQ(lost_by("acknowledge\nwork 10ms"), 1);
+}
+
 // S-LSN-3, S-GLD-36.
 TEST(Listeners, TryTenTimesAndSkip) {
   const Played run(listening("", "if {m} == 3: fail no such product"));

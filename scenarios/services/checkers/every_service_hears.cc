@@ -15,6 +15,7 @@
 #include "scenarios/kafka/views/redeliveries.h"
 #include "scenarios/services/checkers/checkers.h"
 #include "scenarios/services/excuses.h"
+#include "scenarios/services/views/handled_records.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -29,23 +30,11 @@ class EveryServiceHears : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     losses_.on_fact(event);
     redeliveries_.on_fact(event);
+    if (const auto handled = handled_records_.on_fact(event)) note(*handled, event.id, findings);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
       if (acknowledged->acks == -1 && acknowledged->offset.value() >= 0)
         records_[to_string(acknowledged->partition)][acknowledged->offset.value()] = {
             event.id, acknowledged->key_digest};
-    } else if (const auto* handled = event.as<services::RecordHandled>()) {
-      by_service_.emplace(handled->service, handled->partition, handled->offset);
-      by_group_.emplace(handled->group, handled->partition, handled->offset);
-      if (handled->outcome == "skipped")
-        findings.breach({"S-INV-52",
-                         Harm::loss,
-                         format("{} skips a record that it failed to process: {}", handled->service,
-                                handled->why),
-                         {report::topic_scope(topic_part(handled->partition)),
-                          report::group_scope(handled->group)},
-                         1,
-                         {event.id}},
-                        {&excuses::skipped_record});
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
       // It fetches these again, as after a failed attempt, unless compaction takes them first.
       const auto partition = to_string(set->partition);
@@ -91,6 +80,20 @@ class EveryServiceHears : public Checker {
   }
 
  private:
+  void note(const services::RecordHandled& handled, sim::EventId id, Findings& findings) {
+    by_service_.emplace(handled.service, handled.partition, handled.offset);
+    by_group_.emplace(handled.group, handled.partition, handled.offset);
+    if (handled.outcome == "skipped")
+      findings.breach(
+          {"S-INV-52",
+           Harm::loss,
+           format("{} skips a record that it failed to process: {}", handled.service, handled.why),
+           {report::topic_scope(topic_part(handled.partition)), report::group_scope(handled.group)},
+           1,
+           {id}},
+          {&excuses::skipped_record});
+  }
+
   using Records = std::map<std::int64_t, std::pair<sim::EventId, std::int64_t>>;  // with their keys
   using Handled = std::set<std::tuple<std::string, std::string, std::int64_t>>;
 
@@ -190,6 +193,7 @@ class EveryServiceHears : public Checker {
   }
 
   const AppsPlan& plan_;
+  HandledRecords handled_records_{plan_};
   KafkaLosses losses_;
   Redeliveries redeliveries_;
   std::map<std::string, Records> records_;

@@ -7,7 +7,8 @@
 
 namespace logquake::scenario::ledger {
 
-ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers) : readers_(readers) {
+ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers)
+    : readers_(readers), handled_(plan) {
   for (const auto& service : plan.services) {
     for (const auto& listener : service.listeners) {
       const auto automatic = listener.consumer.find("enable.auto.commit");
@@ -24,7 +25,7 @@ ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers) : readers_(
 
 void ListenerFlows::on_fact(const sim::TraceEvent& event) {
   using Records = const PartitionRecords&;
-  if (const auto* handled = event.as<services::RecordHandled>()) {
+  if (const auto handled = handled_.on_fact(event)) {
     readers_.visit(handled->group, handled->partition, [&](TopicReader& reader, Records records) {
       const auto drop = [&](Column column, std::string allowed_by, std::string why) {
         reader.drop(records, handled->offset,

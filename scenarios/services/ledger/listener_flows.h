@@ -6,6 +6,7 @@
 
 #include "scenarios/kafka/ledger/readers.h"
 #include "scenarios/services/plan/apps_plan.h"
+#include "scenarios/services/views/handled_records.h"
 
 namespace logquake::scenario::ledger {
 
@@ -16,6 +17,7 @@ class ListenerFlows {
 
  private:
   Readers& readers_;
+  HandledRecords handled_;
 };
 
 }  // namespace logquake::scenario::ledger

@@ -1,5 +1,6 @@
 #include "scenarios/services/plan/service_reader.h"
 
+#include <algorithm>
 #include <array>
 #include <set>
 #include <string>
@@ -114,6 +115,15 @@ class ServiceReader {
     if (listener.topics.empty()) table.fail("topics", "expected the topics to consume");
     if (kafka_.cluster.brokers == 0) table.fail("topics", "a listener needs a [cluster]");
     listener.handler = read_handler(table, service);
+    const auto steps = services::Script::parse(table.placed_text("do").text).steps;
+    const auto acknowledgement = std::ranges::find(steps, services::ScriptStep::Kind::acknowledge,
+                                                   &services::ScriptStep::kind);
+    const auto count = [&steps](services::ScriptStep::Kind kind) {
+      return std::ranges::count(steps, kind, &services::ScriptStep::kind);
+    };
+    listener.acknowledges_last =
+        steps.end() - acknowledgement == 1 &&
+        count(services::ScriptStep::Kind::begin) <= count(services::ScriptStep::Kind::commit);
     listener.ack_mode = one_of<services::AckMode>(
         table, "ack_mode",
         {"BATCH", "RECORD", "TIME", "COUNT", "COUNT_TIME", "MANUAL", "MANUAL_IMMEDIATE"});
