@@ -1,10 +1,15 @@
 // K-INV-82: bounds each stall after healing by the timeouts that can explain it.
+#include <algorithm>
 #include <set>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/kafka/checkers/checkers.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -16,7 +21,12 @@ class RecoversInTime : public Checker {
   explicit RecoversInTime(RecoveryTimes times) : times_(times) {}
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
-    if (event.as<kafka::GroupsLoaded>() != nullptr) {
+    if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
+      high_watermarks_[advanced->partition] = advanced->offset;
+    } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
+      if (!appended->as_leader && appended->last_offset < high_watermarks_[appended->partition])
+        catching_up_.push_back(event.at);
+    } else if (event.as<kafka::GroupsLoaded>() != nullptr) {
       coordinators_.insert(event.node);
     } else if (event.as<sim::NodeLostPower>() != nullptr) {
       may_wait_long_ = may_wait_long_ || coordinators_.contains(event.node);
@@ -32,17 +42,30 @@ class RecoversInTime : public Checker {
       const bool is_of_brokers = stall.clause == "K-INV-80" || stall.clause == "K-OPS-41";
       if (!is_of_brokers && may_wait_long_) continue;
       const auto bound = times_.brokers + (is_of_brokers ? Duration{} : times_.clients);
-      if (stall.length > bound)
+      if (const auto idle = longest_idle(stall); idle > bound)
         return findings.violation(
             "K-INV-82",
             format("no progress for {} after healing, although the timeouts explain only {}: {}",
-                   logquake::to_text(stall.length), logquake::to_text(bound), stall.line));
+                   logquake::to_text(idle), logquake::to_text(bound), stall.line));
     }
     findings.promise("K-INV-82", "no stall after healing outlasted the timeouts in force");
   }
 
  private:
+  // A follower that fetches committed records makes progress, although the ISR does not change yet.
+  Duration longest_idle(const PendingStall& stall) const {
+    const auto end = stall.since + stall.length;
+    auto last = stall.since;
+    Duration longest{};
+    for (const auto at : catching_up_) {
+      if (at > last && at < end) longest = std::max(longest, at - std::exchange(last, at));
+    }
+    return std::max(longest, end - last);
+  }
+
   RecoveryTimes times_;
+  CachedMap<std::string, kafka::Offset> high_watermarks_;
+  std::vector<Instant> catching_up_;
   std::set<sim::NodeId> coordinators_;
   bool may_wait_long_ = false;  // for max.poll.interval.ms or metadata.max.age.ms
 };

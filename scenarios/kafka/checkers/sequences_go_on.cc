@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <memory>
@@ -11,6 +12,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/doomed_topics.h"
 #include "sim/base/format.h"
+#include "sim/node.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -37,8 +39,8 @@ class SequencesGoOn : public Checker {
     const auto records =
         static_cast<std::int32_t>(appended->last_offset - appended->base_offset + 1);
     batches.push_back({appended->base_offset, appended->epoch, appended->producer_epoch,
-                       kafka::wire::sequence_after(appended->base_sequence, records), event.at,
-                       event.id});
+                       kafka::wire::sequence_after(appended->base_sequence, records),
+                       event.at - age_of(*appended, event), event.id});
     if (batches.size() > remembered_batches) batches.pop_front();
   }
 
@@ -57,6 +59,15 @@ class SequencesGoOn : public Checker {
     Instant at;
     sim::EventId fact;
   };
+
+  // A broker expires a producer by its records' timestamps, which are old after long retries.
+  static Duration age_of(const kafka::BatchAppended& fact, const sim::TraceEvent& event) {
+    const auto header = kafka::wire::read_header(fact.bytes);
+    if (!header || event.machine == nullptr) return {};
+    const auto now = unix_milliseconds(event.machine->wall_clock());
+    return std::chrono::milliseconds(now -
+                                     std::clamp<kafka::Timestamp>(header->max_timestamp, 0, now));
+  }
 
   // Where retention or compaction took the last one, the broker may know the producer or not.
   void drop_what_is_gone(const kafka::BatchAppended& fact, std::deque<Numbered>& batches) const {

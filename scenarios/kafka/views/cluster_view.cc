@@ -40,6 +40,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     note_rewritten(truncated->partition, truncated->broker);
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     auto& partition = partitions_[moved->partition];
+    partition.replica_starts[moved->broker] = moved->log_start;
     if (partition.leader == moved->broker)
       partition.log_start = std::max(partition.log_start, moved->log_start);
   } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
@@ -261,6 +262,8 @@ void ClusterView::take_over(const kafka::BecameLeader& fact) {
   partition.isr = fact.isr;
   partition.readable = fact.high_watermark;
   partition.log_end = fact.epoch_start;
+  partition.log_start = std::max(partition.log_start,
+                                 std::min(partition.replica_starts[fact.leader], fact.epoch_start));
   partition.replicas = replicas_of(fact.partition);
   const bool leads_again = partition.led_in == fact.epoch;
   partition.has_lost_history =

@@ -36,6 +36,7 @@ class ClusterView {
     // others nothing tells their records from those that it writes now (K-REP-37).
     bool has_lost_history = false;
     bool has_had_records = false;  // committed ones, which may be lost by now
+    std::map<kafka::BrokerId, kafka::Offset> replica_starts{};  // each applies retention itself
   };
 
   void on_fact(const sim::TraceEvent& event);

@@ -267,6 +267,21 @@ TEST(ClusterView, WaitsForNoReaderOfLostRecordsThatComeBack) {
   EXPECT_EQ(read_after(true), Offset(2)) << "others have come in their place";
 }
 
+TEST(ClusterView, WaitsForNoRecordsThatANewLeaderDeletedAsFollower) {
+  Fixture f;
+  f.elect(0, {one, two});
+  kafka::LogStartMoved moved;
+  moved.partition = "t-0";
+  moved.broker = two;
+  moved.log_start = Offset(7);
+  f.simulation.record(moved);
+  EXPECT_EQ(f.view.delivered("g", "t-0"), Offset(0));
+
+  f.simulation.record(kafka::BecameLeader{
+      .partition = "t-0", .leader = two, .epoch = LeaderEpoch(1), .epoch_start = Offset(9)});
+  EXPECT_EQ(f.view.delivered("g", "t-0"), Offset(7));
+}
+
 TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
   Fixture f;
   f.simulation.record(kafka::BrokerStarted{.broker = one});
