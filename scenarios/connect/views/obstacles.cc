@@ -7,6 +7,8 @@
 #include "models/client/facts.h"
 #include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
+#include "models/connect/jdbc/jdbc_parameters.h"
+#include "models/connect/jdbc/jdbc_url.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
@@ -14,6 +16,15 @@
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
+
+void Obstacles::Connector::configure(const std::map<std::string, std::string>& config) {
+  const auto text = config.find("connection.url");
+  if (text == config.end()) return;
+  const auto url = connect::parse_jdbc_url(text->second, connect::driver_properties(config));
+  if (!url) return;
+  host = url->host;
+  has_socket_timeout = url->socket_timeout.value_or(Duration::max()) != Duration::max();
+}
 
 void Obstacles::on_fact(const sim::TraceEvent& event) {
   enum Source : std::uint8_t { unseen, of_connect, of_database, of_broker, of_others };
@@ -56,7 +67,7 @@ void Obstacles::end_silence(const sim::TraceEvent& event) {
     heard(started->connector);
   } else if (const auto* cancelled = event.as<connect::TaskCancelled>()) {
     auto& silence = connectors_[cancelled->connector].silence;
-    if (silence) ended_silences_.push_back(*silence);
+    if (silence && connectors_[cancelled->connector].may_hang) ended_silences_.push_back(*silence);
     silence.reset();
   }
 }
@@ -68,6 +79,7 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
   };
   if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
     connectors_[configured->connector].type = configured->type;
+    connectors_[configured->connector].configure(configured->config);
   } else if (const auto* committed = event.as<connect::TasksCommitted>()) {
     auto& lacks_tasks = connectors_[committed->connector].lacks_tasks;
     lacks_tasks.reset();
@@ -170,6 +182,9 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
     if (!databases_.contains(dark->node)) return;
     for (auto& [name, connector] : connectors_) {
       if (connector.reads_log) continue;  // it misses the server's heartbeats
+      const bool uses_another = connector.host != dark->node && databases_.contains(connector.host);
+      if (uses_another && connector.silence) continue;
+      connector.may_hang = !uses_another && !connector.has_socket_timeout;
       connector.silence =
           Obstacle{format("connector {} waits forever for a response from {}, which lost power: "
                           "its connection.url has no socketTimeout (C-DB-90)",
@@ -198,7 +213,7 @@ std::optional<Obstacle> Obstacles::of_connector(const std::string& type,
     if (is_asked && connector.rest) return connector.rest;
     if (is_asked && connector.lacks_tasks) return connector.lacks_tasks;
     if (is_asked && connector.trouble) return connector.trouble;
-    if (is_asked && connector.silence) return connector.silence;
+    if (is_asked && connector.silence && connector.may_hang) return connector.silence;
   }
   return std::nullopt;
 }

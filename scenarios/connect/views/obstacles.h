@@ -49,8 +49,13 @@ class Obstacles {
 
  private:
   struct Connector {
+    void configure(const std::map<std::string, std::string>& config);
+
     std::string type;  // "source" or "sink"
     bool reads_log = false;
+    bool has_socket_timeout = false;
+    std::string host;       // of its connection.url
+    bool may_hang = false;  // `silence` can be the reason, and is not only a cue for a restart
     std::set<std::string> tables;     // that it reads
     std::set<std::string> topics;     // that it reads
     std::optional<Obstacle> trouble;  // the last, until something succeeds

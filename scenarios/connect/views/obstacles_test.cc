@@ -83,6 +83,22 @@ TEST(Obstacles, NameTheFailureOfTheConnectorThatTheRowWaitsFor) {
             "task sink-0 keeps retrying a failed write: without a key length");
 }
 
+TEST(Obstacles, BlameAMissingSocketTimeoutOnlyIfItIsMissing) {
+  const auto is_blamed = [](const std::string& url) {
+    Waiting waiting;
+    waiting.stored()
+        .state(database::ConnectionOpened{})
+        .state(connect::ConnectorConfigured{
+            .connector = "sink", .type = "sink", .config = {{"connection.url", url}}})
+        .state(sim::NodeLostPower{.node = "connect-1"});
+    return waiting.why().find("no socketTimeout") != std::string::npos;
+  };
+
+  EXPECT_TRUE(is_blamed("jdbc:mysql://db/copy"));
+  EXPECT_TRUE(is_blamed("jdbc:mysql://db/copy?socketTimeout=0"));
+  EXPECT_FALSE(is_blamed("jdbc:mysql://db/copy?socketTimeout=30000"));
+}
+
 TEST(Obstacles, ForgetWhatWasOvercome) {
   const connect::TaskFailed failed{.connector = "sink", .reason = "the database is away"};
   const connect::SinkPutCompleted put{.connector = "sink", .partition = "other-0"};
