@@ -8,8 +8,9 @@
 
 namespace logquake::scenario {
 
-Patience::Patience(const Scenario& scenario, const World& world, Instant healed)
+Patience::Patience(const Scenario& scenario, const World& world, Instant healed, bool had_faults)
     : world_(world),
+      had_faults_(had_faults),
       settle_(scenario.settle),
       given_(scenario.settle),
       healed_(healed),
@@ -48,20 +49,37 @@ std::optional<Duration> Patience::more_time(const std::vector<Pending>& pending)
     given_ += settle_;
     return settle_;
   }
-  const auto* open = timeout_ && !stalled_ ? first_open(pending) : nullptr;
-  if (open == nullptr) return std::nullopt;
-  stalled_ = *open;
+  if (!timeout_ || stalled_) return std::nullopt;
+  if (pending.empty()) {
+    stalled_ = stalled_sink();
+  } else if (const auto* open = first_open(pending)) {
+    stalled_ = *open;
+  }
+  if (!stalled_) return std::nullopt;
   given_ += timeout_->length;
   return timeout_->length;
 }
 
 void Patience::report_slow_recovery(Instant now, Findings& findings) const {
-  if (!stalled_ || !timeout_) return;
+  if (!stalled_ || !timeout_ || (stalled_->kind == "sink backlog" && stalled_sink())) return;
   findings.breach({stalled_->clause, report::Harm::outage,
                    format("recovery took {} after healing: {}", report::rounded_text(now - healed_),
                           stalled_->line)},
                   {timeout_->excuse, format("{} can make a client wait for {}", timeout_->setting,
                                             report::rounded_text(timeout_->length))});
+}
+
+std::optional<Pending> Patience::stalled_sink() const {
+  if (!had_faults_) return std::nullopt;
+  for (const auto& flow : world_.flows(false)) {
+    if (flow.pending == 0 || (flow.kind != "copy" && flow.kind != "sink")) continue;
+    return Pending{
+        format("{} is {} behind {}", flow.to, report::counted(flow.pending, flow.unit), flow.from),
+        "C-INV-63",
+        {},
+        "sink backlog"};
+  }
+  return std::nullopt;
 }
 
 bool Patience::has_backlog_shrunk() {

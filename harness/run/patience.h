@@ -18,7 +18,7 @@ namespace logquake::scenario {
 /// stalled one gets the longest time-out in force, unless the scenario has its own `settle`.
 class Patience {
  public:
-  Patience(const Scenario& scenario, const World& world, Instant healed);
+  Patience(const Scenario& scenario, const World& world, Instant healed, bool had_faults = false);
 
   /// Call it often while the run converges.
   void glance(Instant now);
@@ -40,7 +40,11 @@ class Patience {
   /// The first that may still come; null where there is none.
   const Pending* first_open(const std::vector<Pending>& pending) const;
 
+  /// A sink's backlog that no checker waits for. A fault can stall it as long as any other consumer.
+  std::optional<Pending> stalled_sink() const;
+
   const World& world_;
+  bool had_faults_;
   Duration settle_;
   Duration given_;
   Instant healed_;

@@ -325,7 +325,8 @@ class OneRun {
 
   /// False where the run has come to its end by itself.
   bool converge() {
-    Patience patience(scenario_, *world_, simulation_.now());
+    Patience patience(scenario_, *world_, simulation_.now(),
+                      !simulation_.injector().struck().empty());
     bool is_done = false;
     const auto look = [&] {
       patience.glance(simulation_.now());
