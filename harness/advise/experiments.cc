@@ -1,5 +1,6 @@
 #include "harness/advise/experiments.h"
 
+#include <algorithm>
 #include <list>
 
 #include "harness/advise/symptoms.h"
@@ -14,8 +15,14 @@ namespace {
 
 Observation observe(const RunResult& result) {
   Observation seen{.run = hunted_run_of(result), .symptoms = symptoms_of(result.report)};
-  for (const auto& flow : result.report.flows)
+  const auto& flows = result.report.flows;
+  for (const auto& flow : flows) {
+    // Commits include those of sinks and listeners, which a fix for duplicates makes fewer.
+    if (flow.kind == "commit" &&
+        std::ranges::count(flows, "commit", &report::Flow::kind) < std::ssize(flows))
+      continue;
     seen.arrived[flow.from + " -> " + flow.to] += flow.delivered + flow.duplicated + flow.stale;
+  }
   for (const auto& fault : result.report.faults)
     seen.faults.push_back(format("{} at {} s", fault.sentence, fault.at.time_since_epoch() / 1s));
   for (const auto& fault : result.struck) seen.struck.push_back(static_cast<int>(fault.step));

@@ -29,7 +29,8 @@ class ConnectRemedies {
         fix_sink(each);
       }
       const auto url = each.settings.value("connection.url");
-      if (is("no socketTimeout") && !url.empty() && !config::has_match(url, "socketTimeout"))
+      if (config::has_match(symptom_.cause + symptom_.why, "no socketTimeout") && !url.empty() &&
+          !config::has_match(url, "socketTimeout"))
         each.set(next(), "connection.url",
                  url + (config::has_match(url, "[?]") ? "&" : "?") + "socketTimeout=30000");
     }
@@ -95,7 +96,9 @@ class ConnectRemedies {
         source.number("timestamp.delay.interval.ms", 0) < 10000)
       source.set(next("The delay must be longer than your longest transaction."),
                  "timestamp.delay.interval.ms", "10000");
-    if (is("a schema history") && source.has("schema.history.internal.kafka.topic"))
+    const auto history = source.settings.value("schema.history.internal.kafka.topic");
+    if (!history.empty() &&
+        (is("a schema history") || (is("^acks=1") && concerns(symptom_, "topic", history))))
       source.set(next(), "schema.history.internal.producer.acks", "all");
   }
 

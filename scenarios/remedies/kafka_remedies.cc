@@ -47,7 +47,9 @@ class KafkaRemedies {
     if (is("^replication.factor=1|loss of all in-sync")) replicate_data(next(), 3);
     if (is_internal || is("^offsets.topic.replication|^auto.offset.reset=earliest"))
       replicate_internal_topics(next(), 3);
-    if (is("^min.insync.replicas=1") || (is_internal && is("^power loss"))) require_two_replicas();
+    if (is("^min.insync.replicas=1|^auto.offset.reset=earliest") ||
+        (is_internal && is("^power loss")))
+      require_two_replicas();
     if (is("^power loss before fsync") && !is_internal) survive_power_loss();
     if (is("^retention")) keep_longer();
     if (is("^auto.offset.reset=(latest|none)")) {
