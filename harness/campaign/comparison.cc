@@ -25,8 +25,15 @@ ComparisonCell harm_cell(const RunSummary& summary, report::Harm harm) {
   const auto* total = summary.total_of(harm);
   if (total == nullptr) return {summary.flows.empty() ? "not measured" : "none"};
   std::vector<std::string> amounts;
-  for (const auto& [unit, count] : total->counts)
-    amounts.push_back(report::counted(count, unit.substr(unit.find(' ') + 1)));
+  std::int64_t findings = 0;  // of checkers, in runs whose flows do not show this harm
+  for (const auto& [unit, count] : total->counts) {
+    if (unit.ends_with("finding")) {
+      findings += count;
+    } else {
+      amounts.push_back(report::counted(count, unit.substr(unit.find(' ') + 1)));
+    }
+  }
+  if (findings > 0) amounts.push_back(report::counted(findings, "finding"));
   return {joined(amounts), "in " + report::counted(total->runs, "run"),
           harm == report::Harm::loss ? RunClass::loss : RunClass::other_harm};
 }
@@ -84,13 +91,31 @@ std::vector<std::string> comparison_notes(const HuntReport& report) {
   return notes;
 }
 
-std::string aligned_line(const std::vector<ComparisonCell>& row, std::string ComparisonCell::*part,
-                         const std::vector<std::size_t>& widths) {
-  std::string line;
-  for (std::size_t at = 0; at < row.size(); ++at)
-    line += report::padded(report::readable(row[at].*part), widths[at] + 2);
-  line.erase(line.find_last_not_of(' ') + 1);
-  return line.empty() ? line : line + "\n";
+/// Each amount gets a line, so that the table fits a terminal.
+std::vector<std::string> cell_lines(const ComparisonCell& cell) {
+  std::vector<std::string> lines;
+  auto rest = report::readable(cell.text);
+  for (auto comma = rest.find(", "); comma != std::string::npos; comma = rest.find(", ")) {
+    lines.push_back(rest.substr(0, comma));
+    rest.erase(0, comma + 2);
+  }
+  lines.insert(lines.end(), {rest, cell.detail});
+  return lines;
+}
+
+std::string aligned_row(const std::vector<ComparisonCell>& row,
+                        const std::vector<std::size_t>& widths) {
+  std::string text;
+  for (std::size_t number = 0;; ++number) {
+    std::string line;
+    for (std::size_t at = 0; at < row.size(); ++at) {
+      const auto lines = cell_lines(row[at]);
+      line += report::padded(number < lines.size() ? lines[number] : "", widths[at] + 2);
+    }
+    line.erase(line.find_last_not_of(' ') + 1);
+    if (line.empty()) return text;
+    text += line + "\n";
+  }
 }
 
 std::string comparison_row_markdown(const std::vector<ComparisonCell>& row, bool is_head) {
@@ -189,7 +214,7 @@ std::string comparison_text(const HuntReport& report) {
   std::vector<std::size_t> widths(table.heads.size());
   for (const auto& row : table.rows) {
     for (std::size_t at = has_label_lines ? 1 : 0; at < row.size(); ++at)
-      widths[at] = std::max({widths[at], row[at].text.size(), row[at].detail.size()});
+      for (const auto& line : cell_lines(row[at])) widths[at] = std::max(widths[at], line.size());
   }
   std::string text = "\n";
   for (auto& row : table.rows) {
@@ -197,8 +222,7 @@ std::string comparison_text(const HuntReport& report) {
       const auto label = std::exchange(row.front().text, {});
       if (&row != &table.rows.front()) text += report::readable(label) + "\n";
     }
-    text += aligned_line(row, &ComparisonCell::text, widths);
-    text += aligned_line(row, &ComparisonCell::detail, widths);
+    text += aligned_row(row, widths);
   }
   text += "\n";
   for (const auto& note : table.notes) text += report::readable(note) + "\n";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/replace.hpp>
 #include <cmath>
 
 #include "harness/campaign/comparison.h"
@@ -257,9 +258,12 @@ class HuntPage {
     for (std::size_t at = 0; at < compared.rows.size(); ++at) {
       const auto& row = compared.rows[at];
       const auto runs = notable_runs(summaries_[at]);
-      table.add_row(html_escaped(row.front().text));
+      const auto stacked = [](const std::string& list) {
+        return boost::replace_all_copy(html_escaped(list), ", ", "<br>");
+      };
+      table.add_row(stacked(row.front().text));
       for (const auto& cell : std::span(row).subspan(1)) {
-        auto text = html_escaped(cell.text);
+        auto text = format("<span class=\"amounts\">{}</span>", stacked(cell.text));
         if (&cell == &row.back() && !runs.empty()) text = linked(runs.front().run, text);
         table.add_cell(format("{}<small>{}</small>", text, html_escaped(cell.detail)),
                        chart_part_of(cell.severity).style);

@@ -8,6 +8,7 @@ namespace logquake::scenario {
 inline constexpr std::string_view hunt_page_style = R"css(
 * { print-color-adjust:exact; -webkit-print-color-adjust:exact; }
 main { overflow-wrap:anywhere; }
+.amounts { white-space:nowrap; }
 .clean { --fill:var(--up); } .harm { --fill:#e3b23c; --mark:var(--warn); } .unknown { --fill:var(--soft); --mark:var(--warn); }
 .loss { --fill:repeating-linear-gradient(45deg,var(--bad) 0 3px,var(--h6) 3px 5px); --mark:var(--bad); }
 .failed, .lost { --fill:var(--bad); --mark:var(--bad); } .stale { --fill:#a56cc1; --mark:var(--warn); }

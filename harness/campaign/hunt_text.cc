@@ -381,13 +381,13 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
   for (const auto& failure : failures_that_count(report)) {
     const auto of = report.scenarios[failure.scenario].runs;
     const auto& cheapest = failure.cheapest;
-    text += format(
-        "\n{} {} in {} of {} runs, first in seed {}{}:\n  {}\n  reproduce: {}\n", failure.checker,
-        report::name_of(failure.verdict), failure.count, of, failure.first.seed,
-        cheapest.seed == failure.first.seed
-            ? std::string()
-            : format(", shortest in seed {} ({} events)", cheapest.seed, cheapest.events),
-        cheapest.message, cheapest.command);
+    text += format("\n{}{} in {} of {} runs, first in seed {}{}:\n  {}\n  reproduce: {}\n",
+                   failure.checker == "unknown" ? "" : failure.checker + " ",
+                   report::name_of(failure.verdict), failure.count, of, failure.first.seed,
+                   cheapest.seed == failure.first.seed ? std::string()
+                                                       : format(", shortest in seed {} ({} events)",
+                                                                cheapest.seed, cheapest.events),
+                   cheapest.message, cheapest.command);
   }
   if (is_comparison(campaign)) text += comparison_text(report);
   return text + verdict_text(report);
