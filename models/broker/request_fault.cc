@@ -43,8 +43,9 @@ Status read_error(const std::string& value, ErrorCode& error) {
   const auto name = upper_case(value) == "NOT_LEADER_FOR_PARTITION" ? "NOT_LEADER_OR_FOLLOWER"
                                                                     : upper_case(value);
   std::vector<std::string> names;
-  for (std::int16_t number = -1; error_code(number) == static_cast<ErrorCode>(number); ++number) {
-    if (number == 0) continue;
+  constexpr std::int16_t highest = 255;  // the known codes have gaps
+  for (std::int16_t number = -1; number <= highest; ++number) {
+    if (number == 0 || error_code(number) != static_cast<ErrorCode>(number)) continue;
     names.push_back(to_string(error_code(number)));
     if (names.back() != name && parse_number<std::int16_t>(value) != number) continue;
     error = error_code(number);
