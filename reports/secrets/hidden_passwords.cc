@@ -117,7 +117,10 @@ std::string Secrets::hide(std::string_view text, Mode mode) const {
   };
   std::size_t next = 0;
   for (std::size_t at = 0; at < text.size(); ++at) {
-    const auto* spelling = at < done ? nullptr : spelling_at(text, at);
+    // Tested here too, which saves a call for nearly every byte of a report.
+    const bool may_begin =
+        at >= done && at + 1 < text.size() && beginnings_[byte_pair(text.data() + at)];
+    const auto* spelling = may_begin ? spelling_at(text, at) : nullptr;
     const auto* span = next < spans.size() && spans[next].begin == at ? &spans[next++] : nullptr;
     if (spelling != nullptr && (span == nullptr || at + spelling->first.size() > span->end)) {
       replace(at, at + spelling->first.size(), spelling->second);
