@@ -12,6 +12,7 @@
 #include "harness/scenario/excuse.h"
 #include "harness/scenario/grants.h"
 #include "harness/scenario/kit.h"
+#include "harness/scenario/remedy.h"
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/subsystem.h"
 #include "harness/shrink/shrink.h"
@@ -19,3 +20,4 @@
 #include "reports/harm.h"
 #include "reports/run_report.h"
 #include "reports/text/text_report.h"
+#include "reports/timing.h"

@@ -88,7 +88,7 @@ TEST_F(AimedFaults, AreValidStepsOfAScenarioFileInEverySystem) {
 }
 
 TEST_F(AimedFaults, ReplayAsScriptedStepsAndWaitForTheirTime) {
-  const auto scenario = sound({"length=2m"});
+  const auto scenario = sound({"length=10m"});
   const auto drawn = run(scenario, {.seed = 1});
   const auto scripted = concrete(scenario, catalog_, 1, strategy_for(scenario, 1));
   ASSERT_TRUE(scripted.ok());

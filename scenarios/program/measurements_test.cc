@@ -41,7 +41,7 @@ every = "100ms"
 properties = "linger.ms=30"
 [[workload]]
 type = "consume"
-topic = "orders"
+topics = ["orders"]
 [[fault]]
 at = "8s"
 pause = { node = "broker-1", for = "11s" }

@@ -27,7 +27,7 @@ const std::vector<Catch> catches{
     {"streams.commit-before-flush", "streams-swarm", "tasks-keep-order"},
     {"streams.restore-half", "streams-counts", "stores-are-restored"},
     {"streams.standby-skips-records", "streams-swarm", "stores-are-restored"},
-    {"streams.log-nothing", "streams-counts", "stores-are-restored"},
+    {"streams.log-nothing", "streams-counts", "tasks-resume-from-commits"},
     {"streams.take-late-records", "streams-swarm", "counts-add-up"},
     {"streams.keep-final-results", "streams-swarm", "final-results-are-final"},
     {"streams.join-beyond-bounds", "streams-swarm", "streams-are-joined"},
