@@ -38,7 +38,39 @@ using connect::split_list;
 /// that end so.
 std::map<std::string, std::string> exemptions() {
   return {
-      {"an address or a name", "/bootstrap.servers, /client.id, /group.id"},
+      {"an address, a name or a credential",
+       "/bootstrap.servers, /client.id, /group.id, /config.storage.topic, /offset.storage.topic, "
+       "/status.storage.topic, /listeners, /rest.advertised.host.name, connector.name, /server_id, "
+       "database.password, database.user, /database.port, /topic.delimiter, "
+       "/topic.heartbeat.prefix, /topic.transaction, publish.node, receive.node, replica.server, "
+       "sql.password, sql.server, sql.user, /clientPort, /dataDir, /server.*"},
+      {"another spelling or unit of something that is drawn",
+       "/log.message.timestamp.difference.max.ms, /message.timestamp.difference.max.ms, "
+       "/log.retention.hours, /log.retention.minutes, /log.roll.hours, /log.roll.jitter.hours, "
+       "/expire_logs_days, cluster.zoo_cfg, /schema.history.internal.producer.acks=-1, "
+       "/zookeeper.extendedTypesEnabled"},
+      {"only for `serve`, real clients or handlers in C++",
+       "action=leads-to, /offset.metadata.max.bytes, /exclude.internal.topics, "
+       "/topic.tracking.allow.reset, /4lw.commands.whitelist, .handler"},
+      {"Kafka transactions and config providers are not modelled",
+       "/transaction.state.log.min.isr, /transaction.state.log.num.partitions, "
+       "/transaction.state.log.replication.factor, /transaction.state.log.segment.bytes, "
+       "/transaction.boundary, /config.action.reload"},
+      {"it only shortens or scripts a workload, or switches a check off",
+       "commands.ctrl_c, consume.awaited, connect.restarts_failed, publish.after, publish.count, "
+       "receive.after, records.after, records.count, records.keys, records.lines, "
+       "records.properties, requests.after, requests.count"},
+      {"a conversion of values that faults do not affect",
+       "/numeric.mapping, /numeric.precision.mapping, /timestamp.granularity, /database.time_zone, "
+       "/collation_server"},
+      {"it needs an operator's steps in a fixed order",
+       "/snapshot.mode=recovery, /snapshot.mode=schema_only_recovery, /slave_start, "
+       "/super_read_only, /binlog_expire_logs_auto_purge"},
+      {"it is drawn as cluster.racks", "/broker.rack"},
+      {"only the gossip example sends datagrams; the kernel's properties draw these",
+       "fault=datagram_corruption, fault=datagram_duplication, fault=datagram_loss, "
+       "fault=datagram_reordering"},
+      {"only one value is modelled", "/quote.sql.identifiers"},
   };
 }
 

@@ -18,7 +18,9 @@ struct Catch {
   std::string scenario;
   std::string checker;
 
-  friend void PrintTo(const Catch& each, std::ostream* out) { *out << each.defect; }
+  friend void PrintTo(const Catch& each, std::ostream* out) {
+    *out << each.defect << "/" << each.checker;
+  }
 };
 
 const std::vector<Catch> catches{
@@ -27,7 +29,8 @@ const std::vector<Catch> catches{
     {"streams.commit-before-flush", "streams-swarm", "tasks-keep-order"},
     {"streams.restore-half", "streams-counts", "stores-are-restored"},
     {"streams.standby-skips-records", "streams-swarm", "stores-are-restored"},
-    {"streams.log-nothing", "streams-counts", "tasks-resume-from-commits"},
+    {"streams.log-nothing", "streams-counts", "counts-add-up"},
+    {"streams.log-nothing", "streams-swarm", "stores-are-restored"},
     {"streams.take-late-records", "streams-swarm", "counts-add-up"},
     {"streams.keep-final-results", "streams-swarm", "final-results-are-final"},
     {"streams.join-beyond-bounds", "streams-swarm", "streams-are-joined"},
@@ -48,9 +51,9 @@ const std::vector<Catch> catches{
     {"lock.never-expire", "scheduler-shedlock", "liveness"},
     {"quartz.never-block", "services-swarm", "one-run-at-a-time"},
     {"listener.calls-no-handler", "services-swarm", "query-holds"},
-    {"listener.commit-first", "services-swarm", "every-service-hears"},
-    {"service.autocommit-all", "services-swarm", "query-holds"},
-    {"outbox.delete-before-sending", "services-swarm", "events-follow-commits"},
+    {"listener.commit-first", "services-wide-swarm", "every-service-hears"},
+    {"service.autocommit-all", "services-wide-swarm", "query-holds"},
+    {"outbox.delete-before-sending", "services-wide-swarm", "events-follow-commits"},
     {"events.replay-skips-one", "services-swarm", "notifications-arrive"},
     // K-INV-21, K-INV-22, K-INV-23, K-INV-82, C-INV-26, C-INV-85, S-INV-18.
     {"log.flush-without-sync", "defects/kept-tombstones", "logs-are-durable"},
