@@ -101,6 +101,11 @@ bool fails_without_defect(const Scenario& scenario, std::uint64_t seed, Duration
     auto own = for_seed(scenario, seed);
     if (!own) return run_seed(scenario, seed);
     for (const auto& defect : scenario.overridden_defects) std::erase(own->defects, defect);
+    // A run with fault sequences reads the document again.
+    std::vector<Value> kept;
+    kept.reserve(own->defects.size());
+    for (const auto& defect : own->defects) kept.push_back(Value::of_text(defect));
+    own->document.set("defects", Value::of_list(std::move(kept)));
     const RunRequest request{.seed = seed, .strategy = strategy_for(scenario, seed)};
     return json_line(examine(scenario::run(*own, request).report));
   };
