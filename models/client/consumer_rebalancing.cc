@@ -167,6 +167,10 @@ Outcome<> ConsumerCore::take_assignment() {
   next_auto_commit_ = node_.now() + config_.auto_commit_interval;
   want_topics();
   follow_metadata();
+  // A partition without a known leader would otherwise wait for metadata.max.age.ms.
+  if (std::ranges::any_of(assigned,
+                          [this](const auto& each) { return !cluster_.metadata().leader(each); }))
+    cluster_.wake();
   is_in_on_assigned_ = true;
   if (listener_.on_assigned) listener_.on_assigned(rebalance.added);
   is_in_on_assigned_ = false;

@@ -158,6 +158,7 @@ void DirectoryLogs::every(std::string task, Duration interval, std::function<Out
 
 Outcome<bool> DirectoryLogs::shutdown() {
   stopped_ = true;
+  const bool was_loaded = loaded_;  // logs that finish loading from now on are not flushed
   auto closed = for_each_log([](Log& log) { return log.close(); });
   if (!closed) return closed.error();
   for (const auto write :
@@ -166,7 +167,7 @@ Outcome<bool> DirectoryLogs::shutdown() {
     if (auto written = (this->*write)(); !written) return written.error();
   }
   node_.yield(between_flush_and_marker);
-  const bool write_marker = loaded_ || directory_.defects().marker_is_written_unloaded;
+  const bool write_marker = was_loaded || directory_.defects().marker_is_written_unloaded;
   if (write_marker) {
     auto marker = node_.disk().open(path_in(directory_, clean_shutdown_file), sim::Open::create);
     if (!marker) return failed("write the marker", marker.error());
