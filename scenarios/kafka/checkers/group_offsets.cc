@@ -18,6 +18,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/compacted_offsets.h"
 #include "scenarios/kafka/views/doomed_topics.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
@@ -279,7 +280,9 @@ class CommitsSurvive : public Checker {
 class CommitsFollowProcessing : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
-    if (const auto* processed = event.as<RecordProcessed>()) {
+    if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
+      compacted_.add(*cleaned);
+    } else if (const auto* processed = event.as<RecordProcessed>()) {
       auto& end = processed_[{processed->group, processed->partition}];
       end = std::max(end, processed->offset + 1);
       if (!groups_.insert(processed->group).second) return;
@@ -316,7 +319,7 @@ class CommitsFollowProcessing : public Checker {
   void judge(const Commit& commit, sim::EventId id, Findings& findings) {
     ++commits_;
     const auto& [fact, end] = commit;
-    if (fact.offset <= end) return;
+    if (fact.offset <= end || fact.offset <= compacted_.next_kept(fact.partition, end)) return;
     findings.violation(
         "K-INV-65",
         format(
@@ -325,6 +328,7 @@ class CommitsFollowProcessing : public Checker {
         {id});
   }
 
+  CompactedOffsets compacted_;
   std::map<GroupPartition, kafka::Offset> processed_;  // below it all is processed
   std::set<std::string> groups_;                       // that say what they have processed
   std::map<std::string, std::vector<std::pair<Commit, sim::EventId>>> early_;

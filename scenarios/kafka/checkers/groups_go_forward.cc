@@ -9,6 +9,7 @@
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
+#include "scenarios/kafka/views/compacted_offsets.h"
 #include "scenarios/kafka/views/handovers.h"
 #include "sim/base/cached_map.h"
 #include "sim/base/format.h"
@@ -35,6 +36,8 @@ class GroupsGoForward : public Checker {
       reading = {set->offset, set->offset, under_way, {}};
     } else if (const auto* committed = event.as<client::OffsetCommitted>()) {
       commit(*committed, event, findings);
+    } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
+      compacted_.add(*cleaned);
     } else if (const auto* stored = event.as<kafka::OffsetCommitted>()) {
       stored_[{stored->group, stored->partition}] = stored->offset;
     } else if (const auto* assigned = event.as<kafka::GroupAssigned>()) {
@@ -79,7 +82,8 @@ class GroupsGoForward : public Checker {
     const auto found = reads_.find({event.node, fact.partition, fact.client});
     if (found == reads_.end()) return;  // an operator's tool
     auto& reading = found->second;
-    if (fact.offset > reading.end) {
+    if (fact.offset > reading.end &&
+        fact.offset > compacted_.next_kept(to_string(fact.partition), reading.end)) {
       if (fact.offset <= reading.under_way) return;
       findings.violation(
           "K-INV-65", format("{}: {} commits offset {}, but has consumed only up to offset {}",
@@ -118,6 +122,7 @@ class GroupsGoForward : public Checker {
   }
 
   Handovers handovers_;
+  CompactedOffsets compacted_;
   CachedMap<std::tuple<sim::NodeId, kafka::TopicPartition, std::string>, Reading> reads_;
   CachedMap<std::string, kafka::Offset> committed_;  // the highest watermark that a leader had
   std::map<std::pair<kafka::BrokerId, std::string>, kafka::Generation> generations_;

@@ -46,7 +46,8 @@ class RecoversInTime : public Checker {
         return findings.violation(
             "K-INV-82",
             format("no progress for {} after healing, although the timeouts explain only {}: {}",
-                   logquake::to_text(idle), logquake::to_text(bound), stall.line));
+                   logquake::to_text(std::chrono::ceil<std::chrono::seconds>(idle)),
+                   logquake::to_text(bound), stall.line));
     }
     findings.promise("K-INV-82", "no stall after healing outlasted the timeouts in force");
   }

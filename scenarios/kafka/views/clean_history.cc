@@ -132,6 +132,12 @@ void CleanHistory::append(const kafka::BatchAppended& fact) {
     replica.miscounted.reset();
   }
   was_producer_new_ = fact.base_sequence >= 0 && replica.producers.insert(fact.producer_id).second;
+  // A leader that is alone in its ISR goes on committing until it hears of the unclean election.
+  if (fact.as_leader && partition.deposed && fact.epoch < partition.deposed_below) {
+    partition.lose(fact.epoch, fact.base_offset, {fact.last_offset, partition.deposed});
+    partition.latest = partition.deposed;
+    partition.lost_at = now_;
+  }
   if (fact.as_leader && partition.torn && fact.epoch == partition.led_in &&
       others_reach_beyond(fact)) {
     partition.lose(fact.epoch, fact.base_offset, {fact.last_offset, partition.torn});
@@ -262,6 +268,8 @@ void CleanHistory::lead_uncleanly(Partition& partition, const kafka::BecameLeade
   const auto why = std::make_shared<Excuse>(Excuse::by(
       excuses::unclean_election,
       format("broker {} was elected leader although it was not in the ISR", fact.leader)));
+  partition.deposed = why;
+  partition.deposed_below = fact.epoch;
   const auto* own = logs_.find(fact.partition, fact.leader);
   const auto is_missing = [&](const auto& entry) {
     if (entry.second.epoch >= fact.epoch) return false;
@@ -269,7 +277,9 @@ void CleanHistory::lead_uncleanly(Partition& partition, const kafka::BecameLeade
     if (logs_.is_compacted(fact.partition, entry.first, entry.second.epoch)) return false;
     if (own == nullptr) return true;
     const auto same = own->batches.find(entry.first);
-    return same == own->batches.end() || same->second.digest != entry.second.digest;
+    // A retried batch has the same digest in another epoch.
+    return same == own->batches.end() || same->second.digest != entry.second.digest ||
+           same->second.epoch != entry.second.epoch;
   };
   const auto lose_missing = [&](const LoggedBatches& batches) {
     LoggedBatches missing;

@@ -112,6 +112,8 @@ class CleanHistory {
     std::map<kafka::BrokerId, Replica> replicas;
     kafka::LeaderEpoch led_in{-1};           // the latest
     std::optional<kafka::BrokerId> unclean;  // elected although not in sync; has yet to take over
+    std::shared_ptr<const Excuse> deposed;   // by the latest unclean election
+    kafka::LeaderEpoch deposed_below{-1};
     std::map<std::pair<kafka::LeaderEpoch, kafka::Offset>, Loss> losses;
     std::vector<LostGap> lost_gaps;
     std::shared_ptr<const Excuse> latest;

@@ -173,6 +173,19 @@ TEST(CleanHistory, ExcusesWhatAnUncleanLeaderNeverHad) {
   EXPECT_EQ(history.lead(1, 3).excused(2), Offsets{}) << "the next election was clean";
 }
 
+TEST(CleanHistory, ExcusesADeposedLeadersWritesOnlyAfterAnUncleanElection) {
+  for (const bool unclean : {false, true}) {
+    History history;
+    history.state(
+        kafka::LeaderElected{.partition = "t-0", .leader = BrokerId(3), .unclean = unclean});
+
+    history.lead(3, 2).append_as_leader(1, 10, 12, 1).append_as_leader(3, 10, 12, 2);
+
+    EXPECT_EQ(history.excused(1), (unclean ? Offsets{10, 11} : Offsets{}));
+    EXPECT_EQ(history.excused(2), Offsets{});
+  }
+}
+
 TEST(CleanHistory, ExcusesOffsetsThatWereCompactedAwayAmongWhatIsLost) {
   History history;
   history.append(2, 13, 15, 1);

@@ -5,6 +5,7 @@
 #include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/client/facts.h"
 #include "models/zookeeper/facts.h"
+#include "scenarios/kafka/views/compacted_offsets.h"
 #include "sim/base/format.h"
 #include "sim/simulation.h"
 
@@ -280,6 +281,17 @@ TEST(ClusterView, WaitsForNoRecordsThatANewLeaderDeletedAsFollower) {
   f.simulation.record(kafka::BecameLeader{
       .partition = "t-0", .leader = two, .epoch = LeaderEpoch(1), .epoch_start = Offset(9)});
   EXPECT_EQ(f.view.delivered("g", "t-0"), Offset(7));
+}
+
+TEST(CompactedOffsets, EndAtTheFirstRecordThatIsLeft) {
+  CompactedOffsets compacted;
+  compacted.add(
+      {.partition = "t-0",
+       .removed = {{Offset(2), Offset(3)}, {Offset(4), Offset(4)}, {Offset(6), Offset(9)}}});
+
+  EXPECT_EQ(compacted.next_kept("t-0", Offset(1)), Offset(1));
+  EXPECT_EQ(compacted.next_kept("t-0", Offset(3)), Offset(5));
+  EXPECT_EQ(compacted.next_kept("t-1", Offset(3)), Offset(3));
 }
 
 TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
