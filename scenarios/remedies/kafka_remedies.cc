@@ -52,6 +52,7 @@ class KafkaRemedies {
       require_two_replicas();
     if (is("^power loss before fsync") && !is_internal) survive_power_loss();
     if (is("^retention")) keep_longer();
+    if (is("a client timeout")) rejoin_sooner();
     if (is("^auto.offset.reset=(latest|none)")) {
       for (const auto& each : clients("consumer")) {
         if (!each.value("auto.offset.reset").empty() ||
@@ -232,6 +233,16 @@ class KafkaRemedies {
         "rely on racks with independent power instead.");
     remedy.is_last_resort = true;
     set_for_topics(remedy, "flush.messages", "log.flush.interval.messages", "1", "");
+  }
+
+  // A JoinGroup to a coordinator that has lost power waits for max.poll.interval.ms.
+  void rejoin_sooner() {
+    auto& remedy = next("Processing one poll's records must then take less than 30 s.");
+    remedy.is_last_resort = true;
+    for (const auto& consumer : clients("consumer")) {
+      if (whole_number_value(consumer.value("max.poll.interval.ms")).value_or(300000) > 30000)
+        consumer.set(remedy, "max.poll.interval.ms", "30000");
+    }
   }
 
   void keep_longer() {
