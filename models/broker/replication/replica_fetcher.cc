@@ -91,6 +91,9 @@ void ReplicaFetcher::take(const FetchResponse& response) {
         drop(result);
         continue;
       }
+      if (std::ssize(result.records) >
+          std::min(settings_.partition_max_bytes, settings_.response_max_bytes))
+        oversized_ = found->first;
       node_.set_cause(answered);
       const FetchPosition asked = *found->second.asked;
       handle(*found->second.partition, asked, result);
@@ -217,6 +220,16 @@ FetchRequest ReplicaFetcher::next_request() {
   request.min_bytes = settings_.min_bytes;
   request.max_bytes = settings_.response_max_bytes;
   session_.prepare(request);
+  // Only the first partition with data may exceed the limits, so it goes last next time (KIP-74).
+  // Within a session the leader does that.
+  if (const auto last = std::exchange(oversized_, std::nullopt); last && request.session_id == 0) {
+    const auto topic = std::ranges::find(request.topics, last->topic, &FetchTopic::topic);
+    if (topic == request.topics.end()) return request;
+    auto& partitions = topic->partitions;
+    const auto served = std::ranges::find(partitions, last->partition, &FetchPartition::partition);
+    if (served != partitions.end()) std::rotate(partitions.begin(), served + 1, partitions.end());
+    std::rotate(request.topics.begin(), topic + 1, request.topics.end());
+  }
   return request;
 }
 

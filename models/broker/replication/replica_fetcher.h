@@ -98,6 +98,7 @@ class ReplicaFetcher {
   Index<Followed*> by_key_;
   std::vector<Followed*> fresh_;  // changed since they were last looked at, or backing off
   sim::Signal changed_;
+  std::optional<TopicPartition> oversized_;  // had the last batch beyond the fetch limits
 };
 
 /// The fetchers of one broker, one for each leader and number (num.replica.fetchers).
