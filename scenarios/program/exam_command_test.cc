@@ -147,6 +147,22 @@ TEST_F(LibraryExam, FindsAGossipDefectAndNothingWithoutIt) {
   }
 }
 
+TEST_F(LibraryExam, RunsItsControlWithoutTheDefectInASwarmWithFaultSequences) {
+  auto wide = paper();
+  for (auto& question : wide.questions)
+    question.scenario = {"zookeeper-wide-swarm", "zookeeper-wide-swarm", {}};
+  Problems problems("?");
+
+  const auto report =
+      sit_exam(wide, {"zk.purge-too-much"},
+               {.campaigns = 1, .jobs = 1, .seeds = 30, .shrinks = false, .runs_control = true},
+               catalog_, problems, [](const std::string&) { return true; });
+
+  ASSERT_TRUE(report.has_value()) << problems.to_text();
+  EXPECT_TRUE(report->answers.at(0).found());
+  EXPECT_TRUE(report->failed_controls.empty());
+}
+
 /// The command over a library of its own.
 class ExamCommand : public ::testing::Test {
  protected:
