@@ -133,7 +133,8 @@ TEST_F(Branching, AGuidedHuntFindsWhatItsSeedsMissAndTheFindReplaysAndShrinks) {
     EXPECT_EQ(result_in("again")["fingerprint"], line["fingerprint"]);
   }
   for (const auto& story : std::filesystem::directory_iterator("h/stories"))
-    EXPECT_NE(content_of(story.path()).find("VIOLATED"), std::string::npos) << story.path();
+    EXPECT_EQ(content_of(story.path()).starts_with("VIOLATED"),
+              story.path().extension() != ".html");
   std::filesystem::remove("calm.toml");
   EXPECT_EQ(ask({"replay", "h", "--out", "stored"}).code, 1);
   EXPECT_EQ(ask({"shrink", "h", "--runs", "20"}).code, 0);

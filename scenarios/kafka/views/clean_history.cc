@@ -133,7 +133,8 @@ void CleanHistory::append(const kafka::BatchAppended& fact) {
   }
   was_producer_new_ = fact.base_sequence >= 0 && replica.producers.insert(fact.producer_id).second;
   // A leader that is alone in its ISR goes on committing until it hears of the unclean election.
-  if (fact.as_leader && partition.deposed && fact.epoch < partition.deposed_below) {
+  if (fact.as_leader && partition.deposed && replica.leads_in == fact.epoch &&
+      fact.epoch < partition.deposed_below) {
     partition.lose(fact.epoch, fact.base_offset, {fact.last_offset, partition.deposed});
     partition.latest = partition.deposed;
     partition.lost_at = now_;

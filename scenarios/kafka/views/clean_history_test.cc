@@ -176,7 +176,7 @@ TEST(CleanHistory, ExcusesWhatAnUncleanLeaderNeverHad) {
 TEST(CleanHistory, ExcusesADeposedLeadersWritesOnlyAfterAnUncleanElection) {
   for (const bool unclean : {false, true}) {
     History history;
-    history.state(
+    history.lead(1, 1).state(
         kafka::LeaderElected{.partition = "t-0", .leader = BrokerId(3), .unclean = unclean});
 
     history.lead(3, 2).append_as_leader(1, 10, 12, 1).append_as_leader(3, 10, 12, 2);

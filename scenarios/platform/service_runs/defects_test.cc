@@ -53,7 +53,7 @@ const std::vector<Catch> catches{
     {"listener.calls-no-handler", "services-swarm", "query-holds"},
     {"listener.commit-first", "services-wide-swarm", "every-service-hears"},
     {"service.autocommit-all", "services-wide-swarm", "query-holds"},
-    {"outbox.delete-before-sending", "services-wide-swarm", "events-follow-commits"},
+    {"outbox.delete-before-sending", "services-swarm", "events-follow-commits"},
     {"events.replay-skips-one", "services-swarm", "notifications-arrive"},
     // K-INV-21, K-INV-22, K-INV-23, K-INV-82, C-INV-26, C-INV-85, S-INV-18.
     {"log.flush-without-sync", "defects/kept-tombstones", "logs-are-durable"},
