@@ -22,10 +22,17 @@ class RecoversInTime : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
-      high_watermarks_[advanced->partition] = advanced->offset;
+      auto& end = backlog_ends_[advanced->partition];
+      end = std::max(end, advanced->offset);
+    } else if (const auto* became = event.as<kafka::BecameLeader>()) {
+      backlog_ends_[became->partition] = became->epoch_start;
     } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
-      if (!appended->as_leader && appended->last_offset < high_watermarks_[appended->partition])
+      auto& end = backlog_ends_[appended->partition];
+      if (appended->as_leader) {
+        end = appended->base_offset;
+      } else if (appended->last_offset < end) {
         catching_up_.push_back(event.at);
+      }
     } else if (event.as<kafka::GroupsLoaded>() != nullptr) {
       coordinators_.insert(event.node);
     } else if (event.as<sim::NodeLostPower>() != nullptr) {
@@ -53,7 +60,7 @@ class RecoversInTime : public Checker {
   }
 
  private:
-  // A follower that fetches committed records makes progress, although the ISR does not change yet.
+  // A follower that catches up makes progress, although the ISR does not change yet.
   Duration longest_idle(const PendingStall& stall) const {
     const auto end = stall.since + stall.length;
     auto last = stall.since;
@@ -65,7 +72,8 @@ class RecoversInTime : public Checker {
   }
 
   RecoveryTimes times_;
-  CachedMap<std::string, kafka::Offset> high_watermarks_;
+  // A follower below this offset is catching up. The high watermark alone would not do: it stands still while the ISR is below min.insync.replicas.
+  CachedMap<std::string, kafka::Offset> backlog_ends_;
   std::vector<Instant> catching_up_;
   std::set<sim::NodeId> coordinators_;
   bool may_wait_long_ = false;  // for max.poll.interval.ms or metadata.max.age.ms

@@ -49,6 +49,9 @@ bool LostHistory::on_fact(const sim::TraceEvent& event) {
     const auto& leader = leaders_.try_emplace(established->epoch, event.node_name).first->second;
     is_lost_ = is_lost_ ||
                (disk_was_lost_ && (established->zxid < committed_ || leader != event.node_name));
+    // A new leader commits the proposals that it inherited, without a TransactionCommitted for each.
+    committed_ = std::max(committed_, established->zxid);
+
   } else if (const auto* started = event.as<zookeeper::ServerStarted>()) {
     is_lost_ = is_lost_ || (started->mode == "standalone" && horizon_->is_forgotten(started->zxid));
   } else if (event.as<sim::NodeLostDisk>() != nullptr) {

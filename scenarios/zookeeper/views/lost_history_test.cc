@@ -39,6 +39,19 @@ TEST(LostHistory, EndsWhatIsJudged) {  // Z-ST-7
       << "no disk was lost";
 }
 
+TEST(LostHistory, IncludesProposalsThatANewLeaderCommitted) {  // Z-ST-7
+  const auto inherited =
+      led_by_a(until_history_is_lost(zookeeper_zxid_order())).establish("b", 3, z(2, 2));
+  const auto broken_after = [](EnsembleWitness story, zookeeper::Zxid kept) {
+    return story.establish("c", 4, kept).log("a", 2, 5, 5).log("a", 2, 4, 4).broken();
+  };
+
+  EXPECT_EQ(broken_after(EnsembleWitness(inherited).on("b", wiped_disk), z(2, 1)), Clauses{});
+  EXPECT_EQ(broken_after(EnsembleWitness(inherited).on("b", wiped_disk), z(2, 2)),
+            Clauses{"Z-INV-8"});
+  EXPECT_EQ(broken_after(inherited, z(2, 1)), Clauses{"Z-INV-8"});
+}
+
 TEST(LostHistory, ExcusesASecondLeaderByAForgottenPromise) {  // Z-ST-7, Z-INV-1
   const auto judged = led_by_a(until_history_is_lost(zookeeper_leadership(), true));
   const auto forgotten = EnsembleWitness(judged).on("b", wiped_disk).establish("c", 2, z(1, 1));
