@@ -213,7 +213,8 @@ class Committed : public Checker {
     std::optional<Loss> lost;
     for (const auto& committed : committed_) {
       const auto zxid = committed.first;
-      if (zxid > log.base() && epoch_of(zxid) < established.epoch && !log.contains(zxid))
+      // After a lost disk the epochs can start again below that of a commit.
+      if (!log.contains(zxid) && (epoch_of(zxid) < established.epoch || was_taken_along(zxid)))
         note(committed, lost);
     }
     if (lost) {
@@ -235,6 +236,9 @@ class Committed : public Checker {
       if (zxid <= established.zxid && !horizon_->is_forgotten(zxid))
         committed_.try_emplace(zxid, event.id);
     }
+    // The leader may have moved these entries into a snapshot already.
+    if (counter_of(established.zxid) != 0 && !horizon_->is_forgotten(established.zxid))
+      committed_.try_emplace(established.zxid, event.id);
     if (!leader_ || leader_->epoch < established.epoch)
       leader_ = Leader{established.epoch, log, event.id};
   }

@@ -110,6 +110,24 @@ TEST(ZookeeperCommitted, MayBeForgottenWithTheDisk) {  // Z-ST-7
   EXPECT_EQ(facts.excused(), Clauses{"Z-ST-7"});
 }
 
+TEST(ZookeeperCommitted, IncludesAnInheritedProposalInASnapshot) {  // Z-INV-6, Z-ST-7
+  auto facts = committed_witness();
+  facts.on("b", zookeeper::SnapshotTaken{z(1, 2), 100}).establish("b", 2, z(1, 2));
+  EXPECT_EQ(EnsembleWitness(facts).establish("c", 3, z(1, 1)).broken(), Clauses{"Z-INV-6"});
+
+  facts.on("b", sim::NodeLostDisk{.node = "b", .now = "empty"}).establish("c", 3, z(1, 1));
+  EXPECT_EQ(facts.broken(), Clauses{});
+  EXPECT_EQ(facts.excused(), Clauses{"Z-ST-7"});
+}
+
+TEST(ZookeeperCommitted, IsReportedLostUnderALeaderOfAnEarlierEpoch) {  // Z-ST-7
+  auto facts = both_committed();
+  facts.log("c", 1, 2, 2).log("a", 3, 1, 1).log("b", 3, 1, 1).on("a", commit(3, 1));
+  facts.on("b", sim::NodeLostDisk{.node = "b", .now = "empty"}).establish("c", 2, z(1, 2));
+
+  EXPECT_EQ(facts.excused(), Clauses{"Z-ST-7"});
+}
+
 TEST(ZookeeperCommitted, IsNotForgottenWithADiskThatNeverHeldIt) {  // Z-ST-7, Z-INV-6
   EXPECT_EQ(both_committed()
                 .on("c", sim::NodeLostDisk{.node = "c", .now = "empty"})

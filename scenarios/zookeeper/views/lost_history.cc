@@ -50,7 +50,8 @@ bool LostHistory::on_fact(const sim::TraceEvent& event) {
     is_lost_ = is_lost_ ||
                (disk_was_lost_ && (established->zxid < committed_ || leader != event.node_name));
     // A new leader commits the proposals that it inherited, without a TransactionCommitted for each.
-    committed_ = std::max(committed_, established->zxid);
+    if (zookeeper::counter_of(established->zxid) != 0)
+      committed_ = std::max(committed_, established->zxid);
 
   } else if (const auto* started = event.as<zookeeper::ServerStarted>()) {
     is_lost_ = is_lost_ || (started->mode == "standalone" && horizon_->is_forgotten(started->zxid));
