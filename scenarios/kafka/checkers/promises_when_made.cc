@@ -10,6 +10,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/replica_ends.h"
 #include "scenarios/kafka/views/replica_logs.h"
+#include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 
@@ -54,6 +55,8 @@ class PromisesHoldWhenMade : public Checker {
         note_replicas(*elected);
         for (const auto member : elected->isr)
           judge_heir(elected->partition, member, elected->epoch, "K-INV-5", findings);
+      } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+        ended->erase_from(unheard_);
       }
     }
   }
