@@ -30,8 +30,11 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   if (const auto* changed = event.as<zookeeper::ZnodeChanged>()) note_stored_state(*changed);
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];
-    partition.high_watermark = std::max(partition.high_watermark, advanced->offset);
-    partition.readable = std::max(partition.readable, advanced->offset);
+    // A deposed leader that is alone in its ISR still commits, but its successor has none of that.
+    if (advanced->epoch >= partition.led_in || advanced->leader == partition.leader) {
+      partition.high_watermark = std::max(partition.high_watermark, advanced->offset);
+      partition.readable = std::max(partition.readable, advanced->offset);
+    }
     partition.has_had_records = true;
   } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
     if (appended->as_leader) partitions_[appended->partition].log_end = appended->last_offset + 1;

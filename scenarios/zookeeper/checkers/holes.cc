@@ -24,7 +24,8 @@ class Holes : public Checker {
     horizon_.on_fact(event);
     if (horizon_->has_moved()) erase_below(horizon_->zxid(), proposals_);
     if (const auto* established = event.as<zookeeper::LeaderEstablished>()) {
-      last_of_[established->epoch] = established->zxid;
+      last_of_[established->epoch] = inherited_[established->epoch] =
+          transaction_at(established->zxid);
     } else if (const auto* proposed = event.as<zookeeper::TransactionProposed>()) {
       take_proposal(proposed->zxid, event, findings);
     } else if (const auto* appended = event.as<zookeeper::TransactionAppended>()) {
@@ -41,6 +42,12 @@ class Holes : public Checker {
     Zxid before;
     sim::EventId fact;
   };
+
+  // The marker 0x400000000 stands for the last transaction that the leader of epoch 4 inherited.
+  Zxid transaction_at(Zxid zxid) const {
+    const auto found = inherited_.find(epoch_of(zxid));
+    return counter_of(zxid) == 0 && found != inherited_.end() ? found->second : zxid;
+  }
 
   void take_proposal(Zxid zxid, const sim::TraceEvent& event, Findings& findings) {
     const auto epoch = epoch_of(zxid);
@@ -74,7 +81,8 @@ class Holes : public Checker {
   sim::SharedView<Horizon> horizon_;
   MemberLogs logs_;
   ByZxid<Proposal> proposals_;
-  std::map<std::int64_t, Zxid> last_of_;  // by epoch
+  std::map<std::int64_t, Zxid> last_of_;    // by epoch
+  std::map<std::int64_t, Zxid> inherited_;  // by epoch
   std::int64_t appends_ = 0;
 };
 

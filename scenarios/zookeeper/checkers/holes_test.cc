@@ -40,6 +40,15 @@ TEST(ZookeeperHoles, AreNotBetweenProposals) {  // Z-INV-7, Z-ZX-1
             Clauses{"Z-INV-7"});
 }
 
+TEST(ZookeeperHoles, AreCheckedAgainstTheTransactionBehindAnEpochMarker) {  // Z-INV-7
+  auto facts = holes_witness();
+  facts.log("a", 1, 1, 3).log("c", 1, 1, 2);
+  facts.establish("a", 2, z(1, 3)).establish("b", 3, z(2, 0)).propose("b", 3, 1, 1);
+
+  EXPECT_EQ(facts.log("a", 3, 1, 1).broken(), Clauses{});
+  EXPECT_EQ(facts.log("c", 3, 1, 1).broken(), Clauses{"Z-INV-7"});
+}
+
 TEST(ZookeeperHoles, ShowWhereTheLeaderHadAnotherHistory) {  // Z-INV-7
   auto facts = holes_witness();
   facts.log("b", 1, 1, 3).log("c", 1, 1, 2);
