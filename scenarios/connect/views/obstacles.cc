@@ -178,6 +178,8 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
     }
   } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
     machines_[assigned->group] = event.node_name;
+    states_.erase(
+        assigned->group);  // a new coordinator loads a stable group without a state change
   } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
     if (!databases_.contains(dark->node)) return;
     for (auto& [name, connector] : connectors_) {

@@ -170,6 +170,11 @@ class PromisesHoldWhenMade : public Checker {
       const auto end = reach_of(partition, member);
       const auto needed = std::max(fact.high_watermark, fact.epoch_start);
       if (end >= needed) continue;
+      // Or when the member had caught up and then deleted its replica.
+      const auto replica = partition.replicas.find(member);
+      if (replica != partition.replicas.end() && replica->second.deleted_end >= needed &&
+          history_->logs().find(fact.partition, member) == nullptr)
+        continue;
       findings.violation(
           "K-INV-16",
           format("{}: broker {} joins the ISR with log end offset {}, but needs at least {}",

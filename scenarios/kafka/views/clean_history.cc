@@ -163,6 +163,12 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
   if (replica.lost_power || is_damaged)
     replica.taken.insert(retired.lower_bound(std::max(fact.log_end, replica.durable)),
                          retired.end());
+  if (replica.lost_disk && log != nullptr && fact.log_end < log->start) {
+    // Retention had deleted these records here, but other replicas may still have them.
+    for (const auto& [broker, other] : logs_.partitions().at(fact.partition).replicas)
+      replica.taken.insert(other.batches.lower_bound(fact.log_end),
+                           other.batches.lower_bound(log->start));
+  }
   if (log != nullptr && fact.log_end < log->end) {
     replica.producers.clear();
     auto batch = log->batches.lower_bound(fact.log_end);

@@ -130,6 +130,18 @@ TEST(CleanHistory, ExcusesNothingForACutThatIsOver) {
   EXPECT_EQ(History(rewritten).load(2, 9).lead(2, 3).excused(2), Offsets{9});
 }
 
+TEST(CleanHistory, ExcusesRecordsThatAWipedReplicaHadAlreadyDeleted) {
+  History history;
+  history.state(
+      kafka::LogFlushed{.broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(10)});
+  history.state(
+      kafka::LogStartMoved{.partition = "t-0", .broker = BrokerId(2), .log_start = Offset(9)});
+
+  EXPECT_EQ(History(history).lose_power(2).load(2, 7).lead(2, 2).excused(), Offsets{});
+  EXPECT_EQ(history.state(sim::NodeLostDisk{.node = "broker-2"}).load(2, 7).lead(2, 2).excused(),
+            (Offsets{7, 8, 9}));
+}
+
 TEST(CleanHistory, ExcusesSyncedRecordsOfADamagedDisk) {
   const kafka::LogFlushed synced{
       .broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(10)};
