@@ -65,6 +65,8 @@ class Epochs : public Checker {
   struct Member {
     std::int64_t accepted = 0;
     std::int64_t current = 0;
+    // `current` may be read from the page cache after a crash during its write.
+    std::int64_t synced_current = 0;
     sim::EventId promise;
     sim::EventId adoption;
     bool has_acked = false;  // since it last looked for a leader
@@ -96,7 +98,7 @@ class Epochs : public Checker {
     if (epoch > member.accepted)
       broken(format("adopts epoch {}, but has accepted only {}", epoch, member.accepted),
              member.promise, event, findings);
-    member.current = epoch;
+    member.current = member.synced_current = epoch;
     member.adoption = event.id;
   }
 
@@ -107,9 +109,10 @@ class Epochs : public Checker {
       broken(format("starts with accepted epoch {}, but had accepted {} before", read.accepted,
                     member.accepted),
              member.promise, event, findings);
-    if (read.current < member.current)
-      broken(format("starts with epoch {}, but had adopted {}", read.current, member.current),
-             member.adoption, event, findings);
+    if (read.current < member.synced_current)
+      broken(
+          format("starts with epoch {}, but had adopted {}", read.current, member.synced_current),
+          member.adoption, event, findings);
     if (read.current > read.accepted)
       broken(
           format("starts with epoch {}, above its accepted epoch {}", read.current, read.accepted),

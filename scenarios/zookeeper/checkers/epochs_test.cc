@@ -94,6 +94,15 @@ TEST(ZookeeperEpochs, AreLivedInByDurableAcks) {  // Z-INV-10, Z-BC-2
             Clauses{"Z-INV-10"});
 }
 
+TEST(ZookeeperEpochs, MayGoBackOnlyIfTheirWriteWasInterrupted) {  // Z-INV-10
+  auto facts =
+      epochs_witness().on("a", zookeeper::EpochPromised{3}).on("a", EpochsRead{3, 3, z(0, 0)});
+
+  EXPECT_EQ(EnsembleWitness(facts).on("a", EpochsRead{3, 2, z(0, 0)}).broken(), Clauses{});
+  EXPECT_EQ(facts.on("a", zookeeper::EpochAdopted{3}).on("a", EpochsRead{3, 2, z(0, 0)}).broken(),
+            Clauses{"Z-INV-10"});
+}
+
 TEST(ZookeeperEpochs, AreGoneWithTheDisk) {  // Z-ST-7
   EXPECT_EQ(epochs_witness()
                 .on("a", sim::NodeLostDisk{.node = "a", .now = "empty"})
