@@ -92,6 +92,9 @@ constexpr auto layers = std::to_array<Layer>({
      "models/broker models/broker/metadata models/broker/log models/protocol sim sim/base"},
     {"models/broker/coordinator",
      "models/broker models/broker/log models/groups models/protocol sim sim/base"},
+    {"models/broker/transactions",
+     "models/broker models/broker/coordinator models/broker/metadata models/broker/replication "
+     "models/protocol sim sim/base"},
     {"models/broker/server",
      "models/broker models/broker/* models/groups models/zookeeper models/zookeeper/* "
      "models/protocol "

@@ -43,6 +43,17 @@ add_library(logquake_broker
   log/producer_snapshots.cc
   log/producer_states.cc
   log/segment.cc
+  log/log_transactions.cc
+  log/transaction_index.cc
+  coordinator/transactional_offsets.cc
+  transactions/marker_sender.cc
+  transactions/transaction_coordinator.cc
+  transactions/transaction_listing.cc
+  transactions/transaction_rules.cc
+  transactions/transaction_state.cc
+  transactions/transaction_verifier.cc
+  server/log_inspection.cc
+  server/transaction_handler.cc
   replication/isr_requests.cc
   replication/isr_writer.cc
   replication/partition.cc

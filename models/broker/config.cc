@@ -131,11 +131,7 @@ void check_kraft(SettingsReport& report, const PropertiesText& text) {
     report.problems.push_back({Kind::refused, entry->key, entry->key_place,
                                "these are the settings of a KRaft controller; expected a broker's",
                                entry->value});
-    return;
   }
-  report.notices.push_back({Kind::surprising, entry->key, entry->key_place,
-                            "KRaft is not modelled: the brokers run as Kafka 3.7 with ZooKeeper, "
-                            "so controller failover and the time to detect a dead broker differ"});
 }
 
 /// Kafka sets no limit, and dies of a topic with millions of partitions.
@@ -269,6 +265,27 @@ void BrokerConfig::settings(Io& io) {
   io("transaction.state.log.replication.factor", transaction_topic_replication_factor);
   io("transaction.state.log.min.isr", transaction_topic_min_isr);
   io("transaction.state.log.segment.bytes", transaction_topic_segment_bytes);
+  io("group.consumer.session.timeout.ms", consumer_groups.session_timeout);
+  io("group.consumer.heartbeat.interval.ms", consumer_groups.heartbeat_interval);
+  io("group.consumer.max.size", consumer_groups.max_size);
+  io("broker.heartbeat.interval.ms", kraft.heartbeat_interval);
+  io("broker.session.timeout.ms", kraft.session_timeout);
+  io("initial.broker.registration.timeout.ms", kraft.registration_timeout);
+  io("controller.quorum.election.timeout.ms", kraft.election_timeout);
+  io("controller.quorum.election.backoff.max.ms", kraft.election_backoff);
+  io("controller.quorum.fetch.timeout.ms", kraft.fetch_timeout);
+  io("controller.quorum.request.timeout.ms", kraft.request_timeout);
+  io("controller.quorum.retry.backoff.ms", kraft.retry_backoff);
+  io("metadata.max.idle.interval.ms", kraft.idle_interval);
+  io("metadata.log.max.record.bytes.between.snapshots", kraft.snapshot_bytes);
+  io("metadata.log.max.snapshot.interval.ms", kraft.snapshot_interval);
+  io("transaction.max.timeout.ms", transactions.max_timeout);
+  io("transaction.abort.timed.out.transaction.cleanup.interval.ms",
+     transactions.timeout_check_interval);
+  io("transactional.id.expiration.ms", transactions.id_expiration);
+  io("transaction.remove.expired.transaction.cleanup.interval.ms",
+     transactions.expiration_check_interval);
+  io("transaction.partition.verification.enable", transactions.verifies_partitions);
 
   // What topics inherit, under the names that brokers use. Where several names fill one field, the
   // last that is written counts, as in KafkaConfig: milliseconds before minutes before hours.
@@ -363,7 +380,9 @@ Result<BrokerConfig> BrokerConfig::of_release(const Release& release,
   if (!release.defaults.empty()) defaults = defaults->with(release.defaults);
   if (!defaults) return defaults;
   defaults->written = {};
-  auto config = defaults->with(properties);
+  auto known = properties;
+  std::erase_if(known, [&](const auto& entry) { return release.has_removed(entry.first); });
+  auto config = defaults->with(known);
   const std::string timeout = "zookeeper.connection.timeout.ms";
   if (config && !properties.contains(timeout) && !release.defaults.contains(timeout))
     config->zookeeper_connection_timeout = config->zookeeper_session_timeout;

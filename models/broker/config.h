@@ -91,6 +91,37 @@ struct TopicConfig {
   void settings(Io& io);
 };
 
+struct TransactionConfig {
+  Duration max_timeout = 15min;
+  Duration timeout_check_interval = 10s;
+  Duration id_expiration = 24h * 7;
+  Duration expiration_check_interval = 1h;
+  bool verifies_partitions = true;
+  bool operator==(const TransactionConfig&) const = default;
+};
+
+struct KraftConfig {
+  Duration heartbeat_interval = 2s;
+  Duration session_timeout = 9s;
+  Duration registration_timeout = 60s;
+  Duration election_timeout = 1s;
+  Duration election_backoff = 1s;
+  Duration fetch_timeout = 2s;
+  Duration request_timeout = 2s;
+  Duration retry_backoff = 20ms;
+  Duration idle_interval = 500ms;
+  std::int64_t snapshot_bytes = 20 << 20;
+  Duration snapshot_interval = 1h;
+  bool operator==(const KraftConfig&) const = default;
+};
+
+struct ConsumerGroupConfig {
+  Duration session_timeout = 45s;
+  Duration heartbeat_interval = 5s;
+  std::int32_t max_size = std::numeric_limits<std::int32_t>::max();
+  bool operator==(const ConsumerGroupConfig&) const = default;
+};
+
 /// The settings of one broker; those that topics inherit are in `topic_defaults`.
 struct BrokerConfig {
   BrokerId broker_id;
@@ -180,6 +211,9 @@ struct BrokerConfig {
   Written written{};
   /// Set by of_release(), which also applies its defaults.
   Release release = kafka_3_7();
+  ConsumerGroupConfig consumer_groups{};
+  KraftConfig kraft{};
+  TransactionConfig transactions{};
 
   /// The defaults with `properties` on top. Errors: invalid_argument, naming setting, expectation
   /// and finding. An unknown name is an error too: Kafka itself only warns, but a misspelt setting

@@ -16,13 +16,14 @@ constexpr std::string_view buffers = "the simulated network has no such limit";
 constexpr std::string_view cleaner =
     "the simulated log cleaner has one thread and is limited only by its disk";
 constexpr std::string_view codecs = "offsets are stored uncompressed";
-constexpr std::string_view consumer_protocol = "only the group protocol of KIP-848 reads it";
-constexpr std::string_view eligible = "eligible leader replicas are not modelled";
+constexpr std::string_view consumer_protocol =
+    "KIP-848 groups have both built-in assignors and no per-group settings";
+constexpr std::string_view eligible = "cluster.version and cluster.features choose it";
 constexpr std::string_view indexes = "indexes are kept in memory";
-constexpr std::string_view kraft = "only KRaft reads it";
-constexpr std::string_view kraft_roles = "KRaft is not modelled";
+constexpr std::string_view kraft = "the simulated KRaft quorum does not read it";
+constexpr std::string_view kraft_roles = "migration from ZooKeeper to KRaft is not modelled";
 constexpr std::string_view metrics = "no metrics are gathered";
-constexpr std::string_view new_groups = "the group protocol of KIP-848 is not modelled";
+constexpr std::string_view new_groups = "KIP-848 groups need cluster.version 4.3";
 constexpr std::string_view newer_kafka = "only newer versions of Kafka read it";
 constexpr std::string_view no_request = "no simulated operation waits for it";
 constexpr std::string_view one_disk = "only log.dirs is read; the default directory is kafka-logs";
@@ -39,7 +40,7 @@ constexpr std::string_view the_scenario = "the scenario assigns ids, hosts and p
 constexpr std::string_view threads = "thread pools are not modelled";
 constexpr std::string_view tiers = "only tiered storage reads it";
 constexpr std::string_view tiers_refused = "tiered storage is not modelled";
-constexpr std::string_view transactions = "transactions are not modelled";
+constexpr std::string_view transactions = "the transaction log is loaded at once";
 
 constexpr SettingRow topic_rows[] = {
     {"cleanup.policy", list, "delete", "[compact, delete]"},
@@ -88,11 +89,11 @@ constexpr SettingRow broker_rows[] = {
     {"auto.include.jmx.reporter", boolean, "true", "", without_effect, metrics},
     {"auto.leader.rebalance.enable", boolean, "true"},
     {"background.threads", int32, "10", "[1,...]", without_effect, threads},
-    {"broker.heartbeat.interval.ms", int32, "2000", "", without_effect, kraft},
+    {"broker.heartbeat.interval.ms", int32, "2000", "[1,...]"},
     {"broker.id", int32, "-1", "", without_effect, the_scenario},
     {"broker.id.generation.enable", boolean, "true", "", without_effect, the_scenario},
     {"broker.rack", text, "null"},
-    {"broker.session.timeout.ms", int32, "9000", "", without_effect, kraft},
+    {"broker.session.timeout.ms", int32, "9000", "[1,...]"},
     {"client.quota.callback.class", klass, "null", "", refused, plugins},
     {"compression.type", text, "producer", "[uncompressed, zstd, lz4, snappy, gzip, producer]"},
     {"connection.failed.authentication.delay.ms", int32, "100", "[0,...]", without_effect,
@@ -105,11 +106,11 @@ constexpr SettingRow broker_rows[] = {
     {"controlled.shutdown.retry.backoff.ms", int64, "5000"},
     {"controller.listener.names", text, "null", "", without_effect, kraft},
     {"controller.quorum.append.linger.ms", int32, "25", "", without_effect, kraft},
-    {"controller.quorum.election.backoff.max.ms", int32, "1000", "", without_effect, kraft},
-    {"controller.quorum.election.timeout.ms", int32, "1000", "", without_effect, kraft},
-    {"controller.quorum.fetch.timeout.ms", int32, "2000", "", without_effect, kraft},
-    {"controller.quorum.request.timeout.ms", int32, "2000", "", without_effect, kraft},
-    {"controller.quorum.retry.backoff.ms", int32, "20", "", without_effect, kraft},
+    {"controller.quorum.election.backoff.max.ms", int32, "1000", "[1,...]"},
+    {"controller.quorum.election.timeout.ms", int32, "1000", "[1,...]"},
+    {"controller.quorum.fetch.timeout.ms", int32, "2000", "[1,...]"},
+    {"controller.quorum.request.timeout.ms", int32, "2000", "[1,...]"},
+    {"controller.quorum.retry.backoff.ms", int32, "20", "[1,...]"},
     {"controller.quorum.voters", list, "", "", without_effect, kraft},
     {"controller.quota.window.num", int32, "11", "[1,...]", without_effect, quotas},
     {"controller.quota.window.size.seconds", int32, "1", "[1,...]", without_effect, quotas},
@@ -132,19 +133,17 @@ constexpr SettingRow broker_rows[] = {
      "org.apache.kafka.coordinator.group.assignor.UniformAssignor,org.apache.kafka.coordinator."
      "group.assignor.RangeAssignor",
      "", without_effect, consumer_protocol},
-    {"group.consumer.heartbeat.interval.ms", int32, "5000", "[1,...]", without_effect,
-     consumer_protocol},
+    {"group.consumer.heartbeat.interval.ms", int32, "5000", "[1,...]"},
     {"group.consumer.max.heartbeat.interval.ms", int32, "15000", "[1,...]", without_effect,
      consumer_protocol},
     {"group.consumer.max.session.timeout.ms", int32, "60000", "[1,...]", without_effect,
      consumer_protocol},
-    {"group.consumer.max.size", int32, "2147483647", "[1,...]", without_effect, consumer_protocol},
+    {"group.consumer.max.size", int32, "2147483647", "[1,...]"},
     {"group.consumer.min.heartbeat.interval.ms", int32, "5000", "[1,...]", without_effect,
      consumer_protocol},
     {"group.consumer.min.session.timeout.ms", int32, "45000", "[1,...]", without_effect,
      consumer_protocol},
-    {"group.consumer.session.timeout.ms", int32, "45000", "[1,...]", without_effect,
-     consumer_protocol},
+    {"group.consumer.session.timeout.ms", int32, "45000", "[1,...]"},
     {"group.coordinator.new.enable", boolean, "false", "", refused, new_groups},
     {"group.coordinator.rebalance.protocols", list, "classic", "[consumer, classic]", refused,
      new_groups, "classic,consumer | consumer,classic"},
@@ -153,7 +152,7 @@ constexpr SettingRow broker_rows[] = {
     {"group.max.session.timeout.ms", int32, "1800000", "[1,...]"},
     {"group.max.size", int32, "2147483647", "[1,...]"},
     {"group.min.session.timeout.ms", int32, "6000", "[1,...]"},
-    {"initial.broker.registration.timeout.ms", int32, "60000", "", without_effect, kraft},
+    {"initial.broker.registration.timeout.ms", int32, "60000", "[1,...]"},
     {"inter.broker.listener.name", text, "null", "", without_effect, the_scenario},
     {"inter.broker.protocol.version", text, "3.7-IV4", "a version of Kafka, from 2.4 on"},
     {"kafka.metrics.polling.interval.secs", int32, "10", "[1,...]", without_effect, metrics},
@@ -214,13 +213,12 @@ constexpr SettingRow broker_rows[] = {
     {"max.incremental.fetch.session.cache.slots", int32, "1000", "[0,...]"},
     {"message.max.bytes", int32, "1048588", "[0,...]"},
     {"metadata.log.dir", text, "null", "", without_effect, kraft},
-    {"metadata.log.max.record.bytes.between.snapshots", int64, "20971520", "[1,...]",
-     without_effect, kraft},
-    {"metadata.log.max.snapshot.interval.ms", int64, "3600000", "[0,...]", without_effect, kraft},
+    {"metadata.log.max.record.bytes.between.snapshots", int64, "20971520", "[1,...]"},
+    {"metadata.log.max.snapshot.interval.ms", int64, "3600000", "[0,...]"},
     {"metadata.log.segment.bytes", int32, "1073741824", "[12,...]", without_effect, kraft},
     {"metadata.log.segment.min.bytes", int32, "8388608", "[12,...]", without_effect, kraft},
     {"metadata.log.segment.ms", int64, "604800000", "", without_effect, kraft},
-    {"metadata.max.idle.interval.ms", int32, "500", "[0,...]", without_effect, kraft},
+    {"metadata.max.idle.interval.ms", int32, "500", "[0,...]"},
     {"metadata.max.retention.bytes", int64, "104857600", "", without_effect, kraft},
     {"metadata.max.retention.ms", int64, "604800000", "", without_effect, kraft},
     {"metric.reporters", list, "", "", without_effect, metrics},
@@ -330,20 +328,17 @@ constexpr SettingRow broker_rows[] = {
     {"ssl.client.auth", text, "none", "[required, requested, none]", without_effect, security},
     {"ssl.principal.mapping.rules", text, "DEFAULT", "", without_effect, security},
     {"telemetry.max.bytes", int32, "1048576", "[1,...]", without_effect, metrics},
-    {"transaction.abort.timed.out.transaction.cleanup.interval.ms", int32, "10000", "[1,...]",
-     without_effect, transactions},
-    {"transaction.max.timeout.ms", int32, "900000", "[1,...]", without_effect, transactions},
-    {"transaction.partition.verification.enable", boolean, "true", "", without_effect,
-     transactions},
-    {"transaction.remove.expired.transaction.cleanup.interval.ms", int32, "3600000", "[1,...]",
-     without_effect, transactions},
+    {"transaction.abort.timed.out.transaction.cleanup.interval.ms", int32, "10000", "[1,...]"},
+    {"transaction.max.timeout.ms", int32, "900000", "[1,...]"},
+    {"transaction.partition.verification.enable", boolean, "true", "[1,...]"},
+    {"transaction.remove.expired.transaction.cleanup.interval.ms", int32, "3600000", "[1,...]"},
     {"transaction.state.log.load.buffer.size", int32, "5242880", "[1,...]", without_effect,
      transactions},
     {"transaction.state.log.min.isr", int32, "2", "[1,...]"},
     {"transaction.state.log.num.partitions", int32, "50", "[1,...]"},
     {"transaction.state.log.replication.factor", int16, "3", "[1,...]"},
     {"transaction.state.log.segment.bytes", int32, "104857600", "[1,...]"},
-    {"transactional.id.expiration.ms", int32, "604800000", "[1,...]", without_effect, transactions},
+    {"transactional.id.expiration.ms", int32, "604800000", "[1,...]"},
     {"unclean.leader.election.enable", boolean, "false"},
     {"unstable.api.versions.enable", boolean, "false", "", without_effect, one_version},
     {"unstable.metadata.versions.enable", boolean, "false", "", without_effect, one_version},

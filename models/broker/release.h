@@ -28,6 +28,11 @@ struct Release {
     bool truncates_by_fetch = false;
     bool alters_through_controller = false;
     bool stores_topic_ids = false;
+    bool kraft = false;
+    bool pre_vote = false;                  // KIP-996
+    bool eligible_leader_replicas = false;  // KIP-966
+    bool consumer_groups = false;           // KIP-848
+    int transaction_version = 0;            // 2: KIP-890
 
     bool operator==(const Features&) const = default;
   };
@@ -36,6 +41,15 @@ struct Release {
   /// Broker settings whose defaults differ from config_table.h. Topics inherit them as usual.
   std::map<std::string, std::string> defaults{};
   Features features{};
+  std::string name = "3.7";
+  /// Settings of the scenario's own clients whose defaults differ from those of 3.7.
+  std::map<std::string, std::string> producer_defaults{};
+  std::map<std::string, std::string> consumer_defaults{};
+  /// Broker settings that this release ignores. A name that ends in '.' is a prefix.
+  std::vector<std::string> removed_settings{};
+
+  bool has_removed(std::string_view setting) const;
+  bool is_kafka_4() const { return name.starts_with('4'); }
 
   /// Null if the release does not have this request.
   const Api* api(ApiKey key) const;
@@ -51,5 +65,8 @@ struct Release {
 
 /// Kafka 3.7.0 in ZooKeeper mode, without the requests that are not simulated.
 Release kafka_3_7();
+Release kafka_3_7_kraft();
+/// Kafka 4.3.1 with the feature levels of a new cluster. Source: K-API-0h, K-API-0k, K-CFG-1.
+Release kafka_4_3();
 
 }  // namespace logquake::kafka

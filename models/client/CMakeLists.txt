@@ -17,6 +17,8 @@ add_library(logquake_client
   partitioner.cc
   producer.cc
   producer_core.cc
+  producer_transactions.cc
+  transaction_manager.cc
   sequences.cc
   ../tools/complaints.cc
   ../tools/configs_tool.cc

@@ -352,4 +352,16 @@ Duration Accumulator::backoff(std::int32_t attempts) {
   return std::min(wait, config_.client.retry_backoff_max);
 }
 
+AccumulatorEffects Accumulator::drop_queued(ErrorCode error, bool also_retried) {
+  AccumulatorEffects effects;
+  for (auto next = batches_.begin(); next != batches_.end();) {
+    const auto& batch = (next++)->second;
+    if (batch.is_on_the_wire || (batch.has_sequence() && !also_retried)) continue;
+    sequences_.forget(batch);
+    fail(batch, error, "Failing batch since transaction was aborted", effects);
+    finish(batch.id);
+  }
+  return effects;
+}
+
 }  // namespace logquake::kafka

@@ -92,6 +92,11 @@ class Accumulator {
   void set_identity(ProducerId id, ProducerEpoch epoch) {
     sequences_.set_identity(id, epoch, batches_);
   }
+  void set_transactional_identity(ProducerId id, ProducerEpoch epoch) {
+    sequences_.set_transactional_identity(id, epoch);
+  }
+  /// Gives up the queued batches. With `also_retried`, also those that were sent before.
+  AccumulatorEffects drop_queued(ErrorCode error, bool also_retried);
   const Sequences& sequences() const { return sequences_; }
 
  private:

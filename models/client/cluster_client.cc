@@ -66,6 +66,10 @@ std::vector<sim::Address> ClusterClient::candidates() {
   const auto first = random_.below(addresses.size());
   std::rotate(addresses.begin(), addresses.begin() + static_cast<std::ptrdiff_t>(first),
               addresses.end());
+  for (const auto& server : config_.bootstrap_servers) {  // when no known broker answers (K-CON-14)
+    if (config_.rebootstraps && std::ranges::count(addresses, server) == 0)
+      addresses.push_back(server);
+  }
   return addresses;
 }
 

@@ -88,6 +88,9 @@ void read_client(const SettingBinder& io, ClientConfig& client) {
   io("reconnect.backoff.ms", client.reconnect_backoff);
   io("reconnect.backoff.max.ms", client.reconnect_backoff_max);
   io("default.api.timeout.ms", client.default_api_timeout);
+  std::string recovery;
+  io("metadata.recovery.strategy", recovery);
+  client.rebootstraps = recovery == "rebootstrap";
 }
 
 // What is set by hand and contradicts idempotence is an error if that was set by hand as well; else
@@ -165,6 +168,11 @@ ProducerConfig read_producer(Settings& settings) {
   io("compression.type", codec);
   config.compression = wire::codec_named(codec).value_or(wire::Compression::none);
   settle_idempotence(settings, config);
+  io("transactional.id", config.transactional_id);
+  io("transaction.timeout.ms", config.transaction_timeout);
+  if (config.transactional_id && !config.enable_idempotence)
+    settings.fail("transactional.id",
+                  "Cannot set a transactional.id without also enabling idempotence.");
   settle_delivery_timeout(settings, config);
   return config;
 }
@@ -220,6 +228,9 @@ ConsumerConfig read_consumer(Settings& settings) {
                              : reset == "none"   ? OffsetReset::none
                                                  : OffsetReset::latest;
   io("allow.auto.create.topics", config.allow_auto_create_topics);
+  std::string isolation;
+  io("isolation.level", isolation);
+  config.reads_committed = isolation == "read_committed";
   io("exclude.internal.topics", config.exclude_internal_topics);
   config.assignors = read_assignors(settings, std::move(config.assignors));
   if (config.heartbeat_interval >= config.session_timeout)

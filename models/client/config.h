@@ -32,6 +32,7 @@ struct ClientConfig {
   Duration reconnect_backoff = 50ms;
   Duration reconnect_backoff_max = 1s;
   Duration default_api_timeout = 60s;  // consumer and admin
+  bool rebootstraps = false;           // metadata.recovery.strategy
   bool operator==(const ClientConfig&) const = default;
 };
 
@@ -65,6 +66,8 @@ struct ProducerConfig {
   bool partitioner_adaptive = true;
   Partitioning partitioning = Partitioning::built_in;
   wire::Compression compression = wire::Compression::none;
+  std::optional<std::string> transactional_id{};
+  Duration transaction_timeout = 60s;
   bool operator==(const ProducerConfig&) const = default;
 };
 
@@ -91,11 +94,14 @@ struct ConsumerConfig {
   /// As members offer them, the first liked best.
   std::vector<std::string> assignors{"range", "cooperative-sticky"};
   std::string rack{};  // empty: it reads from leaders
+  bool reads_committed = false;
+  bool uses_consumer_protocol = false;  // group.protocol=consumer (KIP-848)
+  std::optional<std::string> remote_assignor{};
   bool operator==(const ConsumerConfig&) const = default;
 };
 
 /// Errors: INVALID_CONFIG with Kafka's message, "Invalid value -2 for configuration acks: ...".
-/// What Kafka has and this model has not (transactions, security) is refused by name.
+/// What Kafka has and this model has not (security) is refused by name.
 Outcome<ProducerConfig> parse_producer_config(const Config& config);
 Outcome<ConsumerConfig> parse_consumer_config(const Config& config);
 Outcome<ClientConfig> parse_admin_config(const Config& config);

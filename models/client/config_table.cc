@@ -15,7 +15,7 @@ constexpr std::string_view checked = "records that are not checked are not model
 constexpr std::string_view consumer_protocol = "only the group protocol of KIP-848 reads it";
 constexpr std::string_view interceptors = "interceptors are not modelled";
 constexpr std::string_view internal = "only Kafka's own components set it";
-constexpr std::string_view kraft_roles = "KRaft is not modelled";
+constexpr std::string_view kraft_roles = "clients connect to brokers only";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view new_groups = "the group protocol of KIP-848 is not modelled";
 constexpr std::string_view availability = "a partition is left alone only while it has no leader";
@@ -25,8 +25,6 @@ constexpr std::string_view plug_ins = "only classes that are not modelled read i
 constexpr std::string_view placeholders = "config providers are not modelled";
 constexpr std::string_view the_scenario = "the scenario defines the addresses";
 constexpr std::string_view topics_stay = "producers never expire topic metadata";
-constexpr std::string_view transactions = "transactions are not modelled";
-constexpr std::string_view transactions_refused = "transactions are not modelled";
 constexpr std::string_view until_timeout = "calls are retried until they time out";
 
 constexpr SettingRow client_rows[] = {
@@ -39,6 +37,7 @@ constexpr SettingRow client_rows[] = {
     {"confluent.*", text, "", "", without_effect, plug_ins},
     {"enable.metrics.push", boolean, "true", "", without_effect, metrics},
     {"metadata.max.age.ms", int64, "300000", "[0,...]"},
+    {"metadata.recovery.strategy", text, "none", "[none, rebootstrap]"},
     {"metrics.num.samples", int32, "2", "[1,...]", without_effect, metrics},
     {"metrics.recording.level", text, "INFO", "[INFO, DEBUG, TRACE]", without_effect, metrics},
     {"metrics.sample.window.ms", int64, "30000", "[0,...]", without_effect, metrics},
@@ -89,8 +88,8 @@ constexpr SettingRow producer_rows[] = {
     {"partitioner.ignore.keys", boolean, "false"},
     {"receive.buffer.bytes", int32, "32768", "[-1,...]", without_effect, buffers},
     {"retries", int32, "2147483647", "[0,...,2147483647]"},
-    {"transaction.timeout.ms", int32, "60000", "", without_effect, transactions},
-    {"transactional.id", text, "null", "non-empty string", refused, transactions_refused},
+    {"transaction.timeout.ms", int32, "60000"},
+    {"transactional.id", text, "null", "non-empty string"},
     {"value.serializer", klass, "required", "", without_effect, bytes},
 };
 
@@ -119,8 +118,7 @@ constexpr SettingRow consumer_rows[] = {
     {"internal.leave.group.on.close", boolean, "true", "", without_effect, internal},
     {"internal.throw.on.fetch.stable.offset.unsupported", boolean, "false", "", without_effect,
      internal},
-    {"isolation.level", text, "read_uncommitted", "[read_committed, read_uncommitted]",
-     without_effect, "there are no transactions to wait for"},
+    {"isolation.level", text, "read_uncommitted", "[read_committed, read_uncommitted]"},
     {"key.deserializer", klass, "required", "", without_effect, bytes},
     {"max.partition.fetch.bytes", int32, "1048576", "[0,...]"},
     {"max.poll.interval.ms", int32, "300000", "[1,...]"},

@@ -96,4 +96,6 @@ Outcome<std::int32_t> Consumer::partitions_for(const std::string& topic) {
 
 void Consumer::close(Duration timeout) { core_->close(timeout); }
 
+ConsumerGroupMetadata Consumer::group_metadata() const { return core_->group_metadata(); }
+
 }  // namespace logquake::kafka

@@ -54,6 +54,14 @@ struct OffsetAndMetadata {
 };
 using Offsets = std::map<TopicPartition, OffsetAndMetadata>;
 
+/// Lets the group coordinator fence a transaction whose consumer has lost its partitions (KIP-447).
+struct ConsumerGroupMetadata {
+  std::string group_id{};
+  Generation generation = no_generation;
+  std::string member_id{};
+  std::optional<std::string> group_instance_id{};
+};
+
 /// The first record of a partition that is as young as it was asked for.
 struct OffsetAndTimestamp {
   Offset offset{};
@@ -127,6 +135,8 @@ class Consumer {
   /// (subscribed).
   Outcome<> assign(std::vector<TopicPartition> partitions);
   void unsubscribe();
+  /// For Producer::send_offsets_to_transaction(): the membership as of the last assignment.
+  ConsumerGroupMetadata group_metadata() const;
   std::vector<TopicPartition> assignment() const;
 
   /// The next records, at most max.poll.records; none where none came within `timeout`. Joins the

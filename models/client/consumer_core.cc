@@ -6,6 +6,7 @@
 #include "models/client/defects.h"
 #include "models/client/facts.h"
 #include "models/client/probes.h"
+#include "models/client/transaction_facts.h"
 #include "models/protocol/consumer_protocol.h"
 #include "models/protocol/internal_topics.h"
 #include "sim/base/format.h"
@@ -34,6 +35,8 @@ ConsumerCore::ConsumerCore(sim::Node& node, const ConsumerConfig& config)
       commit_wanted_(node, "offsets to commit"),
       offsets_wanted_(node, "partitions without a position") {
   cluster_.allow_auto_create(config.allow_auto_create_topics);
+  if (config.reads_committed) node.record(client::ReadsCommitted{config.client.client_id});
+  group_metadata_.group_id = config.group_id;
   if (config.group_id.empty()) return;
   for (const auto& name : config.assignors) assignors_.push_back(find_assignor(name));
   const bool are_cooperative = std::all_of(

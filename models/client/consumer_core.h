@@ -44,6 +44,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   std::vector<std::string> subscription() const { return {topics_.begin(), topics_.end()}; }
   Outcome<> assign(const std::vector<TopicPartition>& partitions);
   void unsubscribe();
+  ConsumerGroupMetadata group_metadata() const { return group_metadata_; }
   std::vector<TopicPartition> assignment() const { return positions_.assigned(); }
   Outcome<std::vector<ConsumerRecord>> poll(Duration timeout);
   Outcome<> seek(const TopicPartition& partition, Offset offset);
@@ -146,6 +147,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   std::optional<OwnAssignor> own_assignor_;  // offered instead
   RebalanceProtocol protocol_ = RebalanceProtocol::eager;
   MemberMemory memory_;
+  ConsumerGroupMetadata group_metadata_;
   Mode mode_ = Mode::idle;
   std::set<std::string> topics_;         // subscribed
   std::optional<TopicPattern> pattern_;  // by which topics_ are chosen

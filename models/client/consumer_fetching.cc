@@ -16,9 +16,10 @@ namespace {
 
 using Phase = ConsumerPositions::Phase;
 
-ListOffsetsRequest list_offsets_request(const ClusterClient& cluster,
+ListOffsetsRequest list_offsets_request(const ClusterClient& cluster, const ConsumerConfig& config,
                                         const std::map<TopicPartition, Timestamp>& wanted) {
   ListOffsetsRequest request;
+  if (config.reads_committed) request.isolation_level = IsolationLevel::read_committed;
   for (const auto& [partition, timestamp] : wanted) {
     if (request.topics.empty() || request.topics.back().name != partition.topic) {
       request.topics.push_back({partition.topic, {}});
@@ -202,8 +203,8 @@ std::optional<bool> ConsumerCore::reset_positions(BrokerId broker, Channel& chan
         wanted[each] = timestamp;
     }
     if (wanted.empty()) continue;
-    const auto answer =
-        channel.call(list_offsets_request(cluster_, wanted), config_.client.request_timeout);
+    const auto answer = channel.call(list_offsets_request(cluster_, config_, wanted),
+                                     config_.client.request_timeout);
     if (!answer) return std::nullopt;
     for (const auto& topic : answer->topics) {
       for (const auto& partition : topic.partitions) {
@@ -255,6 +256,7 @@ std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
   request.min_bytes = config_.fetch_min_bytes;
   request.max_bytes = config_.fetch_max_bytes;
   request.rack_id = config_.rack;
+  if (config_.reads_committed) request.isolation_level = IsolationLevel::read_committed;
   std::map<TopicPartition, Offset> asked;
   std::vector<FetchSessionHandler::Wanted> wanted;
   for (const auto& name : partitions) {
@@ -356,7 +358,7 @@ Outcome<ConsumerCore::ListedOffsets> ConsumerCore::look_up_once(
     auto* channel = cluster_.channel(leader, "control");
     if (!channel) return Error{ErrorCode::leader_not_available, to_string(led.begin()->first)};
     const auto answer =
-        channel->call(list_offsets_request(cluster_, led), config_.client.request_timeout);
+        channel->call(list_offsets_request(cluster_, config_, led), config_.client.request_timeout);
     if (!answer) return client_error(answer.error());
     for (const auto& topic : answer->topics) {
       for (const auto& partition : topic.partitions) {

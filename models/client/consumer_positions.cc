@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/client/aborted_filter.h"
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/format.h"
 
@@ -161,8 +162,9 @@ ConsumerPositions::FetchEffects ConsumerPositions::on_fetched(const TopicPartiti
   if (!is_current) return {};
   const auto code = result.error_code;
   if (code == ErrorCode::none) {
-    partition->high_watermark = result.high_watermark;
-    fill(name, *partition, result.records.view());
+    partition->high_watermark =
+        result.aborted_transactions ? result.last_stable_offset : result.high_watermark;
+    fill(name, *partition, result);
     return {};
   }
   if (code == ErrorCode::offset_out_of_range) {
@@ -180,8 +182,10 @@ ConsumerPositions::FetchEffects ConsumerPositions::on_fetched(const TopicPartiti
   return {false, true};
 }
 
-void ConsumerPositions::fill(const TopicPartition& name, Partition& partition, ByteView records) {
-  const auto batches = wire::split(records);
+void ConsumerPositions::fill(const TopicPartition& name, Partition& partition,
+                             const FetchPartitionResult& fetched) {
+  const auto batches = wire::split(fetched.records.view());
+  AbortedFilter aborted(fetched);
   if (!batches) {
     error_ = Error{batches.error().code,
                    format("Record batch for partition {} at offset {} is invalid, cause: {}", name,
@@ -201,9 +205,10 @@ void ConsumerPositions::fill(const TopicPartition& name, Partition& partition, B
       }
       break;
     }
+    const bool is_hidden = aborted.hides(*batch);
     for (const auto& element : batch->records) {
       const auto offset = batch->header.base_offset + element.offset_delta;
-      if (offset < partition.position->offset || batch->header.is_control) continue;
+      if (offset < partition.position->offset || is_hidden) continue;
       buffer.push_back({name, offset, batch->header.partition_leader_epoch, element.record});
     }
     if (batch->header.last_offset() + 1 > next.offset) {

@@ -111,7 +111,7 @@ class ConsumerPositions {
   };
   void place(const TopicPartition& name, ReadPosition position, std::string why);
   void reset_by_policy(const TopicPartition& name, Error error);
-  void fill(const TopicPartition& name, Partition& partition, ByteView records);
+  void fill(const TopicPartition& name, Partition& partition, const FetchPartitionResult& fetched);
   Partition* find(const TopicPartition& name);
 
   OffsetReset policy_;

@@ -136,6 +136,8 @@ Outcome<> ConsumerCore::take_assignment() {
   const auto assignment = decode_assignment(*bytes);
   if (!assignment) return assignment.error();
   is_prepared_ = false;
+  group_metadata_ = {config_.group_id, group_->generation(), group_->member_id(),
+                     config_.group_instance_id};
   const auto& assigned = assignment->partitions;
   const bool is_wanted = std::all_of(assigned.begin(), assigned.end(),
                                      [&](const auto& each) { return reads(each.topic); });

@@ -361,7 +361,7 @@ Outcome<> GroupMembership::on_commit_error(ErrorCode error, const TopicPartition
 Outcome<Offsets> GroupMembership::committed(const std::vector<TopicPartition>& partitions,
                                             Duration timeout) {
   const auto deadline = deadline_after(node_.now(), timeout);
-  OffsetFetchRequest request{options_.group_id, std::vector<OffsetFetchTopic>{}, false};
+  OffsetFetchRequest request{options_.group_id, std::vector<OffsetFetchTopic>{}, true};
   auto sorted = partitions;
   std::sort(sorted.begin(), sorted.end());
   for (const auto& partition : sorted) {

@@ -38,4 +38,18 @@ Outcome<std::int32_t> Producer::partitions_for(const std::string& topic) {
   return core_->partitions_for(topic);
 }
 
+Outcome<> Producer::init_transactions() { return core_->init_transactions(); }
+
+Outcome<> Producer::begin_transaction() { return core_->begin_transaction(); }
+
+Outcome<> Producer::send_offsets_to_transaction(
+    const std::map<TopicPartition, OffsetAndMetadata>& offsets,
+    const ConsumerGroupMetadata& group) {
+  return core_->send_offsets_to_transaction(offsets, group);
+}
+
+Outcome<> Producer::commit_transaction() { return core_->end_transaction(true); }
+
+Outcome<> Producer::abort_transaction() { return core_->end_transaction(false); }
+
 }  // namespace logquake::kafka

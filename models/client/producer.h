@@ -51,6 +51,8 @@ class SendHandle {
   std::shared_ptr<State> state_;
 };
 
+struct ConsumerGroupMetadata;
+struct OffsetAndMetadata;
 class ProducerCore;
 
 /// Sends records from one node. Settings carry Kafka's names ("acks", "linger.ms"). Its background
@@ -76,6 +78,20 @@ class Producer {
   /// The topic's number of partitions. Blocks at most max.block.ms. Errors: REQUEST_TIMED_OUT, or
   /// why the topic is unusable.
   Outcome<std::int32_t> partitions_for(const std::string& topic);
+
+  // Transactions (K-TXN-1 to 6, 60 to 62). These block, and retry for max.block.ms. After any other
+  // error, abort. INVALID_REQUEST: no transactional.id, or a call in the wrong state.
+
+  /// Fences earlier producers with this transactional.id, and ends their transaction.
+  Outcome<> init_transactions();
+  /// Does not block.
+  Outcome<> begin_transaction();
+  Outcome<> send_offsets_to_transaction(const std::map<TopicPartition, OffsetAndMetadata>& offsets,
+                                        const ConsumerGroupMetadata& group);
+  /// Flushes first. After REQUEST_TIMED_OUT the outcome is unknown: call it again, or close.
+  Outcome<> commit_transaction();
+  /// An error here other than REQUEST_TIMED_OUT is fatal: close the producer.
+  Outcome<> abort_transaction();
 
  private:
   explicit Producer(std::shared_ptr<ProducerCore> core);

@@ -6,6 +6,7 @@
 #include "models/client/defects.h"
 #include "models/client/facts.h"
 #include "models/client/probes.h"
+#include "models/client/transaction_defects.h"
 #include "models/protocol/init_producer_id.h"
 #include "models/protocol/milliseconds.h"
 #include "models/protocol/wire/record_batch.h"
@@ -31,6 +32,8 @@ ProducerCore::ProducerCore(sim::Node& node, const ProducerConfig& config)
   const auto started =
       node.record(client::ProducerStarted{config.client.client_id, config.enable_idempotence});
   session_ = started.value();
+  if (config.transactional_id)
+    transactions_ = std::make_unique<TransactionManager>(cluster_, config, session_);
 }
 
 void ProducerCore::start() {
@@ -38,6 +41,8 @@ void ProducerCore::start() {
   const auto name = "producer/" + config_.client.client_id;
   node_.spawn(name + "/metadata", [self] { self->keep_metadata(); });
   node_.spawn(name + "/expiry", [self] { self->keep_expiring(); });
+  if (transactions_)
+    return node_.spawn(name + "/transaction", [self] { self->keep_adding_partitions(); });
   if (config_.enable_idempotence)
     node_.spawn(name + "/identity", [self] { self->keep_identity(); });
 }
@@ -64,6 +69,9 @@ SendHandle ProducerCore::send(ProducerRecord record, SendCallback callback) {
     return refuse(-1, {ErrorCode::unknown_server_error,
                        "Cannot perform operation after producer has been closed"});
   if (fatal_) return refuse(-1, *fatal_);
+  if (transactions_) {
+    if (const auto open = transactions_->check_open(); !open) return refuse(-1, open.error());
+  }
 
   const auto count =
       cluster_.await_topic(record.topic, record.partition.value_or(-1), config_.max_block);
@@ -99,6 +107,7 @@ SendHandle ProducerCore::send(ProducerRecord record, SendCallback callback) {
                                                 partition, state->key_digest, state->value_digest});
   const auto grown = accumulator_.append(id, partition, std::move(stored), node_.now());
   if (sticks) sticky_.count(partition.topic, grown);
+  if (transactions_ && transactions_->include(partition)) lifecycle_.notify_all();
   wake_leader(partition);
   return handle;
 }
@@ -195,6 +204,7 @@ void ProducerCore::abandon() {
   lifecycle_.notify_all();
   progress_.notify_all();
   cluster_.wake();
+  if (transactions_) transactions_->close();
   for (auto& [id, link] : links_) {
     link->work.notify_all();
     link->answers.notify_all();
@@ -288,6 +298,7 @@ std::vector<LedPartition> ProducerCore::led_by(BrokerId broker) const {
   std::vector<LedPartition> led;
   for (const auto& partition : accumulator_.waiting()) {
     const auto leader = cluster_.metadata().leader(partition);
+    if (transactions_ && !transactions_->may_send(partition)) continue;
     if (leader && leader->leader_id == broker) led.push_back({partition, leader->leader_epoch});
   }
   return led;
@@ -327,11 +338,13 @@ void ProducerCore::send_to(Link& link) {
 ProduceRequest ProducerCore::request_of(const std::vector<BatchId>& batches) const {
   ProduceRequest request;
   request.acks = config_.acks;
+  request.transactional_id = config_.transactional_id;
   request.timeout_ms = milliseconds(config_.client.request_timeout);
   for (const auto id : batches) {
     const auto& batch = *accumulator_.find(id);
     auto encoded = wire::make_batch(batch.records);
     encoded.header.compression = config_.compression;
+    encoded.header.is_transactional = transactions_ != nullptr;
     encoded.header.producer_id = batch.producer_id;
     encoded.header.producer_epoch = batch.producer_epoch;
     encoded.header.base_sequence = batch.base_sequence;
@@ -363,7 +376,8 @@ void ProducerCore::transmit(Link& link, Channel& channel, const std::vector<Batc
     }
     return;
   }
-  const auto id = channel.send(std::move(request));
+  const auto id = channel.send_in(
+      transactions_ ? transactions_->produce_version() : std::int16_t{-1}, std::move(request));
   if (!id) {
     on_broken({{}, batches, {}}, ErrorCode::network_exception);
     return;
@@ -422,6 +436,7 @@ void ProducerCore::on_response(const InFlight& request, const ProduceResponse& r
 
 void ProducerCore::on_broken(const InFlight& request, ErrorCode error) {
   node_.probe(produce_answer_lost);
+  if (transactions_) transactions_->note_lost(ApiKey::produce);
   for (const auto id : request.batches)
     apply(accumulator_.on_error(id, error, no_offset, node_.now()), error);
 }
@@ -434,6 +449,7 @@ void ProducerCore::apply(const AccumulatorEffects& effects, ErrorCode error) {
                  sent_first(batch));
   }
   for (const auto& done : effects.done) finish(done);
+  if (transactions_) drop_doomed_batches();
   if (effects.refresh_metadata) cluster_.request_refresh();
   if (accumulator_.needs_identity()) lifecycle_.notify_all();
   progress_.notify_all();
@@ -457,6 +473,9 @@ void ProducerCore::finish(const SendDone& done) {
                                       done.error, done.is_indeterminate, done.message},
                  state->sent);
     state->result = kafka::Error{done.error, done.message};
+    const bool is_ignored = state->sent == sim::EventId() && node_.has(early_failure_ignored);
+    if (transactions_ && !is_closed_ && !is_ignored)
+      transactions_->on_send_failed(state->result->error());
   }
   if (state->callback) state->callback(*state->result);
   state->finished.notify_all();

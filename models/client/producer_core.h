@@ -11,6 +11,7 @@
 #include "models/client/cluster_client.h"
 #include "models/client/partitioner.h"
 #include "models/client/producer.h"
+#include "models/client/transaction_manager.h"
 #include "models/protocol/produce.h"
 #include "sim/schedule/sync.h"
 
@@ -40,6 +41,13 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
   Outcome<std::int32_t> partitions_for(const std::string& topic);
   void note_unknown_setting(const std::string& setting);
 
+  // producer_transactions.cc
+  Outcome<> init_transactions();
+  Outcome<> begin_transaction();
+  Outcome<> send_offsets_to_transaction(const std::map<TopicPartition, OffsetAndMetadata>& offsets,
+                                        const ConsumerGroupMetadata& group);
+  Outcome<> end_transaction(bool commits);
+
  private:
   struct InFlight {
     CorrelationId id{};
@@ -65,6 +73,9 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
   void keep_metadata();
   void keep_identity();
   void keep_expiring();
+  void keep_adding_partitions();
+  void drop_doomed_batches();
+  void adopt_identity();
   void send_to(Link& link);
   void receive_from(Link& link);
 
@@ -103,8 +114,9 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
   bool is_closing_ = false;
   bool is_closed_ = false;
   std::optional<kafka::Error> fatal_;
-  sim::Signal progress_;   // batches finished
-  sim::Signal lifecycle_;  // identity wanted, closed
+  std::unique_ptr<TransactionManager> transactions_;  // null without a transactional.id
+  sim::Signal progress_;                              // batches finished
+  sim::Signal lifecycle_;                             // identity wanted, closed
 };
 
 }  // namespace logquake::kafka

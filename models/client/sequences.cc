@@ -33,6 +33,7 @@ bool Sequences::is_stale(const Partition& partition) const {
 }
 
 void Sequences::request_bump(const TopicPartition& partition) {
+  if (is_transactional_) return;
   is_bump_requested_ = true;
   to_restart_.insert(partition);
 }
@@ -132,6 +133,7 @@ bool Sequences::may_retry(const ProducerBatch& batch, ErrorCode error, Offset lo
   if (error == ErrorCode::out_of_order_sequence_number) {
     const bool is_plain_retry = !partition.is_unresolved &&
                                 (batch.was_renumbered || !is_next(partition, batch.base_sequence));
+    if (is_transactional_) return is_plain_retry;
     if (!is_plain_retry) request_bump(batch.partition);
     return true;
   }

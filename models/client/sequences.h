@@ -31,6 +31,13 @@ class Sequences {
   /// Whether an InitProducerId must come before the next batch.
   bool needs_identity() const { return producer_id_ == no_producer_id; }
   void set_identity(ProducerId id, ProducerEpoch epoch, Batches& batches);
+  /// With nothing in flight. Only the coordinator raises a transactional producer's epoch.
+  void set_transactional_identity(ProducerId id, ProducerEpoch epoch) {
+    is_transactional_ = true;
+    if (id != producer_id_ || epoch != producer_epoch_) partitions_ = {};
+    producer_id_ = id;
+    producer_epoch_ = epoch;
+  }
   ProducerId producer_id() const { return producer_id_; }
   ProducerEpoch producer_epoch() const { return producer_epoch_; }
 
@@ -80,6 +87,7 @@ class Sequences {
   ProducerEpoch producer_epoch_ = no_producer_epoch;
   CachedMap<TopicPartition, Partition> partitions_;
   bool is_bump_requested_ = false;
+  bool is_transactional_ = false;
   std::set<TopicPartition> to_restart_;
 };
 

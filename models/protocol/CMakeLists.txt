@@ -17,7 +17,8 @@ add_library(logquake_protocol
   wire/header.cc
   wire/old_message.cc
   wire/primitives.cc
-  wire/record_batch.cc)
+  wire/record_batch.cc
+  wire/transaction_marker.cc)
 # Tables of some ninety messages: optimising them takes longer than they ever run.
 set_source_files_properties(wire/api.cc
   PROPERTIES COMPILE_OPTIONS $<IF:$<CONFIG:Debug>,-O0,-O1> SKIP_PRECOMPILE_HEADERS ON)

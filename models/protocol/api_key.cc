@@ -92,6 +92,16 @@ std::string_view name_of(ApiKey key) {
       return "ListTransactions";
     case ApiKey::allocate_producer_ids:
       return "AllocateProducerIds";
+    case ApiKey::describe_quorum:
+      return "DescribeQuorum";
+    case ApiKey::describe_log_dirs:
+      return "DescribeLogDirs";
+    case ApiKey::describe_topic_partitions:
+      return "DescribeTopicPartitions";
+    case ApiKey::consumer_group_heartbeat:
+      return "ConsumerGroupHeartbeat";
+    case ApiKey::consumer_group_describe:
+      return "ConsumerGroupDescribe";
   }
   return "unknown";
 }

@@ -43,12 +43,14 @@ Status Channel::connect() {
   return last_failure_;
 }
 
-Result<CorrelationId> Channel::send_payload(ApiKey api_key, sim::Payload body, bool answered) {
+Result<CorrelationId> Channel::send_payload(ApiKey api_key, sim::Payload body, bool answered,
+                                            std::int16_t version) {
   if (!is_connected())
     return Error{ErrorCode::closed, format("send to {}: not connected", options_.address)};
   const auto id = next_id_;
   next_id_ = id.value() == std::numeric_limits<std::int32_t>::max() ? CorrelationId{0} : id + 1;
-  auto sent = connection_.send(RequestEnvelope{api_key, id, options_.client_id, std::move(body)});
+  auto sent =
+      connection_.send(RequestEnvelope{api_key, id, options_.client_id, std::move(body), version});
   if (!sent) {
     close_because(sent.error());
     return sent.error();

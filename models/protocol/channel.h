@@ -61,6 +61,11 @@ class Channel {
   Result<CorrelationId> send(Request request) {
     return send_payload(Request::api_key, sim::Payload(std::move(request)), true);
   }
+  /// The same in a given version, where the version selects the behaviour (K-TXN-50).
+  template <class Request>
+  Result<CorrelationId> send_in(std::int16_t version, Request request) {
+    return send_payload(Request::api_key, sim::Payload(std::move(request)), true, version);
+  }
   /// Sends what has no answer: Produce with acks 0 (K-WIRE-8). Errors: connection_reset, closed.
   template <class Request>
   Status send_unanswered(Request request) {
@@ -89,7 +94,8 @@ class Channel {
     std::optional<Error> failure{};
   };
 
-  Result<CorrelationId> send_payload(ApiKey api_key, sim::Payload body, bool answered);
+  Result<CorrelationId> send_payload(ApiKey api_key, sim::Payload body, bool answered,
+                                     std::int16_t version = -1);
   Result<sim::Payload> await_payload(CorrelationId id, Duration timeout);
   void receive_one(Duration timeout);
   void close_because(const Error& error);

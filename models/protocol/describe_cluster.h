@@ -25,11 +25,13 @@ struct DescribeClusterRequest {
 
   bool include_cluster_authorized_operations = false;
   EndpointType endpoint_type = EndpointType::brokers;
+  bool include_fenced_brokers = false;
   bool operator==(const DescribeClusterRequest&) const = default;
   template <class Io>
   void io(Io& io) {
     io("include_cluster_authorized_operations", include_cluster_authorized_operations);
     since(io, 1, "endpoint_type", endpoint_type);
+    seldom(io, {.since = 2}, "include_fenced_brokers", include_fenced_brokers);
   }
 };
 
@@ -38,8 +40,16 @@ struct DescribeClusterBroker {
   std::string host{};
   std::int32_t port = 0;
   std::optional<std::string> rack{};
+  bool is_fenced = false;
   bool operator==(const DescribeClusterBroker&) const = default;
-  LOGQUAKE_FIELDS(broker_id, host, port, rack);
+  template <class Io>
+  void io(Io& io) {
+    io("broker_id", broker_id);
+    io("host", host);
+    io("port", port);
+    io("rack", rack);
+    seldom(io, {.since = 2}, "is_fenced", is_fenced);
+  }
 };
 
 struct DescribeClusterResponse {

@@ -138,6 +138,20 @@ constexpr std::array table{
     Row{ErrorCode::unknown_subscription_id, "UNKNOWN_SUBSCRIPTION_ID", fail},
     Row{ErrorCode::telemetry_too_large, "TELEMETRY_TOO_LARGE", fail},
     Row{ErrorCode::invalid_registration, "INVALID_REGISTRATION", fail},
+    Row{ErrorCode::transaction_abortable, "TRANSACTION_ABORTABLE", fail},
+    Row{ErrorCode::invalid_record_state, "INVALID_RECORD_STATE", fail},
+    Row{ErrorCode::share_session_not_found, "SHARE_SESSION_NOT_FOUND", retry},
+    Row{ErrorCode::invalid_share_session_epoch, "INVALID_SHARE_SESSION_EPOCH", retry},
+    Row{ErrorCode::fenced_state_epoch, "FENCED_STATE_EPOCH", fail},
+    Row{ErrorCode::invalid_voter_key, "INVALID_VOTER_KEY", fail},
+    Row{ErrorCode::duplicate_voter, "DUPLICATE_VOTER", fail},
+    Row{ErrorCode::voter_not_found, "VOTER_NOT_FOUND", fail},
+    Row{ErrorCode::invalid_regular_expression, "INVALID_REGULAR_EXPRESSION", fail},
+    Row{ErrorCode::rebootstrap_required, "REBOOTSTRAP_REQUIRED", fail},
+    Row{ErrorCode::streams_invalid_topology, "STREAMS_INVALID_TOPOLOGY", fail},
+    Row{ErrorCode::streams_invalid_topology_epoch, "STREAMS_INVALID_TOPOLOGY_EPOCH", fail},
+    Row{ErrorCode::streams_topology_fenced, "STREAMS_TOPOLOGY_FENCED", fail},
+    Row{ErrorCode::share_session_limit_reached, "SHARE_SESSION_LIMIT_REACHED", retry},
 };
 
 const Row* find_row(ErrorCode code) {

@@ -26,6 +26,8 @@ struct FetchPartition {
   LeaderEpoch last_fetched_epoch = no_leader_epoch;
   Offset log_start_offset = no_offset;  // the follower's own
   std::int32_t partition_max_bytes = 0;
+  Uuid replica_directory_id{};
+  Offset high_watermark{INT64_MAX};
   bool operator==(const FetchPartition&) const = default;
   template <class Io>
   void io(Io& io) {
@@ -35,6 +37,10 @@ struct FetchPartition {
     since(io, 12, "last_fetched_epoch", last_fetched_epoch);
     ignorable_since(io, 5, "log_start_offset", log_start_offset);
     io("partition_max_bytes", partition_max_bytes);
+    seldom(io, {.since = 17, .tag = 0, .ignorable = true}, "replica_directory_id",
+           replica_directory_id);
+    seldom(io, {.since = 18, .tag = 1, .ignorable = true}, "high_watermark", high_watermark,
+           Offset{INT64_MAX});
   }
 };
 

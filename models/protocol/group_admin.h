@@ -58,10 +58,12 @@ struct DescribedGroup {
   std::string protocol_data{};
   std::vector<DescribedGroupMember> members{};
   std::int32_t authorized_operations = no_authorized_operations;
+  std::optional<std::string> error_message{};
   bool operator==(const DescribedGroup&) const = default;
   template <class Io>
   void io(Io& io) {
     io("error_code", error_code);
+    seldom(io, {.since = 6}, "error_message", error_message);
     io("group_id", group_id);
     io("group_state", group_state);
     io("protocol_type", protocol_type);
@@ -90,10 +92,12 @@ struct ListGroupsRequest {
   using Response = ListGroupsResponse;
 
   std::vector<std::string> states_filter{};
+  std::vector<std::string> types_filter{};
   bool operator==(const ListGroupsRequest&) const = default;
   template <class Io>
   void io(Io& io) {
     since(io, 4, "states_filter", states_filter);
+    seldom(io, {.since = 5}, "types_filter", types_filter);
   }
 };
 
@@ -101,12 +105,14 @@ struct ListedGroup {
   std::string group_id{};
   std::string protocol_type{};
   std::string group_state{};
+  std::string group_type{};
   bool operator==(const ListedGroup&) const = default;
   template <class Io>
   void io(Io& io) {
     io("group_id", group_id);
     io("protocol_type", protocol_type);
     ignorable_since(io, 4, "group_state", group_state);
+    seldom(io, {.since = 5, .ignorable = true}, "group_type", group_type);
   }
 };
 

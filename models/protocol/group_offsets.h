@@ -35,8 +35,14 @@ struct OffsetCommitPartition {
 struct OffsetCommitTopic {
   std::string name{};
   std::vector<OffsetCommitPartition> partitions{};
+  Uuid topic_id{};
   bool operator==(const OffsetCommitTopic&) const = default;
-  LOGQUAKE_FIELDS(name, partitions);
+  template <class Io>
+  void io(Io& io) {
+    versioned(io, {.until = 9, .ignorable = true}, "name", name);
+    seldom(io, {.since = 10, .ignorable = true}, "topic_id", topic_id);
+    io("partitions", partitions);
+  }
 };
 
 struct OffsetCommitResponse;
@@ -75,8 +81,14 @@ struct OffsetCommitPartitionResult {
 struct OffsetCommitTopicResult {
   std::string name{};
   std::vector<OffsetCommitPartitionResult> partitions{};
+  Uuid topic_id{};
   bool operator==(const OffsetCommitTopicResult&) const = default;
-  LOGQUAKE_FIELDS(name, partitions);
+  template <class Io>
+  void io(Io& io) {
+    versioned(io, {.until = 9, .ignorable = true}, "name", name);
+    seldom(io, {.since = 10, .ignorable = true}, "topic_id", topic_id);
+    io("partitions", partitions);
+  }
 };
 
 struct OffsetCommitResponse {
@@ -93,8 +105,14 @@ struct OffsetCommitResponse {
 struct OffsetFetchTopic {
   std::string name{};
   std::vector<std::int32_t> partition_indexes{};
+  Uuid topic_id{};
   bool operator==(const OffsetFetchTopic&) const = default;
-  LOGQUAKE_FIELDS(name, partition_indexes);
+  template <class Io>
+  void io(Io& io) {
+    versioned(io, {.until = 9, .ignorable = true}, "name", name);
+    seldom(io, {.since = 10, .ignorable = true}, "topic_id", topic_id);
+    io("partition_indexes", partition_indexes);
+  }
 };
 
 /// One of several groups, from version 8 on. No list means all topics.
@@ -155,8 +173,14 @@ struct OffsetFetchPartitionResult {
 struct OffsetFetchTopicResult {
   std::string name{};
   std::vector<OffsetFetchPartitionResult> partitions{};
+  Uuid topic_id{};
   bool operator==(const OffsetFetchTopicResult&) const = default;
-  LOGQUAKE_FIELDS(name, partitions);
+  template <class Io>
+  void io(Io& io) {
+    versioned(io, {.until = 9, .ignorable = true}, "name", name);
+    seldom(io, {.since = 10, .ignorable = true}, "topic_id", topic_id);
+    io("partitions", partitions);
+  }
 };
 
 /// One of several groups, from version 8 on.

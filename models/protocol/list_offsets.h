@@ -51,12 +51,14 @@ struct ListOffsetsRequest {
   BrokerId replica_id = consumer_replica;
   IsolationLevel isolation_level = IsolationLevel::read_uncommitted;
   std::vector<ListOffsetsTopic> topics{};
+  std::int32_t timeout_ms = 0;
   bool operator==(const ListOffsetsRequest&) const = default;
   template <class Io>
   void io(Io& io) {
     io("replica_id", replica_id);
     since(io, 2, "isolation_level", isolation_level);
     io("topics", topics);
+    seldom(io, {.since = 10, .ignorable = true}, "timeout_ms", timeout_ms);
   }
 };
 

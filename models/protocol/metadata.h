@@ -114,6 +114,7 @@ struct MetadataResponse {
   BrokerId controller_id = no_broker;
   std::vector<MetadataTopic> topics{};
   std::int32_t cluster_authorized_operations = no_authorized_operations;
+  ErrorCode error_code{};
   bool operator==(const MetadataResponse&) const = default;
   template <class Io>
   void io(Io& io) {
@@ -124,6 +125,7 @@ struct MetadataResponse {
     io("topics", topics);
     seldom(io, {.since = 8, .until = 10}, "cluster_authorized_operations",
            cluster_authorized_operations, no_authorized_operations);
+    seldom(io, {.since = 13, .ignorable = true}, "error_code", error_code);
   }
 };
 

@@ -10,6 +10,7 @@
 #include "models/protocol/api_key.h"
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
+#include "models/protocol/versions.h"
 #include "sim/base/fields.h"
 
 namespace logquake::kafka {
@@ -49,8 +50,17 @@ struct AlterPartitionReassignmentsResponse {
   ErrorCode error_code{};
   std::optional<std::string> error_message{};
   std::vector<ReassignableTopicResponse> responses{};
+  bool allow_replication_factor_change = true;
   bool operator==(const AlterPartitionReassignmentsResponse&) const = default;
-  LOGQUAKE_FIELDS(throttle_time_ms, error_code, error_message, responses);
+  template <class Io>
+  void io(Io& io) {
+    io("throttle_time_ms", throttle_time_ms);
+    seldom(io, {.since = 1, .ignorable = true}, "allow_replication_factor_change",
+           allow_replication_factor_change, true);
+    io("error_code", error_code);
+    io("error_message", error_message);
+    io("responses", responses);
+  }
 };
 
 struct AlterPartitionReassignmentsRequest {
@@ -59,8 +69,15 @@ struct AlterPartitionReassignmentsRequest {
 
   std::int32_t timeout_ms = 60000;
   std::vector<ReassignableTopic> topics{};
+  bool allow_replication_factor_change = true;
   bool operator==(const AlterPartitionReassignmentsRequest&) const = default;
-  LOGQUAKE_FIELDS(timeout_ms, topics);
+  template <class Io>
+  void io(Io& io) {
+    io("timeout_ms", timeout_ms);
+    seldom(io, {.since = 1}, "allow_replication_factor_change", allow_replication_factor_change,
+           true);
+    io("topics", topics);
+  }
 };
 
 struct ListPartitionReassignmentsTopic {

@@ -26,8 +26,14 @@ struct ProducePartition {
 struct ProduceTopic {
   std::string name{};
   std::vector<ProducePartition> partition_data{};
+  Uuid topic_id{};
   bool operator==(const ProduceTopic&) const = default;
-  LOGQUAKE_FIELDS(name, partition_data);
+  template <class Io>
+  void io(Io& io) {
+    versioned(io, {.until = 12, .ignorable = true}, "name", name);
+    seldom(io, {.since = 13, .ignorable = true}, "topic_id", topic_id);
+    io("partition_data", partition_data);
+  }
 };
 
 struct ProduceResponse;
@@ -84,8 +90,14 @@ struct ProducePartitionResult {
 struct ProduceTopicResult {
   std::string name{};
   std::vector<ProducePartitionResult> partition_responses{};
+  Uuid topic_id{};
   bool operator==(const ProduceTopicResult&) const = default;
-  LOGQUAKE_FIELDS(name, partition_responses);
+  template <class Io>
+  void io(Io& io) {
+    versioned(io, {.until = 12, .ignorable = true}, "name", name);
+    seldom(io, {.since = 13, .ignorable = true}, "topic_id", topic_id);
+    io("partition_responses", partition_responses);
+  }
 };
 
 struct ProduceResponse {

@@ -10,6 +10,7 @@
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
 #include "models/protocol/record.h"
+#include "models/protocol/versions.h"
 #include "sim/base/fields.h"
 
 namespace logquake::kafka {
@@ -114,8 +115,16 @@ struct ListTransactionsRequest {
 
   std::vector<std::string> state_filters{};
   std::vector<ProducerId> producer_id_filters{};
+  std::int64_t duration_filter = -1;
+  std::optional<std::string> transactional_id_pattern{};
   bool operator==(const ListTransactionsRequest&) const = default;
-  LOGQUAKE_FIELDS(state_filters, producer_id_filters);
+  template <class Io>
+  void io(Io& io) {
+    io("state_filters", state_filters);
+    io("producer_id_filters", producer_id_filters);
+    seldom(io, {.since = 1}, "duration_filter", duration_filter, -1);
+    seldom(io, {.since = 2}, "transactional_id_pattern", transactional_id_pattern);
+  }
 };
 
 struct ListedTransaction {

@@ -130,8 +130,17 @@ struct EndTxnRequest {
 struct EndTxnResponse {
   std::int32_t throttle_time_ms = 0;
   ErrorCode error_code{};
+  ProducerId producer_id = no_producer_id;
+  ProducerEpoch producer_epoch = no_producer_epoch;
   bool operator==(const EndTxnResponse&) const = default;
-  LOGQUAKE_FIELDS(throttle_time_ms, error_code);
+  template <class Io>
+  void io(Io& io) {
+    io("throttle_time_ms", throttle_time_ms);
+    io("error_code", error_code);
+    seldom(io, {.since = 5, .ignorable = true}, "producer_id", producer_id, no_producer_id);
+    seldom(io, {.since = 5, .ignorable = true}, "producer_epoch", producer_epoch,
+           no_producer_epoch);
+  }
 };
 
 struct WritableTxnMarkerTopic {
@@ -147,8 +156,17 @@ struct WritableTxnMarker {
   bool transaction_result = false;  // true: committed
   std::vector<WritableTxnMarkerTopic> topics{};
   std::int32_t coordinator_epoch = 0;
+  std::int8_t transaction_version = 0;
   bool operator==(const WritableTxnMarker&) const = default;
-  LOGQUAKE_FIELDS(producer_id, producer_epoch, transaction_result, topics, coordinator_epoch);
+  template <class Io>
+  void io(Io& io) {
+    io("producer_id", producer_id);
+    io("producer_epoch", producer_epoch);
+    io("transaction_result", transaction_result);
+    io("topics", topics);
+    io("coordinator_epoch", coordinator_epoch);
+    seldom(io, {.since = 2, .ignorable = true}, "transaction_version", transaction_version);
+  }
 };
 
 struct WriteTxnMarkersResponse;
@@ -231,5 +249,10 @@ struct TxnOffsetCommitResponse {
   bool operator==(const TxnOffsetCommitResponse&) const = default;
   LOGQUAKE_FIELDS(throttle_time_ms, topics);
 };
+
+/// From these versions on a request speaks transaction protocol v2 (KIP-890). Source: K-TXN-50.
+inline constexpr std::int16_t produce_of_v2 = 12;
+inline constexpr std::int16_t txn_offset_commit_of_v2 = 5;
+inline constexpr std::int16_t end_txn_of_v2 = 5;
 
 }  // namespace logquake::kafka

@@ -1,8 +1,6 @@
 // The coordinator of the groups whose partition of __consumer_offsets this broker leads: carries
 // the rules of models/groups/group.h. Its memory is a GroupStore, its positions are GroupOffsets.
 // Source: K-API-10 to 16, K-GRP, K-OFS.
-//
-// Not here: transactional offsets.
 #pragma once
 
 #include <cstdint>
@@ -37,6 +35,11 @@ struct GroupClient {
   bool joins_twice = true;  // first for its id: JoinGroup from version 4 on (K-GRP-4)
 };
 
+struct GroupTopic {
+  Uuid id;
+  std::int32_t partitions = 0;
+};
+
 /// What the coordinator needs of its broker.
 struct GroupServices {
   /// Appends to a partition this broker leads and waits until it is replicated (acks=-1): the base
@@ -46,6 +49,8 @@ struct GroupServices {
       append;
   /// Whether the partition is in the broker's metadata. Does not block.
   std::function<bool(const TopicPartition& partition)> exists;
+  /// All topics in the broker's metadata. Does not block.
+  std::function<std::map<std::string, GroupTopic>()> topics{};
 };
 
 /// Owned by the broker's main task, which outlives the tasks that start() spawns. Requests are
@@ -95,6 +100,8 @@ class GroupCoordinator {
   OffsetDeleteResponse remove(const OffsetDeleteRequest& request) {
     return offsets_.remove(request);
   }
+  GroupOffsets& offsets() { return offsets_; }
+  const GroupStore& groups() const { return groups_; }
   DescribeGroupsResponse describe(const DescribeGroupsRequest& request) const;
   ListGroupsResponse list(const ListGroupsRequest& request) const;
 

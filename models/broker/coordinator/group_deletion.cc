@@ -14,6 +14,8 @@ std::vector<TopicPartition> GroupOffsets::state_deleted(
   std::vector<TopicPartition> kept;
   for (const auto& partition : partitions) {
     entry.pending.erase(partition);
+    std::erase_if(entry.transactional,
+                  [&](const auto& each) { return each.partition == partition; });
     const auto stored = entry.offsets.find(partition);
     if (stored == entry.offsets.end()) continue;
     kept.push_back(partition);

@@ -42,9 +42,14 @@ std::int64_t utf16_length(std::string_view text) {
   return length;
 }
 
-OffsetFetchPartitionResult position_of(const GroupEntry* entry, const TopicPartition& partition) {
+OffsetFetchPartitionResult position_of(const GroupEntry* entry, const TopicPartition& partition,
+                                       bool require_stable) {
   OffsetFetchPartitionResult result{.partition_index = partition.partition, .metadata = ""};
   if (entry == nullptr) return result;
+  if (require_stable && entry->is_unstable(partition)) {
+    result.error_code = ErrorCode::unstable_offset_commit;
+    return result;
+  }
   const auto found = entry->offsets.find(partition);
   if (found == entry->offsets.end()) return result;
   result.committed_offset = found->second.value.offset;
@@ -224,7 +229,8 @@ OffsetFetchResponse GroupOffsets::fetch(const OffsetFetchRequest& request) const
     for (const auto& topic : *request.topics) {
       auto& result = response.topics.emplace_back(OffsetFetchTopicResult{.name = topic.name});
       for (const auto index : topic.partition_indexes) {
-        result.partitions.push_back(position_of(entry, {topic.name, index}));
+        result.partitions.push_back(
+            position_of(entry, {topic.name, index}, request.require_stable));
       }
     }
     return response;
@@ -234,7 +240,8 @@ OffsetFetchResponse GroupOffsets::fetch(const OffsetFetchRequest& request) const
     if (response.topics.empty() || response.topics.back().name != partition.topic) {
       response.topics.push_back({.name = partition.topic});
     }
-    response.topics.back().partitions.push_back(position_of(entry, partition));
+    response.topics.back().partitions.push_back(
+        position_of(entry, partition, request.require_stable));
   }
   return response;
 }
@@ -259,7 +266,7 @@ std::vector<TopicPartition> GroupOffsets::expired_in(const GroupEntry& entry) co
       std::chrono::duration_cast<std::chrono::milliseconds>(config_.offsets_retention).count();
   std::vector<TopicPartition> expired;
   for (const auto& [partition, stored] : entry.offsets) {
-    if (entry.pending.contains(partition)) continue;
+    if (entry.pending.contains(partition) || entry.is_unstable(partition)) continue;
     if (std::find(subscribed.begin(), subscribed.end(), partition.topic) != subscribed.end())
       continue;
     const bool since_empty =
@@ -304,7 +311,8 @@ std::vector<Record> GroupOffsets::take_out(const Place& place, GroupEntry& entry
     tombstones.push_back(offset_record({place.group, partition}, std::nullopt, now));
   }
   const bool is_over = entry.group.state() == GroupState::empty && entry.offsets.empty() &&
-                       entry.pending.empty() && !entry.group.next_deadline();
+                       entry.pending.empty() && entry.transactional.empty() &&
+                       entry.transactional_appends == 0 && !entry.group.next_deadline();
   if (is_over) {
     if (entry.group.generation() > Generation{0}) {
       tombstones.push_back(group_record(place.group, std::nullopt, now));
@@ -335,5 +343,7 @@ void GroupOffsets::on_deleted(const std::vector<TopicPartition>& partitions) {
                 });
   }
 }
+
+ErrorCode offset_commit_error(ErrorCode error) { return commit_error(error); }
 
 }  // namespace logquake::kafka

@@ -13,6 +13,9 @@
 
 namespace logquake::kafka {
 
+/// What a committer is told when the record could not be written. Source: K-API-8.
+ErrorCode offset_commit_error(ErrorCode error);
+
 class GroupOffsets {
  public:
   /// `exists` tells whether a partition is in the broker's metadata; it does not block.
@@ -24,6 +27,15 @@ class GroupOffsets {
   /// Blocks until the positions are replicated.
   OffsetCommitResponse commit(const OffsetCommitRequest& request);
   OffsetFetchResponse fetch(const OffsetFetchRequest& request) const;
+  // ---- transactional_offsets.cc ----
+  /// Appends records in the transaction without waiting for replication; their base offset.
+  using TransactionalAppend = std::function<Outcome<Offset>(std::vector<Record>)>;
+  OffsetCommitResponse commit_in_transaction(const OffsetCommitRequest& request,
+                                             ProducerId producer,
+                                             const TransactionalAppend& append);
+  /// The marker at `marker` of that partition of __consumer_offsets is replicated.
+  void on_marker(std::int32_t partition, ProducerId producer, Offset marker, bool commits);
+
   // ---- group_deletion.cc: both block until the tombstones are replicated ----
   DeleteGroupsResponse remove(const DeleteGroupsRequest& request);
   OffsetDeleteResponse remove(const OffsetDeleteRequest& request);
@@ -48,6 +60,7 @@ class GroupOffsets {
                             OffsetCommitResponse& response) const;
   void write_commits(const Place& place, std::vector<Commit>& commits);
   void state_commit(const Place& place, const Commit& commit);
+  ErrorCode check_transactional(const OffsetCommitRequest& request);
   void expire();
   std::vector<TopicPartition> expired_in(const GroupEntry& entry) const;
   void forget(const Place& place, GroupEntry& entry, const std::vector<TopicPartition>& partitions);

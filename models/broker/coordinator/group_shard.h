@@ -1,9 +1,11 @@
 // What a coordinator holds in memory for one partition of __consumer_offsets. Internal to it.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "models/broker/coordinator/group_records.h"
 #include "models/groups/group.h"
@@ -17,6 +19,18 @@ struct StoredOffset {
   Offset log_offset;
 };
 
+/// An offset that counts once its transaction commits (K-OFS-8).
+struct TransactionalOffset {
+  ProducerId producer;
+  TopicPartition partition;
+  StoredOffset stored;
+};
+
+/// Applies the marker at `marker` to what its producer wrote before it. Returns the offsets that took effect.
+std::vector<TransactionalOffset> end_transaction(std::vector<TransactionalOffset>& pending,
+                                                 std::map<TopicPartition, StoredOffset>& offsets,
+                                                 ProducerId producer, Offset marker, bool commits);
+
 struct GroupEntry {
   explicit GroupEntry(Group rules) : group(std::move(rules)) {}
 
@@ -24,6 +38,13 @@ struct GroupEntry {
   Timestamp state_timestamp = no_timestamp;  // wall clock: since when the group has its state
   std::map<TopicPartition, StoredOffset> offsets;
   std::map<TopicPartition, int> pending;  // commits that are being replicated
+  std::vector<TransactionalOffset> transactional;
+  int transactional_appends = 0;  // admitted, and not in the log yet
+
+  bool is_unstable(const TopicPartition& partition) const {
+    return transactional_appends > 0 ||
+           std::ranges::count(transactional, partition, &TransactionalOffset::partition) > 0;
+  }
 };
 
 struct GroupShard {

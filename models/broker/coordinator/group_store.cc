@@ -17,12 +17,31 @@ struct LoadedRecords {
   std::map<std::string, StoredGroup> groups;
   std::map<std::string, std::map<TopicPartition, StoredOffset>> offsets;
 
-  Outcome<> take(const Record& record, Offset log_offset) {
+  std::map<std::string, std::vector<TransactionalOffset>> transactional;
+
+  Outcome<> take(const wire::RecordBatch& batch) {
+    const auto& header = batch.header;
+    if (const auto marker = wire::marker_in(batch)) {
+      for (auto& [group, pending] : transactional)
+        end_transaction(pending, offsets[group], header.producer_id, header.base_offset,
+                        marker->commits);
+      return {};
+    }
+    for (const auto& [delta, record] : batch.records) {
+      if (auto taken = take(record, header.base_offset + delta, header); !taken) return taken;
+    }
+    return {};
+  }
+
+  Outcome<> take(const Record& record, Offset log_offset, const wire::BatchHeader& header) {
     auto entry = read_group_record(record);
     if (!entry) return entry.error();
     if (auto* offset = std::get_if<OffsetEntry>(&*entry)) {
       auto& of_group = offsets[offset->key.group];
-      if (offset->value) {
+      if (offset->value && header.is_transactional) {
+        transactional[offset->key.group].push_back(
+            {header.producer_id, offset->key.partition, {std::move(*offset->value), log_offset}});
+      } else if (offset->value) {
         of_group[offset->key.partition] = {std::move(*offset->value), log_offset};
       } else {
         of_group.erase(offset->key.partition);
@@ -122,9 +141,9 @@ std::vector<GroupStore::Place> GroupStore::places() const {
 std::optional<GroupShard> GroupStore::load(const TopicPartition& partition,
                                            const IsWanted& is_wanted) {
   LoadedRecords loaded;
-  const bool is_done = read_records(
-      node_, logs_.find(partition), is_wanted,
-      [&](const Record& record, Offset offset) { return loaded.take(record, offset); });
+  const bool is_done =
+      read_batches(node_, logs_.find(partition), is_wanted,
+                   [&](const wire::RecordBatch& batch) { return loaded.take(batch); });
   if (!is_done) return std::nullopt;
   if (mistakes_.loads_nothing) loaded = {};
 
@@ -145,6 +164,9 @@ std::optional<GroupShard> GroupStore::load(const TopicPartition& partition,
       for (auto& [name, stored] : offsets) stored.value.expire_timestamp = 0;
     }
     if (!offsets.empty()) entry_of(group).offsets = std::move(offsets);
+  }
+  for (auto& [group, pending] : loaded.transactional) {
+    if (!pending.empty()) entry_of(group).transactional = std::move(pending);
   }
   return shard;
 }

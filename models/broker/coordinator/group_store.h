@@ -51,6 +51,11 @@ class GroupStore {
   Place place_of(const std::string& group) const;
   void remove(const Place& place);
 
+  /// The partition of __consumer_offsets that holds the group.
+  std::int32_t home_of(const std::string& group) const { return partition_of(group); }
+  bool has_loaded(std::int32_t partition) const {
+    return topic_.check(partition) == ErrorCode::none;
+  }
   bool is_loading() const { return topic_.is_loading(); }
   /// Calls `each` with every group.
   template <class Each>

@@ -8,25 +8,23 @@ namespace {
 constexpr std::int64_t load_chunk_bytes = 5 << 20;  // offsets.load.buffer.size
 
 Outcome<> take_all(const RecordData& records, Offset& position,
-                   const std::function<Outcome<>(const Record&, Offset)>& take) {
+                   const std::function<Outcome<>(const wire::RecordBatch&)>& take) {
   auto batches = wire::split(records.view());
   if (!batches) return batches.error();
   for (const auto& view : batches->batches) {
     position = view.header.last_offset() + 1;
-    if (view.header.is_control) continue;
+
     auto batch = wire::decode(view.bytes);
     if (!batch) return batch.error();
-    for (const auto& [delta, record] : batch->records) {
-      if (auto taken = take(record, view.header.base_offset + delta); !taken) return taken;
-    }
+    if (auto taken = take(*batch); !taken) return taken;
   }
   return {};
 }
 
 }  // namespace
 
-bool read_records(sim::Node& node, const Log* log, const IsWanted& is_wanted,
-                  const std::function<Outcome<>(const Record&, Offset)>& take) {
+bool read_batches(sim::Node& node, const Log* log, const IsWanted& is_wanted,
+                  const std::function<Outcome<>(const wire::RecordBatch&)>& take) {
   if (log == nullptr) return true;
   Offset position = log->log_start();
   const Offset end = log->log_end();
@@ -44,6 +42,17 @@ Outcome<RecordData> batch_of(std::vector<Record> records) {
   const auto bytes = wire::encode(wire::make_batch(std::move(records)));
   if (!bytes) return bytes.error();
   return RecordData(*bytes);
+}
+
+bool read_records(sim::Node& node, const Log* log, const IsWanted& is_wanted,
+                  const std::function<Outcome<>(const Record&, Offset)>& take) {
+  return read_batches(node, log, is_wanted, [&take](const wire::RecordBatch& batch) -> Outcome<> {
+    if (batch.header.is_control) return {};
+    for (const auto& [delta, record] : batch.records) {
+      if (auto taken = take(record, batch.header.base_offset + delta); !taken) return taken;
+    }
+    return {};
+  });
 }
 
 }  // namespace logquake::kafka

@@ -30,6 +30,10 @@ using IsWanted = std::function<bool()>;
 /// wanted to the end. What cannot be read is given up, as Kafka does; the rest is served.
 bool read_records(sim::Node& node, const Log* log, const IsWanted& is_wanted,
                   const std::function<Outcome<>(const Record&, Offset)>& take);
+/// The same for whole batches, transaction markers included.
+bool read_batches(sim::Node& node, const Log* log, const IsWanted& is_wanted,
+                  const std::function<Outcome<>(const wire::RecordBatch&)>& take);
+
 /// One batch of them, as a coordinator writes it. Errors: CORRUPT_MESSAGE.
 Outcome<RecordData> batch_of(std::vector<Record> records);
 

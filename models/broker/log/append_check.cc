@@ -121,7 +121,7 @@ Result<wire::BatchHeader, AppendError> check_batch(ByteView records, const Topic
   if (header->is_control && origin == AppendOrigin::client) {
     return refused(ErrorCode::invalid_record, "a control batch from a client");
   }
-  if (header->has_producer() && header->base_sequence < 0) {
+  if (header->has_producer() && header->base_sequence < 0 && !header->is_control) {
     return refused(ErrorCode::invalid_record, "a producer without a sequence");
   }
   RecordCheck check(config, now);
@@ -135,10 +135,8 @@ Result<wire::BatchHeader, AppendError> check_batch(ByteView records, const Topic
   }
   if (!is_rebuilt(*header, config) && size > config.segment_bytes)
     return beyond_segment(size, config);
-  if (header->is_transactional) {
-    // Without a transaction coordinator no transaction is ever open here (K-API-P4).
-    return refused(ErrorCode::invalid_txn_state, "no transaction is open on this partition");
-  }
+  if (header->is_transactional && !header->has_producer())
+    return refused(ErrorCode::invalid_record, "a transactional batch without a producer id");
   return header;
 }
 

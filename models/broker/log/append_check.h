@@ -15,6 +15,14 @@ namespace logquake::kafka {
 /// Who appends: producers are held to their sequences, the group coordinator is trusted.
 enum class AppendOrigin : std::uint8_t { client, coordinator };
 
+/// What must still hold at the instant when a transaction's batch or marker is appended.
+struct AppendConditions {
+  /// The producer's last marker when verification began; nothing: verification is off (K-API-P4).
+  std::optional<Offset> guard{};
+  bool is_v2 = false;                          // K-LOG-53, K-LOG-54
+  LeaderEpoch leader_epoch = no_leader_epoch;  // in which a coordinator has loaded its state
+};
+
 /// One record that was refused; `index` counts within the batch.
 struct RefusedRecord {
   std::int32_t index = 0;

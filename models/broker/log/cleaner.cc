@@ -23,8 +23,11 @@ class BatchCleaner {
       : newest_(newest), rules_(rules) {}
 
   Outcome<> clean(const wire::BatchView& view) {
-    // Markers go with their transactions, and there are none yet (K-RET-6).
-    if (view.header.is_control) return keep(view);
+    if (view.header.is_control) return clean_marker(view);
+    if (view.header.is_transactional && rules_.with_data != nullptr)
+      rules_.with_data->insert(view.header.producer_id);
+    const bool is_aborted =
+        rules_.transactions != nullptr && rules_.transactions->is_aborted(view.header);
     auto batch = wire::decode(view.bytes);
     if (!batch) return batch.error();
     const auto horizon =
@@ -33,7 +36,7 @@ class BatchCleaner {
     bool has_tombstone = false;
     for (auto& element : batch->records) {
       const Offset offset = view.header.base_offset + element.offset_delta;
-      if (!is_kept(element.record, offset, horizon)) {
+      if (is_aborted || !is_kept(element.record, offset, horizon)) {
         note_removed(cleaned_.removed, offset, offset);
         continue;
       }
@@ -52,6 +55,22 @@ class BatchCleaner {
   Cleaned take() && { return std::move(cleaned_); }
 
  private:
+  // A marker outlives its transaction's records by delete.retention.ms, so that a consumer which has read those still finds it (K-RET-6).
+  Outcome<> clean_marker(const wire::BatchView& view) {
+    const auto& header = view.header;
+    if (rules_.with_data == nullptr || rules_.with_data->erase(header.producer_id) > 0 ||
+        rules_.transactions->last_marker(header.producer_id) == header.base_offset)
+      return keep(view);
+    if (!header.has_delete_horizon) {
+      auto batch = wire::decode(view.bytes);
+      if (!batch) return batch.error();
+      return rewrite(*batch, true);
+    }
+    if (rules_.now < header.base_timestamp) return keep(view);
+    note_removed(cleaned_.removed, header.base_offset, header.base_offset);
+    return {};
+  }
+
   bool is_kept(const Record& record, Offset offset, std::optional<Timestamp> horizon) const {
     if (offset >= newest_.end()) return true;
     if (!record.key) return false;
@@ -104,12 +123,14 @@ class BatchCleaner {
 
 }  // namespace
 
-Outcome<bool> NewestOffsets::read(ByteView batches, Offset from) {
+Outcome<bool> NewestOffsets::read(ByteView batches, Offset from,
+                                  const TransactionIndex* transactions) {
   const auto views = wire::split(batches);
   if (!views) return views.error();
   for (const auto& view : views->batches) {
     if (view.header.last_offset() < from) continue;
-    if (!view.header.is_control) {
+    if (!view.header.is_control &&
+        (transactions == nullptr || !transactions->is_aborted(view.header))) {
       const auto batch = wire::decode(view.bytes);
       if (!batch) return batch.error();
       for (const auto& [delta, record] : batch->records) {

@@ -7,8 +7,10 @@
 #include <limits>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
+#include "models/broker/log/transaction_index.h"
 #include "models/broker/storage_facts.h"
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
@@ -26,7 +28,7 @@ class NewestOffsets {
 
   /// Reads whole batches on, in the order of the log; records below `from` count as clean. Whether
   /// there was room for all of them. Errors: CORRUPT_MESSAGE.
-  Outcome<bool> read(ByteView batches, Offset from);
+  Outcome<bool> read(ByteView batches, Offset from, const TransactionIndex* transactions = nullptr);
   /// Everything below `offset` has been read, also where nothing is there.
   void note_end(Offset offset) { end_ = offset; }
 
@@ -45,6 +47,9 @@ struct CleaningRules {
   Timestamp now = 0;
   std::int64_t delete_retention_ms = 0;            // delete.retention.ms
   std::map<ProducerId, Offset> last_of_producers;  // where the last batch of each one ends
+  const TransactionIndex* transactions = nullptr;
+  /// Producers of which this pass has met a batch since their last marker; it spans the segments.
+  std::set<ProducerId>* with_data = nullptr;
 };
 
 /// What is left of some batches, and what went.

@@ -45,7 +45,8 @@ Log::Segments::const_iterator Log::segment_of(Offset offset) const {
 // ---- writing ----
 
 Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, LeaderEpoch epoch,
-                                                    AppendOrigin origin) {
+                                                    AppendOrigin origin,
+                                                    const AppendConditions& conditions) {
   const std::lock_guard lock(changing_);
   if (auto usable = check_usable(); !usable) return append_error(usable.error());
   auto header = check_batch(records.view(), *config_, node().wall_clock(), origin);
@@ -70,6 +71,11 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
       node().probe(sequence_refused);
       return append_error(fits.error());
     }
+  }
+  if (header->is_transactional || transactions_.is_open(header->producer_id)) {
+    const auto fits = header->is_control ? check_marker(*header, *batch, conditions.is_v2)
+                                         : check_transaction(*header, origin, conditions);
+    if (!fits) return append_error(fits.error());
   }
   node().yield(between_check_and_append);
   if (auto usable = check_usable(); !usable) return append_error(usable.error());
@@ -141,6 +147,10 @@ Outcome<> Log::write(ByteView batch, const wire::BatchHeader& header, bool as_le
   log_end_ = header.last_offset() + 1;
   note_change();
   producers_.apply(header);
+  if (header.is_transactional) {
+    transactions_.apply(header, batch);
+    first_unverified_.erase(header.producer_id);
+  }
   node().record(BatchAppended{.partition = to_string(partition_),
                               .broker = directory_.broker(),
                               .as_leader = as_leader,
@@ -335,6 +345,7 @@ Outcome<> Log::truncate_to(Offset offset) {
     note_change();
   }
   epochs_.truncate_from_end(end);
+  transactions_.truncate(end);
   high_watermark_ = std::min(high_watermark_, end);
   log_start_ = std::min(log_start_, end);
   log_end_ = end;
@@ -370,6 +381,7 @@ Outcome<> Log::restart_locked(Offset offset) {
   segments_.clear();
   segments_.emplace(offset, std::move(*fresh));
   producers_.clear();
+  transactions_ = {};
   epochs_.clear();
   log_start_ = high_watermark_ = log_end_ = first_dirty_ = offset;
   note_change();
@@ -427,7 +439,8 @@ Outcome<> Log::flush_if_due() {
 }
 
 void Log::expire_producers(Duration expiration) {
-  producers_.expire(unix_milliseconds(node().wall_clock()), expiration);
+  producers_.expire(unix_milliseconds(node().wall_clock()), expiration, &transactions_);
+  transactions_.forget_markers(Offset{0}, log_start_ - 1);
 }
 
 Outcome<> Log::close() {

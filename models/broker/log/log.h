@@ -24,6 +24,7 @@
 #include "models/broker/log/log_directory.h"
 #include "models/broker/log/producer_states.h"
 #include "models/broker/log/segment.h"
+#include "models/broker/log/transaction_index.h"
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
 #include "models/protocol/record.h"
@@ -102,6 +103,7 @@ class Log {
   Log& operator=(const Log&) = delete;
 
   const TopicPartition& partition() const { return partition_; }
+  const std::string& folder() const { return folder_; }
   /// As it is now: it may change at any time.
   const TopicConfig& config() const { return *config_; }
   void set_config(const TopicConfig& config) { config_ = config; }
@@ -116,7 +118,9 @@ class Log {
   Offset high_watermark() const { return high_watermark_; }
   /// min(high watermark, first unstable offset); without transactions the high watermark
   /// (K-LOG-31).
-  Offset last_stable_offset() const { return high_watermark_; }
+  Offset last_stable_offset() const {
+    return std::max(log_start_, transactions_.last_stable(high_watermark_));
+  }
   /// Below it everything is known to be durable (K-REC-2).
   Offset recovery_point() const { return recovery_point_; }
   std::int64_t size_bytes() const;
@@ -137,7 +141,10 @@ class Log {
   /// `epoch` is the leader's, begun with begin_epoch(). Errors: NOT_LEADER_OR_FOLLOWER where
   /// another epoch has begun meanwhile; those of the checks; KAFKA_STORAGE_ERROR.
   Result<Appended, AppendError> append_as_leader(const RecordData& records, LeaderEpoch epoch,
-                                                 AppendOrigin origin = AppendOrigin::client);
+                                                 AppendOrigin origin = AppendOrigin::client,
+                                                 const AppendConditions& conditions = {});
+  /// A batch waits for its coordinator's verification. Should that fail, later batches of the producer must not overtake its retry (K-LOG-43).
+  void begin_verification(const wire::BatchHeader& header);
   /// Appends a leader's batches as they are (K-REP-15); a cut-off last one is left out. May block.
   /// Returns the log end. Errors: CORRUPT_MESSAGE (CRC or structure; nothing of that batch or after
   /// it was appended), OFFSET_OUT_OF_RANGE (a base offset below the log end: unexpected append
@@ -217,6 +224,7 @@ class Log {
   Outcome<> remove();
 
   const ProducerStates& producers() const { return producers_; }
+  const TransactionIndex& transactions() const { return transactions_; }
   std::size_t segment_count() const { return segments_.size(); }
 
  private:
@@ -262,10 +270,14 @@ class Log {
   Outcome<> replay_producers(const std::vector<wire::BatchHeader>& headers);
   Outcome<> rebuild_producers();
 
+  // log_transactions.cc
+  Outcome<> check_transaction(const wire::BatchHeader& header, AppendOrigin origin,
+                              const AppendConditions& conditions) const;
+  Outcome<> check_marker(const wire::BatchHeader& header, ByteView batch, bool is_v2) const;
   // log_cleaning.cc
   struct OldSegment;
   Outcome<> clean_group(std::span<const OldSegment> group, const NewestOffsets& newest,
-                        const Cleanable& range);
+                        const Cleanable& range, std::set<ProducerId>& with_data);
   Outcome<> swap_in(std::span<const OldSegment> group, const Segment& fresh);
 
   // log_retention.cc
@@ -281,6 +293,8 @@ class Log {
   Segments segments_;  // Invariant: never empty once open; keys are the segments' base offsets
   LeaderEpochs epochs_;
   ProducerStates producers_;
+  TransactionIndex transactions_;
+  std::map<ProducerId, std::pair<ProducerEpoch, std::int32_t>> first_unverified_;  // sequences
   std::set<Offset> snapshots_;  // where there is a file of producers
   Offset log_start_;
   Offset log_end_;

@@ -70,12 +70,13 @@ Outcome<> Log::clean(std::size_t most_keys) {
     if (segment.next_base <= range.first_dirty) continue;
     const auto bytes = segment.file.read_all();
     if (!bytes) return failed("clean", bytes.error());
-    const auto all = newest.read(*bytes, range.first_dirty);
+    const auto all = newest.read(*bytes, range.first_dirty, &transactions_);
     if (!all) return all.error();
     if (!*all) break;
     newest.note_end(segment.next_base);
   }
 
+  std::set<ProducerId> with_data;
   // Small neighbours become one segment.
   for (std::size_t first = 0; first < old.size() && old[first].base < newest.end();) {
     std::size_t count = 1;
@@ -87,7 +88,8 @@ Outcome<> Log::clean(std::size_t most_keys) {
     }
     // Where the log was cut meanwhile nothing of this round counts (K-RET-9).
     if (truncations != truncations_ || closed_) return {};
-    if (auto done = clean_group(std::span(old).subspan(first, count), newest, range); !done)
+    if (auto done = clean_group(std::span(old).subspan(first, count), newest, range, with_data);
+        !done)
       return done;
     first += count;
   }
@@ -96,12 +98,14 @@ Outcome<> Log::clean(std::size_t most_keys) {
 }
 
 Outcome<> Log::clean_group(std::span<const OldSegment> group, const NewestOffsets& newest,
-                           const Cleanable& range) {
+                           const Cleanable& range, std::set<ProducerId>& with_data) {
   CleaningRules rules{
       .now = unix_milliseconds(node().wall_clock()),
       .delete_retention_ms =
           std::chrono::duration_cast<std::chrono::milliseconds>(config_->delete_retention).count(),
-      .last_of_producers = {}};
+      .last_of_producers = {},
+      .transactions = &transactions_,
+      .with_data = &with_data};
   if (directory_.defects().tombstones_expire_early) rules.delete_retention_ms = 0;
   for (const auto& [id, state] : producers_.producers()) {
     if (!state.batches.empty()) rules.last_of_producers[id] = state.batches.back().last_offset;
@@ -129,6 +133,7 @@ Outcome<> Log::clean_group(std::span<const OldSegment> group, const NewestOffset
       return {};
     }
     if (auto swapped = swap_in(group, *fresh); !swapped) return swapped;
+    for (const auto& [first, last] : cleaned->removed) transactions_.forget_markers(first, last);
     node().record(LogCleaned{.broker = directory_.broker(),
                              .partition = to_string(partition_),
                              .first_dirty = range.first_dirty,

@@ -8,6 +8,7 @@
 #include "models/broker/log/producer_snapshots.h"
 #include "models/broker/probes.h"
 #include "models/broker/storage_facts.h"
+#include "models/broker/transaction_defects.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
@@ -45,7 +46,9 @@ Outcome<> Log::load(const LogStart& start) {
     if (auto restarted = restart_locked(log_start_); !restarted) return restarted;
   }
   if (auto replayed = replay_producers(headers); !replayed) return replayed;
-  producers_.expire(unix_milliseconds(node().wall_clock()), start.producer_expiration);
+  producers_.expire(unix_milliseconds(node().wall_clock()), start.producer_expiration,
+                    &transactions_);
+  if (node().has(aborts_forgotten)) transactions_.forget_markers(Offset{0}, log_end_);
   first_dirty_ = start.first_dirty.value_or(log_start_);
   recovery_point_ = start.was_clean ? log_end_ : std::min(recovery_point_, log_end_);
   epochs_.truncate_from_end(log_end_);
@@ -146,8 +149,9 @@ Outcome<> Log::scan_segments(const LogStart& start, std::vector<wire::BatchHeade
         start.was_clean || (next != segments_.end() && next->first <= recovery_point_);
     auto scan = at->second.scan(
         !is_trusted && !directory_.defects().recovery_skips_crc,
-        [&](const wire::BatchHeader& header) {
+        [&](const wire::BatchHeader& header, ByteView batch) {
           headers.push_back(header);
+          transactions_.apply(header, batch);
           const auto latest = epochs_.latest();
           const LeaderEpoch epoch = header.partition_leader_epoch;
           if (!is_trusted && epoch >= LeaderEpoch{0} && (!latest || *latest < epoch)) {

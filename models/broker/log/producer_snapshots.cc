@@ -74,7 +74,7 @@ Outcome<ProducerStates> read_snapshot(ByteView bytes) {
     last.last_offset = Offset{in.int64()};
     const std::int32_t delta = in.int32();
     state.last_timestamp = last.timestamp = in.int64();
-    in.int32();  // the coordinator's epoch and the open transaction: none yet
+    in.int32();  // the coordinator's epoch and the open transaction: TransactionIndex rebuilds them
     in.int64();
     last.base_offset = last.last_offset - delta;
     if (last.last_sequence != no_sequence) {

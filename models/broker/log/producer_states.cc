@@ -56,11 +56,13 @@ void ProducerStates::apply(const wire::BatchHeader& batch) {
   if (state.batches.size() > ProducerState::window) state.batches.pop_front();
 }
 
-void ProducerStates::expire(Timestamp now, Duration expiration) {
+void ProducerStates::expire(Timestamp now, Duration expiration,
+                            const TransactionIndex* transactions) {
   const auto milliseconds =
       std::chrono::duration_cast<std::chrono::milliseconds>(expiration).count();
   std::erase_if(producers_, [&](const auto& entry) {
-    return now - entry.second.last_timestamp >= milliseconds;
+    return now - entry.second.last_timestamp >= milliseconds &&
+           (transactions == nullptr || !transactions->is_open(entry.first));
   });
 }
 

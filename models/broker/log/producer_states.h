@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "models/broker/log/transaction_index.h"
 #include "models/protocol/errors.h"
 #include "models/protocol/ids.h"
 #include "models/protocol/wire/record_batch.h"
@@ -33,8 +34,7 @@ struct ProducerState {
   bool operator==(const ProducerState&) const = default;
 };
 
-/// A plain value: rules without a disk. Transactions come with their own part; a batch that claims
-/// to belong to one never gets here.
+/// A plain value: rules without a disk. TransactionIndex has their transactions.
 class ProducerStates {
  public:
   /// The retained batch of which `batch` is a repetition. Source: K-LOG-41.
@@ -51,7 +51,13 @@ class ProducerStates {
 
   /// Forgets producers whose last timestamp lies more than `expiration` before `now`. Source:
   /// K-LOG-48.
-  void expire(Timestamp now, Duration expiration);
+  /// Those with an open transaction stay.
+  void expire(Timestamp now, Duration expiration, const TransactionIndex* transactions = nullptr);
+  /// -1 for an unknown producer.
+  ProducerEpoch epoch_of(ProducerId id) const {
+    const auto found = producers_.find(id);
+    return found == producers_.end() ? no_producer_epoch : found->second.epoch;
+  }
   void clear() { producers_.clear(); }
 
   const std::map<ProducerId, ProducerState>& producers() const { return producers_; }

@@ -68,7 +68,11 @@ class Segment {
         break;
       }
       note(batch->header, outcome.valid_bytes);
-      each(batch->header);
+      if constexpr (requires { each(batch->header, batch->bytes); }) {
+        each(batch->header, batch->bytes);
+      } else {
+        each(batch->header);
+      }
       outcome.valid_bytes += static_cast<std::int64_t>(batch->bytes.size());
       rest = rest.subspan(batch->bytes.size());
     }

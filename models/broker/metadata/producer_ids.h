@@ -15,7 +15,7 @@ class ProducerIds {
   ProducerIds(sim::Node& node, ControlPlane& control_plane, BrokerId self);
 
   /// A fresh id with epoch 0. Blocks when the block is used up. Transactional ids are refused:
-  /// there is no transaction coordinator yet.
+  /// they belong to the TransactionCoordinator.
   InitProducerIdResponse handle(const InitProducerIdRequest& request);
 
  private:

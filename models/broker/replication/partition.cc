@@ -172,10 +172,11 @@ void Partition::stop(bool for_good) {
 // ---- as leader ----
 
 Result<LeaderAppend, AppendError> Partition::append(const RecordData& records, std::int16_t acks,
-                                                    AppendOrigin origin) {
+                                                    AppendOrigin origin,
+                                                    const AppendConditions& conditions) {
   context_.node.yield(before_append);
   const Lock lock(changing_);
-  if (!replica_.is_leader()) {
+  if (!replica_.is_leader() || replica_.check_epoch(conditions.leader_epoch) != ErrorCode::none) {
     return AppendError{
         .code = ErrorCode::not_leader_or_follower,
         .message = format("append to {}: broker {} does not lead it", name_, context_.self),
@@ -190,7 +191,7 @@ Result<LeaderAppend, AppendError> Partition::append(const RecordData& records, s
     }
   }
   const LeaderEpoch epoch = replica_.leader_epoch();
-  auto appended = log_.append_as_leader(records, epoch, origin);
+  auto appended = log_.append_as_leader(records, epoch, origin, conditions);
   if (!appended) return appended.error();
   context_.node.yield(between_append_and_high_watermark);
   if (!appended->is_duplicate) {

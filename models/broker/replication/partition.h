@@ -163,7 +163,9 @@ class Partition {
   /// Checks leadership and, for acks=-1, the ISR, and appends one batch (K-LOG-12 to 18). May
   /// block.
   Result<LeaderAppend, AppendError> append(const RecordData& records, std::int16_t acks,
-                                           AppendOrigin origin);
+                                           AppendOrigin origin,
+                                           const AppendConditions& conditions = {});
+  void begin_verification(const wire::BatchHeader& header) { log_.begin_verification(header); }
   /// Whether an append can be answered yet (K-REP-26).
   std::optional<ErrorCode> acknowledge(const LeaderAppend& append) const {
     return replica_.acknowledge(append.appended.last_offset + 1, append.epoch,

@@ -140,10 +140,11 @@ std::vector<ErrorCode> ReplicaManager::wait_for_acknowledgement(
 }
 
 Outcome<Offset> ReplicaManager::append_and_wait(const TopicPartition& partition,
-                                                const RecordData& records, Duration timeout) {
+                                                const RecordData& records, Duration timeout,
+                                                const AppendConditions& conditions) {
   const auto found = find(partition);
   if (!found) return found.error();
-  auto append = (*found)->append(records, -1, AppendOrigin::coordinator);
+  auto append = (*found)->append(records, -1, AppendOrigin::coordinator, conditions);
   if (!append) return Error{append.error().code, append.error().message};
   const Offset base = append->appended.base_offset;
   const auto errors = wait_for_acknowledgement({{*found, std::move(*append)}}, timeout);

@@ -61,7 +61,7 @@ class ReplicaManager {
   /// coordinators do. Returns the base offset. Blocks for at most `timeout`. Errors: as a producer
   /// with acks=-1 gets them.
   Outcome<Offset> append_and_wait(const TopicPartition& partition, const RecordData& records,
-                                  Duration timeout);
+                                  Duration timeout, const AppendConditions& conditions = {});
   /// Blocks until every append can be answered or `timeout` is over; the answers, REQUEST_TIMED_OUT
   /// for those that are late (K-REP-26).
   std::vector<ErrorCode> wait_for_acknowledgement(const std::vector<PendingAppend>& appends,

@@ -27,12 +27,14 @@
 #include "models/broker/server/faulty_dispatch.h"
 #include "models/broker/server/fetch_handler.h"
 #include "models/broker/server/group_requests.h"
+#include "models/broker/server/log_inspection.h"
 #include "models/broker/server/metadata_handler.h"
 #include "models/broker/server/offsets_handler.h"
 #include "models/broker/server/partition_handler.h"
 #include "models/broker/server/produce_handler.h"
 #include "models/broker/server/records_handler.h"
 #include "models/broker/server/request_dispatcher.h"
+#include "models/broker/server/transaction_handler.h"
 #include "models/broker/zookeeper/settings_listener.h"
 #include "models/broker/zookeeper/zookeeper_controller.h"
 #include "models/broker/zookeeper/zookeeper_store.h"
@@ -88,7 +90,12 @@ class BrokerProcess {
         producer_ids_(node, store_, BrokerId(config_.broker_id)),
         finder_(metadata_, creation_),
         groups_(node, config_, logs_, group_services()),
-        produce_(node, replicas_, metadata_),
+        transactions_(node, config_, metadata_, replicas_, producer_ids_),
+        verifier_(node, config_, metadata_),
+        transaction_handler_{node,          config_,       metadata_, replicas_,
+                             producer_ids_, transactions_, verifier_, groups_},
+        inspection_{config_, logs_, replicas_},
+        produce_(node, replicas_, metadata_, &verifier_),
         fetch_(node, config_, replicas_),
         offsets_(replicas_),
         control_(node, replicas_, metadata_, controller_, metadata_changed_),
@@ -112,6 +119,7 @@ class BrokerProcess {
     replicas_.listen_to_leadership(
         [this](const TopicPartition& partition, LeaderEpoch epoch, bool leads) {
           groups_.on_leadership(partition, epoch, leads);
+          transactions_.on_leadership(partition, epoch, leads);
         });
     const auto count = offsets_partitions().value_or(config_.offsets_topic_num_partitions);
     groups_.set_partition_count(count);
@@ -208,6 +216,13 @@ class BrokerProcess {
         .exists =
             [this](const TopicPartition& partition) {
               return metadata_.partition(partition) != nullptr;
+            },
+        .topics =
+            [this] {
+              std::map<std::string, GroupTopic> topics;
+              for (const auto& [name, topic] : metadata_.topics())
+                topics[name] = {topic.id, static_cast<std::int32_t>(topic.partitions.size())};
+              return topics;
             }};
   }
 
@@ -278,7 +293,7 @@ class BrokerProcess {
         ApiKey::produce, [this](const sim::Payload& body, const RequestContext& context) {
           const auto* request = body.as<ProduceRequest>();
           if (request == nullptr) return Answer{Answer::Kind::close, {}};
-          auto response = produce_.handle(*request, context.client_id);
+          auto response = produce_.handle(*request, context.client_id, context.api_version);
           if (request->acks != 0)
             return Answer{Answer::Kind::respond, sim::Payload(std::move(response))};
           return Answer{has_error(response) ? Answer::Kind::close : Answer::Kind::silent, {}};
@@ -301,7 +316,11 @@ class BrokerProcess {
     serve_with<AlterPartitionReassignmentsRequest>(partitions_);
     serve_with<ListPartitionReassignmentsRequest>(partitions_);
     serve_with<DeleteRecordsRequest>(records_);
-    serve_with<InitProducerIdRequest>(producer_ids_);
+    serve_with<DescribeTransactionsRequest>(transactions_);
+    serve_with<ListTransactionsRequest>(transactions_);
+    serve_with<DescribeProducersRequest>(inspection_);
+    serve_with<DescribeLogDirsRequest>(inspection_);
+    transaction_handler_.serve(dispatcher_);
     dispatcher_.serve<ControlledShutdownRequest>(
         [this](const ControlledShutdownRequest& request, const RequestContext&) {
           return controller_.shut_down(request);
@@ -372,6 +391,10 @@ class BrokerProcess {
   ProducerIds producer_ids_;
   CoordinatorFinder finder_;
   GroupCoordinator groups_;
+  TransactionCoordinator transactions_;
+  TransactionVerifier verifier_;
+  TransactionHandler transaction_handler_;
+  LogInspection inspection_;
   ProduceHandler produce_;
   FetchHandler fetch_;
   OffsetsHandler offsets_;

@@ -20,8 +20,7 @@ class CoordinatorFinder {
   /// (K-OPS-16). Without it, the topic's present one.
   void set_partition_count(std::int32_t count) { partition_count_ = count; }
 
-  /// Blocks while __consumer_offsets is created. Coordinators of transactions are refused as to a
-  /// client without permission: there are none.
+  /// Blocks while __consumer_offsets or __transaction_state is created.
   FindCoordinatorResponse handle(const FindCoordinatorRequest& request);
 
  private:

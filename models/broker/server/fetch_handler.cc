@@ -69,6 +69,11 @@ void FetchHandler::read(FetchTarget& target, std::int64_t limit, bool whole_firs
     return;
   }
   result.records = std::move(fetched->read.records);
+  if (result.aborted_transactions && !result.records.empty()) {
+    const Log& log = target.partition->log();
+    result.aborted_transactions =
+        log.transactions().aborted_between(target.ask.offset, log.last_stable_offset());
+  }
   target.note(bounds, fetched->version);
   target.answered_version = fetched->version;
 }

@@ -5,6 +5,7 @@
 
 #include "models/broker/facts.h"
 #include "models/broker/replication_defects.h"
+#include "models/broker/transactions/transaction_verifier.h"
 #include "models/protocol/wire/record_batch.h"
 
 namespace logquake::kafka {
@@ -14,17 +15,11 @@ namespace {
 constexpr std::string_view admin_client =
     "__admin_client";  // may write to internal topics (K-LOG-16)
 
-bool is_transactional(const RecordData& records) {
-  const auto header = wire::read_header(records.view());
-  return header && header->is_transactional;
-}
-
-/// Transactions are not served: their batches are refused as from a client without permission, as
-/// are those that come without a transactional id anyway (K-LOG-12).
 bool is_any_transactional(const ProduceRequest& request) {
   return std::ranges::any_of(request.topic_data, [](const ProduceTopic& topic) {
     return std::ranges::any_of(topic.partition_data, [](const ProducePartition& data) {
-      return is_transactional(data.records);
+      return wire::has_transactional_bit(data.records.view()) &&
+             wire::read_header(data.records.view()).ok();
     });
   });
 }
@@ -50,10 +45,11 @@ Result<LeaderAppend, AppendError> pretend_to_append(const Partition& partition,
 }  // namespace
 
 ProduceHandler::ProduceHandler(sim::Node& node, ReplicaManager& replicas,
-                               const MetadataImage& metadata)
+                               const MetadataImage& metadata, TransactionVerifier* verifier)
     : node_(node),
       replicas_(replicas),
       metadata_(metadata),
+      verifier_(verifier),
       mistakes_{
           .stores_nothing = node.has(stores_nothing),
           .acknowledges_early = node.has(stores_nothing) || node.has(ack_before_replication)} {}
@@ -81,18 +77,36 @@ void ProduceHandler::refuse(const TopicPartition& partition, ProducePartitionRes
                               .last_offset = appended_up_to});
 }
 
+Outcome<AppendConditions> ProduceHandler::admit(const ProduceRequest& request, Partition& partition,
+                                                const RecordData& records, std::int16_t version) {
+  if (!request.transactional_id || !wire::has_transactional_bit(records.view()))
+    return AppendConditions{};
+  auto admitted = verifier_->admit(*request.transactional_id, *wire::read_header(records.view()),
+                                   partition, version >= produce_of_v2);
+  constexpr std::int16_t knows_abortable = 11;  // K-TXN-51
+  if (admitted.is(ErrorCode::transaction_abortable) && version < knows_abortable)
+    return Error{ErrorCode::invalid_txn_state};
+  return admitted;
+}
+
 std::optional<PendingAppend> ProduceHandler::append(const ProduceRequest& request,
                                                     const TopicPartition& partition,
                                                     const RecordData& records,
-                                                    ProducePartitionResult& result) {
+                                                    ProducePartitionResult& result,
+                                                    std::int16_t version) {
   const auto found = replicas_.find(partition);
   if (!found) {
     refuse(partition, result, found.error().code);
     return std::nullopt;
   }
+  const auto conditions = admit(request, **found, records, version);
+  if (!conditions) {
+    refuse(partition, result, conditions.error().code);
+    return std::nullopt;
+  }
   auto done = mistakes_.stores_nothing
                   ? pretend_to_append(**found, records)
-                  : (*found)->append(records, request.acks, AppendOrigin::client);
+                  : (*found)->append(records, request.acks, AppendOrigin::client, *conditions);
   if (!done) {
     refuse(partition, result, done.error().code);
     result.error_message = done.error().message;
@@ -107,8 +121,10 @@ std::optional<PendingAppend> ProduceHandler::append(const ProduceRequest& reques
   return PendingAppend{*found, std::move(*done)};
 }
 
-ProduceResponse ProduceHandler::handle(const ProduceRequest& request, std::string_view client_id) {
-  const bool has_transaction = is_any_transactional(request);
+ProduceResponse ProduceHandler::handle(const ProduceRequest& request, std::string_view client_id,
+                                       std::int16_t version) {
+  const bool lacks_id = (!request.transactional_id || verifier_ == nullptr) &&
+                        is_any_transactional(request);  // K-LOG-12
   ProduceResponse response;
   std::vector<PendingAppend> appended;
   std::vector<ProducePartitionResult*> results;  // of those appended
@@ -121,11 +137,11 @@ ProduceResponse ProduceHandler::handle(const ProduceRequest& request, std::strin
       const TopicPartition partition{topic.name, data.index};
       auto& result = answers.emplace_back();
       result.index = data.index;
-      const auto error = has_transaction ? ErrorCode::transactional_id_authorization_failed
-                                         : check(request, partition, data.records, client_id);
+      const auto error = lacks_id ? ErrorCode::transactional_id_authorization_failed
+                                  : check(request, partition, data.records, client_id);
       if (error != ErrorCode::none) {
         refuse(partition, result, error);
-      } else if (auto done = append(request, partition, data.records, result)) {
+      } else if (auto done = append(request, partition, data.records, result, version)) {
         appended.push_back(std::move(*done));
         results.push_back(&result);
       }

@@ -20,6 +20,21 @@ bool is_legal_software_name(std::string_view text) {
                              [](char c) { return is_alphanumeric(c) || c == '-' || c == '.'; });
 }
 
+// Source: K-API-0k.
+void add_features(const Release& release, ApiVersionsResponse& response) {
+  const auto add = [&response](const char* name, int wanted) {
+    if (wanted == 0) return;
+    const auto level = static_cast<std::int16_t>(wanted);
+    response.supported_features.push_back({name, 1, level});
+    response.finalized_features.push_back({name, level, level});
+  };
+  response.finalized_features_epoch = 1;
+  add("eligible.leader.replicas.version", release.features.eligible_leader_replicas ? 1 : 0);
+  add("group.version", release.features.consumer_groups ? 1 : 0);
+  add("metadata.version", release.is_kafka_4() ? 30 : 19);
+  add("transaction.version", release.features.transaction_version);
+}
+
 /// From which a client that is too new learns how to ask (K-API-18).
 ApiVersionsResponse unsupported_version(const ApiRange& range) {
   ApiVersionsResponse response;
@@ -54,6 +69,7 @@ ApiVersionsResponse RequestDispatcher::api_versions(const ApiVersionsRequest& re
     response.error_code = ErrorCode::invalid_request;
     return response;
   }
+  if (release_.features.kraft) add_features(release_, response);
   for (const auto& api : release_.apis) {
     const auto range = release_.handled_versions(api.key);
     const bool is_served = api.key == ApiKey::api_versions || handlers_.contains(api.key);

@@ -9,10 +9,14 @@
 #include "models/protocol/alter_configs.h"
 #include "models/protocol/alter_partition.h"
 #include "models/protocol/api_versions.h"
+#include "models/protocol/consumer_group_messages.h"
 #include "models/protocol/control.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/delete_records.h"
 #include "models/protocol/describe_cluster.h"
+#include "models/protocol/describe_log_dirs.h"
+#include "models/protocol/describe_quorum.h"
+#include "models/protocol/describe_topic_partitions.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/group_admin.h"
@@ -53,49 +57,54 @@ constexpr Api spoken(std::int16_t newest, std::int16_t flexible) {
 
 // Sorted by key.
 constexpr std::array apis{
-    spoken<ProduceRequest>(10, 9),
-    spoken<FetchRequest>(16, 12),
-    spoken<ListOffsetsRequest>(8, 6),
-    spoken<MetadataRequest>(12, 9),
+    spoken<ProduceRequest>(13, 9),
+    spoken<FetchRequest>(18, 12),
+    spoken<ListOffsetsRequest>(11, 6),
+    spoken<MetadataRequest>(13, 9),
     spoken<LeaderAndIsrRequest>(7, 4),
     spoken<StopReplicaRequest>(4, 2),
     spoken<UpdateMetadataRequest>(8, 6),
     spoken<ControlledShutdownRequest>(3, 3),
-    spoken<OffsetCommitRequest>(9, 8),
-    spoken<OffsetFetchRequest>(9, 6),
-    spoken<FindCoordinatorRequest>(4, 3),
+    spoken<OffsetCommitRequest>(10, 8),
+    spoken<OffsetFetchRequest>(10, 6),
+    spoken<FindCoordinatorRequest>(6, 3),
     spoken<JoinGroupRequest>(9, 6),
     spoken<HeartbeatRequest>(4, 4),
     spoken<LeaveGroupRequest>(5, 4),
     spoken<SyncGroupRequest>(5, 4),
-    spoken<DescribeGroupsRequest>(5, 5),
-    spoken<ListGroupsRequest>(4, 3),
-    spoken<ApiVersionsRequest>(3, 3),
+    spoken<DescribeGroupsRequest>(6, 5),
+    spoken<ListGroupsRequest>(5, 3),
+    spoken<ApiVersionsRequest>(4, 3),
     spoken<CreateTopicsRequest>(7, 5),
     spoken<DeleteTopicsRequest>(6, 4),
     spoken<DeleteRecordsRequest>(2, 2),
-    spoken<InitProducerIdRequest>(4, 2),
+    spoken<InitProducerIdRequest>(5, 2),
     spoken<OffsetForLeaderEpochRequest>(4, 4),
-    spoken<AddPartitionsToTxnRequest>(4, 3),
-    spoken<AddOffsetsToTxnRequest>(3, 3),
-    spoken<EndTxnRequest>(3, 3),
-    spoken<WriteTxnMarkersRequest>(1, 1),
-    spoken<TxnOffsetCommitRequest>(3, 3),
+    spoken<AddPartitionsToTxnRequest>(5, 3),
+    spoken<AddOffsetsToTxnRequest>(4, 3),
+    spoken<EndTxnRequest>(5, 3),
+    spoken<WriteTxnMarkersRequest>(2, 1),
+    spoken<TxnOffsetCommitRequest>(5, 3),
     spoken<DescribeConfigsRequest>(4, 4),
     spoken<AlterConfigsRequest>(2, 2),
+    spoken<DescribeLogDirsRequest>(5, 2),
     spoken<CreatePartitionsRequest>(3, 2),
     spoken<DeleteGroupsRequest>(2, 2),
     spoken<ElectLeadersRequest>(2, 2),
     spoken<IncrementalAlterConfigsRequest>(1, 1),
-    spoken<AlterPartitionReassignmentsRequest>(0, 0),
+    spoken<AlterPartitionReassignmentsRequest>(1, 0),
     spoken<ListPartitionReassignmentsRequest>(0, 0),
     spoken<OffsetDeleteRequest>(0, 1),
+    spoken<DescribeQuorumRequest>(2, 0),
     spoken<AlterPartitionRequest>(3, 0),
-    spoken<DescribeClusterRequest>(1, 0),
+    spoken<DescribeClusterRequest>(2, 0),
     spoken<DescribeProducersRequest>(0, 0),
     spoken<DescribeTransactionsRequest>(0, 0),
-    spoken<ListTransactionsRequest>(0, 0),
+    spoken<ListTransactionsRequest>(2, 0),
     spoken<AllocateProducerIdsRequest>(0, 0),
+    spoken<ConsumerGroupHeartbeatRequest>(1, 0),
+    spoken<ConsumerGroupDescribeRequest>(1, 0),
+    spoken<DescribeTopicPartitionsRequest>(0, 0),
 };
 
 }  // namespace

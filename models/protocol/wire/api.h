@@ -1,5 +1,5 @@
-// Every kind of request that clients, brokers and controllers of ZooKeeper mode send each other, in
-// the versions that Kafka 3.7.0 speaks. Source: K-API 4.0, K-MSG.
+// The codecs of the modelled requests, in every version from 0 to that of Kafka 4.3.1.
+// Source: K-API 4.0, K-API-0h, K-MSG.
 #pragma once
 
 #include <cstdint>

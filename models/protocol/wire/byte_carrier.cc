@@ -5,6 +5,7 @@
 
 #include "models/protocol/control.h"
 #include "models/protocol/envelope.h"
+#include "models/protocol/transactions.h"
 #include "models/protocol/wire/api.h"
 #include "models/protocol/wire/frame.h"
 #include "sim/base/check.h"
@@ -17,6 +18,8 @@ std::int16_t version_of_answer(const Api& api, const sim::Payload& body) {
   // Since version 5 errors stand beside topic ids; simulated brokers name the topics.
   const auto* leaders = body.as<LeaderAndIsrResponse>();
   if (leaders && !leaders->partition_errors.empty()) return 4;
+  const auto* added = body.as<AddPartitionsToTxnResponse>();
+  if (added && !added->results_by_topic.empty()) return 3;  // the form that producers get
   const auto* range = range_of(api.key);
   return range ? range->max : api.newest;
 }

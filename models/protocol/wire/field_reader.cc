@@ -96,6 +96,10 @@ void FieldReader::get(const FieldVersions& versions, std::string_view name, Valu
 }
 
 void FieldReader::get_optional(const FieldVersions& versions, std::string_view name, Value value) {
+  if (value.type->inner->kind == ValueType::Kind::structure) {
+    if (in_->int8() < 0) return value.type->clear(value.at);
+    return structure(Value{value.type->add(value.at), value.type->inner});
+  }
   const auto* inner = value.type->inner;
   value.type->clear(value.at);
   const auto length = get_length(inner->kind == ValueType::Kind::text);

@@ -98,6 +98,10 @@ void FieldWriter::put(const FieldVersions& versions, std::string_view name, Valu
     case ValueType::Kind::optional: {
       const auto* inner = value.type->inner;
       const auto held = value.type->held(value.at);
+      if (inner->kind == ValueType::Kind::structure) {
+        put_integer(held.count > 0 ? 1 : -1, 1);
+        if (held.count == 0) return;
+      }
       if (held.count > 0) return put(versions, name, {held.first, inner});
       return put_null(versions, name, inner->kind == ValueType::Kind::text);
     }

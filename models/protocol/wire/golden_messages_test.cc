@@ -1,4 +1,4 @@
-// Messages that Kafka 3.7.0 wrote, of every API, version and shape: read, and written again.
+// Messages that Kafka 3.7.0 and 4.3.1 wrote, of every API, version and shape: read, and written again.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -68,7 +68,8 @@ Bytes with_header(const Golden& golden) {
 // All recorded messages, each as a frame without its length.
 std::vector<Golden> recorded() {
   std::vector<Golden> all;
-  auto text = open_recording("messages.txt.gz");
+  std::istringstream text(open_recording("messages.txt.gz").str() +
+                          open_recording("messages-4.3.txt.gz").str());
   for (std::string line; std::getline(text, line);) {
     if (line.starts_with('#')) continue;
     std::istringstream words(line);
@@ -108,7 +109,7 @@ TEST(GoldenMessages, AreWrittenAsTheyWereRead) {
     ++count;
   }
 
-  EXPECT_EQ(count, 3122);
+  EXPECT_EQ(count, 3122 + 2390);
 }
 
 TEST(GoldenMessages, AreOfEveryVersion) {

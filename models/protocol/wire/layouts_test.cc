@@ -160,11 +160,20 @@ class Description {
 
 using Layouts = std::map<std::string, std::string>;
 
+// The layouts on file are those of 3.7.0. Golden messages cover the later versions.
+int newest_on_file(const std::string& message) {
+  std::ifstream file(LOGQUAKE_SOURCE_DIR "/models/protocol/wire/testdata/layouts.txt");
+  for (std::string line; std::getline(file, line);) {
+    if (line.starts_with(message + " ")) return std::stoi(line.substr(line.find('-') + 1));
+  }
+  return -1;
+}
+
 template <class... Requests>
 Layouts described() {
   Layouts all;
   const auto add = [&all]<class Message>(Message message, ApiKey key, std::string_view kind) {
-    Description description({0, api_of(key)->newest});
+    Description description({0, newest_on_file(format("{}{}", name_of(key), kind))});
     message.io(description);
     all[std::string(name_of(key)) + std::string(kind)] = description.text();
   };

@@ -28,7 +28,7 @@ struct ValueType {
     text,
     bytes,
     records,
-    optional,  // of a text, of bytes or of a list
+    optional,  // of a text, bytes, a list or a structure
     list,
     structure
   };

@@ -25,6 +25,8 @@ using Answers = std::vector<sim::Payload>;
 
 constexpr std::int16_t fetches_by_id = 13;
 constexpr std::int16_t deletes_by_id = 6;
+constexpr std::int16_t produces_by_id = 13;
+constexpr std::int16_t offsets_by_id = 10;
 
 /// One question, whose answer `mend` changes.
 template <class Request, class Mend>
@@ -49,6 +51,8 @@ KafkaExchange versions(const ApiVersionsRequest& request, const Release& release
     for (auto& range : response.api_keys) {
       if (const auto* api = release.api(range.api_key))
         range = {api->key, api->oldest, api->newest};
+      // Advertised although refused: librdkafka disables compression otherwise (K-API-0i).
+      if (range.api_key == ApiKey::produce) range.min_version = 0;
     }
   });
 }
@@ -80,7 +84,32 @@ KafkaExchange metadata(MetadataRequest request, std::int16_t version, const Topi
   });
 }
 
-Outcome<KafkaExchange> produce(ProduceRequest request, std::int16_t version) {
+// Produce 13, OffsetCommit 10 and OffsetFetch 10 name topics by id (K-API-0j).
+template <class Topics>
+void resolve_ids(Topics& topics, const TopicIds& ids) {
+  for (auto& topic : topics) topic.name = ids.name_of(std::exchange(topic.topic_id, {}));
+}
+
+template <class Topics, class Partitions>
+void restore_ids(Topics& topics, Partitions partitions, TopicIds& ids) {
+  for (auto& topic : topics) {
+    topic.topic_id = ids.id_of(topic.name);
+    for (auto& partition : topic.*partitions) {
+      if (partition.error_code == ErrorCode::unknown_topic_or_partition) ids.doubt();
+      if (TopicIds::is_unknown(topic.name)) partition.error_code = ErrorCode::unknown_topic_id;
+    }
+  }
+}
+
+KafkaExchange commit_by_id(OffsetCommitRequest request, TopicIds& ids) {
+  resolve_ids(request.topics, ids);
+  return one(std::move(request), [&ids](OffsetCommitResponse& response) {
+    restore_ids(response.topics, &OffsetCommitTopicResult::partitions, ids);
+  });
+}
+
+Outcome<KafkaExchange> produce(ProduceRequest request, std::int16_t version, TopicIds& ids) {
+  if (version >= produces_by_id) resolve_ids(request.topic_data, ids);
   constexpr std::int16_t knows_batches = 3;
   constexpr std::int16_t knows_storage_errors = 4;  // K-ERR-2
   for (auto& topic : request.topic_data) {
@@ -92,7 +121,9 @@ Outcome<KafkaExchange> produce(ProduceRequest request, std::int16_t version) {
     }
   }
   if (request.acks == 0) return KafkaExchange{{sim::Payload(std::move(request))}};
-  return one(std::move(request), [version](ProduceResponse& response) {
+  return one(std::move(request), [version, &ids](ProduceResponse& response) {
+    if (version >= produces_by_id)
+      restore_ids(response.responses, &ProduceTopicResult::partition_responses, ids);
     for (auto& topic : response.responses) {
       for (auto& partition : topic.partition_responses) {
         if (version < knows_storage_errors &&
@@ -137,6 +168,7 @@ Outcome<KafkaExchange> fetch(FetchRequest request, std::int16_t version, TopicId
 // K-API-2a
 KafkaExchange offsets(ListOffsetsRequest request, std::int16_t version) {
   constexpr Timestamp earliest_local = -4;
+  request.timeout_ms = 0;  // only for tiered storage
   for (auto& topic : request.topics) {
     for (auto& partition : topic.partitions) {
       if (partition.timestamp == earliest_local) partition.timestamp = earliest_timestamp;
@@ -175,37 +207,20 @@ KafkaExchange coordinators(const FindCoordinatorRequest& request, std::int16_t v
   return exchange;
 }
 
-KafkaExchange any_broker_as_coordinator(const FindCoordinatorRequest& request,
-                                        const Advertise& advertise) {
-  MetadataRequest brokers_only;
-  brokers_only.topics.emplace();
-  return {{sim::Payload(std::move(brokers_only))},
-          [&advertise, keys = request.coordinator_keys](const Answers& answers) {
-            const auto& brokers = answers.front().as<MetadataResponse>()->brokers;
-            FindCoordinatorResponse found{.error_code = ErrorCode::coordinator_not_available};
-            if (!brokers.empty())
-              found = {
-                  .node_id = brokers[0].node_id, .host = brokers[0].host, .port = brokers[0].port};
-            advertise_in(found, advertise);
-            for (const auto& key : keys)
-              found.coordinators.push_back(
-                  {key, found.node_id, found.host, found.port, found.error_code});
-            return sim::Payload(std::move(found));
-          }};
-}
-
 // K-API-9
-KafkaExchange offsets_of_groups(const OffsetFetchRequest& request) {
+KafkaExchange offsets_of_groups(OffsetFetchRequest request, bool by_id, TopicIds& ids) {
   KafkaExchange exchange;
-  for (const auto& group : request.groups) {
+  for (auto& group : request.groups) {
+    if (by_id && group.topics) resolve_ids(*group.topics, ids);
     exchange.questions.emplace_back(
         OffsetFetchRequest{group.group_id, group.topics, request.require_stable});
   }
-  exchange.answer = [groups = request.groups](const Answers& answers) {
+  exchange.answer = [groups = request.groups, by_id, &ids](const Answers& answers) {
     OffsetFetchResponse all;
     for (std::size_t at = 0; at < groups.size(); ++at) {
       const auto& found = *answers[at].as<OffsetFetchResponse>();
       all.groups.push_back({groups[at].group_id, found.topics, found.error_code});
+      if (by_id) restore_ids(all.groups.back().topics, &OffsetFetchTopicResult::partitions, ids);
     }
     return sim::Payload(std::move(all));
   };
@@ -238,8 +253,13 @@ KafkaExchange deletion(const DeleteTopicsRequest& request, const TopicIds& ids) 
 }
 
 bool needs_ids(const RequestEnvelope& request, const TopicIds& ids) {
+  const auto is_new = [&ids](const auto& topic) { return !ids.knows(topic.topic_id); };
+  if (const auto* asked = request.body.as<ProduceRequest>())
+    return request.api_version >= produces_by_id && std::ranges::any_of(asked->topic_data, is_new);
+  if (const auto* asked = request.body.as<OffsetCommitRequest>())
+    return request.api_version >= offsets_by_id && std::ranges::any_of(asked->topics, is_new);
+  if (request.api_key == ApiKey::offset_fetch) return request.api_version >= offsets_by_id;
   if (const auto* asked = request.body.as<FetchRequest>()) {
-    const auto is_new = [&ids](const auto& topic) { return !ids.knows(topic.topic_id); };
     return request.api_version >= fetches_by_id &&
            (std::ranges::any_of(asked->topics, is_new) ||
             std::ranges::any_of(asked->forgotten_topics, is_new));
@@ -260,7 +280,10 @@ Outcome<KafkaExchange> exchange(const Release& release, const RequestEnvelope& r
         ErrorCode::invalid_request,
         format("{} is not among the requests that it was offered", name_of(request.api_key))};
   }
-  if (const auto* asked = body.as<ProduceRequest>()) return produce(*asked, version);
+  if (const auto* asked = body.as<ProduceRequest>()) return produce(*asked, version, ids);
+  if (const auto* asked = body.as<OffsetCommitRequest>();
+      asked != nullptr && version >= offsets_by_id)
+    return commit_by_id(*asked, ids);
   if (const auto* asked = body.as<FetchRequest>()) return fetch(*asked, version, ids);
   if (const auto* asked = body.as<ApiVersionsRequest>()) return versions(*asked, release);
   if (const auto* asked = body.as<MetadataRequest>())
@@ -269,7 +292,7 @@ Outcome<KafkaExchange> exchange(const Release& release, const RequestEnvelope& r
   if (const auto* asked = body.as<FindCoordinatorRequest>())
     return coordinators(*asked, version, advertise);
   if (const auto* asked = body.as<OffsetFetchRequest>(); asked != nullptr && version >= 8)
-    return offsets_of_groups(*asked);
+    return offsets_of_groups(*asked, version >= offsets_by_id, ids);
   if (const auto* asked = body.as<LeaveGroupRequest>(); asked != nullptr && version < 3)
     return one_leaves(*asked);
   if (const auto* asked = body.as<DeleteTopicsRequest>();
@@ -301,19 +324,6 @@ kafka::Outcome<KafkaExchange> exchange_in(const kafka::Release& release,
                                           const kafka::RequestEnvelope& request, TopicIds& ids,
                                           const Advertise& advertise) {
   return kafka::door::exchange(release, request, ids, advertise);
-}
-
-std::optional<KafkaExchange> refuse_librdkafka_transaction(const kafka::RequestEnvelope& request,
-                                                           const Advertise& advertise) {
-  const auto* sought = request.body.as<kafka::FindCoordinatorRequest>();
-  if (sought != nullptr && sought->key_type == kafka::CoordinatorKeyType::transaction)
-    return kafka::door::any_broker_as_coordinator(*sought, advertise);
-  const auto* init = request.body.as<kafka::InitProducerIdRequest>();
-  if (init == nullptr || !init->transactional_id) return std::nullopt;
-  return kafka::door::one(*init, [](kafka::InitProducerIdResponse& response) {
-    constexpr std::int16_t unsupported_feature = -165;  // RD_KAFKA_RESP_ERR__UNSUPPORTED_FEATURE
-    response.error_code = static_cast<kafka::ErrorCode>(unsupported_feature);
-  });
 }
 
 }  // namespace logquake::scenario

@@ -31,10 +31,4 @@ kafka::Outcome<KafkaExchange> exchange_in(const kafka::Release& release,
 kafka::Outcome<KafkaExchange> exchange_for(const kafka::RequestEnvelope& request, TopicIds& ids,
                                            const Advertise& advertise);
 
-/// librdkafka retries UNSUPPORTED_VERSION until the application's timeout, if it has one. It is
-/// therefore given a coordinator, whose InitProducerId answers with librdkafka's own fatal code for
-/// an unsupported feature. Nothing for a request that is not about a transaction.
-std::optional<KafkaExchange> refuse_librdkafka_transaction(const kafka::RequestEnvelope& request,
-                                                           const Advertise& advertise);
-
 }  // namespace logquake::scenario

@@ -101,20 +101,6 @@ class KafkaInterpreter : public Interpreter {
     }
     has_asked_for_ids_ = false;
     client_ = request->client_id;
-    const auto* sought = request->body.as<kafka::FindCoordinatorRequest>();
-    if (sought != nullptr && sought->key_type == kafka::CoordinatorKeyType::transaction)
-      passage.refusals.emplace_back("refused a transactional.id", "transactions are not simulated");
-    if (const auto* hello = request->body.as<kafka::ApiVersionsRequest>()) {
-      const auto& software = hello->client_software_name;
-      is_librdkafka_ =
-          software.starts_with("confluent-kafka") ||
-          (software + hello->client_software_version).find("rdkafka") != std::string::npos;
-    }
-    if (auto refusal =
-            is_librdkafka_ ? refuse_librdkafka_transaction(*request, advertise_) : std::nullopt) {
-      ask(*request, std::move(*refusal), passage);
-      return true;
-    }
     auto exchange = exchange_in(release_, *request, ids_, advertise_);
     if (!exchange) {
       passage.hang_up = exchange.error().message;
@@ -209,7 +195,6 @@ class KafkaInterpreter : public Interpreter {
   std::string client_;  // as it calls itself
   TopicIds ids_;
   std::deque<Open> open_;
-  bool is_librdkafka_ = false;
   bool has_asked_for_ids_ = false;  // for the frame that comes next
 };
 
