@@ -75,6 +75,9 @@ struct ClusterSettings {
   kafka::Release release = kafka::kafka_3_7();
   /// Of the one simulation that the cluster is placed on. Null: requests cannot be failed on purpose.
   std::shared_ptr<kafka::RequestFaults> request_faults{};
+  /// Under KRaft: the voters. They are nodes of their own, or else the first brokers.
+  int controllers = 1;
+  bool has_separate_controllers = false;
 };
 
 /// What `invoke` calls to stop a broker's process in order; its argument is the broker's node.
@@ -91,9 +94,10 @@ class Cluster {
   explicit Cluster(ClusterSettings settings) : settings_(std::move(settings)) {}
 
   const ClusterSettings& settings() const { return settings_; }
-  std::vector<std::string> zookeeper_nodes() const;  // "zookeeper-1" ...
-  std::vector<std::string> broker_nodes() const;     // "broker-1" ...
-  std::vector<std::string> connect_nodes() const;    // "connect-1" ...
+  std::vector<std::string> zookeeper_nodes() const;   // "zookeeper-1" ...
+  std::vector<std::string> broker_nodes() const;      // "broker-1" ...
+  std::vector<std::string> controller_nodes() const;  // "controller-1" ..., if they are separate
+  std::vector<std::string> connect_nodes() const;     // "connect-1" ...
   std::vector<sim::Address> bootstrap_servers() const;
 
   connect::WorkerSettings worker_settings() const;

@@ -26,6 +26,7 @@ struct LeaderElected {
   ControllerEpoch controller_epoch;
   bool unclean = false;              // the leader was not in sync: records may be gone (K-REP-41)
   std::vector<BrokerId> replicas{};  // all that were assigned, the preferred leader first
+  bool may_lack_isr = false;  // with eligible leader replicas the ISR can be empty (K-REP-61)
   LOGQUAKE_FIELDS(partition, leader, epoch, isr, controller_epoch, unclean);
   template <class Io>
   void follows(Io& io) {

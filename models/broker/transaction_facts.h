@@ -22,7 +22,9 @@ struct TransactionStateChanged {
   ProducerEpoch producer_epoch{};
   std::string to{};  // "PrepareCommit"
   std::vector<TopicPartition> partitions{};
-  LOGQUAKE_FIELDS(transactional_id, coordinator, producer_id, producer_epoch, to, partitions);
+  LeaderEpoch coordinator_epoch{};
+  LOGQUAKE_FIELDS(transactional_id, coordinator, producer_id, producer_epoch, to, partitions,
+                  coordinator_epoch);
   std::string sentence() const {
     return format("transactional id {} is {} with producer id {}, epoch {}", transactional_id, to,
                   producer_id, producer_epoch);

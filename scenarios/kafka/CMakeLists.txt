@@ -40,6 +40,9 @@ logquake_library(kafka_system
     validate/cluster_rehearsal.cc
     views/clean_history.cc
     views/cluster_view.cc
+  views/transaction_log.cc
+  world/open_transactions.cc
+  checkers/transactions_are_atomic.cc
     views/controller_writes.cc
     views/handovers.cc
     views/held_groups.cc

@@ -237,6 +237,25 @@ inline constexpr Excuse compacted_end{
     .covers = "consumers and followers that wait for the end of that partition",
     .harms = {Harm::loss, Harm::outage}};
 
+// ---- transactions ----
+
+inline constexpr Excuse late_transaction_request{
+    .name = "kafka.late-transaction-request",
+    .clause = "N-K01",
+    .allowed_by = "transaction protocol v1",
+    .when =
+        "a transactional request or marker got no response, and may have been applied after its "
+        "retry",
+    .covers = "torn transactions, aborted reads and lost writes in that producer epoch",
+    .harms = {Harm::loss, Harm::duplicates, Harm::outage}};
+inline constexpr Excuse hanging_transaction{
+    .name = "kafka.hanging-transaction",
+    .clause = "N-K02",
+    .allowed_by = "transaction.partition.verification.enable=false",
+    .when = "a batch of protocol v1 was appended after its transaction had ended",
+    .covers = "the open transaction, and the consumers that wait behind it",
+    .harms = {Harm::outage, Harm::duplicates}};
+
 inline constexpr std::array of_kafka{&acks_1,
                                      &unsynced_power_loss,
                                      &lost_segment,
@@ -265,6 +284,8 @@ inline constexpr std::array of_kafka{&acks_1,
                                      &reused_epoch,
                                      &dropped_epochs,
                                      &deposed_controller,
-                                     &compacted_end};
+                                     &compacted_end,
+                                     &late_transaction_request,
+                                     &hanging_transaction};
 
 }  // namespace logquake::scenario::excuses

@@ -22,7 +22,18 @@ class KafkaSubsystem : public TableSubsystem<ClusterPlan, ClusterDraft> {
     targets.roles.insert(targets.roles.end(), {"leader-of:", "controller", "zk-leader"});
   }
 
-  Duration further_settle() const override { return {}; }
+  // The transaction of a dead producer stays open until it times out.
+  Duration further_settle() const override {
+    Duration longest{};
+    const auto raise = [&longest](const kafka::Config& settings) {
+      if (!settings.contains("transactional.id")) return;
+      if (const auto config = kafka::parse_producer_config(settings))
+        longest = std::max(longest, config->transaction_timeout);
+    };
+    for (const auto& each : plan().produce) raise(each.config);
+    for (const auto& each : plan().consume) raise(each.workload.producer);
+    return longest;
+  }
 };
 
 }  // namespace

@@ -5,7 +5,9 @@
 #include "models/broker/follower_facts.h"
 #include "models/broker/leader_facts.h"
 #include "models/broker/request_faults.h"
+#include "models/broker/transaction_facts.h"
 #include "models/client/facts.h"
+#include "models/client/transaction_facts.h"
 #include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/facts.h"
 #include "models/connect/group_facts.h"
@@ -25,12 +27,12 @@ namespace logquake::scenario {
 std::vector<sim::FactShape> kafka_facts() {
   using WorkloadFacts = sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered,
                                       CommandRan, BatchAcknowledgedOutside, ChangeAnsweredOutside>;
-  auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
-                              kafka::LeaderFacts, kafka::ReplicationFacts, kafka::RequestFaultFacts,
-                              kafka::StorageFacts, kafka::TopicFacts, kafka::client::ClientFacts,
-                              connect::ConnectFacts, connect::WorkerGroupFacts, connect::JdbcFacts,
-                              connect::CdcFacts, database::DatabaseFacts, database::ReplicaFacts,
-                              WorkloadFacts>();
+  auto facts = sim::shapes_of<
+      kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts, kafka::LeaderFacts,
+      kafka::ReplicationFacts, kafka::RequestFaultFacts, kafka::StorageFacts, kafka::TopicFacts,
+      kafka::TransactionFacts, kafka::client::TransactionFacts, kafka::client::ClientFacts,
+      connect::ConnectFacts, connect::WorkerGroupFacts, connect::JdbcFacts, connect::CdcFacts,
+      database::DatabaseFacts, database::ReplicaFacts, WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))
       facts.push_back(std::move(fact));  // no recipe runs here

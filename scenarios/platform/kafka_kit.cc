@@ -7,8 +7,10 @@
 #include "models/broker/probes.h"
 #include "models/broker/replication_defects.h"
 #include "models/broker/replication_probes.h"
+#include "models/broker/transaction_defects.h"
 #include "models/client/defects.h"
 #include "models/client/probes.h"
+#include "models/client/transaction_defects.h"
 #include "models/connect/defects.h"
 #include "models/connect/probes.h"
 #include "models/connect/worker/message_title.h"
@@ -79,6 +81,7 @@ class KafkaKit : public Kit {
     return concatenated<sim::Defect>(zookeeper::quorum_defects, zookeeper::zab_defects,
                                      kafka::log_defects, kafka::replication_defects,
                                      kafka::group_defects, kafka::client_defects,
+                                     kafka::transaction_defects, kafka::transaction_client_defects,
                                      database::database_defects, connect::connect_defects);
   }
   std::vector<sim::Probe> probes() const override {

@@ -32,9 +32,10 @@
 namespace logquake::scenario {
 
 std::vector<std::string> KafkaSetup::file_keys() {
-  return {"cluster.properties",  "cluster.zoo_cfg",   "topic.*.properties",    "database.*.sql",
-          "connect.properties",  "connector.*.json",  "workload.*.properties", "workload.*.run",
-          "broker.*.properties", "database.*.my_cnf", "replica.*.my_cnf"};
+  return {"cluster.properties",    "cluster.zoo_cfg",    "topic.*.properties",
+          "database.*.sql",        "connect.properties", "connector.*.json",
+          "workload.*.properties", "workload.*.run",     "broker.*.properties",
+          "database.*.my_cnf",     "replica.*.my_cnf",   "workload.*.producer_properties"};
 }
 
 std::vector<Shrinkable> KafkaSetup::shrinkable() {
@@ -122,7 +123,8 @@ std::vector<CheckerFactory> KafkaSetup::checkers() const {
                                               "replicas-follow",
                                               "rows-converge",
                                               "table-is-mirrored",
-                                              "table-is-the-fold"};
+                                              "table-is-the-fold",
+                                              "transactions-are-atomic"};
   for (const auto& subsystem : subsystems_) {
     for (auto& each : subsystem->checkers()) {
       each.is_internal = !end_to_end.contains(each.name);

@@ -226,13 +226,15 @@ ErrorCode TransactionCoordinator::store(const std::string& id,
 }
 
 void TransactionCoordinator::take_effect(const std::string& id, const TransactionState& state) {
+  if (!find(id)) return;  // the topic has grown, and the id hashes elsewhere
   node_.record(TransactionStateChanged{id,
                                        config_.broker_id,
                                        state.producer_id,
                                        state.epoch,
                                        std::string(name_of(state.phase)),
-                                       {state.partitions.begin(), state.partitions.end()}});
-  if (!state.is_preparing() || !find(id)) return;
+                                       {state.partitions.begin(), state.partitions.end()},
+                                       topic_.term_of(partition_of(id)).loaded_in});
+  if (!state.is_preparing()) return;
   node_.spawn("transaction-markers", [this, term = topic_.term_of(partition_of(id)), id, state] {
     complete(term, id, state);
   });

@@ -12,6 +12,7 @@
 #include "models/client/config.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/kafka/checkers/checkers.h"
+#include "scenarios/kafka/checkers/transactions_are_atomic.h"
 
 namespace logquake::scenario {
 namespace {
@@ -125,6 +126,13 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
     {"acked-records-survive",
      "K-INV-1: every acknowledged record is in the log of every later leader", has_brokers,
      by_durability<acked_records_survive>},
+    {"transactions-are-atomic",
+     "K-INV-50 to 53, 92, 93: a transaction is committed whole if its producer committed it, and "
+     "read_committed consumers see nothing else",
+     has_brokers,
+     [](const ClusterPlan& plan) {
+       return transactions_are_atomic(brokers_of(plan).transactions.verifies_partitions);
+     }},
     {"replicas-agree", "K-INV-2, 10, 11, 17: the logs of a partition's replicas do not diverge",
      has_brokers, without_arguments<replicas_agree>},
     {"one-leader-per-epoch", "K-INV-12: only one broker appends as leader in each leader epoch",

@@ -280,6 +280,7 @@ class CommitsSurvive : public Checker {
 class CommitsFollowProcessing : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    transactions_.on_fact(event);
     if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
       compacted_.add(*cleaned);
     } else if (const auto* processed = event.as<RecordProcessed>()) {
@@ -319,7 +320,9 @@ class CommitsFollowProcessing : public Checker {
   void judge(const Commit& commit, sim::EventId id, Findings& findings) {
     ++commits_;
     const auto& [fact, end] = commit;
-    if (fact.offset <= end || fact.offset <= compacted_.next_kept(fact.partition, end)) return;
+    if (fact.offset <= end ||
+        fact.offset <= compacted_.next_readable(fact.partition, end, *transactions_))
+      return;
     findings.violation(
         "K-INV-65",
         format(
@@ -329,6 +332,7 @@ class CommitsFollowProcessing : public Checker {
   }
 
   CompactedOffsets compacted_;
+  sim::SharedView<TransactionLog> transactions_;
   std::map<GroupPartition, kafka::Offset> processed_;  // below it all is processed
   std::set<std::string> groups_;                       // that say what they have processed
   std::map<std::string, std::vector<std::pair<Commit, sim::EventId>>> early_;

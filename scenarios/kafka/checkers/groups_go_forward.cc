@@ -22,6 +22,7 @@ namespace client = kafka::client;
 class GroupsGoForward : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    transactions_.on_fact(event);
     if (const auto wrong = handovers_.on_fact(event)) findings.violation("K-INV-60", *wrong);
     if (const auto* delivered = event.as<client::RecordDelivered>()) {
       deliver(*delivered, event, findings);
@@ -83,7 +84,8 @@ class GroupsGoForward : public Checker {
     if (found == reads_.end()) return;  // an operator's tool
     auto& reading = found->second;
     if (fact.offset > reading.end &&
-        fact.offset > compacted_.next_kept(to_string(fact.partition), reading.end)) {
+        fact.offset >
+            compacted_.next_readable(to_string(fact.partition), reading.end, *transactions_)) {
       if (fact.offset <= reading.under_way) return;
       findings.violation(
           "K-INV-65", format("{}: {} commits offset {}, but has consumed only up to offset {}",
@@ -122,6 +124,7 @@ class GroupsGoForward : public Checker {
   }
 
   Handovers handovers_;
+  sim::SharedView<TransactionLog> transactions_;
   CompactedOffsets compacted_;
   CachedMap<std::tuple<sim::NodeId, kafka::TopicPartition, std::string>, Reading> reads_;
   CachedMap<std::string, kafka::Offset> committed_;  // the highest watermark that a leader had

@@ -193,7 +193,7 @@ class ClientHistory : public Checker {
     for (const auto& [offset, write] : order.acknowledged) {
       const auto found = order.found.find(offset);
       const bool is_there = found != order.found.end();
-      if (offset < order.start ||
+      if (offset < order.start || (!is_there && is_aborted(partition, offset)) ||
           (is_there ? found->second == write.version : order.is_outdated(write.version, offset)))
         continue;
       const auto [clause, fate] =
@@ -261,7 +261,8 @@ class ClientHistory : public Checker {
     for (const auto& [from, skip] : order.skips) {
       const auto end = order.found.lower_bound(skip.to);
       const auto passed = std::find_if(order.found.lower_bound(from), end, [&](const auto& record) {
-        return !order.is_outdated(record.second, record.first);
+        return !order.is_outdated(record.second, record.first) &&
+               !is_aborted(partition, record.first);
       });
       if (passed == end) continue;
       const auto what =
@@ -276,6 +277,12 @@ class ClientHistory : public Checker {
           {"K-ANO-7", Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {skip.fact}},
           excuse->grant());
     }
+  }
+
+  /// read_committed consumers skip it, and compaction removes it. transactions-are-atomic judges the abort.
+  bool is_aborted(const std::string& partition, kafka::Offset offset) const {
+    return losses_->transactions().visibility(partition, offset) ==
+           TransactionLog::Visibility::aborted;
   }
 
   /// Whether `offset`, or one above it, may legally have been given out anew.

@@ -14,6 +14,7 @@
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/segment_files.h"
+#include "scenarios/kafka/views/transaction_log.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
@@ -27,8 +28,12 @@ class CompactionAudit {
   /// `producer_age`: younger producers are certainly known to the log. `is_steady`: settings and clocks
   /// never changed, and the log was never truncated or reloaded.
   CompactionAudit(const kafka::LogCleaned& fact, kafka::Offset log_start, bool is_steady,
-                  Duration producer_age)
-      : fact_(fact), log_start_(log_start), is_steady_(is_steady), producer_age_(producer_age) {}
+                  Duration producer_age, const TransactionLog& transactions)
+      : transactions_(transactions),
+        fact_(fact),
+        log_start_(log_start),
+        is_steady_(is_steady),
+        producer_age_(producer_age) {}
 
   /// What it did wrong; empty if nothing.
   std::string mistake(const sim::Disk& disk, const std::string& folder) && {
@@ -77,8 +82,12 @@ class CompactionAudit {
     return batches;
   }
 
+  bool is_hidden(kafka::Offset offset) const {
+    return transactions_.next_visible(fact_.partition, offset) != offset;
+  }
+
   void supersede(const kafka::Record& record, kafka::Offset offset) {
-    if (record.key && offset < fact_.high_watermark)
+    if (record.key && offset < fact_.high_watermark && !is_hidden(offset))
       keys_.erase(std::string(logquake::text_of(*record.key)));
   }
 
@@ -116,13 +125,14 @@ class CompactionAudit {
       mistake_ = format("removes offset {} within min.compaction.lag.ms", offset);
     const bool has_expired =
         !record.value && header.has_delete_horizon && header.base_timestamp <= fact_.began_ms;
-    if (!record.key || has_expired) return;
+    if (!record.key || has_expired || is_hidden(offset)) return;
     keys_[std::string(logquake::text_of(*record.key))] =
         record.value
             ? format("removes offset {}, the newest committed record of its key", offset)
             : format("removes the tombstone at offset {} within delete.retention.ms", offset);
   }
 
+  const TransactionLog& transactions_;
   const kafka::LogCleaned& fact_;
   kafka::Offset log_start_;
   bool is_steady_;
@@ -139,6 +149,7 @@ class RemovalsAreAllowed : public Checker {
   explicit RemovalsAreAllowed(Duration producer_age) : producer_age_(producer_age) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    transactions_.on_fact(event);
     if (const auto* loaded = event.as<kafka::LogLoaded>()) {
       auto& partition = partitions_[loaded->partition];
       const bool is_first = !partition.logs.contains(event.node);
@@ -242,11 +253,11 @@ class RemovalsAreAllowed : public Checker {
     if (fact.config == nullptr || damage_.has_lied(event.node_name)) return;
     ++compactions_;
     const auto& log = partitions_[fact.partition].logs[event.node];
-    const auto mistake =
-        is_steady_ && !fact.config->compacts()
-            ? "runs although cleanup.policy does not ask for it"
-            : CompactionAudit(fact, log.start, is_steady_ && log.is_steady, producer_age_)
-                  .mistake(event.machine->disk(), log.folder);
+    const auto mistake = is_steady_ && !fact.config->compacts()
+                             ? "runs although cleanup.policy does not ask for it"
+                             : CompactionAudit(fact, log.start, is_steady_ && log.is_steady,
+                                               producer_age_, *transactions_)
+                                   .mistake(event.machine->disk(), log.folder);
     if (!mistake.empty())
       findings.violation("K-INV-21", format("{}: compaction on broker {} {}", fact.partition,
                                             fact.broker, mistake));
@@ -256,6 +267,7 @@ class RemovalsAreAllowed : public Checker {
   std::map<std::string, Partition> partitions_;
   std::map<std::string, std::string> settings_;  // by entity, as first applied
   DiskDamage damage_;
+  sim::SharedView<TransactionLog> transactions_;
   bool is_steady_ = true;
   std::int64_t compactions_ = 0;
   std::int64_t deletions_ = 0;

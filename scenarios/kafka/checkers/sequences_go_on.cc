@@ -7,6 +7,7 @@
 
 #include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
+#include "models/protocol/internal_topics.h"
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/clean_history.h"
@@ -31,7 +32,9 @@ class SequencesGoOn : public Checker {
     history_.on_fact(event);
     const auto* appended = event.as<kafka::BatchAppended>();
     if (appended == nullptr) return doomed_.on_fact(event);
-    if (appended->base_sequence < 0 || doomed_.ever_had(topic_of(appended->partition))) return;
+    if (appended->base_sequence < 0 || appended->partition.starts_with(kafka::offsets_topic) ||
+        doomed_.ever_had(topic_of(appended->partition)))
+      return;
     auto& batches = batches_[{appended->partition, appended->broker, appended->producer_id}];
     drop_what_is_gone(*appended, batches);
     if (appended->as_leader && !batches.empty() && event.at - batches.back().at < expiration_)

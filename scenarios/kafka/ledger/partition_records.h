@@ -11,6 +11,7 @@
 
 #include "models/broker/storage_facts.h"
 #include "models/client/facts.h"
+#include "scenarios/kafka/views/transaction_log.h"
 
 namespace logquake::scenario::ledger {
 
@@ -41,6 +42,7 @@ struct StoredRecord {
   bool was_compacted = false;            // on some replica
   bool has_expired = false;              // likewise: the log start offset moved past it
   std::shared_ptr<const Bytes> batch{};  // only where a `leads-to` may need the content
+  std::shared_ptr<const TransactionLog::Transaction> transaction{};
 };
 
 /// A send that was reported as successful and that no leader has appended, as with acks=0.

@@ -17,6 +17,13 @@ TopicReader& Readers::add(const TopicReader::Options& options) {
 
 void Readers::on_fact(const sim::TraceEvent& event) {
   using Records = const PartitionRecords&;
+  const auto& transactions = topics_.history().transactions();
+  for (const auto& committed : transactions.just_committed()) {
+    for (const auto& each : committed->offsets)
+      visit(each.group, to_string(each.partition), [&](TopicReader& reader, Records records) {
+        reader.commit_transaction(records, *committed);
+      });
+  }
   if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
     if (delivered->group.empty()) return;
     visit(delivered->group, to_string(delivered->partition),
@@ -40,6 +47,11 @@ void Readers::on_fact(const sim::TraceEvent& event) {
     if (by_group_.contains(committed->group)) return;
     if (const auto* records = topics_.partition(committed->partition))
       other_commits_[committed->group][records->id] = committed->offset.value();
+  } else if (const auto* sent = event.as<kafka::client::TransactionOffsetSent>()) {
+    visit(sent->group, to_string(sent->partition), [&](TopicReader& reader, Records records) {
+      reader.add_to_transaction(records, sent->offset.value(),
+                                transactions.current(sent->session)->began);
+    });
   } else if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
     if (admitted->generation >= kafka::Generation{0}) return;
     for (auto [each, end] = by_group_.equal_range(admitted->group); each != end; ++each)

@@ -142,7 +142,7 @@ void RecordFates::find_retries() {
       const auto& copy = records[each->second];
       const bool is_other_send = record.producer >= 0 && copy.producer == record.producer &&
                                  copy.sequence != record.sequence;
-      if (is_other_send || copy.fact == taken) {
+      if (is_other_send || copy.transaction != record.transaction || copy.fact == taken) {
         ++each;
         continue;
       }
@@ -159,6 +159,7 @@ const std::vector<RecordNumber>& RecordFates::retries_of(RecordNumber number) co
 }
 
 Outcome RecordFates::outcome(RecordNumber number) const {
+  if (auto invisible = why_invisible(number)) return std::move(*invisible);
   auto fate = (*this)[number];
   const auto is_stored = [](Fate each) { return each == Fate::in_log || each == Fate::expired; };
   int copies = is_stored(fate) ? 1 : 0;
@@ -185,6 +186,25 @@ Outcome RecordFates::outcome(const UnstoredSend& send, Instant now) const {
   return {Column::lost, "acks=0",
           "the producer does not wait for acknowledgements, and no broker appended them",
           send.fact};
+}
+
+std::optional<Outcome> RecordFates::why_invisible(RecordNumber number) const {
+  const auto& record = (*records_)[number];
+  if (!record.transaction) return std::nullopt;
+  const auto& transaction = *record.transaction;
+  const auto* batch =
+      history_->transactions().batch_at(records_->name, kafka::Offset(record.offset));
+  const bool is_there = batch != nullptr && batch->transaction == record.transaction;
+  const bool counts = transaction.was_told_committed || transaction.has_committed_batch;
+  if (is_there ? batch->visibility == TransactionLog::Visibility::committed : counts)
+    return std::nullopt;
+  if (is_there && batch->visibility == TransactionLog::Visibility::open)
+    return pending("their transaction is still open");
+  if (!counts)
+    return Outcome{Column::removed, "an aborted transaction", "their transaction was aborted"};
+  const auto grant = history_->grant_for(transaction);
+  return Outcome{Column::lost, grant ? std::string(grant.excuse->allowed_by) : "",
+                 "they were aborted, although their transaction was committed", record.fact};
 }
 
 Outcome RecordFates::why_lost(RecordNumber number) const {

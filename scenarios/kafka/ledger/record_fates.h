@@ -41,6 +41,8 @@ class RecordFates {
   /// The setting or fault that let a record vanish from the log.
   Outcome why_lost(RecordNumber number) const;
   Outcome why_stored_twice(RecordNumber number) const;
+  /// Nothing unless the record is in a transaction that is aborted or still open.
+  std::optional<Outcome> why_invisible(RecordNumber number) const;
 
  private:
   std::size_t index_of(RecordNumber number) const {

@@ -44,6 +44,7 @@ void TopicReader::set_position(const PartitionRecords& records,
   const auto from = fact.why == "latest" ? 0 : progress.position;
   progress.jumps.push_back({from, fact.offset.value(), fact.why, id});
   progress.position = fact.offset.value();
+  progress.uncommitted.erase(topics_->node());
 }
 
 void TopicReader::commit(const PartitionRecords& records, std::int64_t offset) {
@@ -53,11 +54,36 @@ void TopicReader::commit(const PartitionRecords& records, std::int64_t offset) {
 }
 
 void TopicReader::process(const PartitionRecords& records, std::int64_t offset) {
+  if (!is_transactional) return count_processed(records, offset);
+  progress_of(records).uncommitted[topics_->node()].insert(offset);
+}
+
+void TopicReader::add_to_transaction(const PartitionRecords& records, std::int64_t offset,
+                                     sim::EventId transaction) {
+  auto& progress = progress_of(records);
+  auto& own = progress.uncommitted[topics_->node()];
+  auto& bound = progress.committing[transaction];
+  bound.insert(bound.end(), own.begin(), own.lower_bound(offset));
+  own.erase(own.begin(), own.lower_bound(offset));
+}
+
+void TopicReader::commit_transaction(const PartitionRecords& records,
+                                     const TransactionLog::Transaction& transaction) {
+  auto& progress = progress_of(records);
+  if (!progress.inexact) progress.inexact = topics_->history().grant_for(transaction);
+  for (const auto offset : progress.committing[transaction.began]) count_processed(records, offset);
+  progress.committing.erase(transaction.began);
+}
+
+void TopicReader::count_processed(const PartitionRecords& records, std::int64_t offset) {
   auto* mark = mark_at(records, offset);
   if (mark == nullptr) return;
   if (std::exchange(mark->may_repeat, false) && mark->times > 0) return;
   if (mark->times == 1) {
     auto why = why_repeated(progress_of(records), offset);
+    if (const auto& grant = progress_of(records).inexact; is_transactional)
+      why = {Column::duplicated, grant ? std::string(grant.excuse->allowed_by) : "",
+             "two committed transactions processed them"};
     if (why.allowed_by.empty() && records.follows_deleted) {
       why = {Column::duplicated, "topic deletion",
              "a member kept its position from the deleted topic of the same name"};
@@ -72,7 +98,11 @@ void TopicReader::drop(const PartitionRecords& records, std::int64_t offset, con
                        bool undoes) {
   auto* mark = mark_at(records, offset);
   if (mark == nullptr) return;
-  if (undoes && mark->times > 0) --mark->times;
+  if (undoes && is_transactional) {
+    progress_of(records).uncommitted[topics_->node()].erase(offset);
+  } else if (undoes && mark->times > 0) {
+    --mark->times;
+  }
   if (mark->times == 0) mark->cause = cause_of(why);
 }
 
@@ -84,6 +114,12 @@ Outcome TopicReader::outcome(const RecordFates& fates, RecordNumber number,
                              bool has_settled) const {
   const auto& records = fates.records();
   auto mark = seen(records, number);
+  if (const auto invisible = fates.why_invisible(number)) {
+    if (mark.times == 0) return invisible->upstream();
+    if (invisible->column == Column::removed)
+      return {Column::duplicated, "isolation.level=read_uncommitted",
+              "the group processed records of an aborted transaction", records[number].fact};
+  }
   int copies = mark.times > 0 ? 1 : 0;
   auto surviving = number;
   for (const auto retry : fates.retries_of(number)) {

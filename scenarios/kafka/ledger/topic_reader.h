@@ -29,12 +29,19 @@ class TopicReader {
   bool is_hidden = false;
   /// To process a record twice changes nothing, as with an upsert.
   bool is_idempotent = false;
+  /// process() counts only when a transaction commits an offset above the record.
+  bool is_transactional = false;
 
   /// poll() returned the record.
   void fetch(const PartitionRecords& records, const kafka::client::RecordDelivered& fact);
   void set_position(const PartitionRecords& records, const kafka::client::PositionSet& fact,
                     sim::EventId id);
   void commit(const PartitionRecords& records, std::int64_t offset);
+  /// The machine of the latest trace event puts that offset into `transaction`.
+  void add_to_transaction(const PartitionRecords& records, std::int64_t offset,
+                          sim::EventId transaction);
+  void commit_transaction(const PartitionRecords& records,
+                          const TransactionLog::Transaction& transaction);
   /// An administrator has set the group's offsets.
   void note_reset() { was_reset_ = true; }
 
@@ -86,8 +93,12 @@ class TopicReader {
     std::int64_t position = 0;  // it will not come back for anything below this offset
     std::vector<Jump> jumps;
     bool has_committed = false;
+    std::map<sim::NodeId, std::set<std::int64_t>> uncommitted;     // processed offsets, by machine
+    std::map<sim::EventId, std::vector<std::int64_t>> committing;  // by transaction
+    Grant inexact;  // why a transaction so far may not have been atomic
   };
 
+  void count_processed(const PartitionRecords& records, std::int64_t offset);
   Progress& progress_of(const PartitionRecords& records);
   Mark* mark_at(const PartitionRecords& records, std::int64_t offset);
   Mark& mark_of(const PartitionRecords& records, RecordNumber number);

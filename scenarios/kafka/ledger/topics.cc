@@ -33,10 +33,16 @@ bool Topics::has_topic(const std::string& topic) const {
 
 void Topics::on_fact(const sim::TraceEvent& event) {
   now_ = event.at;
+  node_ = event.node;
   history_.on_fact(event);
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto* records = appended->as_leader ? partition(appended->partition) : nullptr;
-    if (records != nullptr) records->append(*appended, event, keeps_content_);
+    if (records == nullptr) return;
+    auto number = records->end();
+    records->append(*appended, event, keeps_content_);
+    const auto& transaction = history_->transactions().last_appended();
+    for (; transaction && number < records->end(); ++number)
+      (*records)[number].transaction = transaction;
   } else if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
     const auto sent = sends_.acknowledge(*acknowledged, event.at);
     if (auto* records = partition(to_string(acknowledged->partition)))

@@ -33,6 +33,7 @@ class Topics {
   const CleanHistory& history() const { return *history_; }
   /// The time of the latest trace event.
   Instant now() const { return now_; }
+  sim::NodeId node() const { return node_; }
   std::vector<report::Timing> timings(Instant end) const { return sends_.timings(internal_, end); }
 
  private:
@@ -50,6 +51,7 @@ class Topics {
   std::set<std::string> once_deleted_;
   SendTimes sends_;
   Instant now_{};
+  sim::NodeId node_{};
   sim::SharedView<CleanHistory> history_;
 };
 

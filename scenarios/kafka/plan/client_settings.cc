@@ -7,15 +7,16 @@
 namespace logquake::scenario {
 
 kafka::Config read_client_settings(TableReader& parameters, const ClusterSettings& cluster,
-                                   const ClientCheck& check, const kafka::Config& given) {
+                                   const ClientCheck& check, const kafka::Config& given,
+                                   std::string_view key) {
   const auto report =
-      read_settings(parameters, "properties", UnknownSetting::is_told,
+      read_settings(parameters, key, UnknownSetting::is_told,
                     [&](const PropertiesText& properties) { return check(properties, given); });
   kafka::Config config(report.settings.begin(), report.settings.end());
   for (const auto& [name, value] : given) config.try_emplace(name, value);
   config["bootstrap.servers"] = addresses_text(
-      bootstrap_servers(cluster, settings_text(parameters, "properties"),
-                        format("{}.properties", parameters.path()), parameters.problems()));
+      bootstrap_servers(cluster, settings_text(parameters, key),
+                        format("{}.{}", parameters.path(), key), parameters.problems()));
   return config;
 }
 

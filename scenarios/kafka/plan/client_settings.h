@@ -18,6 +18,14 @@ using ClientCheck =
 /// Reads the key `properties`; what is missing there is as `given`, and the servers are the
 /// scenario's own.
 kafka::Config read_client_settings(TableReader& parameters, const ClusterSettings& cluster,
-                                   const ClientCheck& check, const kafka::Config& given);
+                                   const ClientCheck& check, const kafka::Config& given,
+                                   std::string_view key = "properties");
+
+/// Adds the defaults of the scenario's release.
+inline kafka::Config with_defaults(kafka::Config given,
+                                   const std::map<std::string, std::string>& defaults) {
+  given.insert(defaults.begin(), defaults.end());
+  return given;
+}
 
 }  // namespace logquake::scenario

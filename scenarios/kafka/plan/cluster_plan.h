@@ -42,6 +42,9 @@ struct ProduceWorkload {
   Duration pause = 3s;
   /// Then it closes its producer, whatever is under way, and goes on with a new one; zero: never.
   Duration life{};
+  // With a transactional.id.
+  std::int64_t per_transaction = 5;  // rounds
+  std::int64_t abort_every = 0;      // transactions; zero: none is aborted on purpose
 };
 
 struct ConsumeWorkload {
@@ -55,7 +58,9 @@ struct ConsumeWorkload {
   /// A thread of its own does the processing, and the consumer polls on meanwhile: what it commits may
   /// not be done yet.
   bool in_background = false;
-  bool per_record = false;  // `processing` is the time for each record of a poll
+  bool per_record = false;   // `processing` is the time for each record of a poll
+  std::string to{};          // the topic that each record is copied to; empty: none
+  kafka::Config producer{};  // of the copies
 };
 
 struct ConsumerGroupPlan {

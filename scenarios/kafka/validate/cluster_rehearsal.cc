@@ -58,6 +58,26 @@ void rehearse_groups(const ClusterPlan& plan, const kafka::BrokerConfig& config,
       problems);
 }
 
+void rehearse_transactions(const ClusterPlan& plan, const kafka::BrokerConfig& config,
+                           const Value& cluster, Problems& problems) {
+  constexpr std::string_view setting = "transaction.state.log.replication.factor";
+  const int replicas = config.transaction_topic_replication_factor;
+  const bool are_used = std::ranges::any_of(plan.produce,
+                                            [](const auto& each) {
+                                              return each.config.contains("transactional.id");
+                                            }) ||
+                        std::ranges::any_of(plan.consume, [](const auto& each) {
+                          return each.workload.producer.contains("transactional.id");
+                        });
+  if (!are_used || replicas <= plan.cluster.brokers) return;
+  fail_setting(
+      cluster, Container::broker, setting, "brokers",
+      format("cluster: no transaction will ever start: {} for __transaction_state; set {}={} in "
+             "the cluster's properties",
+             too_many_replicas(replicas, plan.cluster.brokers), setting, plan.cluster.brokers),
+      problems);
+}
+
 /// A worker makes its three topics before it does anything else.
 void rehearse_worker(const ClusterPlan& plan, const Value& connect, Problems& problems) {
   const auto properties = read_properties(plan.cluster.connect_properties);
@@ -82,6 +102,7 @@ void rehearse_topics(const ClusterPlan& plan, const Value& document, Problems& p
       plan.cluster.release, read_properties(plan.cluster.broker_properties).values());
   if (cluster == nullptr || plan.cluster.brokers == 0 || !config) return;
   rehearse_groups(plan, *config, *cluster, problems);
+  rehearse_transactions(plan, *config, *cluster, problems);
   if (const auto* connect = document.find("connect"); connect != nullptr)
     rehearse_worker(plan, *connect, problems);
   const auto* tables = document.find("topic");

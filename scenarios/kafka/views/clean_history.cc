@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/broker/storage_facts.h"
+#include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/views/topic_identity.h"
@@ -15,6 +16,7 @@ namespace logquake::scenario {
 
 void CleanHistory::on_fact(const sim::TraceEvent& event) {
   now_ = event.id;
+  transactions_.on_fact(event);
   // These two see the logs as they were.
   if (const auto* loaded = event.as<kafka::LogLoaded>()) load(*loaded);
   if (const auto* moved = event.as<kafka::LogStartMoved>()) retire(*moved);
@@ -315,6 +317,26 @@ void CleanHistory::Partition::lose(kafka::LeaderEpoch epoch, kafka::Offset base,
     loss.last = std::max(loss.last, std::prev(next)->second.last);
   losses.erase(losses.lower_bound({epoch, base}), next);
   losses.emplace(std::pair(epoch, base), std::move(loss));
+}
+
+Grant CleanHistory::loss_under(const TransactionLog::Transaction& transaction) const {
+  for (const auto& [name, partition] : partitions_) {
+    if (partition.latest &&
+        (transaction.partitions.contains(name) || is_partition_of(name, kafka::transactions_topic)))
+      return {partition.latest->entry,
+              format("{} has lost records: {}", name, partition.latest->why)};
+  }
+  return {};
+}
+
+Grant CleanHistory::grant_for(const TransactionLog::Transaction& transaction) const {
+  if (auto lost = loss_under(transaction)) return lost;
+  const auto request = transactions_->unanswered(transaction);
+  if (!request) return {};
+  return {
+      &excuses::late_transaction_request,
+      "a request of an earlier transaction with the same producer epoch arrived late (KAFKA-17754)",
+      {*request}};
 }
 
 }  // namespace logquake::scenario

@@ -13,6 +13,7 @@
 #include "models/broker/facts.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/views/replica_logs.h"
+#include "scenarios/kafka/views/transaction_log.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
@@ -74,6 +75,10 @@ class CleanHistory {
   const std::vector<Miscount>& miscounts() const { return miscounts_; }
   /// What every replica holds.
   const ReplicaLogs& logs() const { return logs_; }
+  const TransactionLog& transactions() const { return *transactions_; }
+  /// Why the transaction may not be atomic (K-INV-89): one of its partitions or the transaction log has lost records, or under protocol v1 a request may have arrived late.
+  Grant grant_for(const TransactionLog::Transaction& transaction) const;
+  Grant loss_under(const TransactionLog::Transaction& transaction) const;
 
  private:
   struct Range {
@@ -141,6 +146,7 @@ class CleanHistory {
   CachedMap<std::string, Partition> partitions_;
   DiskDamage damage_;
   ReplicaLogs logs_;
+  sim::SharedView<TransactionLog> transactions_;
   std::vector<Miscount> miscounts_;
   bool was_producer_new_ = false;
   sim::EventId now_{};

@@ -27,6 +27,11 @@ bool was_before(std::string_view client, std::string_view other) {
 }  // namespace
 
 void ClusterView::on_fact(const sim::TraceEvent& event) {
+  transactions_.on_fact(event);
+  for (const auto& transaction : transactions_->just_committed()) {
+    for (const auto& each : transaction->offsets)
+      transacted_[{each.group, to_string(each.partition)}] = each.offset;
+  }
   if (const auto* changed = event.as<zookeeper::ZnodeChanged>()) note_stored_state(*changed);
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];
@@ -191,6 +196,8 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
     auto& next = delivered_[{reader(*delivered), to_string(delivered->partition)}];
     next = std::max(next, delivered->offset + 1);
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
+    auto& transacted = transacted_[{set->group, to_string(set->partition)}];
+    if (set->why != "seek") transacted = std::max(transacted, set->offset);
     // A sink that goes back passes through older states of its tables.
     if (set->group.starts_with("connect-")) {
       auto& put = put_[to_string(set->partition)];
@@ -383,14 +390,26 @@ kafka::Offset ClusterView::delivered(const std::string& group, const std::string
   const auto found = delivered_.find({group, partition});
   const auto next = found == delivered_.end() ? kafka::Offset{} : found->second;
   const auto state = partitions_.find(partition);
-  return state == partitions_.end() ? next : std::max(next, state->second.log_start);
+  return state == partitions_.end()
+             ? next
+             : transactions_->next_visible(partition, std::max(next, state->second.log_start));
 }
 
 kafka::Offset ClusterView::put(const std::string& partition) const {
   const auto found = put_.find(partition);
   const auto next = found == put_.end() ? kafka::Offset{} : found->second;
   const auto state = partitions_.find(partition);
-  return state == partitions_.end() ? next : std::max(next, state->second.log_start);
+  return state == partitions_.end()
+             ? next
+             : transactions_->next_visible(partition, std::max(next, state->second.log_start));
+}
+
+kafka::Offset ClusterView::committed_in_transactions(const std::string& group,
+                                                     const std::string& partition) const {
+  const auto found = transacted_.find({group, partition});
+  const auto start = partitions_.entries().at(partition).log_start;
+  return transactions_->next_visible(
+      partition, found == transacted_.end() ? start : std::max(start, found->second));
 }
 
 }  // namespace logquake::scenario

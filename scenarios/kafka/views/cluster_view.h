@@ -14,6 +14,7 @@
 #include "models/zookeeper/facts.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/doomed_topics.h"
+#include "scenarios/kafka/views/transaction_log.h"
 #include "scenarios/kafka/views/unheard_settings.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
@@ -42,6 +43,7 @@ class ClusterView {
   void on_fact(const sim::TraceEvent& event);
 
   const std::map<std::string, Partition>& partitions() const { return partitions_.entries(); }
+  const TransactionLog& transactions() const { return *transactions_; }
   bool has_topic(std::string_view name) const { return replicas_.contains(std::string(name)); }
   std::optional<kafka::BrokerId> controller() const { return controller_; }
   /// The node of the ZooKeeper server that leads, or is alone; empty while there is none.
@@ -69,6 +71,9 @@ class ClusterView {
   /// Below which offset `group` (or, without a group, the client) has read the partition, or begins
   /// after it by its settings.
   kafka::Offset delivered(const std::string& group, const std::string& partition) const;
+  /// The same for a group that reads again whatever its transactions have not committed.
+  kafka::Offset committed_in_transactions(const std::string& group,
+                                          const std::string& partition) const;
   /// Below which offset a sink has put the partition's records, or left them out.
   kafka::Offset put(const std::string& partition) const;
   /// What sinks have yet to put of these topics: a line for each partition.
@@ -133,6 +138,8 @@ class ClusterView {
   std::string zookeeper_leader_;
   std::set<kafka::BrokerId> in_office_;  // as they believe: a paused one may be wrong
   DoomedTopics doomed_;
+  std::map<std::pair<std::string, std::string>, kafka::Offset> transacted_;
+  sim::SharedView<TransactionLog> transactions_;
 };
 
 }  // namespace logquake::scenario

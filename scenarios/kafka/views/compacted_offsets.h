@@ -6,6 +6,7 @@
 #include <string>
 
 #include "models/broker/storage_facts.h"
+#include "scenarios/kafka/views/transaction_log.h"
 
 namespace logquake::scenario {
 
@@ -29,6 +30,16 @@ class CompactedOffsets {
       offset = std::max(offset, end);
     }
     return offset;
+  }
+
+  /// The same, also past transaction markers and aborted records.
+  kafka::Offset next_readable(const std::string& partition, kafka::Offset offset,
+                              const TransactionLog& transactions) const {
+    while (true) {
+      const auto next = transactions.next_visible(partition, next_kept(partition, offset));
+      if (next == offset) return next;
+      offset = next;
+    }
   }
 
  private:

@@ -13,27 +13,54 @@ namespace {
 
 std::vector<KeyChoice> consume_keys() {
   const ConsumeWorkload usual;
-  return {{"topics", "a list of texts", std::string(needed_key),
-           "the topics that the group subscribes to"},
-          text_key("group", "group-N", "the group's name, `group.id`"),
-          number_key("members", 1, most_members, "1", "how many consumers the group has"),
-          duration_key("processing", usual.processing,
-                       "how long a consumer takes to process the records of one poll"),
-          boolean_key("per_record", usual.per_record,
-                      "whether `processing` is the time for each record, so that a smaller "
-                      "`max.poll.records` shortens the time between polls"),
-          boolean_key("commits_after_each_poll", usual.commits_after_each_poll,
-                      "whether a consumer commits the processed records before it polls again; for "
-                      "`enable.auto.commit=false`"),
-          boolean_key("in_background", usual.in_background,
-                      "whether a separate thread processes the records: the consumer keeps polling "
-                      "and may commit unprocessed records"),
-          duration_key("stay", usual.stay,
-                       "how long a member stays before a new one replaces it; 0: forever"),
-          boolean_key("awaited", true,
-                      "whether the run waits at the end until the group's consumer lag is 0"),
-          file_key("properties",
-                   "consumer.properties; `auto.offset.reset` defaults to `earliest` here")};
+  return {
+      {"topics", "a list of texts", std::string(needed_key),
+       "the topics that the group subscribes to"},
+      text_key("group", "group-N", "the group's name, `group.id`"),
+      number_key("members", 1, most_members, "1", "how many consumers the group has"),
+      duration_key("processing", usual.processing,
+                   "how long a consumer takes to process the records of one poll"),
+      boolean_key("per_record", usual.per_record,
+                  "whether `processing` is the time for each record, so that a smaller "
+                  "`max.poll.records` shortens the time between polls"),
+      boolean_key("commits_after_each_poll", usual.commits_after_each_poll,
+                  "whether a consumer commits the processed records before it polls again; for "
+                  "`enable.auto.commit=false`"),
+      boolean_key("in_background", usual.in_background,
+                  "whether a separate thread processes the records: the consumer keeps polling "
+                  "and may commit unprocessed records"),
+      duration_key("stay", usual.stay,
+                   "how long a member stays before a new one replaces it; 0: forever"),
+      boolean_key("awaited", true,
+                  "whether the run waits at the end until the group's consumer lag is 0"),
+      text_key("to", "", "a topic to which each record is copied before its offset is committed"),
+      file_key("producer_properties",
+               "producer.properties for `to`. With a `transactional.id`, to which each member "
+               "appends its name, the copies and the offsets are one transaction"),
+      file_key("properties",
+               "consumer.properties; `auto.offset.reset` defaults to `earliest` here")};
+}
+
+void read_copying(TableReader& parameters, const ClusterSettings& cluster,
+                  ConsumeWorkload& workload) {
+  workload.to = parameters.text("to");
+  parameters.know("producer_properties");
+  if (workload.to.empty()) {
+    if (parameters.has("producer_properties"))
+      parameters.fail("producer_properties", "expected a topic in `to`, found none");
+    return;
+  }
+  workload.producer = read_client_settings(parameters, cluster, kafka::check_producer_settings,
+                                           with_defaults({}, cluster.release.producer_defaults),
+                                           "producer_properties");
+  if (boolean_value(workload.config.try_emplace("enable.auto.commit", "false").first->second) !=
+      false)
+    parameters.fail("to",
+                    "a consumer that copies commits by itself: expected enable.auto.commit=false");
+  if (std::ranges::count(workload.topics, workload.to) > 0)
+    parameters.fail("to", "expected a topic that the group does not read");
+  if (workload.in_background || workload.commits_after_each_poll)
+    parameters.fail("to", "expected neither `in_background` nor `commits_after_each_poll`");
 }
 
 void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers&) {
@@ -61,8 +88,11 @@ void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers
   if (workload.per_record && workload.processing <= Duration::zero())
     parameters.fail("per_record", "expected a `processing` time above 0, found none");
   workload.stay = parameters.duration("stay", workload.stay);
-  workload.config = read_client_settings(parameters, plan.cluster, kafka::check_consumer_settings,
-                                         {{"group.id", name}, {"auto.offset.reset", "earliest"}});
+  workload.config =
+      read_client_settings(parameters, plan.cluster, kafka::check_consumer_settings,
+                           with_defaults({{"group.id", name}, {"auto.offset.reset", "earliest"}},
+                                         plan.cluster.release.consumer_defaults));
+  read_copying(parameters, plan.cluster, workload);
   if (group.members > 1 && workload.config.contains("group.instance.id")) {
     parameters.fail("members",
                     "members with the same group.instance.id fence each other forever: expected "

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "models/client/consumer.h"
+#include "scenarios/kafka/workloads/transaction_loop.h"
 #include "sim/base/format.h"
 #include "sim/schedule/sync.h"
 
@@ -27,6 +28,55 @@ void work_on(sim::Node& node, const ConsumeWorkload& workload, const PolledRecor
         RecordProcessed{workload.config.at("group.id"), to_string(each.partition), each.offset});
   }
 }
+
+/// Consume-transform-produce: at least once, or exactly once with a transactional.id (K-INV-56).
+class Copier {
+ public:
+  Copier(sim::Node& node, const ConsumeWorkload& workload, Progress& progress)
+      : node_(node),
+        workload_(workload),
+        producer_(kafka::Producer::create(node, own_config()).value()),
+        transactions_(node, workload.producer, progress) {
+    transactions_.init(producer_);
+  }
+
+  void copy(kafka::Consumer& consumer, const PolledRecords& records) {
+    kafka::Offsets next;
+    std::map<kafka::TopicPartition, kafka::Offset> first;
+    std::vector<kafka::SendHandle> sends;
+    transactions_.begin(producer_);
+    for (const auto& each : records) {
+      sends.push_back(producer_.send(
+          {.topic = workload_.to, .key = each.record.key, .value = each.record.value}));
+      first.try_emplace(each.partition, each.offset);
+      next[each.partition] = {each.offset + 1, each.leader_epoch};
+    }
+    work_on(node_, workload_, records);
+    if (transactions_.is_used()) {
+      const auto added = producer_.send_offsets_to_transaction(next, consumer.group_metadata());
+      if (transactions_.end(producer_, added.ok())) return;
+    } else if (std::ranges::all_of(sends, [](const auto& send) { return send.wait().ok(); })) {
+      (void)consumer.commit_sync(next);
+      return;
+    }
+    // An abort does not move the consumer back (N-K04).
+    for (const auto& [partition, offset] : first) (void)consumer.seek(partition, offset);
+    node_.sleep_for(100ms);
+  }
+
+ private:
+  kafka::Config own_config() const {
+    auto config = workload_.producer;
+    config.try_emplace("client.id", node_.name() + "-producer");
+    if (config.contains("transactional.id")) config["transactional.id"] += "-" + node_.name();
+    return config;
+  }
+
+  sim::Node& node_;
+  const ConsumeWorkload& workload_;
+  kafka::Producer producer_;
+  TransactionLoop transactions_;
+};
 
 /// Takes what is handed over and works on it, one poll's records after the other. What waits dies with
 /// the process.
@@ -64,6 +114,8 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
       return consumer;
     };
     const auto backlog = workload.in_background ? begin_worker(node, workload, progress) : nullptr;
+    const auto copier =
+        workload.to.empty() ? nullptr : std::make_unique<Copier>(node, workload, *progress);
     auto consumer = join();
     auto stays = node.random().split("stay");
     auto leaves_at = node.now() + drawn_stay(workload.stay, stays);
@@ -80,8 +132,10 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
       progress->done_so_far += static_cast<std::int64_t>(records->size());
       if (records->empty()) continue;
       const bool takes_time = workload.processing > Duration::zero();
-      if (takes_time) progress->is_processing = true;
-      if (takes_time && backlog) {
+      if (takes_time || copier) progress->is_processing = true;
+      if (copier) {
+        copier->copy(*consumer, *records);
+      } else if (takes_time && backlog) {
         (void)backlog->push(std::move(*records));
       } else if (takes_time) {
         work_on(node, workload, *records);

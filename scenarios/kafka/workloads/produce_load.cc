@@ -31,6 +31,10 @@ std::vector<KeyChoice> produce_keys() {
       duration_key("pause", usual.pause, "length of the pause after a `burst`"),
       duration_key("life", usual.life,
                    "how long a producer is used before the application replaces it; 0: forever"),
+      number_key("per_transaction", 1, most_rounds, format("{}", usual.per_transaction),
+                 "with a `transactional.id`: rounds in each transaction"),
+      number_key("abort_every", 0, most_rounds, "0",
+                 "with a `transactional.id`: every Nth transaction is aborted; 0: none"),
       file_key("properties", "producer.properties, such as `acks=1`")};
 }
 
@@ -60,9 +64,18 @@ void read_produce(TableReader& parameters, const ClusterDraft& plan, DatabaseUse
   workload.burst = parameters.integer("burst", 0, 0, most_rounds);
   workload.pause = parameters.duration("pause", workload.pause);
   workload.life = parameters.duration("life", workload.life);
-  workload.config =
-      read_client_settings(parameters, plan.cluster, kafka::check_producer_settings,
-                           {{"client.id", format("producer-{}", plan.produce.size() + 1)}});
+  workload.config = read_client_settings(
+      parameters, plan.cluster, kafka::check_producer_settings,
+      with_defaults({{"client.id", format("producer-{}", plan.produce.size() + 1)}},
+                    plan.cluster.release.producer_defaults));
+
+  workload.per_transaction =
+      parameters.integer("per_transaction", workload.per_transaction, 1, most_rounds);
+  workload.abort_every = parameters.integer("abort_every", 0, 0, most_rounds);
+  for (const auto* key : {"per_transaction", "abort_every"}) {
+    if (parameters.has(key) && !workload.config.contains("transactional.id"))
+      parameters.fail(key, "expected a transactional.id in `properties`, found none");
+  }
   plan.produce.push_back(std::move(workload));
 }
 

@@ -4,6 +4,7 @@
 
 #include "models/client/producer.h"
 #include "scenarios/common/rhythm.h"
+#include "scenarios/kafka/workloads/transaction_loop.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -37,6 +38,8 @@ sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> 
     };
     auto producer = create();
     rest(node, *progress, workload.after);
+    TransactionLoop transactions(node, workload.config, *progress);
+    if (!progress->is_stopped) transactions.init(*producer);
     auto began = node.now();
     for (std::int64_t number = 1;
          !progress->is_stopped && (workload.count == 0 || number <= workload.count); ++number) {
@@ -44,13 +47,19 @@ sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> 
         if (!outcome) progress->trouble = to_string(outcome.error());
         ++(outcome ? progress->done_so_far : progress->failed);
       };
+      if ((number - 1) % workload.per_transaction == 0) {
+        const auto ended = (number - 1) / workload.per_transaction;
+        transactions.end(*producer, workload.abort_every == 0 || ended % workload.abort_every != 0);
+      }
       if (workload.burst > 0 && number > 1 && (number - 1) % workload.burst == 0)
         rest(node, *progress, workload.pause);
       if (workload.life > Duration::zero() && node.now() - began >= workload.life) {
         producer->close(patience_at_closing);
         producer = create();
+        transactions.init(*producer);
         began = node.now();
       }
+      transactions.begin(*producer);
       node.set_cause({});  // a record comes from none that was sent before
       if (!workload.values.empty()) {
         for (auto& record : records_of(workload, number)) producer->send(std::move(record), count);
@@ -67,6 +76,7 @@ sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> 
       producer->send(std::move(record), count);
       rest(node, *progress, workload.every);
     }
+    transactions.end(*producer, true);
     producer->flush();
     progress->is_finished = true;
     for (;;) node.sleep_for(1h);

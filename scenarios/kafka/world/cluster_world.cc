@@ -12,6 +12,7 @@
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/final_read.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
+#include "scenarios/kafka/world/open_transactions.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
@@ -125,12 +126,20 @@ void ClusterWorld::healed(const std::set<std::string>& gone) {
   }
 }
 
+bool ClusterWorld::are_copies_done() const {
+  return std::ranges::all_of(plan_.consume,
+                             [](const auto& group) { return group.workload.to.empty(); }) ||
+         pending_consumers().empty();
+}
+
 bool ClusterWorld::can_be_read() const {
   const auto commits = [this](const auto& entry) {
     const auto& partition = entry.second;
     return std::ssize(partition.isr) >= std::min(plan_.most_min_insync, partition.replicas);
   };
-  return whole_->load_done() && view_->unsettled_partitions(gone_).empty() &&
+  return whole_->load_done() &&
+         std::ranges::none_of(view_->transactions().open(), &TransactionLog::Open::is_ongoing) &&
+         are_copies_done() && view_->unsettled_partitions(gone_).empty() &&
          std::all_of(view_->partitions().begin(), view_->partitions().end(), commits);
 }
 
@@ -165,6 +174,8 @@ std::vector<Pending> ClusterWorld::pending() const {
   const auto expected = static_cast<std::size_t>(plan_.cluster.brokers) - gone_.size();
   if (const auto serving = brokers_serving(); serving < expected)
     pending.push_back({format("{} of {} brokers are serving", serving, expected), "K-INV-80"});
+  std::ranges::move(pending_transactions(view_->transactions(), plan_),
+                    std::back_inserter(pending));
   for (auto& line : degraded_brokers_->lines(gone_))
     pending.push_back({std::move(line), "K-INV-80"});
   return pending;
@@ -202,7 +213,9 @@ std::vector<GroupBehind> ClusterWorld::groups_behind(std::size_t most) const {
       const auto topic = topic_part(partition);
       const auto& topics = group.workload.topics;
       if (std::find(topics.begin(), topics.end(), topic) == topics.end()) continue;
-      const auto next = view_->delivered(name, partition);
+      const auto next = group.workload.producer.contains("transactional.id")
+                            ? view_->committed_in_transactions(name, partition)
+                            : view_->delivered(name, partition);
       if (next < state.high_watermark) {
         behind.push_back(
             {name, partition,

@@ -80,6 +80,7 @@ class ClusterWorld : public World {
   std::size_t brokers_serving() const;
   /// Whether a new consumer can learn the end offset of every partition.
   bool can_be_read() const;
+  bool are_copies_done() const;
 
   sim::Simulation& simulation_;
   ClusterPlan plan_;

@@ -34,6 +34,11 @@ void Platform::Watch::on_fact(const sim::TraceEvent& event) {
   // A commit that failed may appear after a failover (K-INV-62), and only its next reader tells.
   if (const auto* set = event.as<kafka::client::PositionSet>(); set && set->why == "committed")
     committed[{set->group, to_string(set->partition)}] = set->offset.value();
+  // A coordinator that finds the marker while it loads records no commit.
+  for (const auto& transaction : view.transactions().just_committed()) {
+    for (const auto& each : transaction->offsets)
+      committed[{each.group, to_string(each.partition)}] = each.offset.value();
+  }
   has_had_faults = has_had_faults || event.as<sim::FaultStruck>() != nullptr;
 }
 
@@ -65,7 +70,7 @@ std::string Platform::behind(const std::string& group, const std::string& topic)
     if (!is_partition_of(name, topic)) continue;
     const auto done = std::max({state.log_start.value(), watch_->committed[{group, name}],
                                 watch_->handled[{group, name}]});
-    if (done < state.log_end.value())
+    if (watch_->view.transactions().next_visible(name, kafka::Offset(done)) < state.log_end)
       return format("group {} has committed offset {} of {} in {} (consumer lag {})", group, done,
                     state.log_end, name, state.log_end.value() - done);
   }

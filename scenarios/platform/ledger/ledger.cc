@@ -88,14 +88,16 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan)
     const auto* commits_early =
         workload.commits_after_each_poll ? "a commit before processing" : "enable.auto.commit=true";
     const auto automatic = workload.config.find("enable.auto.commit");
-    const bool commits = workload.commits_after_each_poll || automatic == workload.config.end() ||
-                         automatic->second != "false";
+    const bool commits = !workload.to.empty() || workload.commits_after_each_poll ||
+                         automatic == workload.config.end() || automatic->second != "false";
     for (const auto& topic : workload.topics)
-      readers_.add({"consume", "group " + group, group, topic,
-                    workload.in_background ? commits_early : "", is_awaited && commits});
+      readers_
+          .add({"consume", "group " + group, group, topic,
+                workload.in_background ? commits_early : "", is_awaited && commits})
+          .is_transactional = workload.producer.contains("transactional.id");
     for (const int last = member + members; member < last;) {
       ++member;
-      if (workload.processing == Duration::zero())
+      if (workload.processing == Duration::zero() && workload.to.empty())
         readers_.add_instant_consumer(format("consumer-{}", member));
     }
   }
@@ -317,10 +319,10 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
         for (auto number = records.begin(); number < records.end(); ++number) {
           if (!records[number].is_acknowledged) continue;
           const auto stored = each.outcome(number);
-          count(flow, stored.column == Column::lost ? stored.upstream()
-                      : records[number].offset < committed
-                          ? Outcome{}
-                          : pending("their offsets are not committed"));
+          count(flow,
+                stored.column == Column::lost || each.why_invisible(number) ? stored.upstream()
+                : records[number].offset < committed                        ? Outcome{}
+                                                     : pending("their offsets are not committed"));
         }
       }
       flows.push_back(std::move(flow));

@@ -4,6 +4,7 @@
 
 #include "models/broker/request_faults.h"
 #include "scenarios/common/listening.h"
+#include "scenarios/kafka/world/open_transactions.h"
 #include "scenarios/platform/ledger/ledger.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
@@ -100,6 +101,8 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
                         .gone = cluster_.gone(),
                         .captures = connect_.captures(),
                         .pending = pending()});
+  std::ranges::move(hanging_transactions(*cluster_.permitted_losses(), plan_, pending()),
+                    std::back_inserter(all));
   return all.empty() ? connect_.rows_of_busy_sinks(*this) : all;
 }
 

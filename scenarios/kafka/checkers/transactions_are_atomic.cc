@@ -1,0 +1,179 @@
+#include "scenarios/kafka/checkers/transactions_are_atomic.h"
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "models/broker/request_faults.h"
+#include "models/client/facts.h"
+#include "scenarios/common/checker_factory.h"
+#include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/topic_identity.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+class TransactionsAreAtomic : public Checker {
+ public:
+  explicit TransactionsAreAtomic(bool verifies_partitions)
+      : verifies_partitions_(verifies_partitions) {}
+
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    history_.on_fact(event);
+    if (const auto* reads = event.as<kafka::client::ReadsCommitted>()) {
+      committed_readers_.emplace(event.node, reads->client);
+    } else if (const auto* starts = event.as<kafka::client::TransactionsInitializing>()) {
+      start(*starts, event.id);
+    } else if (const auto* lost = event.as<kafka::client::TransactionRequestLost>()) {
+      if (lost->request == "InitProducerId")
+        claims_[producers_[lost->session].id].has_stray_init = true;
+    }
+    if (!log().is_used()) return;
+    for (const auto& transaction : log().just_decided()) judge_outcome(*transaction, findings);
+    if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
+      if (committed_readers_.contains({event.node, delivered->client}))
+        judge_read(*delivered, findings);
+    } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
+      if (const auto own = log().current(failed->session); own && !own->asked_to_commit)
+        failed_sends_[own->began] = event.id;
+    } else if (const auto* forced = event.as<kafka::TransactionAbortForced>()) {
+      if (forced->has_timed_out) claims_[forced->transactional_id].timed_out = event.id;
+    } else if (const auto* error = event.as<kafka::client::TransactionFailed>()) {
+      judge_error(*error, findings);
+    } else if (const auto* injected = event.as<kafka::RequestFailed>()) {
+      injected_.insert(injected->error);
+    }
+  }
+
+  void at_end(const Ending& /*ending*/, Findings& findings) override {
+    if (log().is_used())
+      findings.promise(
+          "K-INV-50",
+          format(
+              "{} transactions checked for atomicity, and {} read_committed records for visibility",
+              judged_.size(), reads_));
+  }
+
+ private:
+  using Transaction = TransactionLog::Transaction;
+  struct Producer {
+    std::string id;
+    sim::EventId started;
+  };
+  /// Of one transactional id.
+  struct Claims {
+    std::int64_t latest = 0;  // session
+    sim::EventId timed_out;
+    bool has_stray_init = false;  // an InitProducerId may arrive at any later time
+  };
+
+  const TransactionLog& log() const { return history_->transactions(); }
+
+  void start(const kafka::client::TransactionsInitializing& fact, sim::EventId id) {
+    producers_.try_emplace(fact.session, Producer{fact.transactional_id, id});
+    auto& claims = claims_[fact.transactional_id];
+    // A predecessor that never began a transaction may still be initialising.
+    if (claims.latest != 0 && claims.latest != fact.session && !log().current(claims.latest))
+      claims.has_stray_init = true;
+    claims.latest = fact.session;
+  }
+
+  void judge_outcome(const Transaction& transaction, Findings& findings) {
+    judged_.insert(transaction.began);
+    const auto accuse = [&](const char* clause, report::Harm harm, std::string_view what,
+                            const Grant& grant) {
+      std::vector<std::string> scopes;
+      scopes.reserve(transaction.partitions.size());
+      for (const auto& partition : transaction.partitions)
+        scopes.push_back(report::topic_scope(topic_of(partition)));
+      findings.breach({clause,
+                       harm,
+                       format("a transaction of {} {}", transaction.client, what),
+                       scopes,
+                       1,
+                       {transaction.began}},
+                      grant);
+    };
+    if (transaction.has_committed_batch && !transaction.asked_to_commit) {
+      auto grant = history_->grant_for(transaction);
+      if (!grant && !verifies_partitions_ && !transaction.is_v2)
+        grant = {&excuses::hanging_transaction, "a later transaction's marker has closed it"};
+      accuse("K-INV-53", report::Harm::duplicates,
+             "has records committed, although its producer did not commit it (aborted read)",
+             grant);
+    } else if (transaction.has_aborted_batch && transaction.was_told_committed) {
+      accuse("K-INV-93", report::Harm::loss,
+             "was committed, but records of it are aborted (lost write)",
+             history_->grant_for(transaction));
+    } else if (transaction.has_aborted_batch && transaction.has_committed_batch) {
+      accuse("K-INV-50", report::Harm::loss,
+             "is partly committed and partly aborted (torn transaction)",
+             history_->grant_for(transaction));
+    } else if (transaction.was_told_committed && failed_sends_.contains(transaction.began)) {
+      accuse("K-INV-93", report::Harm::loss, "was committed, although one of its sends had failed",
+             {});
+    }
+  }
+
+  void judge_read(const kafka::client::RecordDelivered& fact, Findings& findings) {
+    ++reads_;
+    const auto partition = to_string(fact.partition);
+    const auto open = log().first_open(partition);
+    const bool is_aborted =
+        log().visibility(partition, fact.offset) == TransactionLog::Visibility::aborted;
+    if (!is_aborted && (!open || fact.offset < *open)) return;
+    const auto* lost =
+        history_->excuse_from(partition, is_aborted ? fact.offset : open.value_or(fact.offset));
+    findings.breach(
+        {"K-INV-51",
+         report::Harm::duplicates,
+         format("{}: {} reads with read_committed, but receives a record {}", partition,
+                fact.client,
+                is_aborted ? "of an aborted transaction" : "at or above the last stable offset"),
+         {report::topic_scope(fact.partition.topic)}},
+        lost == nullptr ? Grant{} : lost->grant());
+  }
+
+  void judge_error(const kafka::client::TransactionFailed& fact, Findings& findings) {
+    using kafka::ErrorCode;
+    const bool is_fenced = fact.error == ErrorCode::producer_fenced;
+    if (!is_fenced && fact.error != ErrorCode::invalid_producer_epoch &&
+        fact.error != ErrorCode::invalid_txn_state)
+      return;
+    const auto& producer = producers_[fact.session];
+    const auto& claims = claims_[producer.id];
+    const auto own = log().current(fact.session);
+    if (!own || claims.latest != fact.session || claims.has_stray_init ||
+        injected_.contains(fact.error))
+      return;
+    // After a timeout a v2 producer can abort and go on (K-TXN-55).
+    if (claims.timed_out > producer.started && !(own->is_v2 && is_fenced)) return;
+    findings.breach({"K-INV-92", report::Harm::outage,
+                     format("{} is the only producer with transactional id {}, but gets {}",
+                            fact.client, producer.id, name_of(fact.error))},
+                    history_->grant_for(*own));
+  }
+
+  bool verifies_partitions_;
+  sim::SharedView<CleanHistory> history_;
+  std::set<std::pair<sim::NodeId, std::string>> committed_readers_;
+  std::map<std::int64_t, Producer> producers_;  // by session
+  std::map<std::string, Claims> claims_;
+  std::map<sim::EventId, sim::EventId> failed_sends_;  // by transaction
+  std::set<sim::EventId> judged_;
+  std::set<kafka::ErrorCode> injected_;
+  std::int64_t reads_ = 0;
+};
+
+}  // namespace
+
+CheckerFactory transactions_are_atomic(bool verifies_partitions) {
+  return factory_of<TransactionsAreAtomic>("transactions-are-atomic", verifies_partitions);
+}
+
+}  // namespace logquake::scenario

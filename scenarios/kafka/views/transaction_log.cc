@@ -1,0 +1,217 @@
+#include "scenarios/kafka/views/transaction_log.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "models/protocol/wire/transaction_marker.h"
+#include "scenarios/kafka/views/topic_identity.h"
+
+namespace logquake::scenario {
+
+void TransactionLog::on_fact(const sim::TraceEvent& event) {
+  if (!is_used_ && event.as<kafka::TransactionStateChanged>() == nullptr) return;
+  is_used_ = true;
+  decided_.clear();
+  committed_.clear();
+  if (const auto* appended = event.as<kafka::BatchAppended>()) {
+    append(*appended, event);
+  } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
+    const auto found = partitions_.find(advanced->partition);
+    if (found != partitions_.end()) advance(found->second, advanced->leader, advanced->offset);
+  } else if (const auto* leads = event.as<kafka::BecameLeader>()) {
+    const auto found = partitions_.find(leads->partition);
+    if (found == partitions_.end() || leads->epoch < found->second.led_in) return;
+    found->second.led_in = leads->epoch;
+    rewind(found->second, leads->epoch_start);
+    advance(found->second, leads->leader, leads->high_watermark);
+  } else if (const auto* changed = event.as<kafka::TransactionStateChanged>()) {
+    note_state(*changed);
+  } else if (const auto* repeated = event.as<kafka::TransactionMarkerRepeated>()) {
+    unanswered_[{repeated->producer_id, repeated->producer_epoch}] = event.id;
+  } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
+    deleting->erase_from(partitions_);
+  } else if (const auto ended = TopicIncarnation::ended_at(event)) {
+    ended->erase_from(partitions_);
+  } else {
+    on_client_fact(event);
+  }
+}
+
+void TransactionLog::on_client_fact(const sim::TraceEvent& event) {
+  if (const auto* began = event.as<kafka::client::TransactionBegan>()) {
+    by_session_[began->session] = by_epoch_[{began->producer_id, began->producer_epoch}] =
+        std::make_shared<Transaction>(Transaction{event.id, event.node, began->client,
+                                                  began->session, began->producer_id,
+                                                  began->producer_epoch, began->is_v2});
+  } else if (const auto* sent = event.as<kafka::client::TransactionOffsetSent>()) {
+    by_session_.at(sent->session)->offsets.push_back(*sent);
+  } else if (const auto* ending = event.as<kafka::client::TransactionEnding>()) {
+    by_session_.at(ending->session)->asked_to_commit |= ending->commits;
+  } else if (const auto* ended = event.as<kafka::client::TransactionEnded>()) {
+    if (ended->commits) decide(by_session_.at(ended->session), &Transaction::was_told_committed);
+  } else if (const auto* lost = event.as<kafka::client::TransactionRequestLost>()) {
+    // Sequence numbers make a late Produce harmless.
+    if (const auto own = current(lost->session); own && lost->request != "Produce")
+      unanswered_[{own->producer_id, own->epoch}] = event.id;
+  }
+}
+
+void TransactionLog::append(const kafka::BatchAppended& fact, const sim::TraceEvent& event) {
+  last_appended_.reset();
+  const bool is_transactional = kafka::wire::has_transactional_bit(fact.bytes);
+  if (!is_transactional && !partitions_.contains(fact.partition)) return;
+  auto& partition = partitions_[fact.partition];
+  partition.led_in = std::max(partition.led_in, fact.epoch);
+  auto& log = partition.replicas[fact.broker];
+  log.erase(log.lower_bound(fact.base_offset), log.end());  // it was truncated
+  if (!is_transactional) return;
+  Batch batch{fact.last_offset, fact.producer_id};
+  if (const auto marker =
+          fact.base_sequence < 0 ? kafka::wire::marker_in(fact.bytes) : std::nullopt) {
+    batch.visibility = Visibility::marker;
+    batch.commits = marker->commits;
+  } else {
+    auto& writer = partition.writers[{fact.epoch, fact.base_offset}];
+    if (fact.as_leader || !writer) {
+      const auto simulated = by_epoch_.find({fact.producer_id, fact.producer_epoch});
+      auto& own =
+          simulated != by_epoch_.end() ? simulated->second : of_real_clients_[fact.producer_id];
+      if (!own)
+        own = std::make_shared<Transaction>(Transaction{event.id, event.node,
+                                                        format("producer {}", fact.producer_id), 0,
+                                                        fact.producer_id, fact.producer_epoch});
+      own->partitions.insert(fact.partition);
+      writer = own;
+    }
+    last_appended_ = batch.transaction = writer;
+  }
+  log.emplace_hint(log.end(), fact.base_offset, std::move(batch));
+}
+
+void TransactionLog::advance(Partition& partition, kafka::BrokerId leader, kafka::Offset end) {
+  const auto& log = partition.replicas[leader];
+  for (auto each = log.lower_bound(partition.end); each != log.end() && each->first < end; ++each) {
+    const auto& [base, batch] = *each;
+    partition.committed[base] = batch;
+    auto& still_open = partition.open[batch.producer];
+    if (batch.visibility != Visibility::marker) {
+      still_open.push_back(base);
+      continue;
+    }
+    for (const auto first : still_open) {
+      auto& closed = partition.committed.at(first);
+      closed.visibility = batch.commits ? Visibility::committed : Visibility::aborted;
+      closed.closed_at = base;
+      decide(closed.transaction,
+             batch.commits ? &Transaction::has_committed_batch : &Transaction::has_aborted_batch);
+    }
+    partition.open.erase(batch.producer);
+  }
+  partition.end = std::max(partition.end, end);
+}
+
+// A leader lacks committed batches, which other checkers judge. What a lost marker had closed is open again.
+void TransactionLog::rewind(Partition& partition, kafka::Offset end) {
+  if (end >= partition.end) return;
+  partition.end = end;
+  partition.committed.erase(partition.committed.lower_bound(end), partition.committed.end());
+  partition.open.clear();
+  for (auto& [base, batch] : partition.committed) {
+    if (batch.closed_at >= end) batch.visibility = Visibility::open;
+    if (batch.visibility == Visibility::open) partition.open[batch.producer].push_back(base);
+  }
+}
+
+void TransactionLog::note_state(const kafka::TransactionStateChanged& fact) {
+  auto& known = states_[fact.transactional_id];
+  if (fact.coordinator_epoch < known.coordinator_epoch) return;
+  known = fact;
+  const auto real = of_real_clients_.find(fact.producer_id);
+  if (real == of_real_clients_.end()) return;
+  if (fact.to == "PrepareCommit") {
+    real->second->asked_to_commit = true;
+    decide(real->second, &Transaction::was_told_committed);
+  } else if (fact.to.starts_with("Complete")) {
+    of_real_clients_.erase(real);
+  }
+}
+
+void TransactionLog::decide(const std::shared_ptr<Transaction>& transaction,
+                            bool Transaction::*outcome) {
+  const bool was_committed = transaction->was_told_committed || transaction->has_committed_batch;
+  if (std::exchange((*transaction).*outcome, true)) return;
+  decided_.push_back(transaction);
+  if (!was_committed && outcome != &Transaction::has_aborted_batch)
+    committed_.push_back(transaction);
+}
+
+const TransactionLog::Batch* TransactionLog::batch_at(const std::string& partition,
+                                                      kafka::Offset offset) const {
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end()) return nullptr;
+  const auto after = found->second.committed.upper_bound(offset);
+  if (after == found->second.committed.begin()) return nullptr;
+  const Batch& batch = std::prev(after)->second;
+  return offset <= batch.last ? &batch : nullptr;
+}
+
+TransactionLog::Visibility TransactionLog::visibility(const std::string& partition,
+                                                      kafka::Offset offset) const {
+  const Batch* batch = batch_at(partition, offset);
+  return batch == nullptr ? Visibility::plain : batch->visibility;
+}
+
+kafka::Offset TransactionLog::next_visible(const std::string& partition,
+                                           kafka::Offset offset) const {
+  while (const Batch* batch = batch_at(partition, offset)) {
+    if (batch->visibility != Visibility::marker && batch->visibility != Visibility::aborted) break;
+    offset = batch->last + 1;
+  }
+  return offset;
+}
+
+std::optional<kafka::Offset> TransactionLog::first_open(const std::string& partition) const {
+  std::optional<kafka::Offset> first;
+  const auto found = partitions_.find(partition);
+  if (found == partitions_.end()) return first;
+  for (const auto& [producer, bases] : found->second.open)
+    first = std::min(first.value_or(bases.front()), bases.front());
+  return first;
+}
+
+std::vector<TransactionLog::Open> TransactionLog::open() const {
+  std::vector<Open> all;
+  for (const auto& [name, partition] : partitions_) {
+    for (const auto& [producer, bases] : partition.open) {
+      Open each{name, bases.front(), partition.committed.at(bases.front()).transaction};
+      for (const auto& [id, state] : states_)
+        each.is_ongoing |=
+            state.producer_id == producer && state.to == "Ongoing" &&
+            std::ranges::count(state.partitions, kafka::parse_topic_partition(name)) > 0;
+      all.push_back(std::move(each));
+    }
+  }
+  return all;
+}
+
+std::vector<std::string> TransactionLog::completing() const {
+  std::vector<std::string> ids;
+  for (const auto& [id, state] : states_) {
+    if (state.to.starts_with("Prepare")) ids.push_back(id);
+  }
+  return ids;
+}
+
+std::shared_ptr<const TransactionLog::Transaction> TransactionLog::current(
+    std::int64_t session) const {
+  const auto found = by_session_.find(session);
+  return found == by_session_.end() ? nullptr : found->second;
+}
+
+std::optional<sim::EventId> TransactionLog::unanswered(const Transaction& transaction) const {
+  const auto found = unanswered_.find({transaction.producer_id, transaction.epoch});
+  if (transaction.is_v2 || found == unanswered_.end()) return std::nullopt;
+  return found->second;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,74 @@
+#include "scenarios/kafka/world/open_transactions.h"
+
+#include <string>
+#include <string_view>
+
+#include "harness/scenario/grants.h"
+#include "models/broker/config.h"
+#include "models/protocol/internal_topics.h"
+#include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/views/topic_identity.h"
+
+namespace logquake::scenario {
+
+constexpr std::string_view pending_transaction = "transaction";
+
+std::vector<Pending> pending_transactions(const TransactionLog& log, const ClusterPlan& plan) {
+  std::vector<Pending> pending;
+  for (const auto& open : log.open()) {
+    if (plan.is_served && open.is_ongoing) continue;  // a real client's timeout can be 15 minutes
+    pending.push_back({format("{} has an open transaction of {} since offset {}", open.partition,
+                              open.transaction->client, open.first),
+                       "K-INV-91",
+                       open.is_ongoing ? "it has not timed out yet"
+                                       : "its coordinator does not have it as ongoing",
+                       std::string(pending_transaction), open.partition});
+  }
+  for (const auto& id : log.completing())
+    pending.push_back({format("the markers of transactional id {} are not all written", id),
+                       "K-INV-91",
+                       {},
+                       std::string(pending_transaction)});
+  return pending;
+}
+
+std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const ClusterPlan& plan,
+                                           const std::vector<Pending>& pending) {
+  std::vector<Hopeless> found;
+  if (!history.transactions().is_used()) return found;
+  const auto config = kafka::BrokerConfig::of_release(
+      plan.cluster.release, read_properties(plan.cluster.broker_properties).values());
+  const auto explain = [&](const Grant& grant, const auto& waits,
+                           const std::vector<std::string>& scopes) {
+    for (const auto& each : pending) {
+      if (grant && waits(each)) found.push_back(dead_end(each, *grant.excuse, grant.why, scopes));
+    }
+  };
+  for (const auto& open : history.transactions().open()) {
+    if (open.is_ongoing) continue;
+    auto grant = history.loss_under(*open.transaction);
+    if (!grant && !open.transaction->is_v2 && !config->transactions.verifies_partitions)
+      grant = {&excuses::hanging_transaction,
+               format("a late batch has opened a transaction in {} that no coordinator will end",
+                      open.partition)};
+    const bool holds_offsets = is_partition_of(open.partition, kafka::offsets_topic);
+    explain(grant,
+            [&](const Pending& each) {
+              if (each.kind == pending_group)
+                return holds_offsets || each.subject.ends_with("/" + open.partition);
+              return each.kind == pending_transaction && each.subject == open.partition;
+            },
+            {report::topic_scope(topic_of(open.partition))});
+  }
+  // A coordinator that has lost its log sends markers of an old epoch, which every leader refuses.
+  if (!history.transactions().completing().empty())
+    explain(history.loss_under({}),
+            [](const Pending& each) {
+              return each.kind == pending_transaction || each.kind == pending_producers ||
+                     each.kind == pending_group;
+            },
+            {});
+  return found;
+}
+
+}  // namespace logquake::scenario

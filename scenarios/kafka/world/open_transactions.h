@@ -1,0 +1,15 @@
+// Transactions that must end before a healed run has converged. Source: K-INV-55, K-INV-91.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/kafka/world/cluster_world.h"
+
+namespace logquake::scenario {
+
+std::vector<Pending> pending_transactions(const TransactionLog& log, const ClusterPlan& plan);
+/// Those of `pending` that wait for a transaction which Kafka itself would leave hanging.
+std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const ClusterPlan& plan,
+                                           const std::vector<Pending>& pending);
+
+}  // namespace logquake::scenario
