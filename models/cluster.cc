@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "models/broker/config.h"
+#include "models/broker/kraft/kraft_cluster.h"
 #include "models/broker/own_settings.h"
 #include "models/broker/server/broker.h"
 #include "models/connect/registry/schema_registry.h"
@@ -13,6 +14,8 @@
 #include "models/connect/worker/worker_config.h"
 #include "models/database/server/my_cnf.h"
 #include "models/database/server/server.h"
+#include "models/protocol/controller_ids.h"
+#include "models/protocol/uuid_text.h"
 #include "models/zookeeper/server/zookeeper_server.h"
 #include "models/zookeeper/server_settings.h"
 #include "sim/base/format.h"
@@ -97,6 +100,28 @@ Result<std::string> edit(Brokers& brokers, std::string_view argument) {
   return node;
 }
 
+void place_quorum(sim::Simulation& simulation, const Cluster& cluster, Brokers& brokers) {
+  const auto& settings = cluster.settings();
+  auto random = simulation.random("cluster-id");
+  const auto quorum = std::make_shared<kafka::kraft::KraftCluster>();
+  quorum->cluster_id = kafka::base64_of(kafka::Uuid{random.next(), random.next()});
+  for (auto& [node, broker] : brokers) {
+    broker.kraft = quorum;
+    const auto id = broker.config.broker_id;
+    if (!settings.has_separate_controllers && id.value() <= settings.controllers)
+      quorum->voters[id] = node;
+  }
+  auto config = brokers.begin()->second.config;
+  config.broker_id = kafka::before_controller_ids;
+  for (const auto& node : cluster.controller_nodes()) {
+    quorum->voters[++config.broker_id] = node;
+    simulation.add_node(
+        node,
+        [config, quorum](sim::Node& self) { kafka::kraft::run_controller(self, config, *quorum); },
+        {.group = "kraft"});
+  }
+}
+
 /// Errors: invalid_argument, where the settings are unfit.
 Result<Brokers> brokers_of(const Cluster& cluster) {
   const auto& settings = cluster.settings();
@@ -146,8 +171,16 @@ database::ServerSettings server_settings_of(const ClusterDatabaseServer& server)
 }
 
 std::vector<std::string> Cluster::zookeeper_nodes() const {
-  return numbered("zookeeper", settings_.brokers > 0 ? settings_.zookeeper_servers : 0);
+  return numbered("zookeeper", settings_.brokers > 0 && !settings_.release.features.kraft
+                                   ? settings_.zookeeper_servers
+                                   : 0);
 }
+std::vector<std::string> Cluster::controller_nodes() const {
+  const bool are_there = settings_.brokers > 0 && settings_.release.features.kraft &&
+                         settings_.has_separate_controllers;
+  return numbered("controller", are_there ? settings_.controllers : 0);
+}
+
 std::vector<std::string> Cluster::broker_nodes() const {
   return numbered("broker", settings_.brokers);
 }
@@ -240,6 +273,8 @@ Status Cluster::try_reconfiguration(std::string_view argument) const {
 
 void Cluster::place_brokers(sim::Simulation& simulation) const {
   const auto brokers = std::make_shared<Brokers>(brokers_of(*this).value());
+  if (settings_.release.features.kraft && !brokers->empty())
+    place_quorum(simulation, *this, *brokers);
   for (const auto& node : broker_nodes()) {
     simulation.add_node(
         node, [brokers](sim::Node& self) { kafka::run_broker(self, brokers->at(self.name())); });

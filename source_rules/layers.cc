@@ -95,6 +95,9 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/broker/transactions",
      "models/broker models/broker/coordinator models/broker/metadata models/broker/replication "
      "models/protocol sim sim/base"},
+    {"models/kraft", "models/protocol sim sim/base"},
+    {"models/broker/kraft",
+     "models/broker models/broker/metadata models/kraft models/protocol sim sim/base"},
     {"models/broker/server",
      "models/broker models/broker/* models/groups models/zookeeper models/zookeeper/* "
      "models/protocol "

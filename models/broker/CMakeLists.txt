@@ -63,6 +63,17 @@ add_library(logquake_broker
   replication/replica_manager.cc
   server/admin_handler.cc
   server/broker.cc
+  server/data_plane.cc
+  server/kraft_broker.cc
+  server/metadata_publisher.cc
+  kraft/active_controller.cc
+  kraft/controller_administration.cc
+  kraft/kraft_control_plane.cc
+  kraft/kraft_server.cc
+  kraft/message_title.cc
+  kraft/metadata_state.cc
+  kraft/metadata_trace.cc
+  kraft/partition_change.cc
   server/config_handler.cc
   server/control_handler.cc
   server/controlled_shutdown.cc
@@ -101,7 +112,7 @@ add_library(logquake::broker ALIAS logquake_broker)
 set_target_properties(logquake_broker PROPERTIES EXPORT_NAME broker)
 logquake_public_headers(logquake_broker)
 target_link_libraries(logquake_broker
-  PUBLIC logquake::groups logquake::quorum logquake::protocol logquake::sim
+  PUBLIC logquake::groups logquake::kraft logquake::quorum logquake::protocol logquake::sim
   PRIVATE logquake::warnings nlohmann_json::nlohmann_json)
 
 logquake_test(broker

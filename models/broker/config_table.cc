@@ -18,7 +18,7 @@ constexpr std::string_view cleaner =
 constexpr std::string_view codecs = "offsets are stored uncompressed";
 constexpr std::string_view consumer_protocol =
     "KIP-848 groups have both built-in assignors and no per-group settings";
-constexpr std::string_view eligible = "cluster.version and cluster.features choose it";
+constexpr std::string_view eligible = "cluster.eligible_leader_replicas chooses it";
 constexpr std::string_view indexes = "indexes are kept in memory";
 constexpr std::string_view kraft = "the simulated KRaft quorum does not read it";
 constexpr std::string_view kraft_roles = "migration from ZooKeeper to KRaft is not modelled";

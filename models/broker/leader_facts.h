@@ -7,6 +7,7 @@
 #include "models/protocol/ids.h"
 #include "sim/base/format.h"
 #include "sim/trace/fact.h"
+#include "sim/trace/fact_list.h"
 
 namespace logquake::kafka {
 

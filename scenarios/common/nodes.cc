@@ -1,5 +1,6 @@
 #include "scenarios/common/nodes.h"
 
+#include "models/protocol/controller_ids.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -23,7 +24,11 @@ void add_bystanders(FaultTargets& targets, const std::string& group, std::size_t
         {format("{}-{}", group, number), group, {"network", "crash", "disk", "clock"}});
 }
 
-std::string broker_node(kafka::BrokerId broker) { return format("broker-{}", broker); }
+std::string broker_node(kafka::BrokerId broker) {
+  if (broker > kafka::before_controller_ids)
+    return format("controller-{}", broker - kafka::before_controller_ids);
+  return format("broker-{}", broker);
+}
 
 std::optional<kafka::BrokerId> broker_of_node(std::string_view node) {
   constexpr std::string_view prefix = "broker-";

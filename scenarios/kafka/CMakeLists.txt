@@ -40,6 +40,9 @@ logquake_library(kafka_system
     validate/cluster_rehearsal.cc
     views/clean_history.cc
     views/cluster_view.cc
+  views/quorum_view.cc
+  plan/release_reader.cc
+  checkers/kraft_metadata.cc
   views/transaction_log.cc
   world/open_transactions.cc
   checkers/transactions_are_atomic.cc

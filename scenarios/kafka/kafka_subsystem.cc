@@ -19,7 +19,10 @@ class KafkaSubsystem : public TableSubsystem<ClusterPlan, ClusterDraft> {
     for (const auto& node : cluster.zookeeper_nodes())
       targets.nodes.push_back({node, "zookeeper", {}});
     for (const auto& node : cluster.broker_nodes()) targets.nodes.push_back({node, "broker", {}});
-    targets.roles.insert(targets.roles.end(), {"leader-of:", "controller", "zk-leader"});
+    for (const auto& node : cluster.controller_nodes())
+      targets.nodes.push_back({node, "kraft", {}});
+    targets.roles.insert(targets.roles.end(), {"leader-of:", "controller"});
+    if (!plan().cluster.release.features.kraft) targets.roles.emplace_back("zk-leader");
   }
 
   // The transaction of a dead producer stays open until it times out.

@@ -35,6 +35,13 @@ Duration broker_failure_detection(const ClusterSettings& cluster) {
         read_properties(properties).values()["zookeeper.session.timeout.ms"]);
     return ms ? Duration(*ms * 1ms) : otherwise;
   };
+  if (cluster.release.features.kraft) {
+    const auto config = kafka::BrokerConfig::of_release(
+        cluster.release, read_properties(cluster.broker_properties).values());
+    const auto times = config ? config->kraft : kafka::KraftConfig{};
+    // If the broker was the active controller too, its session begins anew after the election.
+    return times.session_timeout * 9 / 8 + times.fetch_timeout + 2 * times.election_timeout;
+  }
   auto timeout =
       timeout_in(cluster.broker_properties, kafka::BrokerConfig().zookeeper_session_timeout);
   for (const auto& [broker, own] : cluster.own_broker_properties)
@@ -179,7 +186,8 @@ class BrokerAttacks {
 /// Producers must retry batches that the leader has appended.
 Duration lose_produce_replies(AttackScript& script) {
   auto clients = node_groups(script.targets);
-  for (const auto* other : {"broker", "consumer", "database", "operator", "sql", "zookeeper"})
+  for (const auto* other :
+       {"broker", "consumer", "database", "kraft", "operator", "sql", "zookeeper"})
     clients.erase(other);
   const auto count = static_cast<std::int32_t>(script.random.between(1, 4));
   const auto lasting = script.span(2s, 4s);

@@ -14,6 +14,7 @@
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/facts.h"
 #include "models/database/replication_facts.h"
+#include "models/kraft/facts.h"
 #include "scenarios/common/served_facts.h"
 #include "scenarios/connect/workloads/command_workload.h"
 #include "scenarios/database/workloads/sql_workload.h"
@@ -27,12 +28,13 @@ namespace logquake::scenario {
 std::vector<sim::FactShape> kafka_facts() {
   using WorkloadFacts = sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered,
                                       CommandRan, BatchAcknowledgedOutside, ChangeAnsweredOutside>;
-  auto facts = sim::shapes_of<
-      kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts, kafka::LeaderFacts,
-      kafka::ReplicationFacts, kafka::RequestFaultFacts, kafka::StorageFacts, kafka::TopicFacts,
-      kafka::TransactionFacts, kafka::client::TransactionFacts, kafka::client::ClientFacts,
-      connect::ConnectFacts, connect::WorkerGroupFacts, connect::JdbcFacts, connect::CdcFacts,
-      database::DatabaseFacts, database::ReplicaFacts, WorkloadFacts>();
+  auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
+                              kafka::LeaderFacts, kafka::ReplicationFacts, kafka::RequestFaultFacts,
+                              kafka::StorageFacts, kafka::TopicFacts, kafka::kraft::KraftFacts,
+                              kafka::TransactionFacts, kafka::client::TransactionFacts,
+                              kafka::client::ClientFacts, connect::ConnectFacts,
+                              connect::WorkerGroupFacts, connect::JdbcFacts, connect::CdcFacts,
+                              database::DatabaseFacts, database::ReplicaFacts, WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))
       facts.push_back(std::move(fact));  // no recipe runs here

@@ -15,11 +15,27 @@ std::vector<Choice> kafka_keys() {
   const OperatorPlan operations;
   return {
       {"cluster",
-       "[cluster]: the brokers and their ZooKeeper",
+       "[cluster]: the brokers and their ZooKeeper or KRaft quorum",
        {number_key("brokers", 1, most_brokers, "3",
                    "number of brokers, named `broker-1` and so on"),
         number_key("zookeeper", 1, most_zookeeper_servers, format("{}", cluster.zookeeper_servers),
                    "number of ZooKeeper servers, named `zookeeper-1` and so on"),
+        text_key("version", "3.7",
+                 "the Kafka release, \"3.7\" or \"4.3\"; the image tag of a compose file chooses "
+                 "it too"),
+        text_key("quorum", "zookeeper",
+                 "\"zookeeper\" or \"kraft\"; KRaft is the default with version 4.3, `controllers` "
+                 "or `process.roles`"),
+        number_key("controllers", 1, most_zookeeper_servers, "3",
+                   "KRaft: number of voters. By default as in `controller.quorum.voters`; 1 with "
+                   "fewer than three combined nodes"),
+        boolean_key("separate_controllers", false,
+                    "KRaft: whether the voters are `controller-1` and so on, in the node group "
+                    "`kraft`, instead of the first brokers; true with `process.roles=broker`"),
+        number_key("transaction_version", 0, 2, "2 with version 4.3",
+                   "the feature `transaction.version`; below 2, producers use protocol v1"),
+        {"eligible_leader_replicas", "true or false", "true with version 4.3",
+         "the feature of KIP-966"},
         number_key("racks", 0, most_brokers, "0",
                    "number of racks, named `rack-1` and so on; brokers are assigned round-robin"),
         boolean_key("administered", false,

@@ -4,6 +4,7 @@
 
 #include "harness/scenario/grants.h"
 #include "models/broker/defects.h"
+#include "models/broker/kraft/message_title.h"
 #include "models/broker/probes.h"
 #include "models/broker/replication_defects.h"
 #include "models/broker/replication_probes.h"
@@ -17,6 +18,7 @@
 #include "models/database/defects.h"
 #include "models/database/probes.h"
 #include "models/database/wire/message_title.h"
+#include "models/kraft/defects.h"
 #include "models/protocol/message_title.h"
 #include "models/protocol/probes.h"
 #include "models/zookeeper/defects.h"
@@ -78,11 +80,11 @@ class KafkaKit : public Kit {
     return all;
   }
   std::vector<sim::Defect> defects() const override {
-    return concatenated<sim::Defect>(zookeeper::quorum_defects, zookeeper::zab_defects,
-                                     kafka::log_defects, kafka::replication_defects,
-                                     kafka::group_defects, kafka::client_defects,
-                                     kafka::transaction_defects, kafka::transaction_client_defects,
-                                     database::database_defects, connect::connect_defects);
+    return concatenated<sim::Defect>(
+        zookeeper::quorum_defects, zookeeper::zab_defects, kafka::log_defects,
+        kafka::replication_defects, kafka::group_defects, kafka::client_defects,
+        kafka::kraft::kraft_defects, kafka::transaction_defects, kafka::transaction_client_defects,
+        database::database_defects, connect::connect_defects);
   }
   std::vector<sim::Probe> probes() const override {
     return concatenated<sim::Probe>(
@@ -103,7 +105,7 @@ class KafkaKit : public Kit {
   }
   std::vector<Choice> roles() const override {
     return {{"leader-of:PARTITION", "the partition's leader, as in leader-of:orders-0"},
-            {"controller", "the broker that is the controller"},
+            {"controller", "the active controller"},
             {"connect-leader", "the leader of the Connect workers"},
             {"connect-follower", "the first Connect worker that is not the leader"},
             {"worker-of:TASK", "the Connect worker that runs the task, as in worker-of:my-sink-0"},
@@ -115,6 +117,7 @@ class KafkaKit : public Kit {
   }
   sim::MessageTitle title_of(const sim::Payload& message) const override {
     if (auto title = kafka::title_of(message)) return std::move(*title);
+    if (auto title = kafka::kraft::title_of(message)) return std::move(*title);
     if (auto title = zookeeper::title_of(message)) return std::move(*title);
     if (auto title = database::title_of(message)) return std::move(*title);
     if (auto title = connect::title_of(message)) return std::move(*title);

@@ -11,6 +11,7 @@
 #include "models/connect/data/json.h"
 #include "models/connect/plugins/connector_request.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
 #include "scenarios/platform/attacks.h"
@@ -98,7 +99,13 @@ void spare_only_copies(const KafkaPlan& plan, FaultTargets& targets) {
   for (auto& target : targets.nodes) {
     const bool has_copies = target.group == "zookeeper" ? plan.cluster.zookeeper_servers >= ensemble
                                                         : target.group != "database";
-    if (!has_copies) target.spared.emplace_back("wipe_disk");
+    // With static voters a wiped one may vote twice, and Kafka promises nothing (K-KR-50).
+    const bool is_voter =
+        target.group == "kraft" ||
+        (plan.cluster.release.features.kraft && !plan.cluster.has_separate_controllers &&
+         target.group == "broker" &&
+         broker_of_node(target.node) <= kafka::BrokerId(plan.cluster.controllers));
+    if (!has_copies || is_voter) target.spared.emplace_back("wipe_disk");
   }
 }
 
@@ -162,6 +169,11 @@ void add_swarm_targets(const KafkaPlan& plan, FaultTargets& targets) {
     add_offices(plan, targets);
     add_deeds(plan, targets);
     add(broker_moments, "broker");
+  }
+  if (plan.cluster.release.features.kraft) {
+    add(std::array<std::string_view, 2>{"kraft.role-changed", "kraft.broker-state-changed"},
+        plan.cluster.has_separate_controllers ? "kraft" : "broker");
+  } else if (plan.cluster.brokers > 0) {
     add(zookeeper_moments, "zookeeper");
     // Somebody is elected, and has yet to hear of it.
     targets.moments.push_back({"zookeeper.znode-created", "zookeeper", {{"path", "/controller"}}});

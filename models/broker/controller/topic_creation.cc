@@ -222,7 +222,9 @@ Outcome<CreatedTopic> TopicCreation::try_to_make(const CreatableTopic& wanted, b
   const auto bad_name = reason_against_topic_name(wanted.name);
   if (bad_name && automatic) return Error{ErrorCode::invalid_topic_exception, *bad_name};
   if (auto free = bad_name ? Outcome<>{} : check_free(wanted.name); !free) return free.error();
-  const auto live = control_plane_.enrolled_brokers();
+  const auto live = control_plane_.brokers_for(
+      static_cast<std::size_t>(wanted.replication_factor > 0 ? wanted.replication_factor
+                                                             : config_.default_replication_factor));
   if (!live) return live.error();
   auto assignment = assign(wanted, *live);
   if (!assignment) return assignment.error();
@@ -239,8 +241,11 @@ Outcome<CreatedTopic> TopicCreation::try_to_make(const CreatableTopic& wanted, b
                                  assignment->partitions.begin()->second.size())};
   if (validate_only) return created;
 
-  if (const auto added = control_plane_.add_topic(wanted.name, *assignment, *settings); !added)
-    return added.error();
+  const auto added = automatic
+                         ? control_plane_.add_missing_topic(wanted.name, *assignment, *settings)
+                         : control_plane_.add_topic(wanted.name, *assignment, *settings);
+  if (!added) return added.error();
+  if (config_.release.features.kraft) return created;  // the controller records it at the commit
   node_.record(TopicCreated{.topic = wanted.name,
                             .partitions = created.partitions,
                             .replicas = created.replication_factor,

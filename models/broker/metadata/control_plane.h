@@ -1,6 +1,6 @@
 // Where a cluster keeps its metadata, as the parts of a broker see it: here they register, create
 // topics, alter partitions, take producer ids and read configurations, and do not know who answers.
-// ZooKeeper does (zookeeper_store.h); a quorum of controllers could.
+// ZooKeeper does (zookeeper_store.h), or the KRaft quorum (kraft_control_plane.h).
 #pragma once
 
 #include <cstdint>
@@ -44,6 +44,8 @@ class ControlPlane {
   virtual Outcome<BrokerEpoch> enroll(BrokerId self, const BrokerEndpoint& endpoint) = 0;
   /// Who is registered.
   virtual Outcome<Racks> enrolled_brokers() = 0;
+  /// Those on which a new topic with so many replicas is placed.
+  virtual Outcome<Racks> brokers_for(std::size_t /*replicas*/) { return enrolled_brokers(); }
 
   // ---- topics ----
   virtual Outcome<std::vector<std::string>> topic_names() = 0;
@@ -51,6 +53,11 @@ class ControlPlane {
   /// Errors: TOPIC_ALREADY_EXISTS.
   virtual Outcome<> add_topic(const std::string& topic, const TopicAssignment& assignment,
                               const TopicSettings& settings) = 0;
+  /// The same for a topic that is created automatically; it may return before that is done.
+  virtual Outcome<> add_missing_topic(const std::string& topic, const TopicAssignment& assignment,
+                                      const TopicSettings& settings) {
+    return add_topic(topic, assignment, settings);
+  }
   /// Has the topic deleted, some time; asking again is no error.
   virtual Outcome<> delete_topic(const std::string& topic) = 0;
   /// Empty where there are none.

@@ -57,4 +57,15 @@ const MetadataImage::Partition* MetadataImage::partition(const TopicPartition& p
   return found == known->partitions.end() ? nullptr : &found->second;
 }
 
+void MetadataImage::replace(std::map<std::string, Topic> topics,
+                            std::map<BrokerId, BrokerEndpoint> unfenced,
+                            std::map<BrokerId, BrokerEpoch> active, BrokerId controller) {
+  topics_ = std::move(topics);
+  brokers_ = std::move(unfenced);
+  epochs_ = std::move(active);
+  controller_ = controller;
+  live_.clear();
+  for (const auto& [id, epoch] : epochs_) live_.push_back(id);
+}
+
 }  // namespace logquake::kafka

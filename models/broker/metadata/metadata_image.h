@@ -24,6 +24,8 @@ class MetadataImage {
     std::vector<BrokerId> replicas;
     std::vector<BrokerId> isr;
     std::vector<BrokerId> offline;
+    std::vector<BrokerId> elr{};
+    BrokerId last_known_leader = no_broker;
   };
   struct Topic {
     Uuid id;
@@ -33,6 +35,14 @@ class MetadataImage {
   /// Replaces the partitions named and all live brokers; a leader of -2 removes a partition.
   /// Returns those that were removed.
   std::vector<TopicPartition> apply(const UpdateMetadataRequest& request);
+
+  /// KRaft: replaces everything. `active` are the unfenced brokers that are not shutting down, with their epochs.
+  void replace(std::map<std::string, Topic> topics, std::map<BrokerId, BrokerEndpoint> unfenced,
+               std::map<BrokerId, BrokerEpoch> active, BrokerId controller);
+  /// -1 with ZooKeeper.
+  BrokerEpoch epoch_of(BrokerId broker) const {
+    return epochs_.contains(broker) ? epochs_.at(broker) : no_broker_epoch;
+  }
 
   /// Null where it is not known.
   const Partition* partition(const TopicPartition& partition) const;
@@ -51,6 +61,7 @@ class MetadataImage {
   std::map<std::string, Topic> topics_;
   std::map<BrokerId, BrokerEndpoint> brokers_;
   std::vector<BrokerId> live_;
+  std::map<BrokerId, BrokerEpoch> epochs_;
   BrokerId controller_ = no_broker;
 };
 

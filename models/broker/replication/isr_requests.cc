@@ -28,7 +28,10 @@ void IsrRequests::start() {
 }
 
 void IsrRequests::submit(Partition& partition, const IsrProposal& proposal) {
-  unsent_.insert_or_assign(partition.id(), Change{&partition, proposal, node_.cause()});
+  Change change{&partition, proposal, node_.cause(), {}};
+  for (const BrokerId member : proposal.isr)
+    change.members.push_back({member, metadata_.epoch_of(member)});
+  unsent_.insert_or_assign(partition.id(), std::move(change));
   submitted_.notify_all();
 }
 
@@ -59,14 +62,14 @@ AlterPartitionRequest IsrRequests::request_for(const Changes& changes) const {
     AlterPartitionPartition asked{.partition_index = id.partition,
                                   .leader_epoch = change.proposal.leader_epoch,
                                   .partition_epoch = change.proposal.partition_epoch};
-    // Only under KRaft do leaders know the epochs of their followers (K-ISR-3).
-    for (const BrokerId member : change.proposal.isr) asked.new_isr_with_epochs.push_back({member});
+    asked.new_isr_with_epochs = change.members;
     request.topics.back().partitions.push_back(std::move(asked));
   }
   return request;
 }
 
 std::optional<AlterPartitionResponse> IsrRequests::ask(AlterPartitionRequest request) {
+  if (transport_) return transport_(request);
   if (!controller_) {
     const auto address = metadata_.controller_address();
     if (!address) return std::nullopt;
@@ -113,9 +116,11 @@ bool IsrRequests::take(const AlterPartitionPartitionResult& result, const Change
       return true;
     case ErrorCode::unknown_topic_or_partition:
     case ErrorCode::unknown_topic_id:
+      if (transport_) return true;  // the topic is deleted
       node_.record(IsrChangeAbandoned{to_string(change.partition->id()), config_.broker_id,
                                       change.proposal.leader_epoch, controller_->address().host});
       return true;
+    case ErrorCode::new_leader_elected:
     case ErrorCode::invalid_request:
       return true;
     default:

@@ -27,6 +27,10 @@ class IsrRequests {
   IsrRequests& operator=(const IsrRequests&) = delete;
 
   void start();
+  /// KRaft: how the controller is reached. It returns nothing where none has answered.
+  using Transport =
+      std::function<std::optional<AlterPartitionResponse>(const AlterPartitionRequest&)>;
+  void send_by(Transport transport) { transport_ = std::move(transport); }
   /// Queues a change; the partition hears what became of it. Does not block. `partition` outlives
   /// the process.
   void submit(Partition& partition, const IsrProposal& proposal);
@@ -36,6 +40,7 @@ class IsrRequests {
     Partition* partition = nullptr;
     IsrProposal proposal;
     sim::EventId cause;
+    std::vector<IsrMember> members;  // with the broker epochs of that moment (KIP-903)
   };
   using Changes = std::map<TopicPartition, Change>;
 
@@ -52,6 +57,7 @@ class IsrRequests {
   const BrokerConfig& config_;
   const MetadataImage& metadata_;
   std::function<BrokerEpoch()> broker_epoch_;
+  Transport transport_;
   Changes unsent_;
   sim::Signal submitted_;
   std::unique_ptr<Channel> controller_;  // kept until it fails, or says that it is none

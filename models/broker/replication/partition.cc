@@ -227,7 +227,19 @@ void Partition::check_lag() { perform(replica_.check_lag(view())); }
 void Partition::on_isr_stored(const IsrProposal& proposal, std::int32_t partition_epoch) {
   const auto before = replica_.isr();
   ring_alarms();  // whoever is out of sync now may come back with its next fetch
-  const auto effects = replica_.on_isr_stored(proposal, partition_epoch, view());
+  after_isr_change(before, replica_.on_isr_stored(proposal, partition_epoch, view()));
+}
+
+void Partition::update(const PartitionState& state) {
+  const Lock lock(changing_);
+  if (!replica_.is_leader() || state.partition_epoch <= replica_.partition_epoch()) return;
+  const auto before = replica_.isr();
+  change_role();
+  after_isr_change(before, replica_.become_leader(state, view()));
+}
+
+void Partition::after_isr_change(const std::vector<BrokerId>& before,
+                                 const ReplicaEffects& effects) {
   const auto& after = replica_.isr();
   if (after != before) {
     if (auto removed = without(before, after); !removed.empty()) {

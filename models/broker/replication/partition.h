@@ -156,6 +156,8 @@ class Partition {
   Outcome<bool> lead(const PartitionState& state, ControllerEpoch controller_epoch);
   /// K-REP-4. May block. Whether it was applied. Errors: KAFKA_STORAGE_ERROR.
   Outcome<bool> follow(const PartitionState& state, ControllerEpoch controller_epoch);
+  /// KRaft changes the ISR and the replicas within a leader epoch. May block.
+  void update(const PartitionState& state);
   /// Neither leads nor follows any more (StopReplica). May block.
   void stop(bool for_good);
 
@@ -230,6 +232,7 @@ class Partition {
   ReplicaView view() const;
   Offset upper_bound(const FetchAsk& ask) const;
   void perform(const ReplicaEffects& effects);
+  void after_isr_change(const std::vector<BrokerId>& before, const ReplicaEffects& effects);
   void notify();
   void ring_alarms();
   void change_role() {

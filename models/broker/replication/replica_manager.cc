@@ -213,23 +213,37 @@ ErrorCode ReplicaManager::apply_to(const LeaderAndIsrRequest& request,
   const auto partition = get_or_create(id, topic.topic_id, config);
   if (!partition) return partition.error().code;
 
+  const auto live = std::ranges::find(request.live_leaders, state.leader, &LiveLeader::broker_id);
+  if (live == request.live_leaders.end())
+    return take_role(**partition, state_of(state), state.controller_epoch, nullptr);
+  const BrokerEndpoint leader{live->host_name, live->port};
+  return take_role(**partition, state_of(state), state.controller_epoch, &leader);
+}
+
+ErrorCode ReplicaManager::assume(const TopicPartition& id, const Uuid& topic_id,
+                                 const PartitionState& state, const BrokerEndpoint* leader) {
+  std::optional<CurrentTopicConfig> config;
+  const auto partition = get_or_create(id, topic_id, config);
+  if (!partition) return partition.error().code;
+  if (state.leader_epoch > (*partition)->replica().leader_epoch())
+    return take_role(**partition, state, {}, leader);
+  (*partition)->update(state);
+  return ErrorCode::none;
+}
+
+ErrorCode ReplicaManager::take_role(Partition& partition, const PartitionState& state,
+                                    ControllerEpoch controller_epoch,
+                                    const BrokerEndpoint* leader) {
   node_.yield(before_leadership);
-  fetchers_.stop(id);
-  if (state.leader == context_.self) {
-    const auto led = (*partition)->lead(state_of(state), state.controller_epoch);
-    if (!led) return led.error().code;
-    if (*led && listener_) listener_(id, state.leader_epoch, true);
-    return ErrorCode::none;
-  }
-  const auto followed = (*partition)->follow(state_of(state), state.controller_epoch);
-  if (!followed) return followed.error().code;
-  if (!*followed) return ErrorCode::none;
-  if (listener_) listener_(id, state.leader_epoch, false);
-  const auto leader = std::ranges::find(request.live_leaders, state.leader, &LiveLeader::broker_id);
-  if (leader != request.live_leaders.end()) {
-    fetchers_.follow(**partition, state.leader_epoch, state.leader,
-                     {leader->host_name, leader->port});
-  }
+  fetchers_.stop(partition.id());
+  const bool leads = state.leader == context_.self;
+  const auto applied =
+      leads ? partition.lead(state, controller_epoch) : partition.follow(state, controller_epoch);
+  if (!applied) return applied.error().code;
+  if (!*applied) return ErrorCode::none;
+  if (listener_) listener_(partition.id(), state.leader_epoch, leads);
+  if (!leads && leader != nullptr)
+    fetchers_.follow(partition, state.leader_epoch, state.leader, *leader);
   return ErrorCode::none;
 }
 

@@ -77,6 +77,12 @@ class ReplicaManager {
   /// Carries out what a controller of the right epoch says (K-CTL-9, K-CTL-11). Blocks.
   LeaderAndIsrResponse apply(const LeaderAndIsrRequest& request);
   StopReplicaResponse apply(const StopReplicaRequest& request);
+  /// The same from KRaft's metadata, for one task. `leader` is null without one. Both block.
+  ErrorCode assume(const TopicPartition& id, const Uuid& topic_id, const PartitionState& state,
+                   const BrokerEndpoint* leader);
+  ErrorCode remove(const TopicPartition& id) {
+    return stop(id, {id.partition, no_leader_epoch, true});
+  }
   /// Whether this broker holds again what the others do, as far as it knows: each partition that it
   /// shares with others has caught up since this process started and is in sync, as the controller
   /// told last. What it alone hosts counts for nothing: there is nobody to catch up from.
@@ -95,6 +101,8 @@ class ReplicaManager {
   ErrorCode apply_to(const LeaderAndIsrRequest& request, const LeaderAndIsrTopic& topic,
                      const LeaderAndIsrPartition& state, std::optional<CurrentTopicConfig>& config);
   ErrorCode stop(const TopicPartition& id, const StopReplicaPartition& order);
+  ErrorCode take_role(Partition& partition, const PartitionState& state,
+                      ControllerEpoch controller_epoch, const BrokerEndpoint* leader);
   void watch_lag();
   /// In the order of their names.
   std::vector<Partition*> all_hosted() const;

@@ -1,4 +1,4 @@
-// A Kafka broker in ZooKeeper mode, as the program of a simulated machine. Source: K-CTL, K-REP,
+// A Kafka broker, as the program of a simulated machine. Source: K-CTL, K-REP,
 // K-API, as far as the parts beside this file serve them.
 #pragma once
 
@@ -17,6 +17,9 @@
 namespace logquake::kafka {
 
 class RequestFaults;
+namespace kraft {
+struct KraftCluster;
+}
 
 /// What a stop script does to the process: set while a broker runs, empty while none does.
 struct StopSwitch {
@@ -34,6 +37,7 @@ struct BrokerSettings {
   /// Whether another broker has several log directories, of whose failures a controller must hear.
   bool watches_directories = false;
   std::shared_ptr<RequestFaults> request_faults{};  // may be null
+  std::shared_ptr<kraft::KraftCluster> kraft{};     // null: ZooKeeper mode; see kraft_broker.h
 };
 
 /// The servers of `zookeeper.connect`: "zookeeper-1:2181,zookeeper-2:2181". Ports default to 2181.

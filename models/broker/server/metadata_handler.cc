@@ -54,6 +54,7 @@ MetadataTopic MetadataHandler::missing(const std::string& name, bool may_create)
     const auto created = creation_.create_by_default(name);
     const bool comes = created || created.is(ErrorCode::topic_already_exists);
     answer.error_code = comes ? ErrorCode::leader_not_available : created.error().code;
+    if (config_.release.features.kraft) answer.error_code = ErrorCode::unknown_topic_or_partition;
   }
   return answer;
 }
@@ -107,6 +108,38 @@ DescribeClusterResponse MetadataHandler::handle(const DescribeClusterRequest& re
   DescribeClusterResponse response{.cluster_id = cluster_id_, .controller_id = known.controller_id};
   for (const auto& broker : known.brokers)
     response.brokers.push_back({broker.node_id, broker.host, broker.port, broker.rack});
+  return response;
+}
+
+DescribeTopicPartitionsResponse MetadataHandler::handle(
+    const DescribeTopicPartitionsRequest& request) {
+  std::set<std::string> names;
+  for (const auto& topic : request.topics) names.insert(topic.name);
+  for (const auto& [name, topic] : metadata_.topics()) {
+    if (request.topics.empty()) names.insert(name);
+  }
+  const auto from = request.cursor.value_or(PartitionCursor{});
+  auto room =
+      std::clamp(request.response_partition_limit, 1, 2000);  // max.request.partition.size.limit
+  DescribeTopicPartitionsResponse response;
+  for (auto name = names.lower_bound(from.topic_name); name != names.end(); ++name) {
+    const auto* topic = metadata_.topic(*name);
+    const auto found = topic != nullptr ? known(*name, *topic) : missing(*name, false);
+    response.topics.push_back({found.error_code, *name, found.topic_id, found.is_internal});
+    for (const auto& each : found.partitions) {
+      if (*name == from.topic_name && each.partition_index < from.partition_index) continue;
+      if (room-- == 0) {
+        response.next_cursor = {*name, each.partition_index};
+        return response;
+      }
+      const auto& state = *metadata_.partition({*name, each.partition_index});
+      response.topics.back().partitions.push_back(
+          {ErrorCode::none, each.partition_index, each.leader_id, each.leader_epoch.value(),
+           each.replica_nodes, each.isr_nodes, state.elr,
+           state.last_known_leader == no_broker ? Replicas{} : Replicas{state.last_known_leader},
+           each.offline_replicas});
+    }
+  }
   return response;
 }
 

@@ -7,6 +7,7 @@
 #include "models/broker/controller/topic_creation.h"
 #include "models/broker/metadata/metadata_image.h"
 #include "models/protocol/describe_cluster.h"
+#include "models/protocol/describe_topic_partitions.h"
 #include "models/protocol/metadata.h"
 
 namespace logquake::kafka {
@@ -18,6 +19,7 @@ class MetadataHandler {
 
   /// Answers from the broker's picture. Blocks while a missing topic is created.
   MetadataResponse handle(const MetadataRequest& request);
+  DescribeTopicPartitionsResponse handle(const DescribeTopicPartitionsRequest& request);
   /// K-API-60.
   DescribeClusterResponse handle(const DescribeClusterRequest& request);
 

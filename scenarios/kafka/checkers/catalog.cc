@@ -12,12 +12,17 @@
 #include "models/client/config.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/kafka/checkers/checkers.h"
+#include "scenarios/kafka/checkers/kraft_metadata.h"
 #include "scenarios/kafka/checkers/transactions_are_atomic.h"
 
 namespace logquake::scenario {
 namespace {
 
 bool has_brokers(const ClusterPlan& plan) { return plan.cluster.brokers > 0; }
+bool has_kraft(const ClusterPlan& plan) {
+  return has_brokers(plan) && plan.cluster.release.features.kraft;
+}
+bool has_zookeeper(const ClusterPlan& plan) { return has_brokers(plan) && !has_kraft(plan); }
 bool has_only_simulated_clients(const ClusterPlan& plan) {
   return has_brokers(plan) && !plan.is_served;
 }
@@ -147,10 +152,14 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      has_only_simulated_clients, without_arguments<committed_offsets_exist>, nullptr,
      read_offsets_exist},
     {"controllers-take-turns", "K-INV-14: one controller at a time writes partition states",
-     has_brokers, without_arguments<controllers_take_turns>},
+     has_zookeeper, without_arguments<controllers_take_turns>},
     {"controller-epochs-have-one-owner",
      "Z-INV-27: controller writes are ordered by epoch, and each epoch belongs to one broker",
-     has_brokers, without_arguments<controller_epochs_have_one_owner>},
+     has_zookeeper, without_arguments<controller_epochs_have_one_owner>},
+    {"metadata-is-consistent",
+     "K-INV-30 to 32, 85, 86: the KRaft quorum keeps what it commits, and no fenced or unclean "
+     "broker can be elected",
+     has_kraft, [](const ClusterPlan& plan) { return metadata_is_consistent(brokers_of(plan)); }},
     {"followers-copy-their-term",
      "K-REP-11: a follower never replicates a batch from a later leader epoch than its own",
      has_brokers, without_arguments<followers_copy_their_term>},
@@ -183,15 +192,15 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      .make = [](const ClusterPlan&) { return commits_survive(false); },
      .read = [](TableReader&, const ClusterDraft&) { return commits_survive(true); }},
     {"zookeeper-writes-survive", "Z-INV-6: an acknowledged ZooKeeper write survives recovery",
-     has_brokers, without_arguments<acknowledged_writes_survive>},
+     has_zookeeper, without_arguments<acknowledged_writes_survive>},
     {"zookeeper-events-come-first",
      "Z-INV-19: a client that watches a znode gets the watch event before the reply to its own "
      "write",
-     has_brokers, without_arguments<events_before_replies>},
+     has_zookeeper, without_arguments<events_before_replies>},
     {"zookeeper-sessions-end-right",
      "Z-INV-12, 13, Z-SE-13: a session expires only after its timeout, its ephemeral znodes are "
      "deleted, and a wrong password cannot disconnect it",
-     has_brokers, without_arguments<sessions_end_right>},
+     has_zookeeper, without_arguments<sessions_end_right>},
     {"logs-are-durable",
      "K-INV-23: what a broker treats as flushed, recovered or cleanly shut down is so on its disk",
      has_brokers, without_arguments<logs_are_durable>},

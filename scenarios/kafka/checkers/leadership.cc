@@ -100,7 +100,7 @@ class InSyncMeansCaughtUp : public Checker {
       const bool leads = elected->leader >= kafka::BrokerId{0};
       const bool is_member = std::find(elected->isr.begin(), elected->isr.end(), elected->leader) !=
                              elected->isr.end();
-      if ((leads && !is_member) || elected->isr.empty()) {
+      if ((leads && !is_member) || (elected->isr.empty() && !elected->may_lack_isr)) {
         findings.violation(
             "K-INV-15",
             format("{}: epoch {} has leader {} and {} members in its ISR", elected->partition,

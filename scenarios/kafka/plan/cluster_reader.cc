@@ -11,6 +11,7 @@
 #include "scenarios/common/settings_text.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "scenarios/kafka/plan/broker_reader.h"
+#include "scenarios/kafka/plan/release_reader.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -56,6 +57,7 @@ void read_cluster(TableReader& root, const ClusterDraft& plan) {
   read_racks(*table, plan);
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;
+  read_release(*table, cluster);
   plan.operations.brokers = cluster.brokers;
   plan.is_administered = table->boolean("administered", false);
   plan.operations.admin = {

@@ -101,11 +101,15 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
              event.kind() == sim::NodeExited::kind) {
     databases_.erase(std::string(event.node_name));
     clients_.erase(std::string(event.node_name));
+    const auto is_here = [&event](kafka::BrokerId id) {
+      return broker_node(id) == event.node_name;
+    };
+    std::erase_if(in_office_, is_here);
+    if (controller_ && is_here(*controller_)) controller_.reset();
     if (const auto broker = broker_of_node(event.node_name)) {
       serving_.erase(*broker);
-      in_office_.erase(*broker);
+
       settings_.forget(*broker);
-      if (controller_ == broker) controller_.reset();
     }
   } else if (!on_administration(event)) {
     on_client_fact(event);

@@ -7,6 +7,7 @@
 #include "scenarios/kafka/plan/client_settings.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
 namespace {

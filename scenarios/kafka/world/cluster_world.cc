@@ -8,6 +8,7 @@
 #include "scenarios/common/listening.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "scenarios/kafka/views/held_start.h"
+#include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/final_read.h"
@@ -44,6 +45,8 @@ ClusterWorld::ClusterWorld(sim::Simulation& simulation, const ClusterPlan& plan)
     if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
   });
   if (plan.sends_bytes) simulation.network().carry_messages(kafka::wire::carried_as_bytes);
+  if (plan.cluster.release.features.kraft)
+    quorum_ = listening(simulation, std::make_shared<QuorumView>());
   add_roles();
 }
 
@@ -98,6 +101,16 @@ void ClusterWorld::stop_load() {
   stop(consumers());
 }
 
+namespace {
+
+bool keeps_quorum(const ClusterSettings& cluster, const std::set<kafka::BrokerId>& gone) {
+  if (!cluster.release.features.kraft || cluster.has_separate_controllers) return true;
+  return 2 * std::distance(gone.begin(), gone.upper_bound(kafka::BrokerId(cluster.controllers))) <
+         cluster.controllers;
+}
+
+}  // namespace
+
 std::set<std::string> ClusterWorld::expendable(sim::Random& random) const {
   std::vector<kafka::BrokerId> brokers;
   for (int number = 1; number <= plan_.cluster.brokers; ++number) brokers.emplace_back(number);
@@ -108,7 +121,8 @@ std::set<std::string> ClusterWorld::expendable(sim::Random& random) const {
     without.insert(*at);
     brokers.erase(at);
     const bool is_left = !brokers.empty();  // somebody must serve
-    if (is_left && view_->can_spare(without, plan_.most_min_insync) && random.chance({3, 4}))
+    if (is_left && keeps_quorum(plan_.cluster, without) &&
+        view_->can_spare(without, plan_.most_min_insync) && random.chance({3, 4}))
       away = std::move(without);
   }
   std::set<std::string> names;
@@ -174,6 +188,7 @@ std::vector<Pending> ClusterWorld::pending() const {
   const auto expected = static_cast<std::size_t>(plan_.cluster.brokers) - gone_.size();
   if (const auto serving = brokers_serving(); serving < expected)
     pending.push_back({format("{} of {} brokers are serving", serving, expected), "K-INV-80"});
+  if (quorum_) std::ranges::move(quorum_->pending(), std::back_inserter(pending));
   std::ranges::move(pending_transactions(view_->transactions(), plan_),
                     std::back_inserter(pending));
   for (auto& line : degraded_brokers_->lines(gone_))

@@ -41,6 +41,8 @@ inline constexpr std::string_view unfinished_final_read =
 /// The names of the consumers' nodes, group after group: "consumer-1" ...
 std::vector<std::string> consumer_nodes(const ClusterPlan& plan);
 
+class QuorumView;
+
 class ClusterWorld : public World {
  public:
   ClusterWorld(sim::Simulation& simulation, const ClusterPlan& plan);
@@ -68,6 +70,8 @@ class ClusterWorld : public World {
 
   const Loads& producers() const { return producers_.progress(); }
   const Loads& consumers() const { return consumers_.progress(); }
+  /// Null with ZooKeeper.
+  const QuorumView* quorum() const { return quorum_.get(); }
   const ClusterView& view() const { return *view_; }
   const std::shared_ptr<const CleanHistory>& permitted_losses() const { return permitted_losses_; }
   const StuckFollowers& stuck_followers() const { return *stuck_followers_; }
@@ -91,6 +95,7 @@ class ClusterWorld : public World {
   std::shared_ptr<const StuckFollowers> stuck_followers_;
   std::shared_ptr<const InheritedShares> inherited_assignments_;
   std::shared_ptr<const AilingBrokers> degraded_brokers_;
+  std::shared_ptr<const QuorumView> quorum_;
   const World* whole_ = this;
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();
   std::set<kafka::BrokerId> gone_;

@@ -4,6 +4,7 @@
 
 #include "models/broker/request_faults.h"
 #include "scenarios/common/listening.h"
+#include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/kafka/world/open_transactions.h"
 #include "scenarios/platform/ledger/ledger.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
@@ -166,6 +167,7 @@ std::vector<std::string> KafkaWorld::idle() const {
 
 Sight KafkaWorld::sight() const {
   auto tables = status_->tables(cluster_.view());
+  if (cluster_.quorum() != nullptr) tables.push_back(cluster_.quorum()->table());
   SightTable faults{"Request faults", {"api", "state", "hits", "fault"}};
   for (const auto& fault : request_faults_->all()) {
     const bool is_active = request_faults_->is_active(*fault);

@@ -1,0 +1,191 @@
+#include "models/broker/kraft/kraft_server.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "models/broker/cluster_facts.h"
+#include "models/kraft/defects.h"
+#include "models/kraft/facts.h"
+#include "models/protocol/wire/stored_value.h"
+#include "sim/base/hash.h"
+
+namespace logquake::kafka::kraft {
+
+namespace {
+
+template <class... Requests>
+ControllerReply dispatch_to(ActiveController& controller, const sim::Payload& request) {
+  ControllerReply reply;
+  const auto try_as = [&](const auto* typed) {
+    if (typed != nullptr) reply = controller.handle(*typed);
+  };
+  (try_as(request.as<Requests>()), ...);
+  return reply;
+}
+
+MetadataBatch batch_in(const Bytes& data) {
+  auto batch = wire::from_stored<MetadataBatch>(data);
+  LOGQUAKE_CHECK(batch.has_value(), "the log's checksum covers its metadata");
+  return std::move(batch).value_or(MetadataBatch{});
+}
+
+}  // namespace
+
+KraftServer::KraftServer(sim::Node& node, BrokerConfig config, KraftCluster& cluster)
+    : node_(node),
+      config_(std::move(config)),
+      cluster_(cluster),
+      raft_(node, raft_options()),
+      state_changed_(node, "committed metadata"),
+      last_snapshot_(node.now()) {}
+
+RaftNode::Options KraftServer::raft_options() {
+  const auto& times = config_.kraft;
+  QuorumRules rules{.self = config_.broker_id,
+                    .election_timeout = times.election_timeout,
+                    .election_backoff = times.election_backoff,
+                    .fetch_timeout = times.fetch_timeout,
+                    .has_pre_vote = config_.release.features.pre_vote,
+                    .votes_for_any_log = node_.has(vote_for_any_log),
+                    .observer_stays_at_bootstrap = node_.has(observer_stays_at_bootstrap)};
+  for (const auto& [id, host] : cluster_.voters) rules.voters.push_back(id);
+  return {rules, cluster_.voters, times.request_timeout, times.retry_backoff, [this] {
+            apply_committed();
+            follow_role();
+          }};
+}
+
+void KraftServer::start() {
+  raft_.start();
+  if (raft_.quorum().is_voter()) node_.spawn("controller-acceptor", [this] { accept(); });
+}
+
+void KraftServer::apply_committed() {
+  const auto& log = raft_.quorum().log();
+  const auto before = changed_end_;
+  if (applied_end_ < log.start()) {
+    state_ = {};
+    state_.apply(batch_in(log.snapshot.data));
+    applied_end_ = changed_end_ = log.start();
+    node_.record(SnapshotLoaded{config_.broker_id, applied_end_});
+  }
+  for (; applied_end_ < raft_.quorum().high_watermark(); ++applied_end_) {
+    const Entry& entry = log.at(applied_end_);
+    node_.record(EntryCommitted{config_.broker_id, applied_end_, entry.epoch, crc32c(entry.data)});
+    constexpr std::int64_t no_op_bytes = 72;  // of a real batch with one NoOpRecord
+    bytes_since_snapshot_ += no_op_bytes + std::ssize(entry.data);
+    if (entry.data.empty()) continue;
+    const auto batch = batch_in(entry.data);
+    cluster_.trace.on_committed(node_, config_, applied_end_, ControllerEpoch(entry.epoch), state_,
+                                batch);
+    state_.apply(batch);
+    changed_end_ = applied_end_ + 1;
+  }
+  if (changed_end_ != before) state_changed_.notify_all();
+  const auto interval = config_.kraft.snapshot_interval;
+  if (bytes_since_snapshot_ < config_.kraft.snapshot_bytes &&
+      (interval == Duration{} || node_.now() - last_snapshot_ < interval))
+    return;
+  bytes_since_snapshot_ = 0;
+  last_snapshot_ = node_.now();
+  node_.spawn("metadata-snapshot", [this] {
+    raft_.step([this](Quorum& quorum) {
+      quorum.compact(applied_end_, wire::to_stored(state_.snapshot()));
+    });
+  });
+}
+
+void KraftServer::follow_role() {
+  const Quorum& quorum = raft_.quorum();
+  if (active_ && quorum.role() != Role::leader) {
+    active_.reset();
+    node_.record(
+        ControllerResigned{config_.broker_id, active_epoch_, "it no longer leads the quorum"});
+  } else if (!active_ && quorum.has_committed_epoch()) {
+    const ActiveController::Mistakes mistakes{
+        node_.has(no_sessions_at_activation), node_.has(registration_keeps_partitions),
+        node_.has(elr_kept), node_.has(shutdown_offset_moves), node_.has(reassignment_ends_early)};
+    active_ = std::make_unique<ActiveController>(config_, mistakes, state_, node_.now());
+    active_epoch_ = ControllerEpoch(quorum.election().epoch);
+    node_.record(ControllerElected{config_.broker_id, active_epoch_});
+    run_ticks();
+  }
+}
+
+void KraftServer::run_ticks() {
+  const auto every = [this](std::string_view task, Duration interval, std::function<void()> work) {
+    node_.spawn(task, [this, interval, work = std::move(work), epoch = active_epoch_] {
+      for (node_.sleep_for(interval); active_ && active_epoch_ == epoch; node_.sleep_for(interval))
+        work();
+    });
+  };
+  every("controller-sessions", config_.kraft.session_timeout / 8,
+        [this] { write(&ActiveController::tick); });
+  if (config_.kraft.idle_interval > Duration{})
+    every("controller-no-op", config_.kraft.idle_interval,
+          [this] { write([](ActiveController&) {}, true); });
+}
+
+std::int64_t KraftServer::write(const std::function<void(ActiveController&)>& decide,
+                                bool even_nothing) {
+  std::int64_t end = -1;
+  raft_.step([&](Quorum& quorum) {
+    if (!active_) return;
+    active_->begin(node_.now(), quorum.log().end());
+    decide(*active_);
+    const auto batch = active_->take_batch();
+    if (batch != MetadataBatch{}) quorum.append(wire::to_stored(batch));
+    if (even_nothing) quorum.append({});
+    end = quorum.log().end();
+  });
+  return end;
+}
+
+// Even a refusal rests on uncommitted records, and waits for them (K-INV-34).
+ControllerReply KraftServer::handle(const sim::Payload& request) {
+  if (active_ && request.as<DescribeQuorumRequest>() != nullptr)
+    return {.quorum = raft_.describe()};
+  ControllerReply reply;
+  const auto end = write([&](ActiveController& controller) {
+    reply = dispatch_to<BrokerHeartbeat, BrokerRegistration, AlterPartitionRequest, AllocateIds,
+                        CreateTopic, DeleteTopic, GrowTopic, ReadConfig, ConfigRecord, ElectLeader,
+                        Reassign>(controller, request);
+  });
+  const auto is_deposed = [this, end, epoch = active_epoch_] {
+    return end < 0 || !active_ || active_epoch_ != epoch;
+  };
+  raft_.changed().wait_until([&] { return is_deposed() || applied_end_ >= end; });
+  if (is_deposed()) return {ErrorCode::not_controller};
+  reply.metadata_end = changed_end_;
+  return reply;
+}
+
+void KraftServer::accept() {
+  auto listener = node_.listen(controller_port);
+  if (!listener) node_.exit(format("it cannot listen at port {}", controller_port));
+  std::map<std::string, std::int64_t> connections;
+  while (auto accepted = listener->accept()) {
+    const auto connection = std::make_shared<sim::Connection>(std::move(*accepted));
+    const std::string host = connection->peer().host;
+    node_.spawn(format("controller-connection-{}-{}", host, ++connections[host]),
+                [this, connection] { serve(*connection); });
+  }
+}
+
+void KraftServer::serve(sim::Connection& connection) {
+  while (const auto request = connection.receive(config_.connections_max_idle)) {
+    const auto* of_raft = request->as<RaftRequest>();
+    if (!connection.send(of_raft != nullptr ? sim::Payload(raft_.handle(*of_raft))
+                                            : sim::Payload(handle(*request))))
+      return;
+  }
+}
+
+void run_controller(sim::Node& node, const BrokerConfig& config, KraftCluster& cluster) {
+  const auto server = std::make_unique<KraftServer>(node, config, cluster);
+  server->start();
+  while (true) node.sleep_for(sim::forever);
+}
+
+}  // namespace logquake::kafka::kraft

@@ -1,0 +1,3 @@
+logquake_library(kraft
+  SOURCES quorum.cc quorum_replication.cc raft_node.cc raft_storage.cc
+  PUBLIC logquake::protocol logquake::sim)

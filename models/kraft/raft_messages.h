@@ -1,0 +1,69 @@
+// What the nodes of a KRaft quorum send each other. An offset counts batches. Source: K-KR-5 to 15.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "models/protocol/ids.h"
+#include "sim/base/bytes.h"
+#include "sim/base/fields.h"
+
+namespace logquake::kafka::kraft {
+
+struct Entry {
+  std::int32_t epoch = 0;
+  Bytes data{};  // empty: LeaderChange or NoOp
+  bool operator==(const Entry&) const = default;
+  LOGQUAKE_FIELDS(epoch, data);
+};
+
+struct LogPosition {
+  std::int32_t epoch = 0;  // of the last entry
+  std::int64_t end = 0;
+  bool operator==(const LogPosition&) const = default;
+  LOGQUAKE_FIELDS(epoch, end);
+  auto operator<=>(const LogPosition&) const = default;
+};
+
+struct Snapshot {
+  LogPosition position{};
+  Bytes data{};
+  bool operator==(const Snapshot&) const = default;
+  LOGQUAKE_FIELDS(position, data);
+};
+
+/// The file quorum-state (K-KR-2).
+struct Election {
+  std::int32_t epoch = 0;
+  BrokerId leader = no_broker;
+  BrokerId voted = no_broker;
+  bool operator==(const Election&) const = default;
+  LOGQUAKE_FIELDS(epoch, leader, voted);
+};
+
+enum class RaftApi : std::uint8_t { pre_vote, vote, begin_epoch, end_epoch, fetch };
+
+struct RaftRequest {
+  RaftApi api{};
+  BrokerId from{};
+  std::int32_t epoch = 0;
+  LogPosition position{};              // votes and Fetch
+  std::int64_t high_watermark = 0;     // Fetch
+  std::vector<BrokerId> successors{};  // EndQuorumEpoch
+  bool operator==(const RaftRequest&) const = default;
+  LOGQUAKE_FIELDS(api, from, epoch, position, high_watermark, successors);
+};
+
+struct RaftResponse {
+  std::int32_t epoch = 0;
+  BrokerId leader = no_broker;
+  bool is_ok = false;  // the vote is granted, or the leader has served the Fetch
+  std::int64_t high_watermark = 0;
+  std::vector<Entry> entries{};
+  std::optional<LogPosition> diverging{};
+  std::optional<Snapshot> snapshot{};
+  bool operator==(const RaftResponse&) const = default;
+  LOGQUAKE_FIELDS(epoch, leader, is_ok, high_watermark, entries, diverging, snapshot);
+};
+
+}  // namespace logquake::kafka::kraft

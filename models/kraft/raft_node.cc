@@ -1,0 +1,128 @@
+#include "models/kraft/raft_node.h"
+
+#include <algorithm>
+#include <mutex>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "models/kraft/facts.h"
+
+namespace logquake::kafka::kraft {
+
+RaftNode::RaftNode(sim::Node& node, Options options)
+    : node_(node),
+      options_(std::move(options)),
+      storage_(node),
+      stored_(storage_.load_election()),
+      quorum_{options_.rules, stored_, storage_.load_log(), node.random().split("raft"),
+              node.now()},
+      stepping_(node, "the Raft thread"),
+      changed_(node, "the metadata log"),
+      timer_moved_(node, "a Raft timer") {}
+
+void RaftNode::start() {
+  step([](Quorum&) {});
+  for (const BrokerId voter : options_.rules.voters) {
+    if (voter == options_.rules.self) continue;
+    auto& wanted = senders_.try_emplace(voter, node_, "a Raft request to send").first->second;
+    node_.spawn(format("raft-to-{}", voter), [this, voter, &wanted] { send_to(voter, wanted); });
+  }
+  node_.spawn("raft-timer", [this] { run_timer(); });
+}
+
+void RaftNode::step(const std::function<void(Quorum&)>& change) {
+  const std::lock_guard lock(stepping_);
+  const auto summary = [this] {
+    return std::tuple(quorum_.role(), quorum_.election(), quorum_.log().end(),
+                      quorum_.high_watermark());
+  };
+  const auto before = summary();
+  change(quorum_);
+  if (quorum_.has_diverged())
+    node_.exit("the KRaft leader's log lacks metadata that was committed");
+  if (storage_.is_behind(quorum_)) {
+    storage_.save(quorum_);
+    quorum_.on_flushed();
+  }
+  const auto& election = quorum_.election();
+  if (const std::pair now(quorum_.role(), election);
+      quorum_.is_voter() && std::exchange(recorded_, now) != now)
+    node_.record(RoleChanged{options_.rules.self, std::string(name_of(quorum_.role())),
+                             election.epoch, election.leader, election.voted, quorum_.log().end()});
+  options_.on_step();
+  if (summary() != before) changed_.notify_all();
+  if (quorum_.deadline() < wakes_at_) timer_moved_.notify_all();
+  for (auto& [voter, wanted] : senders_) {
+    if (quorum_.wants_to_send(voter)) wanted.notify_all();
+  }
+}
+
+void RaftNode::run_timer() {
+  while (!is_stopping_) {
+    wakes_at_ = quorum_.deadline();
+    if (wakes_at_ <= node_.now()) {
+      step([this](Quorum& quorum) { quorum.on_time(node_.now()); });
+    } else {
+      timer_moved_.wait(wakes_at_ == Instant::max() ? sim::forever : wakes_at_ - node_.now());
+    }
+  }
+}
+
+void RaftNode::send_to(BrokerId voter, sim::Signal& wanted) {
+  ControllerLink link(node_);
+  Duration reconnect_backoff{};
+  while (true) {
+    wanted.wait_until([&] { return quorum_.wants_to_send(voter); });
+    std::unique_lock lock(stepping_);  // a step may be waiting for the disk
+    if (!quorum_.wants_to_send(voter)) continue;
+    const RaftRequest request = quorum_.next_request();
+    lock.unlock();
+    const auto response =
+        link.call<RaftResponse>(options_.voters.at(voter), request, options_.request_timeout);
+    step([&](Quorum& quorum) { quorum.on_response(voter, request, response, node_.now()); });
+    reconnect_backoff =
+        response ? Duration{} : std::clamp<Duration>(2 * reconnect_backoff, 50ms, 500ms);
+    if (!response || !response->is_ok)
+      node_.sleep_for(std::max(reconnect_backoff, options_.retry_backoff));
+  }
+}
+
+RaftResponse RaftNode::handle(const RaftRequest& request) {
+  RaftResponse response;
+  step([&](Quorum& quorum) { response = quorum.on_request(request, node_.now()); });
+  if (request.api != RaftApi::fetch || quorum_.has_news_for(request)) return response;
+  changed_.wait_until([&] { return quorum_.has_news_for(request); }, 500ms);  // K-KR-4
+  const std::lock_guard lock(stepping_);
+  return quorum_.answer_fetch(request);
+}
+
+QuorumPartition RaftNode::describe() const {
+  QuorumPartition described{.leader_id = quorum_.election().leader,
+                            .leader_epoch = quorum_.election().epoch,
+                            .high_watermark = quorum_.high_watermark()};
+  const auto stamp = [this](std::optional<Instant> at) -> std::int64_t {
+    return at ? unix_milliseconds(node_.wall_clock() - (node_.now() - *at)) : -1;
+  };
+  for (auto [id, known] : quorum_.progress()) {
+    if (id == options_.rules.self) known.last_fetch = known.last_caught_up = node_.now();
+    const bool is_voter = options_.voters.contains(id);
+    if (!is_voter && known.last_fetch < node_.now() - 5min) continue;
+    (is_voter ? described.current_voters : described.observers)
+        .push_back({id, {}, known.end, stamp(known.last_fetch), stamp(known.last_caught_up)});
+  }
+  return described;
+}
+
+void RaftNode::shut_down() {
+  is_stopping_ = true;
+  if (options_.voters.size() == 1) return;
+  step([this](Quorum& quorum) {
+    if (quorum.role() == Role::leader) quorum.resign(node_.now());
+  });
+  if (quorum_.role() != Role::resigned) return;
+  changed_.wait_until([this] { return quorum_.role() == Role::follower; },
+                      5s);  // KafkaRaftManager.shutdown()
+}
+
+}  // namespace logquake::kafka::kraft

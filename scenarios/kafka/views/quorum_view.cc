@@ -1,0 +1,59 @@
+#include "scenarios/kafka/views/quorum_view.h"
+
+#include <algorithm>
+
+#include "scenarios/common/nodes.h"
+
+namespace logquake::scenario {
+
+void QuorumView::on_fact(const sim::TraceEvent& event) {
+  const auto running = [this](kafka::BrokerId id) -> Node& {
+    nodes_[id].is_running = true;
+    return nodes_[id];
+  };
+  if (const auto* applied = event.as<kafka::kraft::EntryCommitted>()) {
+    auto& node = running(applied->id);
+    node.applied_end = applied->offset + 1;
+    node.epoch = std::max(node.epoch, applied->epoch);
+  } else if (const auto* loaded = event.as<kafka::kraft::SnapshotLoaded>()) {
+    running(loaded->id).applied_end = loaded->end;
+  } else if (const auto* changed = event.as<kafka::kraft::MetadataChanged>()) {
+    last_change_ = changed->offset;
+  } else if (event.type->level < sim::Level::info) {
+    return;
+  } else if (const auto* role = event.as<kafka::kraft::RoleChanged>()) {
+    running(role->id).role = role->role;
+    nodes_[role->id].epoch = role->epoch;
+  } else if (const auto* broker = event.as<kafka::kraft::BrokerStateChanged>()) {
+    nodes_[broker->broker].registration = broker->to;
+  } else if (const auto lost = machine_lost(event); !lost.empty()) {
+    for (auto& [id, node] : nodes_) {
+      if (broker_node(id) == lost) node = {node.role, node.epoch, 0, node.registration};
+    }
+  }
+}
+
+std::vector<Pending> QuorumView::pending() const {
+  std::vector<Pending> lines;
+  for (const auto& [id, node] : nodes_) {
+    if (node.is_running && node.applied_end <= last_change_)
+      lines.push_back({format("{} lacks committed metadata", broker_node(id)), "K-INV-35"});
+    if (node.registration.empty() || node.is_running == (node.registration == "unfenced")) continue;
+    lines.push_back({format("{} is {}, but the controller has it as {}", broker_node(id),
+                            node.is_running ? "running" : "down", node.registration),
+                     node.is_running ? "K-INV-88" : "K-INV-85"});
+  }
+  return lines;
+}
+
+SightTable QuorumView::table() const {
+  SightTable rows{"KRaft quorum", {"node", "id", "role", "epoch", "committed", "broker"}};
+  for (const auto& [id, node] : nodes_)
+    rows.rows.push_back(
+        {{broker_node(id), format("{}", id), node.is_running ? node.role : "down",
+          format("{}", node.epoch), format("{}", node.applied_end), node.registration},
+         !node.is_running || node.registration == "fenced"});
+  return rows;
+}
+
+}  // namespace logquake::scenario

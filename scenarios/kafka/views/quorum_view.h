@@ -1,0 +1,34 @@
+// The KRaft quorum as its trace events show it.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "harness/scenario/kit.h"
+#include "harness/serve/endpoint/sight.h"
+#include "models/kraft/facts.h"
+
+namespace logquake::scenario {
+
+class QuorumView {
+ public:
+  void on_fact(const sim::TraceEvent& event);
+
+  /// K-INV-35, 85, 88: running nodes that lack committed metadata, and brokers that are fenced although they run, or the reverse.
+  std::vector<Pending> pending() const;
+  SightTable table() const;
+
+ private:
+  struct Node {
+    std::string role = "Observer";
+    std::int32_t epoch = 0;
+    std::int64_t applied_end = 0;
+    std::string registration;  // empty: it is no broker
+    bool is_running = false;
+  };
+  std::map<kafka::BrokerId, Node> nodes_;
+  std::int64_t last_change_ = -1;
+};
+
+}  // namespace logquake::scenario
