@@ -4,6 +4,7 @@
 
 #include "models/broker/kraft/active_controller.h"
 #include "models/broker/metadata/topic_growth.h"
+#include "sim/base/format.h"
 
 namespace logquake::kafka::kraft {
 
