@@ -7,6 +7,7 @@
 #include "harness/document/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "models/database/sql/parser.h"
+#include "scenarios/common/rhythm.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "models/services/script.h"
+#include "scenarios/common/nodes.h"
 #include "scenarios/kafka/plan/client_settings.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
