@@ -1,6 +1,7 @@
 #include "models/broker/cluster_facts.h"
 
 #include "models/broker/replication_facts.h"
+#include "models/protocol/controller_ids.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
@@ -44,7 +45,8 @@ std::string BrokerStarted::subject() const { return of_broker(broker); }
 std::string BrokerStarted::state() const { return "serving"; }
 
 std::string ControllerElected::sentence() const {
-  return format("broker {} becomes the controller, epoch {}", broker, epoch);
+  return format("{} {} becomes the controller, epoch {}",
+                broker > before_controller_ids ? "node" : "broker", broker, epoch);
 }
 std::string ControllerElected::subject() const { return "controller"; }
 std::string ControllerElected::state() const {
@@ -52,7 +54,8 @@ std::string ControllerElected::state() const {
 }
 
 std::string ControllerResigned::sentence() const {
-  return format("broker {} resigns as the controller of epoch {}: {}", broker, epoch, why);
+  return format("{} {} resigns as the controller of epoch {}: {}",
+                broker > before_controller_ids ? "node" : "broker", broker, epoch, why);
 }
 std::string ControllerResigned::subject() const { return of_broker(broker); }
 std::string ControllerResigned::state() const { return "no longer controller"; }

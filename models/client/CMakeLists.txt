@@ -27,6 +27,7 @@ add_library(logquake_client
   ../tools/consumer_groups_tool.cc
   ../tools/delete_records_tool.cc
   ../tools/leader_election_tool.cc
+  ../tools/metadata_quorum_tool.cc
   ../tools/offset_reset.cc
   ../tools/partition_file.cc
   ../tools/printed_tables.cc

@@ -265,8 +265,8 @@ void Accumulator::fail(const ProducerBatch& batch, ErrorCode error, const std::s
   // An answer that refuses before appending settles the matter only for the first attempt
   // (K-ANO-21).
   const bool may_be_in_the_log =
-      batch.is_on_the_wire || batch.attempts > 1 || error == ErrorCode::network_exception ||
-      error == ErrorCode::request_timed_out ||
+      batch.is_on_the_wire || batch.attempts > 1 || error == ErrorCode::transaction_abortable ||
+      error == ErrorCode::network_exception || error == ErrorCode::request_timed_out ||
       error == ErrorCode::not_enough_replicas_after_append ||
       error == ErrorCode::unknown_server_error || error == ErrorCode::not_leader_or_follower;
   for (const auto send : batch.sends) {

@@ -74,8 +74,9 @@ std::string ToolRun::file(std::string_view option) const {
 }
 
 std::vector<Tool> all_tools() {
-  return {topics_tool(),  console_producer_tool(), console_consumer_tool(), consumer_groups_tool(),
-          configs_tool(), leader_election_tool(),  reassign_tool(),         delete_records_tool()};
+  return {topics_tool(),          console_producer_tool(), console_consumer_tool(),
+          consumer_groups_tool(), configs_tool(),          leader_election_tool(),
+          reassign_tool(),        delete_records_tool(),   metadata_quorum_tool()};
 }
 
 std::vector<ToolRemark> remarks_on(const TypedCommand& command) {

@@ -81,5 +81,6 @@ Tool configs_tool();
 Tool leader_election_tool();
 Tool reassign_tool();
 Tool delete_records_tool();
+Tool metadata_quorum_tool();
 
 }  // namespace logquake::kafka::tools

@@ -56,6 +56,24 @@ void compare_count(const std::vector<ComposeService>& services, const ImportSite
                                                 site.path, key, simulated, count));
 }
 
+/// "4." for an image of Kafka 4. Beside ZooKeeper, `latest` meant an older one when the file was written.
+std::string kafka_version_of(const std::string& image, bool has_zookeeper) {
+  const auto tag = captured(image, ":([^:/@]+)(?:@.*)?$");
+  const auto* of_kafka_4 = has_match(image, "confluentinc/") ? R"(^[89]\.)"
+                           : has_match(image, "debezium/")   ? R"(^(3\.[2-9]|4\.))"
+                                                             : R"((^|kafka-)4(\.|$))";
+  const bool is_latest =
+      (tag.empty() || tag == "latest") && has_match(image, "apache/|confluentinc/|bitnami");
+  return !has_zookeeper && (is_latest || has_match(tag, of_kafka_4)) ? "4." : "";
+}
+
+void choose_release(const std::string& version, const ImportSite& site) {
+  const bool chooses_zookeeper = site.table.find("zookeeper") != nullptr ||
+                                 site.table.find("zoo_cfg") != nullptr ||
+                                 text_under(site.table, "quorum") == "zookeeper";
+  if (version.starts_with("4.") && !chooses_zookeeper) fill_in(site, "version", "4.3");
+}
+
 Settings fill_topic(const TopicDefinition& topic, const ImportSite& site) {
   fill_in(site, "name", topic.name);
   fill_in(site, "partitions", topic.partitions);
@@ -190,6 +208,9 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
   for (const auto& topic : topics_in(file, site.problems)) add_topic(topic, site);
   if (const auto brokers = with_role(file.services, Role::broker); !brokers.empty()) {
     compare_count(brokers, site, "brokers", 3);
+    choose_release(
+        kafka_version_of(brokers.front().image, !with_role(file.services, Role::zookeeper).empty()),
+        site);
     const auto ensemble = with_role(file.services, Role::zookeeper);
     compare_count(ensemble, site, "zookeeper", 1);
     Settings unread;
@@ -222,6 +243,7 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
         "no KafkaNodePool in this file gives the number of brokers; the run has brokers = 3");
   }
   fill_in(site, "zookeeper", clusters.front()["spec"]["zookeeper"]["replicas"].text);
+  choose_release(clusters.front()["spec"]["kafka"]["version"].text, site);
   return strimzi_broker_settings(clusters.front(), site.problems);
 }
 

@@ -44,7 +44,7 @@ Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems) {
     settings.erase(protocol);
   }
   list_other_fields(spec, "kafka|zookeeper", "Kafka spec", problems);
-  list_other_fields(spec["kafka"], "config|replicas", "Kafka spec.kafka", problems);
+  list_other_fields(spec["kafka"], "config|replicas|version", "Kafka spec.kafka", problems);
   list_other_fields(spec["zookeeper"], "replicas", "Kafka spec.zookeeper", problems);
   if (const auto& type = spec["kafka"]["storage"]["type"]; type.text == "ephemeral")
     type.at.notice(problems,

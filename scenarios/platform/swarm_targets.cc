@@ -139,15 +139,16 @@ void add_administration(const KafkaPlan& plan, FaultTargets& targets) {
 }
 
 void add_deeds(const KafkaPlan& plan, FaultTargets& targets) {
+  const bool has_zookeeper = !plan.cluster.release.features.kraft;
   for (const auto& broker : Cluster(plan.cluster).broker_nodes()) {
     targets.deeds.push_back({std::string(stop_broker_action), broker});
-    targets.deeds.push_back({"expire-session", broker});
+    if (has_zookeeper) targets.deeds.push_back({"expire-session", broker});
   }
   if (plan.cluster.connect_workers > 1) {
     for (const auto& worker : Cluster(plan.cluster).connect_nodes())
       targets.deeds.push_back({std::string(stop_worker_action), worker});
   }
-  targets.deeds.push_back({"remove-znode", "/controller"});
+  if (has_zookeeper) targets.deeds.push_back({"remove-znode", "/controller"});
   targets.deeds.push_back({"impersonate", broker_node(kafka::BrokerId(1))});  // is refused
   for (const auto& connector : plan.operations.names)
     targets.deeds.push_back({"restart-connector", connector});

@@ -99,7 +99,6 @@ class KraftBroker {
                           to_string(epoch.error())));
       node_.sleep_for(config_.kraft.heartbeat_interval);
     }
-    node_.record(BrokerRegistered{config_.broker_id, control_.broker_epoch()});
   }
 
   void recover() {

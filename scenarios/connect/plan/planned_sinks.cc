@@ -28,6 +28,9 @@ std::set<std::string> topics_beside_sources(const ConnectPlan& plan) {
   std::set<std::string> topics;
   for (const auto& topic : plan.operations.topics) topics.insert(topic.name);
   for (const auto& producer : plan.produce) topics.insert(producer.topic);
+  for (const auto& group : plan.consume) {
+    if (!group.workload.to.empty()) topics.insert(group.workload.to);
+  }
   for (const auto& terminal : plan.commands) {
     for (const auto& command : terminal.commands) {
       if (command.tool != "kafka-console-producer") continue;

@@ -41,6 +41,10 @@ TopicForecast::TopicForecast(const ConnectPlan& plan,
   const ExpectedTopic usual{.partitions = brokers.num_partitions};
   for (const auto& producer : plan.produce)
     topics_.try_emplace(producer.topic, usual).first->second.is_written = true;
+  for (const auto& group : plan.consume) {
+    if (!group.workload.to.empty())
+      topics_.try_emplace(group.workload.to, usual).first->second.is_written = true;
+  }
   for (const auto& terminal : plan.commands) {
     for (const auto& command : terminal.commands) add_command(command, usual);
   }

@@ -33,15 +33,16 @@ void QuorumView::on_fact(const sim::TraceEvent& event) {
   }
 }
 
-std::vector<Pending> QuorumView::pending() const {
+std::vector<Pending> QuorumView::pending(const std::set<std::string>& gone) const {
   std::vector<Pending> lines;
   for (const auto& [id, node] : nodes_) {
-    if (node.is_running && node.applied_end <= last_change_)
+    const bool is_there = node.is_running && !gone.contains(broker_node(id));
+    if (is_there && node.applied_end <= last_change_)
       lines.push_back({format("{} lacks committed metadata", broker_node(id)), "K-INV-35"});
-    if (node.registration.empty() || node.is_running == (node.registration == "unfenced")) continue;
+    if (node.registration.empty() || is_there == (node.registration == "unfenced")) continue;
     lines.push_back({format("{} is {}, but the controller has it as {}", broker_node(id),
-                            node.is_running ? "running" : "down", node.registration),
-                     node.is_running ? "K-INV-88" : "K-INV-85"});
+                            is_there ? "running" : "down", node.registration),
+                     is_there ? "K-INV-88" : "K-INV-85"});
   }
   return lines;
 }

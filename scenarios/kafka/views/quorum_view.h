@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,7 +17,7 @@ class QuorumView {
   void on_fact(const sim::TraceEvent& event);
 
   /// K-INV-35, 85, 88: running nodes that lack committed metadata, and brokers that are fenced although they run, or the reverse.
-  std::vector<Pending> pending() const;
+  std::vector<Pending> pending(const std::set<std::string>& gone) const;
   SightTable table() const;
 
  private:

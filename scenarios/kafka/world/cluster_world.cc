@@ -131,6 +131,7 @@ std::set<std::string> ClusterWorld::expendable(sim::Random& random) const {
 }
 
 void ClusterWorld::healed(const std::set<std::string>& gone) {
+  gone_nodes_ = gone;
   for (const auto& node : gone) {
     if (const auto broker = broker_of_node(node)) gone_.insert(*broker);
   }
@@ -188,7 +189,7 @@ std::vector<Pending> ClusterWorld::pending() const {
   const auto expected = static_cast<std::size_t>(plan_.cluster.brokers) - gone_.size();
   if (const auto serving = brokers_serving(); serving < expected)
     pending.push_back({format("{} of {} brokers are serving", serving, expected), "K-INV-80"});
-  if (quorum_) std::ranges::move(quorum_->pending(), std::back_inserter(pending));
+  if (quorum_) std::ranges::move(quorum_->pending(gone_nodes_), std::back_inserter(pending));
   std::ranges::move(pending_transactions(view_->transactions(), plan_),
                     std::back_inserter(pending));
   for (auto& line : degraded_brokers_->lines(gone_))

@@ -99,6 +99,7 @@ class ClusterWorld : public World {
   const World* whole_ = this;
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();
   std::set<kafka::BrokerId> gone_;
+  std::set<std::string> gone_nodes_;
   /// The message of the last broker that exited by itself.
   std::shared_ptr<std::string> broker_exit_ = std::make_shared<std::string>();
 };

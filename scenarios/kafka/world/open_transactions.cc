@@ -52,13 +52,15 @@ std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const Cl
                format("a late batch has opened a transaction in {} that no coordinator will end",
                       open.partition)};
     const bool holds_offsets = is_partition_of(open.partition, kafka::offsets_topic);
-    explain(grant,
-            [&](const Pending& each) {
-              if (each.kind == pending_group)
-                return holds_offsets || each.subject.ends_with("/" + open.partition);
-              return each.kind == pending_transaction && each.subject == open.partition;
-            },
-            {report::topic_scope(topic_of(open.partition))});
+    explain(
+        grant,
+        [&](const Pending& each) {
+          if (each.kind == pending_group)
+            return holds_offsets || each.subject.ends_with("/" + open.partition);
+          return each.kind == pending_transaction && each.subject == open.partition;
+        },
+        holds_offsets ? std::vector<std::string>{}
+                      : std::vector{report::topic_scope(topic_of(open.partition))});
   }
   // A coordinator that has lost its log sends markers of an old epoch, which every leader refuses.
   if (!history.transactions().completing().empty())

@@ -257,7 +257,9 @@ std::vector<report::Flow> Ledger::connector_flows(const EndState& end,
   for (auto& route : routes) {
     const auto& topic = *route.capture.topic();
     const bool is_shared =
-        std::ranges::find(plan_.produce, topic, &ProduceWorkload::topic) != plan_.produce.end();
+        std::ranges::find(plan_.produce, topic, &ProduceWorkload::topic) != plan_.produce.end() ||
+        std::ranges::any_of(plan_.consume,
+                            [&topic](const auto& group) { return group.workload.to == topic; });
     route.has_other_writers = is_shared || has_clients(route.table) ||
                               std::ranges::count(routes, route.table, &CopyRoute::table) > 1;
     flows.push_back(copy_flow(route, end));

@@ -228,6 +228,7 @@ Status begin_removal(const Operations& on, std::string_view name, const std::str
   std::vector<sim::Address> servers;
   for (const auto& server : Cluster(on.plan.cluster).zookeeper_nodes())
     servers.push_back({server, zookeeper_port});
+  if (servers.empty()) return Error{ErrorCode::not_found, "this cluster has no ZooKeeper"};
   return begin(on.simulation, name, path,
                [servers, path](sim::Node& node) { return remove_znode(node, servers, path); });
 }
