@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "models/protocol/adapter_apis.h"
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -16,10 +17,17 @@ namespace request_fault_text {
 namespace {
 
 constexpr std::array apis_without_topics{
-    ApiKey::find_coordinator, ApiKey::join_group,      ApiKey::heartbeat,
-    ApiKey::leave_group,      ApiKey::sync_group,      ApiKey::describe_groups,
-    ApiKey::list_groups,      ApiKey::api_versions,    ApiKey::init_producer_id,
-    ApiKey::delete_groups,    ApiKey::describe_cluster};
+    ApiKey::find_coordinator,  ApiKey::join_group,
+    ApiKey::heartbeat,         ApiKey::leave_group,
+    ApiKey::sync_group,        ApiKey::describe_groups,
+    ApiKey::list_groups,       ApiKey::api_versions,
+    ApiKey::init_producer_id,  ApiKey::delete_groups,
+    ApiKey::describe_cluster,  ApiKey::add_offsets_to_txn,
+    ApiKey::end_txn,           ApiKey::describe_transactions,
+    ApiKey::list_transactions, ApiKey::consumer_group_describe};
+// These name topics, but fail as a whole.
+constexpr std::array apis_without_topic_filter{ApiKey::write_txn_markers, ApiKey::describe_quorum,
+                                               ApiKey::consumer_group_heartbeat};
 
 logquake::Error invalid(std::string message) {
   return {logquake::ErrorCode::invalid_argument, std::move(message)};
@@ -96,6 +104,8 @@ Status read_option(const std::string& key, const std::string& value,
   } else if (key == "topic") {
     if (contains(apis_without_topics, fault.api))
       return invalid(format("{} requests name no topic", name_of(fault.api)));
+    if (contains(apis_without_topic_filter, fault.api))
+      return invalid(format("{} requests cannot be selected by topic", name_of(fault.api)));
     fault.topic = value;
   } else {
     fault.client = value;
@@ -137,6 +147,10 @@ Result<RequestFault> read(std::string_view text, const std::vector<std::string>&
 Result<ApiKey> parse_client_api(std::string_view name) {
   if (name.empty() || name.find('=') != std::string_view::npos)
     return request_fault_text::expected("the name of an API first, such as Produce", name);
+  for (const auto& api : adapter_apis) {
+    if (lower_case(api.name) == lower_case(name))
+      return request_fault_text::invalid(format("request faults do not support {}", api.name));
+  }
   std::vector<std::string> names;
   for (const auto& api : api_ranges) {
     if (api.advertised) names.emplace_back(name_of(api.key));

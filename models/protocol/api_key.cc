@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "models/protocol/adapter_apis.h"
+
 namespace logquake::kafka {
 
 std::string_view name_of(ApiKey key) {
@@ -103,7 +105,8 @@ std::string_view name_of(ApiKey key) {
     case ApiKey::consumer_group_describe:
       return "ConsumerGroupDescribe";
   }
-  return "unknown";
+  const auto* api = adapter_api(key);
+  return api != nullptr ? api->name : "unknown";
 }
 
 const ApiRange* range_of(ApiKey key) {

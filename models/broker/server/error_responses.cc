@@ -9,9 +9,13 @@
 #include "models/protocol/admin.h"
 #include "models/protocol/alter_configs.h"
 #include "models/protocol/api_versions.h"
+#include "models/protocol/consumer_group_messages.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/delete_records.h"
 #include "models/protocol/describe_cluster.h"
+#include "models/protocol/describe_log_dirs.h"
+#include "models/protocol/describe_quorum.h"
+#include "models/protocol/describe_topic_partitions.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/group_admin.h"
@@ -24,23 +28,32 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/transaction_admin.h"
+#include "models/protocol/transactions.h"
 
 namespace logquake::kafka {
 namespace injected {
 namespace {
 
-/// Whether an entry of a request or response is about `topic`. All are if that is empty.
+EntryFilter filter_of(const RequestFault& fault) {
+  if (fault.topic.empty()) return nullptr;
+  return [&fault](std::string_view name) { return name == fault.topic; };
+}
+
+/// Whether the filter selects an entry of a request or response.
 template <class Entry>
-bool is_about(const Entry& entry, const std::string& topic) {
-  if (topic.empty()) return true;
+bool is_about(const Entry& entry, const EntryFilter& selects) {
+  if (!selects) return true;
   if constexpr (requires { entry.resource_name; }) {
-    return entry.resource_type == ConfigResourceType::topic && entry.resource_name == topic;
+    return selects(entry.resource_type == ConfigResourceType::topic ? entry.resource_name : "");
   } else if constexpr (requires { entry.topic; }) {
-    return entry.topic == topic;
+    return selects(entry.topic);
+  } else if constexpr (requires { entry.topic_name; }) {
+    return selects(entry.topic_name);
   } else if constexpr (requires { entry.name; }) {
-    return entry.name == topic;
+    return selects(entry.name);
   } else {
-    return entry == topic;
+    return selects(entry);
   }
 }
 
@@ -53,7 +66,7 @@ std::vector<Entry>* list_in(std::optional<std::vector<Entry>>& list) {
   return list ? &*list : nullptr;
 }
 
-/// The request's entries per topic or resource. Null if it is about all topics, or never names any.
+/// The request's list of topics, resources, groups or ids. Null if it is about all, or has no list.
 template <class Request>
 auto* entries_of(Request& request) {
   if constexpr (requires { request.topic_data; }) {
@@ -62,7 +75,18 @@ auto* entries_of(Request& request) {
     return &request.topic_names;
   } else if constexpr (requires { request.resources; }) {
     return &request.resources;
-  } else if constexpr (requires { request.topic_partitions; }) {
+  } else if constexpr (std::is_same_v<Request, DescribeGroupsRequest>) {
+    return &request.groups;
+  } else if constexpr (requires { request.groups_names; }) {
+    return &request.groups_names;
+  } else if constexpr (requires { request.group_ids; }) {
+    return &request.group_ids;
+  } else if constexpr (requires { request.transactional_ids; }) {
+    return &request.transactional_ids;
+  } else if constexpr (std::is_same_v<Request, DescribeTopicPartitionsRequest> ||
+                       std::is_same_v<Request, AddPartitionsToTxnRequest>) {
+    return request.topics.empty() ? nullptr : &request.topics;
+  } else if constexpr (std::is_same_v<Request, ElectLeadersRequest>) {
     return list_in(request.topic_partitions);
   } else if constexpr (requires { request.topics; }) {
     return list_in(request.topics);
@@ -78,21 +102,27 @@ void visit_one_of(const sim::Payload& body, const Visitor& visit) {
 
 template <class Visitor>
 void visit_request(const sim::Payload& body, const Visitor& visit) {
-  visit_one_of<ProduceRequest, FetchRequest, ListOffsetsRequest, MetadataRequest,
-               OffsetCommitRequest, OffsetFetchRequest, FindCoordinatorRequest, JoinGroupRequest,
-               HeartbeatRequest, LeaveGroupRequest, SyncGroupRequest, DescribeGroupsRequest,
-               ListGroupsRequest, ApiVersionsRequest, CreateTopicsRequest, DeleteTopicsRequest,
-               DeleteRecordsRequest, InitProducerIdRequest, OffsetForLeaderEpochRequest,
-               DescribeConfigsRequest, AlterConfigsRequest, CreatePartitionsRequest,
-               DeleteGroupsRequest, ElectLeadersRequest, IncrementalAlterConfigsRequest,
-               AlterPartitionReassignmentsRequest, ListPartitionReassignmentsRequest,
-               OffsetDeleteRequest, DescribeClusterRequest>(body, visit);
+  visit_one_of<
+      ProduceRequest, FetchRequest, ListOffsetsRequest, MetadataRequest, OffsetCommitRequest,
+      OffsetFetchRequest, FindCoordinatorRequest, JoinGroupRequest, HeartbeatRequest,
+      LeaveGroupRequest, SyncGroupRequest, DescribeGroupsRequest, ListGroupsRequest,
+      ApiVersionsRequest, CreateTopicsRequest, DeleteTopicsRequest, DeleteRecordsRequest,
+      InitProducerIdRequest, OffsetForLeaderEpochRequest, DescribeConfigsRequest,
+      AlterConfigsRequest, CreatePartitionsRequest, DeleteGroupsRequest, ElectLeadersRequest,
+      IncrementalAlterConfigsRequest, AlterPartitionReassignmentsRequest,
+      ListPartitionReassignmentsRequest, OffsetDeleteRequest, DescribeClusterRequest,
+      AddPartitionsToTxnRequest, AddOffsetsToTxnRequest, EndTxnRequest, WriteTxnMarkersRequest,
+      TxnOffsetCommitRequest, DescribeProducersRequest, DescribeTransactionsRequest,
+      ListTransactionsRequest, DescribeLogDirsRequest, DescribeQuorumRequest,
+      DescribeTopicPartitionsRequest, ConsumerGroupHeartbeatRequest, ConsumerGroupDescribeRequest>(
+      body, visit);
 }
 
 class Failure {
  public:
-  Failure(std::int16_t version, const RequestFault& fault, const ExecuteRequest& execute)
-      : version_(version), error_(fault.error), topic_(fault.topic), execute_(execute) {}
+  Failure(std::int16_t version, ErrorCode error, const EntryFilter& fails,
+          const ExecuteRequest& execute)
+      : version_(version), error_(error), fails_(fails), execute_(execute) {}
 
   /// Requests about configurations, and all whose response has one error for the whole.
   template <class Request>
@@ -149,7 +179,7 @@ class Failure {
     const auto failed = take_failed(request);
     auto response = run(request);  // clients need the list of brokers in any case
     for (auto& topic : response.topics) {
-      if (is_about(topic, topic_)) topic = {error_, topic.name};
+      if (is_about(topic, fails_)) topic = {error_, topic.name};
     }
     for (const auto& topic : failed) response.topics.push_back({error_, topic.name});
     return response;
@@ -160,7 +190,7 @@ class Failure {
     if (version_ >= has_group_error && !is_partition_error()) return {.error_code = error_};
     auto response = run(request);
     for (auto& topic : response.topics) {
-      if (!is_about(topic, topic_)) continue;
+      if (!is_about(topic, fails_)) continue;
       for (auto& each : topic.partitions)
         each = {.partition_index = each.partition_index, .metadata = "", .error_code = error_};
     }
@@ -228,19 +258,81 @@ class Failure {
   }
 
   DescribeGroupsResponse of(const DescribeGroupsRequest& request) const {
-    DescribeGroupsResponse response;
-    for (const auto& group : request.groups) response.groups.push_back({error_, group});
+    auto [failed, response] = split(request);
+    for (const auto& group : failed) response.groups.push_back({error_, group});
     return response;
   }
 
   DeleteGroupsResponse of(const DeleteGroupsRequest& request) const {
-    DeleteGroupsResponse response;
-    for (const auto& group : request.groups_names) response.results.push_back({group, error_});
+    auto [failed, response] = split(request);
+    for (const auto& group : failed) response.results.push_back({group, error_});
     return response;
   }
 
   JoinGroupResponse of(const JoinGroupRequest& request) const {
     return {.error_code = error_, .protocol_name = "", .member_id = request.member_id};
+  }
+
+  ConsumerGroupDescribeResponse of(const ConsumerGroupDescribeRequest& request) const {
+    auto [failed, response] = split(request);
+    for (const auto& group : failed) response.groups.push_back({error_, {}, group});
+    return response;
+  }
+
+  /// Partitions are added all or none.
+  AddPartitionsToTxnResponse of(const AddPartitionsToTxnRequest& request) const {
+    constexpr std::int16_t between_brokers = 4;
+    AddPartitionsToTxnResponse response;
+    if (version_ >= between_brokers) response.error_code = error_;
+    for (const auto& topic : request.topics) {
+      const auto error = is_about(topic, fails_) || !is_partition_error()
+                             ? error_
+                             : ErrorCode::operation_not_attempted;
+      response.results_by_topic.push_back({topic.name});
+      for (const auto each : topic.partitions)
+        response.results_by_topic.back().results_by_partition.push_back({each, error});
+    }
+    return response;
+  }
+
+  TxnOffsetCommitResponse of(const TxnOffsetCommitRequest& request) const {
+    return per_partition(request);
+  }
+  DescribeProducersResponse of(const DescribeProducersRequest& request) const {
+    return per_partition(request);
+  }
+
+  WriteTxnMarkersResponse of(const WriteTxnMarkersRequest& request) const {
+    WriteTxnMarkersResponse response;
+    for (const auto& marker : request.markers) {
+      response.markers.push_back({marker.producer_id});
+      fail_partitions(marker.topics, response.markers.back().topics);
+    }
+    return response;
+  }
+
+  DescribeTransactionsResponse of(const DescribeTransactionsRequest& request) const {
+    auto [failed, response] = split(request);
+    for (const auto& id : failed) response.transaction_states.push_back({error_, id});
+    return response;
+  }
+
+  DescribeLogDirsResponse of(const DescribeLogDirsRequest& request) const {
+    // Older versions report a denial as an empty list, and other errors per directory.
+    constexpr std::int16_t has_top_level_error = 3;
+    if (version_ >= has_top_level_error || error_ == ErrorCode::cluster_authorization_failed)
+      return {.error_code = error_};
+    auto response = run(request);
+    for (auto& directory : response.results) directory = {error_, directory.log_dir};
+    return response;
+  }
+
+  DescribeTopicPartitionsResponse of(const DescribeTopicPartitionsRequest& request) const {
+    auto response = run(request);
+    for (auto& topic : response.topics) {
+      if (is_about(topic.name.value_or(""), fails_)) topic = {error_, topic.name};
+    }
+    return response;
   }
 
  private:
@@ -267,7 +359,7 @@ class Failure {
     Entries<Request> failed;
     if (auto* entries = entries_of(request)) {
       for (const auto& entry : std::exchange(*entries, {}))
-        (is_about(entry, topic_) ? failed : *entries).push_back(entry);
+        (is_about(entry, fails_) ? failed : *entries).push_back(entry);
     }
     return failed;
   }
@@ -290,9 +382,14 @@ class Failure {
   void fail_partitions(const Topics& topics, Results& results) const {
     for (const auto& topic : topics) {
       results.push_back({topic.name});
-      for (const auto& each : topic.partitions)
-        results.back().partitions.push_back(
-            {.partition_index = each.partition_index, .error_code = error_});
+      if constexpr (requires { topic.partition_indexes; }) {
+        for (const auto each : topic.partition_indexes)
+          results.back().partitions.push_back({each, error_});
+      } else {
+        for (const auto& each : topic.partitions)
+          results.back().partitions.push_back(
+              {.partition_index = each.partition_index, .error_code = error_});
+      }
     }
   }
 
@@ -307,7 +404,7 @@ class Failure {
     auto response = run(request);
     for (auto& topic : response.responses) {
       for (auto& each : topic.partition_responses) {
-        if (is_about(topic, topic_) && each.error_code == ErrorCode::none) each.error_code = error_;
+        if (is_about(topic, fails_) && each.error_code == ErrorCode::none) each.error_code = error_;
       }
     }
     return response;
@@ -315,7 +412,7 @@ class Failure {
 
   std::int16_t version_;
   ErrorCode error_;
-  const std::string& topic_;
+  const EntryFilter& fails_;
   const ExecuteRequest& execute_;
 };
 
@@ -335,14 +432,20 @@ bool can_fail(const sim::Payload& request, const RequestFault& fault) {
     const auto* entries = injected::entries_of(typed);
     found = entries == nullptr;
     if (found) return;
-    for (const auto& entry : *entries) found = found || injected::is_about(entry, fault.topic);
+    for (const auto& entry : *entries)
+      found = found || injected::is_about(entry, injected::filter_of(fault));
   });
   return found;
 }
 
 sim::Payload error_response(const sim::Payload& request, std::int16_t version,
                             const RequestFault& fault, const ExecuteRequest& execute) {
-  const injected::Failure failure(version, fault, execute);
+  return error_response_for(request, version, fault.error, injected::filter_of(fault), execute);
+}
+
+sim::Payload error_response_for(const sim::Payload& request, std::int16_t version, ErrorCode error,
+                                const EntryFilter& fails, const ExecuteRequest& execute) {
+  const injected::Failure failure(version, error, fails, execute);
   sim::Payload response;
   injected::visit_request(request, [&](const auto& typed) { response = failure.of(typed); });
   return response;

@@ -20,4 +20,12 @@ bool can_fail(const sim::Payload& request, const RequestFault& fault);
 sim::Payload error_response(const sim::Payload& request, std::int16_t version,
                             const RequestFault& fault, const ExecuteRequest& execute);
 
+/// Selects the topics, groups or transactional ids that a request lists. A config resource that is
+/// not a topic has the empty name. Null selects all.
+using EntryFilter = std::function<bool(std::string_view name)>;
+
+/// The same with `error` for the entries that `fails` selects.
+sim::Payload error_response_for(const sim::Payload& request, std::int16_t version, ErrorCode error,
+                                const EntryFilter& fails, const ExecuteRequest& execute);
+
 }  // namespace logquake::kafka

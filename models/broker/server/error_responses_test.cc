@@ -7,9 +7,13 @@
 #include "models/protocol/admin.h"
 #include "models/protocol/alter_configs.h"
 #include "models/protocol/api_versions.h"
+#include "models/protocol/consumer_group_messages.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/delete_records.h"
 #include "models/protocol/describe_cluster.h"
+#include "models/protocol/describe_log_dirs.h"
+#include "models/protocol/describe_quorum.h"
+#include "models/protocol/describe_topic_partitions.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/group_admin.h"
@@ -22,6 +26,8 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/transaction_admin.h"
+#include "models/protocol/transactions.h"
 #include "models/protocol/wire/frame.h"
 
 namespace logquake::kafka::error_responses_test {
@@ -52,11 +58,22 @@ std::map<ApiKey, sim::Payload> one_of_each() {
       DescribeGroupsRequest{.groups = {"g"}}, DeleteGroupsRequest{.groups_names = {"g"}},
       OffsetFetchRequest{}, FindCoordinatorRequest{}, JoinGroupRequest{}, HeartbeatRequest{},
       LeaveGroupRequest{}, SyncGroupRequest{}, ListGroupsRequest{}, ApiVersionsRequest{},
-      InitProducerIdRequest{}, ListPartitionReassignmentsRequest{}, DescribeClusterRequest{});
+      InitProducerIdRequest{}, ListPartitionReassignmentsRequest{}, DescribeClusterRequest{},
+      AddPartitionsToTxnRequest{.topics = {{"t", {0}}}}, AddOffsetsToTxnRequest{}, EndTxnRequest{},
+      WriteTxnMarkersRequest{{{.topics = {{"t", {0}}}}}},
+      TxnOffsetCommitRequest{.topics = {{"t", {{.partition_index = 0}}}}},
+      DescribeProducersRequest{{{"t", {0}}}}, DescribeTransactionsRequest{{"id"}},
+      ListTransactionsRequest{}, DescribeLogDirsRequest{},
+      DescribeQuorumRequest{{{.topic_name = "t"}}}, DescribeTopicPartitionsRequest{},
+      ConsumerGroupHeartbeatRequest{}, ConsumerGroupDescribeRequest{{"g"}});
 }
 
 sim::Payload only_reads(const sim::Payload& request) {
   if (request.as<MetadataRequest>() != nullptr) return MetadataResponse{};
+  if (request.as<DescribeLogDirsRequest>() != nullptr)
+    return DescribeLogDirsResponse{.results = {{.log_dir = "d"}}};
+  if (request.as<DescribeTopicPartitionsRequest>() != nullptr)
+    return DescribeTopicPartitionsResponse{.topics = {{.name = "t"}}};
   EXPECT_NE(request.as<OffsetFetchRequest>(), nullptr) << "a failed request was executed";
   return OffsetFetchResponse{.topics = {{"t", {{.partition_index = 0}}}}};
 }

@@ -4,11 +4,13 @@
 #include <array>
 #include <utility>
 
+#include "models/protocol/acls.h"
 #include "models/protocol/admin.h"
 #include "models/protocol/allocate_producer_ids.h"
 #include "models/protocol/alter_configs.h"
 #include "models/protocol/alter_partition.h"
 #include "models/protocol/api_versions.h"
+#include "models/protocol/client_quotas.h"
 #include "models/protocol/consumer_group_messages.h"
 #include "models/protocol/control.h"
 #include "models/protocol/create_partitions.h"
@@ -29,6 +31,7 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/sasl.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 
@@ -74,6 +77,7 @@ constexpr std::array apis{
     spoken<SyncGroupRequest>(5, 4),
     spoken<DescribeGroupsRequest>(6, 5),
     spoken<ListGroupsRequest>(5, 3),
+    spoken<SaslHandshakeRequest>(1, 2),
     spoken<ApiVersionsRequest>(4, 3),
     spoken<CreateTopicsRequest>(7, 5),
     spoken<DeleteTopicsRequest>(6, 4),
@@ -85,9 +89,13 @@ constexpr std::array apis{
     spoken<EndTxnRequest>(5, 3),
     spoken<WriteTxnMarkersRequest>(2, 1),
     spoken<TxnOffsetCommitRequest>(5, 3),
+    spoken<DescribeAclsRequest>(3, 2),
+    spoken<CreateAclsRequest>(3, 2),
+    spoken<DeleteAclsRequest>(3, 2),
     spoken<DescribeConfigsRequest>(4, 4),
     spoken<AlterConfigsRequest>(2, 2),
     spoken<DescribeLogDirsRequest>(5, 2),
+    spoken<SaslAuthenticateRequest>(2, 2),
     spoken<CreatePartitionsRequest>(3, 2),
     spoken<DeleteGroupsRequest>(2, 2),
     spoken<ElectLeadersRequest>(2, 2),
@@ -95,6 +103,9 @@ constexpr std::array apis{
     spoken<AlterPartitionReassignmentsRequest>(1, 0),
     spoken<ListPartitionReassignmentsRequest>(0, 0),
     spoken<OffsetDeleteRequest>(0, 1),
+    spoken<DescribeClientQuotasRequest>(1, 1),
+    spoken<DescribeUserScramCredentialsRequest>(0, 0),
+    spoken<AlterUserScramCredentialsRequest>(0, 0),
     spoken<DescribeQuorumRequest>(2, 0),
     spoken<AlterPartitionRequest>(3, 0),
     spoken<DescribeClusterRequest>(2, 0),

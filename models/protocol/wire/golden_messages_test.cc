@@ -69,7 +69,8 @@ Bytes with_header(const Golden& golden) {
 std::vector<Golden> recorded() {
   std::vector<Golden> all;
   std::istringstream text(open_recording("messages.txt.gz").str() +
-                          open_recording("messages-4.3.txt.gz").str());
+                          open_recording("messages-4.3.txt.gz").str() +
+                          open_recording("messages-security.txt.gz").str());
   for (std::string line; std::getline(text, line);) {
     if (line.starts_with('#')) continue;
     std::istringstream words(line);
@@ -109,7 +110,7 @@ TEST(GoldenMessages, AreWrittenAsTheyWereRead) {
     ++count;
   }
 
-  EXPECT_EQ(count, 3122 + 2390);
+  EXPECT_EQ(count, 3122 + 2390 + 199);
 }
 
 TEST(GoldenMessages, AreOfEveryVersion) {
