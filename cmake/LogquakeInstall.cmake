@@ -54,7 +54,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # What models of one's own are compiled with.
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "cmake, g++, libboost-context-dev, libcli11-dev, libfmt-dev, libisal-dev, liblz4-dev, \
-libpcre2-dev, libsnappy-dev, libspdlog-dev, libtomlplusplus-dev, libyaml-dev, libzstd-dev, nlohmann-json3-dev, zlib1g-dev")
+libpcre2-dev, libsnappy-dev, libspdlog-dev, libtomlplusplus-dev, libyaml-dev, libzstd-dev, nettle-dev, nlohmann-json3-dev, zlib1g-dev")
 include(CPack)
 
 # The examples are built as a user builds them: against an installed package.

@@ -44,8 +44,6 @@ const Input inputs[] = {
      "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n"
      "listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT\n"
      "controller.listener.names=CONTROLLER\n",
-     "* line 1: process.roles: KRaft is not modelled: the brokers run as Kafka 3.7 with ZooKeeper, "
-     "so controller failover and the time to detect a dead broker differ\n"
      "* accepted without effect here: node.id, controller.quorum.voters, listeners, "
      "listener.security.protocol.map, controller.listener.names\n"},
     {"a file of Kafka 0.10", kafka::check_broker_settings,
@@ -81,8 +79,8 @@ const Input inputs[] = {
      "2:1 KAFKA_CFG_NUM_PARTITIONS: unknown setting; did you mean \"num.partitions\"?\n"},
     {"a password for TLS", kafka::check_broker_settings,
      "listeners=SSL://:9093\nssl.keystore.password=secret\n",
-     "1:11 listeners: the protocol of this listener is SSL, and SSL and SASL are not modelled; "
-     "expected one whose protocol is PLAINTEXT, found \"SSL://:9093\"\n"
+     "1:11 listeners: the protocol of this listener is SSL, and TLS is not modelled; "
+     "expected PLAINTEXT or SASL_PLAINTEXT, found \"SSL://:9093\"\n"
      "* accepted without effect here: listeners, ssl.keystore.password\n"},
     {"a topic with a misspelt name", kafka::check_topic_settings, "retention.msec=1000\n",
      "1:1 retention.msec: unknown setting; did you mean "
@@ -99,8 +97,7 @@ const Input inputs[] = {
     {"a consumer of transactions", consumer,
      "isolation.level=read_committed\nmax.poll.records = 100\nauto.offset.rest=earliest\n",
      "3:1 auto.offset.rest: unknown setting; did you mean "
-     "\"auto.offset.reset\"?\n"
-     "* accepted without effect here: isolation.level\n"},
+     "\"auto.offset.reset\"?\n"},
     {"names of Spring", consumer, "spring.kafka.consumer.auto-offset-reset=earliest\n",
      "1:1 spring.kafka.consumer.auto-offset-reset: unknown setting; did you mean "
      "\"auto.offset.reset\"?\n"},

@@ -103,7 +103,8 @@ constexpr auto layers = std::to_array<Layer>({
      "models/protocol "
      "sim sim/base"},
     // Settings, facts and catalogues: what its rooms share.
-    {"models/broker", "models/groups models/protocol sim sim/base"},
+    {"models/security", "models/protocol sim sim/base"},
+    {"models/broker", "models/groups models/protocol models/security sim sim/base"},
     {"models/connect/data", "sim sim/base"},
     {"models/connect/api", "models/connect/data sim sim/base"},
     {"models/connect/transforms", "models/connect/data sim/base"},
@@ -266,7 +267,7 @@ struct Door {
   bool in_tests;
 };
 
-constexpr std::array<Door, 24> doors{{
+constexpr std::array<Door, 25> doors{{
     {"librdkafka/", "conformance/clients/", false},
     {"boost/asio", "harness/serve/", false},
     {"boost/beast/", "harness/serve/ scenarios/connect/wire/rest_protocol.cc", false},
@@ -275,6 +276,7 @@ constexpr std::array<Door, 24> doors{{
     {"spdlog/", "sim/trace/logging.", false},
     {"fmt/", "sim/base/format.h", false},
     {"isa-l/", "sim/base/hash.cc", false},
+    {"nettle/", "models/security/scram.cc", false},
     {"pcre2.h", "sim/base/regex.cc", false},
     {"xxhash.h", "sim/base/hash.cc", false},
     {"nlohmann/",

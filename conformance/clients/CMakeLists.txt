@@ -1,6 +1,6 @@
 # Real clients against `logquake serve`: see README.md. They are Debian's packages for `./check --all`.
 if(LOGQUAKE_BUILD_TESTS)
-  foreach(part bad_clients control faults fixtures ledger live_page request_faults session_end sessions)
+  foreach(part bad_clients control faults fixtures ledger live_page request_faults security session_end sessions transactions)
     add_test(NAME clients.${part}
       COMMAND /usr/bin/python3 -B -m pytest -p no:cacheprovider -q test_${part}.py
       WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

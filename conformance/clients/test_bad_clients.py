@@ -9,7 +9,6 @@ import socket
 import struct
 import urllib.parse
 
-import confluent_kafka
 import pytest
 
 import logquake
@@ -67,14 +66,6 @@ def test_says_why_it_hangs_up(watched, tmp_path):
             until_closed(client)
         assert why in said().splitlines()[-1]
     assert_unharmed(platform, tmp_path)
-
-
-def test_librdkafka_is_told_that_transactions_are_unsupported(serve):
-    producer = confluent_kafka.Producer({"bootstrap.servers": serve().addresses["kafka"], "transactional.id": "t"})
-    with pytest.raises(confluent_kafka.KafkaException) as refusal:
-        producer.init_transactions(60)
-    assert refusal.value.args[0].fatal()
-    assert "not supported" in refusal.value.args[0].str()
 
 
 def test_half_frames_garbage_and_abrupt_closes(watched, tmp_path):

@@ -113,7 +113,7 @@ set_target_properties(logquake_broker PROPERTIES EXPORT_NAME broker)
 logquake_public_headers(logquake_broker)
 target_link_libraries(logquake_broker
   PUBLIC logquake::groups logquake::kraft logquake::quorum logquake::protocol logquake::sim
-  PRIVATE logquake::warnings nlohmann_json::nlohmann_json)
+  PRIVATE logquake::security logquake::warnings nlohmann_json::nlohmann_json)
 
 logquake_test(broker
   SOURCES

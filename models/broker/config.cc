@@ -6,6 +6,7 @@
 
 #include "models/broker/config_table.h"
 #include "models/protocol/partition_limit.h"
+#include "models/security/security_config.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_binder.h"
 #include "sim/base/setting_values.h"
@@ -63,63 +64,6 @@ void allow_no_limit(SettingsReport& report) {
          format("Kafka would not start with {}; here it means no limit", problem.found)});
   }
   std::erase_if(report.problems, is_allowed);
-}
-
-/// "INTERNAL" of "INTERNAL://0.0.0.0:9092" and of "INTERNAL:PLAINTEXT".
-std::string_view name_in(std::string_view entry) {
-  return trimmed_value(entry.substr(0, entry.find(':')));
-}
-
-/// Listeners may have any names and ports, as long as they are plain.
-void check_listeners(SettingsReport& report, const PropertiesText& text) {
-  const auto* map = text.find("listener.security.protocol.map");
-  const auto protocol_of = [&](std::string_view listener) {
-    if (map == nullptr) return std::string(listener);  // by default each protocol is a name
-    for (const auto& entry : list_value(map->value)) {
-      if (name_in(entry) == listener)
-        return std::string(trimmed_value(std::string_view(entry).substr(entry.find(':') + 1)));
-    }
-    return std::string("none");
-  };
-  // No client connects to a KRaft controller. Kafka's sample files call its listener CONTROLLER.
-  const auto* named = text.find("controller.listener.names");
-  const auto of_controllers = list_value(named == nullptr ? "CONTROLLER" : named->value);
-  for (const auto* key : {"listeners", "advertised.listeners"}) {
-    const auto* entry = text.find(key);
-    if (entry == nullptr) continue;
-    for (const auto& listener : list_value(entry->value)) {
-      const auto protocol = protocol_of(name_in(listener));
-      if (protocol == "PLAINTEXT" || std::ranges::count(of_controllers, name_in(listener)) > 0)
-        continue;
-      if (protocol != "SSL" && !protocol.starts_with("SASL_")) {
-        report.problems.push_back({Kind::refused, key, entry->value_place,
-                                   "expected NAME://HOST:PORT with a name that "
-                                   "listener.security.protocol.map maps to PLAINTEXT",
-                                   listener});
-        continue;
-      }
-      report.problems.push_back(
-          {Kind::refused, key, entry->value_place,
-           format("the protocol of this listener is {}, and SSL and SASL are not modelled; "
-                  "expected one whose protocol is PLAINTEXT",
-                  protocol),
-           listener});
-    }
-  }
-}
-
-/// A run has no ACLs, so one of Kafka's own authorizers that then allows everyone changes nothing.
-void allow_open_authorizer(SettingsReport& report, const PropertiesText& text) {
-  const auto* open = text.find("allow.everyone.if.no.acl.found");
-  const auto refusal =
-      std::ranges::find(report.problems, "authorizer.class.name", &SettingRemark::key);
-  if (open == nullptr || boolean_value(open->value) != true || refusal == report.problems.end())
-    return;
-  if (!refusal->found.starts_with("kafka.") && !refusal->found.starts_with("org.apache.kafka."))
-    return;
-  report.notices.push_back({Kind::surprising, refusal->key, refusal->place,
-                            "ACLs are not modelled: every client is allowed"});
-  report.problems.erase(refusal);
 }
 
 void check_kraft(SettingsReport& report, const PropertiesText& text) {
@@ -330,8 +274,7 @@ Result<Properties> parse_properties(std::string_view text) {
 SettingsReport check_broker_settings(const PropertiesText& text) {
   auto report = check_settings(text, broker_settings());
   allow_no_limit(report);
-  allow_open_authorizer(report, text);
-  check_listeners(report, text);
+  check_security(report, text);
   check_kraft(report, text);
   check_partition_counts(report, text);
   check_protocol_level(report, text);

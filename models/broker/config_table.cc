@@ -9,7 +9,7 @@ using enum SettingType;
 using enum SettingUse;
 
 // Why a setting has no effect, or is refused.
-constexpr std::string_view access = "access control is not modelled";
+constexpr std::string_view access = "brokers do not authenticate to ZooKeeper";
 constexpr std::string_view all_acks =
     "acknowledging an offset commit before all in-sync replicas have it is not modelled";
 constexpr std::string_view buffers = "the simulated network has no such limit";
@@ -34,8 +34,12 @@ constexpr std::string_view plug_ins = "only plugins that are not modelled read i
 constexpr std::string_view plugins = "classes of your own are not modelled";
 constexpr std::string_view purgatory = "the simulated request purgatory needs no purging";
 constexpr std::string_view quotas = "quotas are not modelled";
-constexpr std::string_view security = "only connections with SSL or SASL read it";
-constexpr std::string_view security_refused = "SSL and SASL are not modelled";
+constexpr std::string_view security =
+    "TLS, Kerberos, tokens, SASL timers and SASL between brokers are not modelled";
+constexpr std::string_view security_refused = "TLS is not modelled, and brokers trust each other";
+constexpr std::string_view served =
+    "only real clients of `logquake serve` are authenticated and authorized";
+constexpr std::string_view share_groups = "share groups are not modelled";
 constexpr std::string_view the_scenario = "the scenario assigns ids, hosts and ports";
 constexpr std::string_view threads = "thread pools are not modelled";
 constexpr std::string_view tiers = "only tiered storage reads it";
@@ -84,7 +88,9 @@ constexpr SettingRow broker_rows[] = {
     {"alter.log.dirs.replication.quota.window.num", int32, "11", "[1,...]", without_effect, quotas},
     {"alter.log.dirs.replication.quota.window.size.seconds", int32, "1", "[1,...]", without_effect,
      quotas},
-    {"authorizer.class.name", text, "", "", refused, access},
+    {"authorizer.class.name", text, "", "", refused, plugins,
+     "org.apache.kafka.metadata.authorizer.StandardAuthorizer | "
+     "kafka.security.authorizer.AclAuthorizer | kafka.security.auth.SimpleAclAuthorizer"},
     {"auto.create.topics.enable", boolean, "true"},
     {"auto.include.jmx.reporter", boolean, "true", "", without_effect, metrics},
     {"auto.leader.rebalance.enable", boolean, "true"},
@@ -301,7 +307,7 @@ constexpr SettingRow broker_rows[] = {
     {"replication.quota.window.size.seconds", int32, "1", "[1,...]", without_effect, quotas},
     {"request.timeout.ms", int32, "30000", "", without_effect, no_request},
     {"reserved.broker.max.id", int32, "1000", "[0,...]", without_effect, the_scenario},
-    {"sasl.enabled.mechanisms", list, "GSSAPI", "", without_effect, security},
+    {"sasl.enabled.mechanisms", list, "GSSAPI", "", without_effect, served},
     {"sasl.kerberos.principal.to.local.rules", list, "DEFAULT", "", without_effect, security},
     {"sasl.login.refresh.buffer.seconds", int16, "300", "", without_effect, security},
     {"sasl.login.refresh.min.period.seconds", int16, "60", "", without_effect, security},
@@ -312,7 +318,7 @@ constexpr SettingRow broker_rows[] = {
     {"sasl.server.callback.handler.class", klass, "null", "", without_effect, security},
     {"sasl.server.max.receive.size", int32, "524288", "", without_effect, security},
     {"security.inter.broker.protocol", text, "PLAINTEXT",
-     "[PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL]", refused, security_refused},
+     "[PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL]", refused, security_refused, "SASL_PLAINTEXT"},
     {"security.providers", text, "null", "", without_effect, security},
     {"server.max.startup.time.ms", int64, "9223372036854775807", "[0,...]", without_effect,
      no_request},
@@ -370,22 +376,23 @@ constexpr SettingRow broker_rows[] = {
 constexpr SettingRow other_rows[] = {
     {"advertised.host.name", text, "null", "", without_effect, older_kafka},
     {"advertised.port", int32, "null", "", without_effect, older_kafka},
-    {"allow.everyone.if.no.acl.found", boolean, "false", "", without_effect, access},
+    {"allow.everyone.if.no.acl.found", boolean, "false", "", without_effect, served},
     {"config.providers", list, "", "", without_effect, placeholders},
     {"config.providers.*", text, "", "", without_effect, placeholders},
     {"confluent.*", text, "", "", without_effect, plug_ins},
     {"controller.quorum.auto.join.enable", boolean, "false", "", without_effect, kraft},
     {"controller.quorum.bootstrap.servers", list, "", "", without_effect, kraft},
     {"cruise.control.*", text, "", "", without_effect, plug_ins},
-    {"group.share.*", text, "", "", without_effect, newer_kafka},
+    {"group.share.enable", boolean, "false", "", refused, share_groups},
+    {"group.share.*", text, "", "", without_effect, share_groups},
     {"group.streams.*", text, "", "", without_effect, newer_kafka},
     {"host.name", text, "null", "", without_effect, older_kafka},
-    {"listener.name.*", text, "", "", without_effect, security},
+    {"listener.name.*", text, "", "", without_effect, served},
     {"port", int32, "9092", "[1,...,65535]", without_effect, the_scenario},
     {"rlmm.config.*", text, "", "", without_effect, tiers},
     {"rsm.config.*", text, "", "", without_effect, tiers},
-    {"share.*", text, "", "", without_effect, newer_kafka},
-    {"super.users", text, "", "", without_effect, access},
+    {"share.*", text, "", "", without_effect, share_groups},
+    {"super.users", text, "", "", without_effect, served},
     {"zookeeper.sync.time.ms", int32, "2000", "", without_effect, older_kafka},
 };
 

@@ -73,8 +73,8 @@ TEST(BrokerConfig, ListenersMayHaveAnyNamesAsLongAsTheyArePlain) {
                      "inter.broker.listener.name=IN\n"),
             "");
   EXPECT_EQ(problems("listeners=PLAINTEXT://:9092,SASL_SSL://:9093"),
-            "listeners: the protocol of this listener is SASL_SSL, and SSL and SASL are not "
-            "modelled; expected one whose protocol is PLAINTEXT, found \"SASL_SSL://:9093\"\n");
+            "listeners: the protocol of this listener is SASL_SSL, and TLS is not "
+            "modelled; expected PLAINTEXT or SASL_PLAINTEXT, found \"SASL_SSL://:9093\"\n");
 }
 
 TEST(BrokerConfig, ObeysTheSchedulerWhereNoFlushIntervalIsSet) {

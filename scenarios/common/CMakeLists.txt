@@ -20,4 +20,4 @@ logquake_test(systems
 # conformance/fuzz can instrument and link it alone.
 logquake_library(interpreters
   PUBLIC logquake::sim
-  PRIVATE logquake::broker logquake::database logquake::protocol)
+  PRIVATE logquake::broker logquake::database logquake::protocol logquake::security)

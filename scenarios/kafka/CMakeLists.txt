@@ -68,6 +68,8 @@ logquake_library(kafka_system
     world/platform.cc
   PUBLIC logquake::scenario_common)
 target_sources(logquake_interpreters PRIVATE
+  wire/authorization.cc
+  wire/broker_security.cc
   wire/kafka_exchange.cc
   wire/kafka_protocol.cc
   wire/old_records.cc)
@@ -103,6 +105,7 @@ logquake_test(systems
     views/stuck_followers_test.cc
     views/topic_identity_test.cc
     views/unheard_settings_test.cc
+    wire/authorization_test.cc
     wire/kafka_protocol_test.cc
     workloads/admin_actions_test.cc
   LIBRARIES logquake::kafka_system logquake::interpreters)

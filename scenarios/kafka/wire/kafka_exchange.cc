@@ -1,8 +1,10 @@
 #include "scenarios/kafka/wire/kafka_exchange.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
+#include "models/protocol/adapter_apis.h"
 #include "models/protocol/admin.h"
 #include "models/protocol/api_versions.h"
 #include "models/protocol/describe_cluster.h"
@@ -54,6 +56,12 @@ KafkaExchange versions(const ApiVersionsRequest& request, const Release& release
       // Advertised although refused: librdkafka disables compression otherwise (K-API-0i).
       if (range.api_key == ApiKey::produce) range.min_version = 0;
     }
+    if (response.error_code != ErrorCode::none) return;
+    for (const auto& api : release.apis) {
+      if (adapter_api(api.key) != nullptr)
+        response.api_keys.push_back({api.key, api.oldest, api.newest});
+    }
+    std::ranges::sort(response.api_keys, {}, &ApiVersionRange::api_key);
   });
 }
 
@@ -76,8 +84,10 @@ KafkaExchange metadata(MetadataRequest request, std::int16_t version, const Topi
   return one(std::move(request), [&, by_id, version](MetadataResponse& response) {
     for (auto& broker : response.brokers) advertise_in(broker, advertise);
     for (auto& topic : response.topics) {
-      if (!by_id || !TopicIds::is_unknown(topic.name)) continue;
-      topic = {.error_code = ErrorCode::unknown_topic_id,
+      const bool is_unknown = TopicIds::is_unknown(topic.name);
+      if (!by_id || (!is_unknown && topic.error_code != ErrorCode::topic_authorization_failed))
+        continue;
+      topic = {.error_code = is_unknown ? ErrorCode::unknown_topic_id : topic.error_code,
                .topic_id = ids.id_of(topic.name),
                .has_no_name = version >= 12};
     }
@@ -168,10 +178,14 @@ Outcome<KafkaExchange> fetch(FetchRequest request, std::int16_t version, TopicId
 // K-API-2a
 KafkaExchange offsets(ListOffsetsRequest request, std::int16_t version) {
   constexpr Timestamp earliest_local = -4;
+  constexpr std::int16_t knows_tiers = 9;
   request.timeout_ms = 0;  // only for tiered storage
   for (auto& topic : request.topics) {
     for (auto& partition : topic.partitions) {
       if (partition.timestamp == earliest_local) partition.timestamp = earliest_timestamp;
+      // Nothing is in tiered storage, so the lookups for it find no offset.
+      if (version >= knows_tiers && partition.timestamp < earliest_local)
+        partition.timestamp = std::numeric_limits<Timestamp>::max();
     }
   }
   return one(std::move(request), [version](ListOffsetsResponse& response) {

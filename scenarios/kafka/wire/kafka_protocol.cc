@@ -6,23 +6,38 @@
 #include <deque>
 #include <utility>
 
+#include "models/protocol/adapter_apis.h"
 #include "models/protocol/api_versions.h"
 #include "models/protocol/group_membership.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/wire/api.h"
 #include "models/protocol/wire/frame.h"
 #include "models/protocol/wire/primitives.h"
 #include "scenarios/common/interpreters.h"
 #include "scenarios/common/served_facts.h"
+#include "scenarios/kafka/wire/authorization.h"
 #include "scenarios/kafka/wire/kafka_exchange.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
 
+kafka::Release with_adapter_apis(kafka::Release release) {
+  for (const auto& api : kafka::adapter_apis) {
+    release.apis.push_back({api.key, release.is_kafka_4() ? api.oldest_in_kafka_4 : std::int16_t{0},
+                            kafka::wire::api_of(api.key)->newest});
+  }
+  return release;
+}
+
 class KafkaInterpreter : public Interpreter {
  public:
-  KafkaInterpreter(kafka::Release release, Advertise advertise)
-      : release_(std::move(release)), advertise_(std::move(advertise)) {}
+  KafkaInterpreter(kafka::Release release, std::shared_ptr<BrokerSecurity> security,
+                   Advertise advertise)
+      : release_(with_adapter_apis(std::move(release))),
+        security_(std::move(security)),
+        sasl_(security_->sasl_server(release_.is_kafka_4())),
+        advertise_(std::move(advertise)) {}
 
   std::size_t on_bytes(ByteView bytes, Passage& passage) override {
     if (bytes.size() < prefix || is_full()) return 0;
@@ -55,11 +70,17 @@ class KafkaInterpreter : public Interpreter {
     std::vector<sim::Payload> answers{};
   };
   static constexpr std::size_t prefix = 4;
+  static constexpr std::int16_t bare_token = -1;  // as a version: a SASL token without a header
 
   static std::string_view what_it_speaks(std::string_view bytes) {
-    if (bytes.starts_with("\x16\x03")) return "; it speaks TLS, and this listener is PLAINTEXT";
+    if (bytes.starts_with("\x16\x03")) return "; it speaks TLS, which is not modelled";
     if (bytes.starts_with("GET ") || bytes.starts_with("POST")) return "; it speaks HTTP";
     return {};
+  }
+
+  static bool is_of_share_group(ByteView frame) {
+    const auto key = kafka::wire::Reader(frame).int16();
+    return (key >= 76 && key <= 79) || (key >= 90 && key <= 92);  // KIP-932
   }
 
   // A broker reads one request at a time. Those that produce go on ahead, as they would into the
@@ -74,16 +95,34 @@ class KafkaInterpreter : public Interpreter {
   /// False where it is to be offered again.
   bool take_frame(ByteView frame, Passage& passage) {
     constexpr std::size_t most_questions = 10'000;  // chosen: groups in one request
+    if (sasl_.expects_bare_token()) {
+      answer_for_broker({.api_key = kafka::SaslAuthenticateRequest::api_key,
+                         .body = kafka::SaslAuthenticateRequest{to_bytes(text_of(frame))},
+                         .api_version = bare_token},
+                        passage);
+      return true;
+    }
     if (reject_api_versions(frame, passage)) return true;
     const auto request = kafka::wire::decode_request(frame);
     if (!request) {
-      passage.hang_up = request.error().message;
+      passage.hang_up =
+          is_of_share_group(frame) ? "share groups are not modelled" : request.error().message;
       return true;
     }
     if (const auto* api = release_.api(request->api_key);
         api != nullptr && !api->accepts(request->api_version)) {
       passage.hang_up = format("{} version {} is not supported; the broker accepts {} to {}",
                                name_of(api->key), request->api_version, api->oldest, api->newest);
+      return true;
+    }
+    if (!sasl_.admit(request->api_key)) {
+      passage.hang_up =
+          format("it sent {} before SASL authentication, and this listener is SASL_PLAINTEXT",
+                 name_of(request->api_key));
+      return true;
+    }
+    if (adapter_api(request->api_key) != nullptr) {
+      answer_for_broker(*request, passage);
       return true;
     }
     if (needs_topic_ids(*request, ids_) && !std::exchange(has_asked_for_ids_, true)) {
@@ -107,9 +146,31 @@ class KafkaInterpreter : public Interpreter {
     } else if (exchange->questions.size() > most_questions) {
       passage.hang_up = format("it asks about more than {} groups at once", most_questions);
     } else {
-      ask(*request, std::move(*exchange), passage);
+      ask_what_is_allowed(*request, std::move(*exchange), passage);
     }
     return true;
+  }
+
+  /// Waits for a round trip, so that a broker that is frozen or cut off does not answer.
+  void answer_for_broker(const kafka::RequestEnvelope& request, Passage& passage) {
+    ask(request,
+        {{kafka::ApiVersionsRequest{}},
+         [this, request](const auto&) { return security_->execute(request, sasl_); }},
+        passage);
+  }
+
+  void ask_what_is_allowed(const kafka::RequestEnvelope& request, KafkaExchange exchange,
+                           Passage& passage) {
+    const auto permissions = security_->permissions_of(sasl_);
+    if (permissions.is_unrestricted) return ask(request, std::move(exchange), passage);
+    auto allowed =
+        authorize(exchange, request, permissions, security_->config().auto_creates_topics);
+    if (!allowed.denial.empty()) {
+      passage.refusals.emplace_back(format("denied {}", name_of(request.api_key)), allowed.denial);
+      if (!exchange.answer)
+        passage.hang_up.emplace();  // how a producer with acks=0 hears of errors
+    }
+    ask(request, std::move(allowed.exchange), passage);
   }
 
   /// Answers an ApiVersions request of an unsupported version, in version 0. False for other frames.
@@ -131,9 +192,10 @@ class KafkaInterpreter : public Interpreter {
 
   void ask(const kafka::RequestEnvelope& request, KafkaExchange exchange, Passage& passage) {
     for (auto& question : exchange.questions) {
-      // Another request's answer may be made from metadata.
-      const auto key = question.as<kafka::MetadataRequest>() != nullptr ? kafka::ApiKey::metadata
-                                                                        : request.api_key;
+      // These two also serve other requests.
+      auto key = request.api_key;
+      if (question.as<kafka::MetadataRequest>() != nullptr) key = kafka::ApiKey::metadata;
+      if (question.as<kafka::ApiVersionsRequest>() != nullptr) key = kafka::ApiKey::api_versions;
       // Without a range, the broker closes the connection.
       const auto range = release_.handled_versions(key);
       passage.inward.emplace_back(kafka::RequestEnvelope{
@@ -172,6 +234,12 @@ class KafkaInterpreter : public Interpreter {
       if (first.answers.size() < first.exchange.questions.size()) return;
       auto body = first.exchange.answer(first.answers);
       if (body.empty()) continue;
+      if (!sasl_.failure().empty()) passage.hang_up = sasl_.failure();
+      if (first.version == bare_token) {
+        if (!passage.hang_up)
+          send_frame(body.as<kafka::SaslAuthenticateResponse>()->auth_bytes, passage);
+        continue;
+      }
       if (const auto* produced = body.as<kafka::ProduceResponse>())
         state_acknowledged(*produced, passage);
       // Clients read this error in version 0, whatever they asked for (K-API-18).
@@ -185,12 +253,18 @@ class KafkaInterpreter : public Interpreter {
         passage.hang_up = bytes.error().message;
         return;
       }
-      append_big_endian(passage.outward, bytes->size(), prefix);
-      passage.tell(*bytes);
+      send_frame(*bytes, passage);
     }
   }
 
+  static void send_frame(ByteView frame, Passage& passage) {
+    append_big_endian(passage.outward, frame.size(), prefix);
+    passage.tell(frame);
+  }
+
   const kafka::Release release_;
+  std::shared_ptr<BrokerSecurity> security_;
+  kafka::SaslServer sasl_;
   Advertise advertise_;
   std::string client_;  // as it calls itself
   TopicIds ids_;
@@ -205,7 +279,16 @@ std::unique_ptr<Interpreter> kafka_interpreter(Advertise advertise) {
 }
 
 std::unique_ptr<Interpreter> kafka_interpreter_for(kafka::Release release, Advertise advertise) {
-  return std::make_unique<KafkaInterpreter>(std::move(release), std::move(advertise));
+  return secured_kafka_interpreter(
+      std::move(release), std::make_shared<BrokerSecurity>("", std::make_shared<ClusterSecurity>()),
+      std::move(advertise));
+}
+
+std::unique_ptr<Interpreter> secured_kafka_interpreter(kafka::Release release,
+                                                       std::shared_ptr<BrokerSecurity> security,
+                                                       Advertise advertise) {
+  return std::make_unique<KafkaInterpreter>(std::move(release), std::move(security),
+                                            std::move(advertise));
 }
 
 }  // namespace logquake::scenario

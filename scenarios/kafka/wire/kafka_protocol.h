@@ -5,10 +5,16 @@
 
 #include "harness/serve/endpoint/door.h"
 #include "models/broker/release.h"
+#include "scenarios/kafka/wire/broker_security.h"
 
 namespace logquake::scenario {
 
 /// Advertises and accepts the API versions of `release`, which must be the broker's.
 std::unique_ptr<Interpreter> kafka_interpreter_for(kafka::Release release, Advertise advertise);
+
+/// The same with SASL and ACLs.
+std::unique_ptr<Interpreter> secured_kafka_interpreter(kafka::Release release,
+                                                       std::shared_ptr<BrokerSecurity> security,
+                                                       Advertise advertise);
 
 }  // namespace logquake::scenario

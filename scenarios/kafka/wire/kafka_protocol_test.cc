@@ -86,7 +86,8 @@ TEST_F(KafkaDoor, AdvertisesTheVersionsOfItsRelease) {
         .api_keys;
   };
 
-  EXPECT_EQ(offered(0), (std::vector<ApiVersionRange>{{ApiKey::fetch, 4, 13}}));
+  EXPECT_EQ(offered(0).at(0), (ApiVersionRange{ApiKey::fetch, 4, 13}));
+  EXPECT_EQ(offered(0).at(1), (ApiVersionRange{SaslHandshakeRequest::api_key, 0, 1}));
   EXPECT_EQ(offered(3), (std::vector<ApiVersionRange>{{ApiKey::api_versions, 0, 2}}));
 }
 

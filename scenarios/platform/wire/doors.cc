@@ -12,6 +12,23 @@
 namespace logquake::scenario {
 namespace {
 
+Door kafka_door(const sim::Address& broker, int number, const ClusterSettings& settings,
+                const std::shared_ptr<ClusterSecurity>& shared) {
+  const auto& own = settings.own_broker_properties;
+  const auto security = std::make_shared<BrokerSecurity>(
+      format("{}\n\n{}", settings.broker_properties, own.contains(number) ? own.at(number) : ""),
+      shared);
+  std::string example = "kcat -b {host}:{port} -L";
+  if (const auto& config = security->config(); !config.allows_anonymous) {
+    example += format(
+        " -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism={} -X sasl.username=NAME -X "
+        "sasl.password=...",
+        config.mechanisms.begin()->first);
+  }
+  return {broker, "kafka", 9092,
+          std::bind_front(secured_kafka_interpreter, settings.release, security), example};
+}
+
 auto http_door_of(const std::string& node, bool takes_any_type) {
   return [node, takes_any_type](const Advertise& advertise) {
     // The advertised host is the text of the connection's `opens` entry.
@@ -24,9 +41,10 @@ auto http_door_of(const std::string& node, bool takes_any_type) {
 
 std::vector<Door> doors_of(const Cluster& cluster) {
   std::vector<Door> doors;
-  const auto kafka_adapter = std::bind_front(kafka_interpreter_for, cluster.settings().release);
+  const auto security = std::make_shared<ClusterSecurity>();
+  int number = 0;
   for (const auto& broker : cluster.bootstrap_servers())
-    doors.push_back({broker, "kafka", 9092, kafka_adapter, "kcat -b {host}:{port} -L"});
+    doors.push_back(kafka_door(broker, ++number, cluster.settings(), security));
   for (const auto& node : cluster.zookeeper_nodes()) doors.push_back(zookeeper_door({node, 2181}));
   for (const auto& server : cluster.settings().databases) {
     const auto database = server.databases.empty() ? "" : server.databases.front().name;

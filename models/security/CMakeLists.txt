@@ -1,0 +1,13 @@
+logquake_library(security
+  SOURCES
+    authorizer.cc
+    sasl_server.cc
+    scram.cc
+    security_config.cc
+  PUBLIC logquake::protocol
+  PRIVATE nettle)
+
+logquake_test(protocol
+  SOURCES
+    security_test.cc
+  LIBRARIES logquake::security)
