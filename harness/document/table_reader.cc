@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 
 #include "harness/document/suggestion.h"
 #include "sim/base/format.h"
@@ -164,6 +165,14 @@ PlacedText TableReader::placed_text(std::string_view key) {
 
 std::string TableReader::choice(std::string_view key, const std::vector<std::string>& choices,
                                 std::string_view otherwise) {
+  // `version = 4.3` without quotes is a number to TOML.
+  if (const auto* number = value(key); number != nullptr && number->is(Value::Kind::real)) {
+    for (const auto& each : choices) {
+      if (each.find('.') != std::string::npos &&
+          std::strtod(each.c_str(), nullptr) == std::strtod(number->text().c_str(), nullptr))
+        return each;
+    }
+  }
   const auto found = optional_text(key);
   if (!found) return std::string(otherwise);
   if (std::find(choices.begin(), choices.end(), *found) != choices.end()) return *found;

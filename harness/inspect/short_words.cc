@@ -27,7 +27,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 12> known{
 }  // namespace
 
 std::string short_words_in(const RuleBookEntry& rule) {
-  if (rule.page != "kafka.md") return {};
+  if (!rule.page.starts_with("kafka")) return {};
   const std::string_view text = rule.text;
   const auto is_letter = [text](std::size_t at) {
     return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;

@@ -120,7 +120,8 @@ logquake_test(broker
     coordinator/group_coordinator_test.cc
     coordinator/group_records_test.cc
     coordinator/internal_topic_test.cc
-    log/checkpoints_test.cc
+        kraft/partition_change_test.cc
+log/checkpoints_test.cc
     log/cleaner_test.cc
     log/leader_epochs_test.cc
     log/log_manager_test.cc

@@ -29,6 +29,8 @@ std::string text_of_list(const std::vector<BrokerId>& brokers) {
 }
 
 std::string LeaderElected::sentence() const {
+  if (isr.empty() && may_lack_isr)
+    return format("{} has no leader: its ISR is empty (epoch {})", partition, epoch);
   if (leader == no_broker) {
     return format("{} has no leader: none of its in-sync replicas {} is alive (epoch {})",
                   partition, text_of_list(isr), epoch);

@@ -76,7 +76,7 @@ struct ElrChanged {
   std::vector<BrokerId> elr{};
   LOGQUAKE_FIELDS(partition, elr);
   std::string sentence() const {
-    return format("{} has {} eligible leader replicas outside its ISR", partition, elr.size());
+    return format("eligible leader replicas of {} outside its ISR: {}", partition, elr.size());
   }
 };
 

@@ -1,6 +1,7 @@
 // The excuses of brokers, their clients, ZooKeeper and gossip.
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
+#include "models/client/transaction_facts.h"
 #include "models/gossip/facts.h"
 #include "models/zookeeper/client/recipes/recipe_facts.h"
 #include "scenarios/excuse_tests/excuse_case.h"
@@ -90,7 +91,9 @@ std::vector<ExcuseCase> kafka_cases() {
          fact.acks = -1;
        })},
       {"kafka.unsynced-power-loss", {"kafka-unnoticed-restart"}, without<sim::NodeLostPower>()},
-      {"kafka.lost-segment", {"groups-swarm", 57009589}, without<sim::NodeLostPower>()},
+      {"kafka.lost-segment",
+       {"groups-swarm", 57009589, {"cluster.quorum=zookeeper", "cluster.version=3.7"}},
+       without<sim::NodeLostPower>()},
       {"kafka.unclean-election",
        {"kafka-unclean-election"},
        with<kafka::LeaderElected>([](auto& fact) { fact.unclean = false; })},
@@ -104,7 +107,9 @@ std::vector<ExcuseCase> kafka_cases() {
       {"kafka.overtaking-retry", {"groups-swarm", 700052}, idempotent},
       {"kafka.forgotten-sequence", {"replication-swarm", 700894}, without<kafka::ProduceRefused>()},
       {"kafka.unknown-producer",
-       {"replication-swarm", 700133},
+       {"replication-swarm",
+        700133,
+        {"cluster.quorum=zookeeper", "cluster.version=3.7", "fault.0.probability=1/8"}},
        with<kafka::BatchAppended>([](auto& fact) { fact.base_sequence = 0; })},
       {"kafka.long-timeout",
        {"length = \"5s\"\n" + runs::one_broker + runs::twenty_orders +
@@ -126,6 +131,14 @@ std::vector<ExcuseCase> kafka_cases() {
         {"topic.0.replicas=3", "workload.0.properties=acks=1",
          broker + "replica.lag.time.max.ms=1000", broker + "replica.fetch.backoff.ms=600000"}},
        run_with({broker + "replica.fetch.backoff.ms=30000"})},
+
+      {"kafka.late-transaction-request",
+       {"transaction-late-commit", 1, {"expect=[]"}},
+       without<client::TransactionRequestLost>()},
+      {"kafka.hanging-transaction",
+       {"transaction-hanging", 1, {"expect=[]"}},
+       run_with({broker + "transaction.partition.verification.enable=true"},
+                "txn.offsets-unverified")},
 
       {"zookeeper.lost-disk", {wiped_server}, without<sim::NodeLostDisk>()},
       {"zookeeper.no-force-sync",

@@ -49,7 +49,8 @@ logquake_test(platform
     service_runs/ledger_runs_test.cc
     service_runs/library_test.cc
     service_runs/patience_test.cc
-    service_runs/request_faults_test.cc
+        service_runs/releases_test.cc
+service_runs/request_faults_test.cc
     service_runs/service_runs_test.cc
     service_runs/streams_runs_test.cc
     threads_test.cc

@@ -41,6 +41,10 @@ class TransactionsAreAtomic : public Checker {
     } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
       if (const auto own = log().current(failed->session); own && !own->asked_to_commit)
         failed_sends_[own->began] = event.id;
+    } else if (const auto* began = event.as<kafka::client::TransactionBegan>()) {
+      if (began->is_v2) written_under_v2_.try_emplace({began->producer_id, began->producer_epoch});
+    } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
+      judge_first_batch(*appended, findings);
     } else if (const auto* forced = event.as<kafka::TransactionAbortForced>()) {
       if (forced->has_timed_out) claims_[forced->transactional_id].timed_out = event.id;
     } else if (const auto* error = event.as<kafka::client::TransactionFailed>()) {
@@ -120,6 +124,16 @@ class TransactionsAreAtomic : public Checker {
     }
   }
 
+  // Under v2 every transaction has its own epoch, so its sequences start at 0.
+  void judge_first_batch(const kafka::BatchAppended& fact, Findings& findings) {
+    const auto written = written_under_v2_.find({fact.producer_id, fact.producer_epoch});
+    if (written == written_under_v2_.end() || fact.base_sequence < 0) return;
+    if (written->second.insert(fact.partition).second && fact.base_sequence != 0)
+      findings.violation("K-INV-41", format("{}: the first batch of a transaction has sequence {}, "
+                                            "so it has overtaken an earlier one",
+                                            fact.partition, fact.base_sequence));
+  }
+
   void judge_read(const kafka::client::RecordDelivered& fact, Findings& findings) {
     ++reads_;
     const auto partition = to_string(fact.partition);
@@ -166,6 +180,8 @@ class TransactionsAreAtomic : public Checker {
   std::map<std::string, Claims> claims_;
   std::map<sim::EventId, sim::EventId> failed_sends_;  // by transaction
   std::set<sim::EventId> judged_;
+  std::map<std::pair<kafka::ProducerId, kafka::ProducerEpoch>, std::set<std::string>>
+      written_under_v2_;  // partitions
   std::set<kafka::ErrorCode> injected_;
   std::int64_t reads_ = 0;
 };

@@ -1,0 +1,37 @@
+// Scenarios whose verdict depends on the Kafka release or the transaction protocol.
+#include <gtest/gtest.h>
+
+#include "scenarios/platform/service_runs/runs_testing.h"
+
+namespace logquake::scenario::runs {
+namespace {
+
+TEST(KafkaReleases, TheLastReplicaStandingLosesDataOnlyWithoutEligibleLeaderReplicas) {
+  const std::string scenario = "kraft-last-replica-standing";
+  EXPECT_EQ(Played(scenario, {.sets = {"cluster.version=4.3"}}).trouble(), "");
+  for (const char* set : {"cluster.version=3.7", "cluster.eligible_leader_replicas=false"})
+    EXPECT_PRED2(has, Played(scenario, {.sets = {set}}).trouble(), "lost unsynced records");
+}
+
+TEST(KafkaReleases, ALateCommitEndsTheNextTransactionOnlyUnderProtocolV1) {
+  EXPECT_PRED2(has, Played("transaction-late-commit").trouble(), "KAFKA-17754");
+  const Played v2("transaction-late-commit", {.sets = {"cluster.transaction_version=2"}});
+  EXPECT_EQ(v2.trouble(), "");
+  EXPECT_FALSE(v2.excuses("N-K01"));
+}
+
+TEST(KafkaReleases, ProcessRolesChoosesKRaft) {
+  const Played run(
+      "length = \"1s\"\n[cluster]\nproperties = \"process.roles=broker,controller\"\n");
+  EXPECT_EQ(run.refusal, "");
+  EXPECT_GT(run.count("kraft.role-changed", "Leader"), 0U);
+  EXPECT_EQ(run.count("zookeeper.znode-created"), 0U);
+}
+
+TEST(KafkaReleases, Kafka4RejectsZooKeeper) {
+  EXPECT_PRED2(has, Played("[cluster]\nversion = \"4.3\"\nquorum = \"zookeeper\"\n").refusal,
+               "ZooKeeper");
+}
+
+}  // namespace
+}  // namespace logquake::scenario::runs
