@@ -8,6 +8,7 @@
 
 #include "harness/document/document_secrets.h"
 #include "harness/process/watched_simulation.h"
+#include "harness/run/checker_dispatch.h"
 #include "harness/run/fact_counter.h"
 #include "harness/run/failure.h"
 #include "harness/run/flow_verdict.h"
@@ -101,7 +102,7 @@ class OneRun {
     }
     for (const auto& step : plan_.steps) fault_counts_[std::string(key_of(step.what))];
     for (const auto& factory : scenario.checkers)
-      watchers_.push_back({factory.make(), findings_of(factory.name)});
+      checkers_.watchers.push_back({factory.make(), findings_of(factory.name)});
     simulation_.trace().subscribe([this](const sim::TraceEvent& event) { judge(event); });
   }
 
@@ -133,11 +134,6 @@ class OneRun {
   }
 
  private:
-  struct Watcher {
-    std::unique_ptr<Checker> checker;
-    Findings findings;
-  };
-
   void log_from(sim::Level least) {
     sim::log_to(simulation_.trace(), least, [this](std::string_view line) {
       std::fputs(report::terminal_escaped(secrets_.hide(line)).c_str(), stderr);
@@ -181,11 +177,7 @@ class OneRun {
       healings_.push_back(event.id);
     if (violated_) return;
     if (const auto* broken = event.as<sim::ProbeBroken>()) return break_probe(*broken, event);
-    for (auto& watcher : watchers_) {
-      watcher.findings.judge(event.at, event.id);
-      watcher.checker->on_fact(event, watcher.findings);
-      violated_ = violated_ || !watcher.findings.violations().empty();
-    }
+    violated_ = checkers_.deliver(event);
     // It proves the violation, and no story is whole without.
     if (violated_ && recorder_) recorder_->keep(event);
   }
@@ -313,7 +305,7 @@ class OneRun {
       if (std::none_of(unexplained.begin(), unexplained.end(), is_it))
         ending.excused.push_back(each.line);
     }
-    for (auto& watcher : watchers_) {
+    for (auto& watcher : checkers_.watchers) {
       watcher.findings.judge(ending.now, sim::EventId());
       watcher.checker->at_end(ending, watcher.findings);
       violated_ = violated_ || !watcher.findings.violations().empty();
@@ -439,7 +431,7 @@ class OneRun {
   /// Those of the checkers, then the runner's own.
   std::vector<const Findings*> all_findings() const {
     std::vector<const Findings*> all;
-    for (const auto& watcher : watchers_) all.push_back(&watcher.findings);
+    for (const auto& watcher : checkers_.watchers) all.push_back(&watcher.findings);
     for (const auto& own : own_findings_) all.push_back(&own);
     return all;
   }
@@ -514,7 +506,7 @@ class OneRun {
   report::Secrets secrets_;
   sim::FaultPlan plan_;
   const int first_ctl_step_ = sim::next_number(plan_);
-  std::vector<Watcher> watchers_;
+  CheckerDispatch checkers_;
   std::vector<Findings> own_findings_;  // of liveness and of probes
   std::vector<report::StruckFault> faults_;
   std::vector<sim::FaultMissed> misses_;

@@ -149,11 +149,15 @@ class TraceEvent {
   Trace* trace = nullptr;  // that passes it on; for SharedView
   /// The node, for checkers that read its disk or clock. Null outside the nodes and in hand-made events.
   const Node* machine = nullptr;
+  /// Set when as() matches or a shared view takes the event in: shows which kinds a listener reads.
+  mutable bool was_read = false;
 
   /// The fact as its own type, or null where it is another.
   template <FactLike Fact>
   const Fact* as() const {
-    return type->kind_hash == fact_type<Fact>.kind_hash ? static_cast<const Fact*>(fact) : nullptr;
+    if (type->kind_hash != fact_type<Fact>.kind_hash) return nullptr;
+    was_read = true;
+    return static_cast<const Fact*>(fact);
   }
   std::string_view kind() const { return type->kind; }
   DescribedView fields() const { return {fact, type->describe}; }

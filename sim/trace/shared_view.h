@@ -76,6 +76,7 @@ class SharedView {
       if (!has_begun_) join(*event.trace);
       if (std::exchange(common_->last, event.id) == event.id) return;
     }
+    event.was_read = true;
     for (const auto& each : common_->previews) {
       if (const auto preview = each.lock()) (*preview)(event);
     }

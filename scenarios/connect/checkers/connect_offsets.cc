@@ -81,7 +81,7 @@ class UncommittedReads {
   std::set<std::tuple<std::string_view, std::uint64_t, std::size_t>> by_value_;
 };
 
-class SourceOffsetsAreCovered : public Checker {
+class SourceOffsetsAreCovered : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* started = event.as<connect::TaskStarted>()) {
@@ -140,7 +140,7 @@ class SourceOffsetsAreCovered : public Checker {
   std::int64_t commits_ = 0;
 };
 
-class SinkOffsetsAreCovered : public Checker {
+class SinkOffsetsAreCovered : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* assigned = event.as<connect::SinkPartitionsAssigned>()) {

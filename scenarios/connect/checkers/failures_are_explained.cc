@@ -16,7 +16,7 @@
 namespace logquake::scenario {
 namespace {
 
-class FailuresAreExplained : public Checker {
+class FailuresAreExplained : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     if (event.as<sim::FaultStruck>() != nullptr || event.as<sim::Buggified>() != nullptr) {

@@ -17,7 +17,7 @@
 namespace logquake::scenario {
 namespace {
 
-class NoSilentDrop : public Checker {
+class NoSilentDrop : public SelectiveChecker {
  public:
   explicit NoSilentDrop(std::set<std::string> tolerant) : tolerant_(std::move(tolerant)) {}
 

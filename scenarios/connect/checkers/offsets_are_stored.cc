@@ -12,7 +12,7 @@
 namespace logquake::scenario {
 namespace {
 
-class SourceOffsetsAreStored : public Checker {
+class SourceOffsetsAreStored : public SelectiveChecker {
  public:
   explicit SourceOffsetsAreStored(Duration within) : within_(within) {}
 

@@ -13,7 +13,7 @@
 namespace logquake::scenario {
 namespace {
 
-class SinksWriteRows : public Checker {
+class SinksWriteRows : public SelectiveChecker {
  public:
   explicit SinksWriteRows(std::vector<SinkTable> tables) : tables_(std::move(tables)) {}
 

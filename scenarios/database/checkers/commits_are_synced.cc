@@ -58,7 +58,7 @@ class RedoCursor {
   database::CommitNumber last_;
 };
 
-class CommitsAreSynced : public Checker {
+class CommitsAreSynced : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* committed = event.as<database::TransactionCommitted>()) {

@@ -9,7 +9,7 @@
 namespace logquake::scenario {
 namespace {
 
-class IdsAreNew : public Checker {
+class IdsAreNew : public SelectiveChecker {
  public:
   explicit IdsAreNew(std::string table) : table_(std::move(table)) {}
 

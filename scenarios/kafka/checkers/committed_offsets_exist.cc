@@ -10,7 +10,7 @@
 namespace logquake::scenario {
 namespace {
 
-class CommittedOffsetsExist : public Checker {
+class CommittedOffsetsExist : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* appended = event.as<kafka::BatchAppended>()) {

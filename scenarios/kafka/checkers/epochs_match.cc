@@ -17,7 +17,7 @@ namespace logquake::scenario {
 namespace {
 
 // That the whole prefix is the same follows by induction from each batch and the one before it.
-class EpochsMatch : public Checker {
+class EpochsMatch : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);

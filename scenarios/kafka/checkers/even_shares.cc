@@ -17,7 +17,7 @@
 namespace logquake::scenario {
 namespace {
 
-class SharesAreEven : public Checker {
+class SharesAreEven : public SelectiveChecker {
  public:
   explicit SharesAreEven(std::vector<EvenGroup> groups) : groups_(std::move(groups)) {}
 

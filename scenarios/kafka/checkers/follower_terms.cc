@@ -11,7 +11,7 @@
 namespace logquake::scenario {
 namespace {
 
-class FollowersCopyTheirTerm : public Checker {
+class FollowersCopyTheirTerm : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* follows = event.as<kafka::BecameFollower>()) {

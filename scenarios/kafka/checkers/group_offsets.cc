@@ -32,7 +32,7 @@ namespace {
 
 using GroupPartition = std::pair<std::string, std::string>;
 
-class GroupOffsetsAreKept : public Checker {
+class GroupOffsetsAreKept : public SelectiveChecker {
  public:
   explicit GroupOffsetsAreKept(Duration least_age) : least_age_(least_age) {}
 
@@ -124,7 +124,7 @@ struct Stored {
   bool may_be_replaced = false;          // a commit was admitted since, and may have been written
 };
 
-class CommitsSurvive : public Checker {
+class CommitsSurvive : public SelectiveChecker {
  public:
   explicit CommitsSurvive(bool must_judge) : must_judge_(must_judge) {}
 
@@ -277,7 +277,7 @@ class CommitsSurvive : public Checker {
   DoomedTopics doomed_;
 };
 
-class CommitsFollowProcessing : public Checker {
+class CommitsFollowProcessing : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     transactions_.on_fact(event);

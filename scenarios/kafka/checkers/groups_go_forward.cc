@@ -19,7 +19,7 @@ namespace {
 
 namespace client = kafka::client;
 
-class GroupsGoForward : public Checker {
+class GroupsGoForward : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     transactions_.on_fact(event);

@@ -26,7 +26,7 @@ namespace {
 namespace client = kafka::client;
 
 /// What clients saw decides that something is amiss; what brokers state only whether it is allowed.
-class ClientHistory : public Checker {
+class ClientHistory : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     losses_.on_fact(event);

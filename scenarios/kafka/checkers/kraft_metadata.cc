@@ -17,7 +17,7 @@ namespace logquake::scenario {
 
 namespace {
 
-class MetadataIsConsistent : public Checker {
+class MetadataIsConsistent : public SelectiveChecker {
  public:
   MetadataIsConsistent(bool has_elr, std::int32_t min_isr) : has_elr_(has_elr), min_isr_(min_isr) {}
 

@@ -15,7 +15,7 @@
 namespace logquake::scenario {
 namespace {
 
-class OneLeaderPerEpoch : public Checker {
+class OneLeaderPerEpoch : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto ended = TopicIncarnation::ended_at(event)) {  // its name may come again
@@ -41,7 +41,7 @@ class OneLeaderPerEpoch : public Checker {
       leaders_;
 };
 
-class HighWatermarkNeverFalls : public Checker {
+class HighWatermarkNeverFalls : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
@@ -76,7 +76,7 @@ class HighWatermarkNeverFalls : public Checker {
   std::int64_t moves_ = 0;
 };
 
-class InSyncMeansCaughtUp : public Checker {
+class InSyncMeansCaughtUp : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* expanded = event.as<kafka::IsrExpanded>()) {

@@ -7,7 +7,7 @@
 namespace logquake::scenario {
 namespace {
 
-class LogStartWithinWatermark : public Checker {
+class LogStartWithinWatermark : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* loaded = event.as<kafka::LogLoaded>()) return judge(*loaded, findings);

@@ -21,7 +21,7 @@
 namespace logquake::scenario {
 namespace {
 
-class LogsAreDurable : public Checker {
+class LogsAreDurable : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* appended = event.as<kafka::BatchAppended>()) {

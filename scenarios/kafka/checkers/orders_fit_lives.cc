@@ -16,7 +16,7 @@
 namespace logquake::scenario {
 namespace {
 
-class OrdersFitLives : public Checker {
+class OrdersFitLives : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* started = event.as<sim::NodeStarted>()) {

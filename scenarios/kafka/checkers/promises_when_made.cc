@@ -212,7 +212,7 @@ class PromisesHoldWhenMade : public Checker {
   std::int64_t answers_ = 0;
 };
 
-class RolesAndStarts : public Checker {
+class RolesAndStarts : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* became = event.as<kafka::BecameLeader>()) {

@@ -16,7 +16,7 @@
 namespace logquake::scenario {
 namespace {
 
-class RecoversInTime : public Checker {
+class RecoversInTime : public SelectiveChecker {
  public:
   explicit RecoversInTime(RecoveryTimes times) : times_(times) {}
 

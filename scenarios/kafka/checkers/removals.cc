@@ -144,7 +144,7 @@ class CompactionAudit {
   std::string mistake_;
 };
 
-class RemovalsAreAllowed : public Checker {
+class RemovalsAreAllowed : public SelectiveChecker {
  public:
   explicit RemovalsAreAllowed(Duration producer_age) : producer_age_(producer_age) {}
 

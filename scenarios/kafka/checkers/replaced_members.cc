@@ -20,7 +20,7 @@ namespace {
 
 // A replacement counts once the newcomer is given partitions: it is stored by then, which a deposed
 // coordinator cannot do.
-class ReplacedMembersStayGone : public Checker {
+class ReplacedMembersStayGone : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);

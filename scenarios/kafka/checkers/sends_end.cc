@@ -20,7 +20,7 @@ namespace client = kafka::client;
 
 constexpr Duration tolerance = 1s;  // chosen: a late timer, and what had to wait for room
 
-class EverySendEnds : public Checker {
+class EverySendEnds : public SelectiveChecker {
  public:
   explicit EverySendEnds(std::map<std::string, Duration> timeouts)
       : timeouts_(std::move(timeouts)) {}

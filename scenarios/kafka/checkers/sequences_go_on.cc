@@ -24,7 +24,7 @@ constexpr std::size_t remembered_batches = 16;
 
 // What a broker believes of a producer shows in what it takes as a leader: that must be what a
 // replay of its own log would take, however it came by that log.
-class SequencesGoOn : public Checker {
+class SequencesGoOn : public SelectiveChecker {
  public:
   explicit SequencesGoOn(Duration expiration) : expiration_(expiration) {}
 

@@ -11,7 +11,7 @@
 namespace logquake::scenario {
 namespace {
 
-class AcknowledgedWritesSurvive : public Checker {
+class AcknowledgedWritesSurvive : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* told = event.as<zookeeper::WriteAcknowledged>()) {
@@ -44,7 +44,7 @@ class AcknowledgedWritesSurvive : public Checker {
   std::int64_t writes_ = 0;
 };
 
-class EventsBeforeReplies : public Checker {
+class EventsBeforeReplies : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* replied = event.as<zookeeper::WriteReplied>()) {
@@ -76,7 +76,7 @@ class EventsBeforeReplies : public Checker {
   std::int64_t events_ = 0;
 };
 
-class SessionsEndRight : public Checker {
+class SessionsEndRight : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* expired = event.as<zookeeper::SessionExpired>()) {
