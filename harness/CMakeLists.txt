@@ -113,7 +113,8 @@ logquake_test(engine
     run/regression_test.cc
     run/robustness_test.cc
     run/run_name_test.cc
-    run/runner_test.cc
+        run/checker_dispatch_test.cc
+run/runner_test.cc
     scenario/common_checkers_test.cc
     scenario/content_hash_test.cc
     scenario/fact_kinds_test.cc

@@ -67,8 +67,15 @@ inline constexpr sim::Defect aborts_forgotten{
     .breaks = "K-INV-51",
     .needs = "a consumer reads an aborted transaction from a restarted broker"};
 
+inline constexpr sim::Defect guard_before_epoch{
+    .name = "txn.guard-before-epoch",
+    .about = "A batch that a timeout has fenced gets the fatal INVALID_TXN_STATE.",
+    .source = "KAFKA-19690",
+    .breaks = "K-INV-92",
+    .needs = "a transaction times out between verification and append"};
+
 inline constexpr std::array transaction_defects{
-    marker_equal_epoch, marker_repeat_refused, first_sequence_any, epoch_before_pending,
-    fence_bumps_twice,  offsets_unverified,    aborts_forgotten};
+    guard_before_epoch,   marker_equal_epoch, marker_repeat_refused, first_sequence_any,
+    epoch_before_pending, fence_bumps_twice,  offsets_unverified,    aborts_forgotten};
 
 }  // namespace logquake::kafka

@@ -63,7 +63,23 @@ inline constexpr sim::Defect vote_for_any_log{
     .breaks = "K-INV-31",
     .needs = "a voter that lags stands for election"};
 
-inline constexpr std::array kraft_defects{no_sessions_at_activation,
+inline constexpr sim::Defect backoff_without_jitter{
+    .name = "raft.backoff-without-jitter",
+    .about = "Candidates that lose back off for the same time, and split the vote again.",
+    .source = "KAFKA-18345",
+    .breaks = "K-INV-88",
+    .needs = "a split vote, without pre-vote"};
+
+inline constexpr sim::Defect resigned_announces_leader{
+    .name = "raft.resigned-announces-leader",
+    .about = "A leader that restarts as Resigned activates its controller.",
+    .source = "KAFKA-17333",
+    .breaks = "K-KR-29",
+    .needs = "the active controller restarts"};
+
+inline constexpr std::array kraft_defects{backoff_without_jitter,
+                                          resigned_announces_leader,
+                                          no_sessions_at_activation,
                                           registration_keeps_partitions,
                                           elr_kept,
                                           observer_stays_at_bootstrap,

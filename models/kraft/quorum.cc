@@ -99,7 +99,8 @@ void Quorum::count_votes(Instant now) {
   if (!is_majority(granted_.size())) {
     if (is_majority(granted_.size() + unanswered_.size())) return;
     if (role_ == Role::prospective) give_up_election(now);
-    if (!rules_.has_pre_vote) timer_ = now + random_.between(Duration(1), rules_.election_backoff);
+    const auto least = rules_.backs_off_without_jitter ? rules_.election_backoff : Duration(1);
+    if (!rules_.has_pre_vote) timer_ = now + random_.between(least, rules_.election_backoff);
     return;
   }
   if (role_ == Role::prospective) return start_election(Role::candidate, now);

@@ -29,6 +29,7 @@ struct QuorumRules {
 
   bool votes_for_any_log = false;
   bool observer_stays_at_bootstrap = false;
+  bool backs_off_without_jitter = false;
 };
 
 /// What the leader knows of a node that fetches.

@@ -48,7 +48,8 @@ RaftNode::Options KraftServer::raft_options() {
                     .fetch_timeout = times.fetch_timeout,
                     .has_pre_vote = config_.release.features.pre_vote,
                     .votes_for_any_log = node_.has(vote_for_any_log),
-                    .observer_stays_at_bootstrap = node_.has(observer_stays_at_bootstrap)};
+                    .observer_stays_at_bootstrap = node_.has(observer_stays_at_bootstrap),
+                    .backs_off_without_jitter = node_.has(backoff_without_jitter)};
   for (const auto& [id, host] : cluster_.voters) rules.voters.push_back(id);
   return {rules, cluster_.voters, times.request_timeout, times.retry_backoff, [this] {
             apply_committed();
@@ -102,7 +103,8 @@ void KraftServer::follow_role() {
     active_.reset();
     node_.record(
         ControllerResigned{config_.broker_id, active_epoch_, "it no longer leads the quorum"});
-  } else if (!active_ && quorum.has_committed_epoch()) {
+  } else if (!active_ && (quorum.has_committed_epoch() || (quorum.role() == Role::resigned &&
+                                                           node_.has(resigned_announces_leader)))) {
     const ActiveController::Mistakes mistakes{
         node_.has(no_sessions_at_activation), node_.has(registration_keeps_partitions),
         node_.has(elr_kept), node_.has(shutdown_offset_moves), node_.has(reassignment_ends_early)};

@@ -18,10 +18,11 @@ Outcome<> Log::check_transaction(const wire::BatchHeader& header, AppendOrigin o
     return Error{ErrorCode::invalid_txn_state,
                  "a plain batch from a producer with an open transaction"};
   const auto epoch = producers_.epoch_of(producer);
-  if (header.producer_epoch < epoch)
+  const bool is_guard_stale = conditions.guard && !transactions_.is_open(producer) &&
+                              *conditions.guard != transactions_.last_marker(producer);
+  if (header.producer_epoch < epoch && !(is_guard_stale && node().has(guard_before_epoch)))
     return Error{ErrorCode::invalid_producer_epoch, "the producer is fenced"};
-  if (conditions.guard && !transactions_.is_open(producer) &&
-      *conditions.guard != transactions_.last_marker(producer))
+  if (is_guard_stale)
     return Error{ErrorCode::invalid_txn_state, "Record was not part of an ongoing transaction"};
   if (origin != AppendOrigin::client || epoch != no_producer_epoch) return {};
   const auto first = first_unverified_.find(producer);

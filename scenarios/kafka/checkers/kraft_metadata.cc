@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/broker/cluster_facts.h"
 #include "models/broker/kraft/metadata_state.h"
 #include "models/kraft/facts.h"
 #include "scenarios/common/checker_factory.h"
@@ -32,6 +33,12 @@ class MetadataIsConsistent : public SelectiveChecker {
                                               applied->id, applied->offset, cause()));
     } else if (const auto* role = event.as<kafka::kraft::RoleChanged>()) {
       judge_role(*role, std::string(event.node_name), findings);
+    } else if (const auto* elected = event.as<kafka::ControllerElected>()) {
+      const auto& state = voters_[std::string(event.node_name)].role;
+      if (state != "Leader")
+        findings.violation("K-KR-29",
+                           format("controller {} becomes active while it is {} in the quorum",
+                                  elected->broker, state));
     } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
       if (voters_.erase(wiped->node) > 0) damaged_voter_ = wiped->node;
     } else if (const auto* changed = event.as<kafka::kraft::MetadataChanged>()) {

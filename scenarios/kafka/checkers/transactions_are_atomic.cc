@@ -166,7 +166,9 @@ class TransactionsAreAtomic : public Checker {
         injected_.contains(fact.error))
       return;
     // After a timeout a v2 producer can abort and go on (K-TXN-55).
-    if (claims.timed_out > producer.started && !(own->is_v2 && is_fenced)) return;
+    const bool is_fatal_send = fact.error == ErrorCode::invalid_txn_state && !own->asked_to_commit;
+    if (claims.timed_out > producer.started && !(own->is_v2 && (is_fenced || is_fatal_send)))
+      return;
     findings.breach({"K-INV-92", report::Harm::outage,
                      format("{} is the only producer with transactional id {}, but gets {}",
                             fact.client, producer.id, name_of(fact.error))},
