@@ -4,6 +4,7 @@ add_library(logquake_services
   fields.cc
   http.cc
   listener_container.cc
+  listener_transactions.cc
   outbox_relay.cc
   push_service.cc
   script.cc

@@ -42,7 +42,15 @@ inline constexpr sim::Defect replay_skips_one{
     .breaks = "S-INV-55",
     .needs = "a device reconnects"};
 
-inline constexpr std::array<sim::Defect, 5> service_defects{
-    call_no_handler, commit_first, autocommit_all, delete_before_sending, replay_skips_one};
+inline constexpr sim::Defect offsets_outside_transaction{
+    .name = "listener.offsets-outside-transaction",
+    .about = "a transactional listener commits its offset after the transaction",
+    .source = "logquake",
+    .breaks = "K-INV-56",
+    .needs = "a record"};
+
+inline constexpr std::array service_defects{call_no_handler,  commit_first,
+                                            autocommit_all,   delete_before_sending,
+                                            replay_skips_one, offsets_outside_transaction};
 
 }  // namespace logquake::services

@@ -85,6 +85,8 @@ struct RecordHandled {
   std::int64_t offset = 0;
   std::string outcome{};  // "done", "skipped" or "dead-lettered"
   std::string why{};
+  std::string
+      producer{};  // for checkers: the client id of its transaction, which has yet to commit
   LOGQUAKE_FIELDS(service, group, partition, offset, outcome, why);
   std::string sentence() const {
     return format("offset {} of {} is {} for {}{}", offset, partition, outcome, service,

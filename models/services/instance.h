@@ -18,6 +18,7 @@ struct ServiceMistakes {
   bool autocommits = false;
   bool deletes_before_sending = false;
   bool replay_skips = false;
+  bool commits_offsets_apart = false;
 };
 
 struct ServiceInstance {

@@ -11,6 +11,7 @@
 
 #include "models/client/consumer.h"
 #include "models/services/facts.h"
+#include "models/services/listener_transactions.h"
 #include "models/services/work.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -27,8 +28,11 @@ class Container {
         listener_(listener),
         group_(listener.group_on(node_.name())),
         consumer_(std::move(consumer)),
+        client_id_(client_id),
         rewinds_(instance.surroundings.rewound[client_id]),
-        last_commit_(node_.now()) {}
+        last_commit_(node_.now()) {
+    if (instance.service.is_transactional()) transactions_.emplace(instance, client_id);
+  }
 
   [[noreturn]] void run() {
     (void)consumer_.subscribe(
@@ -121,20 +125,24 @@ class Container {
                                {"value", text(record.record.value)},
                                {"partition", std::to_string(record.partition.partition)},
                                {"offset", std::to_string(record.offset.value())}});
-    const auto mode = listener_.ack_mode;
+    const auto mode = transactions_ ? AckMode::record : listener_.ack_mode;
     const bool is_manual = mode == AckMode::manual || mode == AckMode::manual_immediate;
     work.acknowledge = [&] {
       if (is_manual) note_done(record);
       if (mode == AckMode::manual_immediate) commit();
     };
+    if (transactions_) work.transaction = &transactions_->begin();
     const auto done = work.perform(listener_.handler);
     RecordHandled handled{instance_.service.name, group_, partition, record.offset.value(), "done"};
     if (!done) {
-      if (!gives_up(record, done.error())) return false;
+      if (transactions_) transactions_->abort();
+      if (!gives_up(record, done.error()) || !recover(record, done.error())) return false;
       handled.outcome = listener_.has_dead_letters ? "dead-lettered" : "skipped";
       handled.why = done.error().message;
     }
+    if (transactions_) handled.producer = client_id_ + "-producer";
     node_.record(handled);
+    if (transactions_) return transactions_->commit(consumer_, record);
     if (!is_manual || !done) note_done(record);
     if (mode == AckMode::record || !done) commit();
     return true;
@@ -145,18 +153,26 @@ class Container {
     if (std::exchange(offset, record.offset) != record.offset) attempts = 0;
     if (++attempts != listener_.attempts && error.code != ErrorCode::corrupt) return false;
     attempts = 0;
+    return true;
+  }
+
+  /// Sends the dead letter, if any. On success a transactional listener is in a new transaction.
+  bool recover(const kafka::ConsumerRecord& record, const Error& error) {
+    auto* transaction = transactions_ ? &transactions_->begin() : nullptr;
     if (!listener_.has_dead_letters) return true;
     auto headers = record.record.headers;
     headers.push_back({"kafka_dlt-exception-message", to_bytes(error.message)});
     const auto topic = record.partition.topic + ".DLT";
     // A partition that is not there is left to the producer.
-    const auto count = instance_.producer->partitions_for(topic);
+    const auto count = (transactions_ ? *transaction : *instance_.producer).partitions_for(topic);
     const bool has_partition = count && record.partition.partition < *count;
-    return send_and_wait(
-               instance_,
-               {topic, has_partition ? std::optional(record.partition.partition) : std::nullopt,
-                std::nullopt, record.record.key, record.record.value, std::move(headers)})
-        .ok();
+    const auto sent = send_and_wait(
+        instance_,
+        {topic, has_partition ? std::optional(record.partition.partition) : std::nullopt,
+         std::nullopt, record.record.key, record.record.value, std::move(headers)},
+        transaction);
+    if (!sent && transactions_) transactions_->abort();
+    return sent.ok();
   }
 
   void rewind() {
@@ -181,6 +197,8 @@ class Container {
   const Listener& listener_;
   std::string group_;
   kafka::Consumer consumer_;
+  std::string client_id_;
+  std::optional<ListenerTransactions> transactions_;
   std::int64_t& rewinds_;
   kafka::Offsets done_;  // and not committed
   std::int64_t uncommitted_ = 0;

@@ -100,11 +100,12 @@ sim::Program instance_of(Service service, std::shared_ptr<Surroundings> surround
                           .commits_first = node.has(commit_first),
                           .autocommits = node.has(autocommit_all),
                           .deletes_before_sending = node.has(delete_before_sending),
-                          .replay_skips = node.has(replay_skips_one)},
+                          .replay_skips = node.has(replay_skips_one),
+                          .commits_offsets_apart = node.has(offsets_outside_transaction)},
                          {node, around->directory},
                          EventStreams(node)};
     if (service.database) self.pool.emplace(node, *service.database);
-    if (service.producer.contains("bootstrap.servers")) {
+    if (service.producer.contains("bootstrap.servers") && !service.is_transactional()) {
       auto settings = service.producer;
       settings.try_emplace("client.id", node.name());
       auto producer = kafka::Producer::create(node, settings);

@@ -48,6 +48,7 @@ struct Listener {
   std::int64_t concurrency = 1;
   kafka::Config consumer{};
   bool acknowledges_last = false;  // the handler does nothing after it acknowledges
+  bool only_sends = false;         // the handler changes nothing outside Kafka
 
   std::string group_on(const std::string& instance) const;
 };
@@ -74,6 +75,8 @@ struct Service {
   std::vector<std::string> nodes() const;
   /// "stock_outbox".
   std::string outbox_table() const;
+  /// Its listeners handle each record in a Kafka transaction. The id is Spring's transaction-id-prefix.
+  bool is_transactional() const { return producer.contains("transactional.id"); }
 };
 
 /// What an instance finds around it, and what it tells whoever waits for the services to rest.

@@ -25,11 +25,16 @@ database::Value parameter_of(const std::string& text) {
   return number ? database::Value::integer(*number) : database::Value::text(text);
 }
 
-Status send_and_wait(ServiceInstance& instance, kafka::ProducerRecord record) {
-  if (!instance.producer) return Error{ErrorCode::corrupt, "the service has no cluster to send to"};
+Status send_and_wait(ServiceInstance& instance, kafka::ProducerRecord record,
+                     kafka::Producer* transaction) {
+  auto* producer = instance.producer ? &*instance.producer : transaction;
+  if (producer == nullptr && instance.service.is_transactional())
+    return Error{ErrorCode::corrupt, "No transaction is in process"};
+  if (producer == nullptr)
+    return Error{ErrorCode::corrupt, "the service has no cluster to send to"};
   const EventSent sent{instance.service.name, instance.node.name(), record.topic,
                        record.value ? std::string(text_of(*record.value)) : "null"};
-  const auto outcome = instance.producer->send(std::move(record)).wait();
+  const auto outcome = producer->send(std::move(record)).wait();
   if (!outcome) return Error{ErrorCode::unknown_outcome, to_string(outcome.error())};
   instance.node.record(sent);
   return {};
@@ -84,9 +89,11 @@ Status Work::rollback() { return end_transaction(false); }
 
 Status Work::send(const std::string& topic, const std::optional<std::string>& key,
                   const Fields& event) {
-  return send_and_wait(instance_, {.topic = topic,
-                                   .key = key ? std::optional(to_bytes(*key)) : std::nullopt,
-                                   .value = to_bytes(json_of(event))});
+  return send_and_wait(instance_,
+                       {.topic = topic,
+                        .key = key ? std::optional(to_bytes(*key)) : std::nullopt,
+                        .value = to_bytes(json_of(event))},
+                       transaction);
 }
 
 Status Work::send_by_outbox(const std::string& topic, const std::optional<std::string>& key,

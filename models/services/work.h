@@ -49,6 +49,8 @@ class Work {
   Status push(const std::string& audience, const std::string& id, const PushOptions& options = {});
   /// For the manual modes of a listener.
   std::function<void()> acknowledge = [] {};
+  /// The producer of a transactional listener, which send() then uses.
+  kafka::Producer* transaction = nullptr;
 
   /// Calls the handler, and rolls back what it has not committed.
   Status perform(const Handler& handler);
@@ -62,6 +64,7 @@ class Work {
 };
 
 /// Sends a record, and waits for its acknowledgement.
-Status send_and_wait(ServiceInstance& instance, kafka::ProducerRecord record);
+Status send_and_wait(ServiceInstance& instance, kafka::ProducerRecord record,
+                     kafka::Producer* transaction = nullptr);
 
 }  // namespace logquake::services

@@ -21,7 +21,9 @@ add_library(logquake_streams
   runtime/local_state.cc
   runtime/partition_counts.cc
   runtime/placement.cc
+  runtime/record_collector.cc
   runtime/stream_thread.cc
+  runtime/thread_transactions.cc
   topology/partition_group.cc
   topology/processor.cc
   topology/record.cc

@@ -110,10 +110,39 @@ inline constexpr sim::Defect purge_uncommitted{
     .breaks = "S-NAM-1, S-INV-18",
     .needs = "a purge while records are in flight"};
 
+inline constexpr sim::Defect revocation_commits_bare{
+    .name = "streams.revocation-commits-bare",
+    .about = "A revocation commits the transaction without the offsets of the other tasks.",
+    .source = "D-K123, KAFKA-18943",
+    .breaks = "S-INV-56",
+    .needs = "exactly_once_v2, and an idle task is revoked while another has output"};
+
+inline constexpr sim::Defect commit_needs_offsets{
+    .name = "streams.commit-needs-offsets",
+    .about = "Without new offsets, a commit leaves the transaction open.",
+    .source = "D-K124, KAFKA-14294",
+    .breaks = "S-INV-56",
+    .needs = "exactly_once_v2, and output of a wall-clock punctuator"};
+
+inline constexpr sim::Defect unfenced_commit{
+    .name = "streams.unfenced-commit",
+    .about = "A transaction's offsets are sent without the member id and generation.",
+    .source = "logquake",
+    .breaks = "S-INV-17",
+    .needs = "exactly_once_v2, and a zombie"};
+
+inline constexpr sim::Defect restore_uncommitted{
+    .name = "streams.restore-uncommitted",
+    .about = "Stores are restored from aborted changelog records too.",
+    .source = "logquake",
+    .breaks = "S-INV-4",
+    .needs = "exactly_once_v2, and an aborted transaction"};
+
 inline constexpr std::array streams_defects{
     process_nothing,       assign_task_twice,  commit_before_flush,  restore_half,
     standby_skips_records, log_nothing,        take_late_records,    keep_final_results,
     join_beyond_bounds,    forget_unmatched,   ignore_right_updates, time_follows_records,
-    cache_stays_dirty,     forget_stream_time, purge_uncommitted};
+    cache_stays_dirty,     forget_stream_time, purge_uncommitted,    revocation_commits_bare,
+    commit_needs_offsets,  unfenced_commit,    restore_uncommitted};
 
 }  // namespace logquake::streams

@@ -216,10 +216,35 @@ struct RecordsPaired {
   }
 };
 
+/// Only under exactly_once_v2.
+struct TasksCommitted {
+  static constexpr std::string_view kind = "streams.tasks-committed";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string application{};
+  std::string client{};  // as in TaskAssigned
+  LOGQUAKE_FIELDS(application, client);
+  std::string sentence() const { return format("{} has committed its tasks", client); }
+};
+
+/// Source: S-EOS-6, S-EOS-12.
+struct TransactionLost {
+  static constexpr std::string_view kind = "streams.transaction-lost";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string application{};
+  std::string instance{};
+  std::string exception{};  // "TaskMigratedException"
+  std::string why{};
+  LOGQUAKE_FIELDS(application, instance, exception, why);
+  std::string sentence() const {
+    return format("a thread of {} on {} discards its uncommitted work after a {}: {}", application,
+                  instance, exception, why);
+  }
+};
+
 /// All that this file declares.
 using StreamsFacts =
     sim::FactList<StateChanged, ThreadFailed, NotCopartitioned, TaskAssigned, StoreRestored,
                   TaskStarted, TaskClosed, RecordTaken, RecordDropped, RecordEmitted, OperatorSaw,
-                  OperatorEmitted, RecordsPaired>;
+                  OperatorEmitted, RecordsPaired, TasksCommitted, TransactionLost>;
 
 }  // namespace logquake::streams

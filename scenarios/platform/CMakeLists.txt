@@ -45,6 +45,7 @@ logquake_test(platform
     kafka_keys_test.cc
     message_titles_test.cc
     service_runs/defects_test.cc
+    service_runs/exactly_once_test.cc
     service_runs/leads_to_test.cc
     service_runs/ledger_runs_test.cc
     service_runs/library_test.cc

@@ -57,7 +57,9 @@ std::vector<Choice> services_keys() {
         {"instances", "a whole number from 1 to 20", "1",
          "number of instances, each on its own node"},
         {"database", "a database", "", "the database that its SQL runs on"},
-        {"properties", "properties", "", "producer settings"},
+        {"properties", "properties", "",
+         "producer settings; a transactional.id (transaction-id-prefix) makes the listeners "
+         "transactional"},
         {"outbox_every", "a duration", "200ms", "polling interval of the outbox relay"},
         {"replay", "a query", "",
          "selects the ids of the events that a device has missed, with one ? for the audience and "
@@ -195,8 +197,12 @@ std::vector<Choice> services_checkers() {
        "S-INV-1, S-INV-2, S-INV-12: a task has one owner per generation and commits after "
        "processing, and its stream time never decreases"},
       {"tasks-resume-from-commits",
-       "S-INV-18: a task starts at the offsets and stream time of its last commit, and only "
+       "S-INV-17, S-INV-18: a task starts at the offsets and stream time of its last commit, and "
+       "only "
        "committed records are purged"},
+      {"tasks-commit-atomically",
+       "S-INV-56: under exactly_once_v2 a commit ends the transaction, with the offsets of exactly "
+       "the input that it processed"},
       {"stores-are-restored",
        "S-INV-4, S-INV-13, S-INV-15: a restored store or a standby matches its changelog"},
       {"counts-add-up",

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "harness/scenario/composite_world.h"
+#include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/kafka_setup.h"
 #include "scenarios/platform/services_keys.h"
@@ -22,6 +23,15 @@
 
 namespace logquake::scenario {
 namespace {
+
+/// Whether a hanging transaction in `partition` blocks the reading, restoring or OffsetFetch that is pending.
+bool waits_behind(const std::string& partition, const Pending& waiting) {
+  const bool is_streams = waiting.clause == "S-INV-1" || waiting.clause == "S-INV-2";
+  const auto topic = topic_part(partition);
+  return waiting.line.find(format(" in {} ", partition)) != std::string::npos ||
+         (is_streams && topic.ends_with("-changelog")) ||
+         ((is_streams || waiting.clause == "S-INV-52") && topic == kafka::offsets_topic);
+}
 
 class ServicesWorld : public CompositeWorld {
  public:
@@ -45,6 +55,15 @@ class ServicesWorld : public CompositeWorld {
         all.push_back(*cause);
         all.back().pending = waiting.line;
         all.back().scopes.clear();
+      }
+    }
+    for (const auto& open : kafka_->pending()) {
+      const auto hangs = std::ranges::find(below, open.line, &Hopeless::pending);
+      if (open.clause != "K-INV-91" || hangs == below.end() || cause != below.end()) continue;
+      for (const auto& world : own_) {
+        for (const auto& waiting : world->pending()) {
+          if (waits_behind(open.subject, waiting)) all.emplace_back(*hangs).pending = waiting.line;
+        }
       }
     }
     return all;

@@ -58,7 +58,7 @@ std::map<std::string, std::string> exemptions() {
        "/transaction.boundary, /config.action.reload"},
       {"it only shortens or scripts a workload, or switches a check off",
        "commands.ctrl_c, consume.awaited, connect.restarts_failed, publish.after, publish.count, "
-       "receive.after, records.after, records.count, records.keys, records.lines, "
+       "receive.after, records.after, records.count, records.lines, "
        "records.properties, requests.after, requests.count"},
       {"a conversion of values that faults do not affect",
        "/numeric.mapping, /numeric.precision.mapping, /timestamp.granularity, /database.time_zone, "

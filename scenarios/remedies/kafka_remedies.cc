@@ -51,6 +51,10 @@ class KafkaRemedies {
         (is_internal && is("^power loss")))
       require_two_replicas();
     if (is("^power loss before fsync") && !is_internal) survive_power_loss();
+    if (is("^isolation.level=read_uncommitted")) {
+      for (const auto& each : clients("consumer"))
+        each.set(next(), "isolation.level", "read_committed");
+    }
     if (is("^retention")) keep_longer();
     if (is("a client timeout")) rejoin_sooner();
     if (is("^auto.offset.reset=(latest|none)")) {
@@ -62,6 +66,9 @@ class KafkaRemedies {
       }
     }
     if (is("^enable.auto.commit=true|^a commit before processing")) commit_after_processing();
+    if (is("^processing.guarantee=at_least_once") ||
+        (symptom_.stage == "stream" && is("^at-least-once")))
+      process_exactly_once();
     return std::move(remedies_);
   }
 
@@ -102,10 +109,33 @@ class KafkaRemedies {
     for (const auto& producer : clients("producer")) {
       auto& remedy = next();
       producer.set(remedy, "enable.idempotence", "true");
-      require_all_acks(remedy, producer);
-      const std::string in_flight = "max.in.flight.requests.per.connection";
-      if (whole_number_value(producer.value(in_flight)) > 5) producer.set(remedy, in_flight, "5");
-      if (producer.value("retries") == "0") producer.set(remedy, "retries", "2147483647");
+      allow_idempotence(remedy, producer);
+    }
+  }
+
+  static void allow_idempotence(Remedy& remedy, const Client& producer) {
+    require_all_acks(remedy, producer);
+    const std::string in_flight = "max.in.flight.requests.per.connection";
+    if (whole_number_value(producer.value(in_flight)) > 5) producer.set(remedy, in_flight, "5");
+    if (producer.value("retries") == "0") producer.set(remedy, "retries", "2147483647");
+  }
+
+  void process_exactly_once() {
+    for (const auto& streams : sections(document_, "streams")) {
+      if (!concerns(symptom_, "group", streams.key("name"))) continue;
+      auto& remedy = next(
+          "Consumers of its output need isolation.level=read_committed. Calls to other systems can "
+          "still repeat.");
+      streams.set(remedy, "processing.guarantee", "exactly_once_v2");
+      if (remedy.changes.empty()) continue;
+      // It must be well below transaction.timeout.ms, which is then 10 s.
+      if (streams.number("commit.interval.ms", 0) > 5000)
+        streams.set(remedy, "commit.interval.ms", "100");
+      allow_idempotence(remedy, {{{streams}, {streams, "producer."}}});
+      const auto brokers = whole_number_value(cluster_.key("brokers", "3")).value_or(3);
+      if (cluster_.number("transaction.state.log.replication.factor", 3) <= brokers) continue;
+      set_for_brokers(remedy, "transaction.state.log.replication.factor", std::to_string(brokers));
+      set_for_brokers(remedy, "transaction.state.log.min.isr", "1");
     }
   }
 

@@ -108,6 +108,9 @@ class AppsFamily : public Family {
       for (const auto* event : {"service.committed", "service.event-sent", "service.work-ended"})
         work.push_back({event, service.name, {{"service", service.name}}});
       if (!service.jobs.empty()) work.push_back({"scheduler.run-began", service.name});
+      for (const auto* event : {"client.transaction-ending", "client.transaction-ended"}) {
+        if (service.is_transactional()) targets.moments.push_back({event, service.name});
+      }
       targets.attacks.push_back(kill_at(std::move(work)));
     }
   }

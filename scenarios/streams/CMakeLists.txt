@@ -1,6 +1,7 @@
 logquake_library(streams_system
   SOURCES
     checkers/counts_add_up.cc
+    checkers/exactly_once.cc
     checkers/final_results_are_final.cc
     checkers/stores_are_restored.cc
     checkers/streams_are_joined.cc
@@ -10,6 +11,7 @@ logquake_library(streams_system
     ledger/streams_flows.cc
     plan/streams_plan.cc
     streams_subsystem.cc
+    views/committed_work.cc
     views/task_lives.cc
     workloads/records_workload.cc
     world/streams_world.cc

@@ -16,6 +16,7 @@
 #include "scenarios/common/settings_text.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "scenarios/kafka/plan/client_settings.h"
+#include "scenarios/kafka/plan/transaction_needs.h"
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/world/streams_world.h"
 #include "sim/base/format.h"
@@ -58,14 +59,39 @@ void read_streams_settings(TableReader& table, const ClusterPlan& kafka,
   if (kafka.cluster.brokers == 0) return table.fail("name", "Kafka Streams needs a [cluster]");
   config.bootstrap_servers =
       addresses_text(bootstrap_servers(kafka.cluster, text, path, table.problems()));
-  auto consumer = config.consumer;
-  auto producer = config.producer;
+  config.consumer = with_defaults(config.consumer, kafka.cluster.release.consumer_defaults);
+  config.producer = with_defaults(config.producer, kafka.cluster.release.producer_defaults);
+  auto consumer = config.consumer_settings();
+  auto producer = config.producer_settings(id);
   consumer["bootstrap.servers"] = producer["bootstrap.servers"] = config.bootstrap_servers;
   consumer["group.id"] = id;
   if (const auto read = kafka::parse_consumer_config(consumer); !read)
     table.fail("properties", read.error().message);
-  if (const auto read = kafka::parse_producer_config(producer); !read)
-    table.fail("properties", read.error().message);
+  const auto writing = kafka::parse_producer_config(producer);
+  if (!writing) return table.fail("properties", writing.error().message);
+  if (!config.is_exactly_once) {
+    if (writing->transactional_id)
+      table.fail("properties",
+                 "transactional.id does not make Kafka Streams use transactions: remove it, and "
+                 "set processing.guarantee=exactly_once_v2");
+    return;
+  }
+  require_transaction_log(table, kafka.cluster);
+  if (writing->transaction_timeout < config.commit_interval)
+    table.fail("properties",
+               format("Transaction timeout {} was set lower than streams commit interval {}: raise "
+                      "transaction.timeout.ms, or lower commit.interval.ms",
+                      writing->transaction_timeout / 1ms, config.commit_interval / 1ms));
+  const auto tell_overridden = [&](const kafka::Config& given, const kafka::Config& used) {
+    for (const auto& [name, value] : given) {
+      if (used.at(name) != value && name != "bootstrap.servers")
+        text.add_notice(
+            table.problems(), 0,
+            format("{}: {} is ignored under exactly_once_v2, as by Kafka Streams", path, name));
+    }
+  };
+  tell_overridden(config.consumer, consumer);
+  tell_overridden(config.producer, producer);
 }
 
 /// "orders a:x@10", or "wait 2s".
@@ -121,7 +147,12 @@ class StreamsFamily : public Family {
     RecordsWorkload load{.rhythm = Rhythm::read(parameters)};
     if (kafka_.cluster.brokers == 0) parameters.fail("type", "this workload needs a [cluster]");
     load.producer =
-        read_client_settings(parameters, kafka_.cluster, kafka::check_producer_settings, {});
+        read_client_settings(parameters, kafka_.cluster, kafka::check_producer_settings,
+                             with_defaults({}, kafka_.cluster.release.producer_defaults));
+    if (load.producer.contains("transactional.id"))
+      parameters.fail("properties",
+                      "this workload does not use transactions: remove transactional.id, or use "
+                      "type = \"produce\"");
     load.topics = parameters.texts("topics");
     load.keys = parameters.integer("keys", load.keys, 1, 1'000'000);
     load.values = parameters.texts("values");
@@ -154,17 +185,20 @@ class StreamsFamily : public Family {
                    std::optional<CheckerFactory>& made) override {
     if (name != "outputs-are") return false;
     auto topic = parameters.required_text("topic");
-    made = outputs_are(std::move(topic), parameters.texts("records"));
+    made = of_results(outputs_are(std::move(topic), parameters.texts("records")));
     return true;
   }
 
   std::vector<CheckerFactory> checkers() const override {
     if (plan_.applications.empty()) return {};
     const auto watched = watch_applications(plan_);
-    return {
-        tasks_keep_order(watched),         stores_are_restored(watched), counts_add_up(watched),
-        final_results_are_final(watched),  streams_are_joined(watched),  tables_are_joined(watched),
+    std::vector all{
+        of_results(tasks_keep_order(watched)),   stores_are_restored(watched),
+        of_results(counts_add_up(watched)),      of_results(final_results_are_final(watched)),
+        of_results(streams_are_joined(watched)), of_results(tables_are_joined(watched)),
         tasks_resume_from_commits(watched)};
+    if (has_exactly_once()) all.push_back(tasks_commit_atomically());
+    return all;
   }
 
   void add_targets(FaultTargets& targets) const override {
@@ -180,6 +214,9 @@ class StreamsFamily : public Family {
                               streams::RecordTaken::kind, streams::RecordEmitted::kind})
         targets.moments.push_back({std::string(fact), application.id()});
       const auto& id = application.id();
+      for (const auto* event : {"client.transaction-offset-sent", "client.transaction-ending"}) {
+        if (application.config.is_exactly_once) targets.moments.push_back({event, id});
+      }
       targets.attacks.push_back(kill_at(
           {{"streams.record-emitted", id, {{"application", id}}}, {"streams.record-taken", id}}));
       targets.attacks.push_back(kill_in_recovery(
@@ -202,6 +239,14 @@ class StreamsFamily : public Family {
   }
 
  private:
+  bool has_exactly_once() const {
+    return std::ranges::any_of(plan_.applications,
+                               [](const auto& each) { return each.config.is_exactly_once; });
+  }
+  CheckerFactory of_results(const CheckerFactory& checker) const {
+    return has_exactly_once() ? on_committed_work(checker) : checker;
+  }
+
   ClusterPlan kafka_;
   StreamsPlan plan_;
 };

@@ -51,6 +51,7 @@ ActiveTask::ActiveTask(Instance& instance, RecordCollector& collector, TaskId id
   for (const auto& store : instance.logged_stores(id))
     assigned.changelogs.push_back(to_string(instance.changelog_of(store, id)));
   node_.record(assigned);
+  if (instance.config.is_exactly_once) state_.delete_checkpoint();
 }
 
 void ActiveTask::start(const kafka::Offsets& committed, std::set<kafka::TopicPartition> drained) {
@@ -168,23 +169,17 @@ void ActiveTask::close(bool is_clean) {
 void ActiveTask::send(const std::string& topic, const Record& record) {
   if (!instance_.topology.internal_topics().contains(topic))
     node_.record(RecordEmitted{instance_.config.application_id, life_, topic, to_string(record)});
-  collector_.producer.send(to_send(instance_.topic_named(topic), record),
-                           [failure = collector_.failure](const auto& outcome) {
-                             if (!outcome && !*failure) *failure = outcome.error();
-                           });
+  collector_.send(to_send(instance_.topic_named(topic), record));
 }
 
 void ActiveTask::log(const std::string& store, const Record& change) {
   if (instance_.mistakes.logs_nothing) return;
   auto record = to_send(instance_.changelog_of(store, id_).topic, change);
   record.partition = id_.partition;
-  collector_.producer.send(
-      std::move(record),
-      [failure = collector_.failure, offsets = state_.offsets(), store](const auto& outcome) {
-        if (!outcome && !*failure) *failure = outcome.error();
-        auto& next = offsets->at(store);
-        if (outcome) next = std::max(next, outcome->offset.value() + 1);
-      });
+  collector_.send(std::move(record), [offsets = state_.offsets(), store](kafka::Offset offset) {
+    auto& next = offsets->at(store);
+    next = std::max(next, offset.value() + 1);
+  });
 }
 
 void ActiveTask::dropped(const TopologyNode& /*node*/, const Record& record,

@@ -17,16 +17,10 @@
 #include "models/streams/facts.h"
 #include "models/streams/runtime/instance.h"
 #include "models/streams/runtime/local_state.h"
+#include "models/streams/runtime/record_collector.h"
 #include "models/streams/topology/task.h"
 
 namespace logquake::streams {
-
-/// A thread's producer, and the first record that it has given up.
-struct RecordCollector {
-  kafka::Producer producer;
-  std::shared_ptr<std::optional<kafka::Error>> failure =
-      std::make_shared<std::optional<kafka::Error>>();
-};
 
 class ActiveTask : private TaskHost {
  public:

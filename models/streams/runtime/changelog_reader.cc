@@ -34,10 +34,23 @@ void ChangelogReader::find_ends() {
     if (!changelog.is_standby && !changelog.end) open.push_back(partition);
   }
   if (open.empty()) return;
+  if (instance_.config.is_exactly_once) return find_high_watermarks(open);
   const auto ends = consumer_.end_offsets(open);
   if (!ends) return;
   for (const auto& [partition, end] : *ends)
     changelogs_.at(partition).end = end.value() / (instance_.mistakes.restores_half ? 2 : 1);
+}
+
+// The consumer would give the last stable offset, and committed records may follow it (KAFKA-10167).
+void ChangelogReader::find_high_watermarks(const std::vector<kafka::TopicPartition>& partitions) {
+  if (!admin_)
+    admin_.emplace(std::move(*kafka::Admin::create(
+        instance_.node, instance_.client_config({}, instance_.client_id + "-admin"))));
+  for (const auto& partition : partitions) {
+    const auto end = admin_->offset_at(partition, -1);
+    if (!end) return;
+    changelogs_.at(partition).end = end->value() / (instance_.mistakes.restores_half ? 2 : 1);
+  }
 }
 
 void ChangelogReader::read(Duration timeout) {
@@ -69,7 +82,7 @@ void ChangelogReader::read(Duration timeout) {
     state->tell(0);
     state->checkpoint(false);
   }
-  // Retention may have left no record just before the end.
+  // There may be no record just before the end: retention, a marker or an aborted transaction.
   for (auto& [partition, changelog] : changelogs_) {
     if (!changelog.end || changelog.offset() >= *changelog.end ||
         consumer_.current_lag(partition) != 0)

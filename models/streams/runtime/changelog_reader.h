@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "models/client/admin.h"
 #include "models/client/consumer.h"
 #include "models/streams/runtime/instance.h"
 #include "models/streams/runtime/local_state.h"
@@ -40,9 +41,11 @@ class ChangelogReader {
 
   void position();
   void find_ends();
+  void find_high_watermarks(const std::vector<kafka::TopicPartition>& partitions);
 
   Instance& instance_;
   kafka::Consumer consumer_;
+  std::optional<kafka::Admin> admin_;  // only under exactly_once_v2
   std::map<kafka::TopicPartition, Changelog> changelogs_;
   bool has_changed_ = false;
 };

@@ -53,8 +53,7 @@ constexpr auto idle_settings = std::to_array<std::string_view>(
 
 /// Settings of which one value is modelled.
 constexpr auto fixed_settings = std::to_array<std::pair<std::string_view, std::string_view>>(
-    {{"processing.guarantee", "at_least_once"},
-     {"topology.optimization", "none"},
+    {{"topology.optimization", "none"},
      {"default.dsl.store", "rocksDB"},
      {"default.production.exception.handler",
       "org.apache.kafka.streams.errors.DefaultProductionExceptionHandler"}});
@@ -82,14 +81,14 @@ StreamsConfig::Remark set_of_clients(StreamsConfig& config, std::string name,
   if (writes) config.producer[name] = value;
   if (reads || writes) return {};
   auto known = modelled_settings();
-  known.insert(known.begin(), {"application.id", "processing.guarantee"});
+  known.insert(known.begin(), "application.id");
   return {format("unknown setting {}{}", written, suggestion(written, known, 0)), true};
 }
 
 }  // namespace
 
 std::vector<std::string> modelled_settings() {
-  std::vector<std::string> names{"default.timestamp.extractor"};
+  std::vector<std::string> names{"processing.guarantee", "default.timestamp.extractor"};
   for (const auto& each : number_settings) names.emplace_back(each.name);
   return names;
 }
@@ -111,6 +110,7 @@ StreamsConfig::Remark StreamsConfig::set(const std::string& name, const std::str
     }
     if (setting.number != nullptr) this->*setting.number = *number;
     if (setting.duration != nullptr) this->*setting.duration = *number * 1ms;
+    has_commit_interval |= name == "commit.interval.ms";
     return {};
   }
   for (const auto& [fixed, only] : fixed_settings) {
@@ -121,6 +121,13 @@ StreamsConfig::Remark StreamsConfig::set(const std::string& name, const std::str
   if (contains(idle_settings, name)) return {format("{} has no effect here", name)};
   if (name == "application.id") {
     application_id = value;
+  } else if (name == "processing.guarantee") {
+    if (value != "at_least_once" && value != "exactly_once_v2")
+      return {
+          format("{}={} is not modelled: expected at_least_once or exactly_once_v2", name, value),
+          true};
+    is_exactly_once = value == "exactly_once_v2";
+    if (!has_commit_interval) commit_interval = is_exactly_once ? 100ms : 30s;
   } else if (name == "client.id") {
     client_id = value;
   } else if (name == "bootstrap.servers") {
@@ -138,6 +145,22 @@ StreamsConfig::Remark StreamsConfig::set(const std::string& name, const std::str
             true};
   }
   return {};
+}
+
+kafka::Config StreamsConfig::consumer_settings() const {
+  auto settings = consumer;
+  if (is_exactly_once) settings["isolation.level"] = "read_committed";
+  return settings;
+}
+
+kafka::Config StreamsConfig::producer_settings(const std::string& transactional_id) const {
+  auto settings = producer;
+  if (!is_exactly_once) return settings;
+  settings["transactional.id"] = transactional_id;
+  settings["enable.idempotence"] = "true";
+  settings.try_emplace("transaction.timeout.ms", "10000");
+  settings.try_emplace("delivery.timeout.ms", "2147483647");
+  return settings;
 }
 
 }  // namespace logquake::streams

@@ -45,6 +45,13 @@ struct StreamsConfig {
   FailureResponse on_failure = FailureResponse::shutdown_client;
   Duration processing = 100us;  // of each record; chosen
 
+  bool is_exactly_once = false;      // processing.guarantee
+  bool has_commit_interval = false;  // its default depends on the guarantee
+
+  /// `consumer` and `producer` with what the guarantee adds. Source: S-EOS-2, S-EOS-11.
+  kafka::Config consumer_settings() const;
+  kafka::Config producer_settings(const std::string& transactional_id) const;
+
   /// What there is to say of one setting.
   struct Remark {
     std::string text{};  // empty: it is obeyed

@@ -31,7 +31,11 @@ Instance::Instance(sim::Node& machine, Topology built, StreamsConfig settings)
                             .cache_stays_dirty = node.has(cache_stays_dirty),
                             .time_follows_records = node.has(time_follows_records)},
                .forgets_stream_time = node.has(forget_stream_time),
-               .purges_uncommitted = node.has(purge_uncommitted)},
+               .purges_uncommitted = node.has(purge_uncommitted),
+               .revokes_without_offsets = node.has(revocation_commits_bare),
+               .commits_only_offsets = node.has(commit_needs_offsets),
+               .commits_unfenced = node.has(unfenced_commit),
+               .restores_uncommitted = node.has(restore_uncommitted)},
       // Java draws it once, and keeps it in the state directory.
       process_id(
           format("{:08x}", node.simulation().random("streams/" + node.name()).next() >> 32U)),

@@ -28,6 +28,10 @@ struct RuntimeMistakes {
   TaskMistakes of_tasks{};
   bool forgets_stream_time = false;
   bool purges_uncommitted = false;
+  bool revokes_without_offsets = false;
+  bool commits_only_offsets = false;
+  bool commits_unfenced = false;
+  bool restores_uncommitted = false;
 };
 
 struct Instance {

@@ -35,10 +35,12 @@ void keep_thread(const std::shared_ptr<Instance>& instance, const std::string& n
 /// Reads the topic of a global store; `is_filled` once it has come to what was its end.
 void keep_global_store(Instance& instance, StateStore& store, bool& is_filled) {
   const auto& topic = store.spec().global_topic;
+  kafka::Config settings{{"auto.offset.reset", "earliest"}, {"allow.auto.create.topics", "false"}};
+  if (const auto all = instance.config.consumer_settings(); all.contains("isolation.level"))
+    settings["isolation.level"] = all.at("isolation.level");
   auto consumer = kafka::Consumer::create(
-      instance.node, instance.client_config(
-                         {{"auto.offset.reset", "earliest"}, {"allow.auto.create.topics", "false"}},
-                         format("{}-global-consumer-{}", instance.client_id, topic)));
+      instance.node,
+      instance.client_config(settings, format("{}-global-consumer-{}", instance.client_id, topic)));
   if (!consumer) return instance.fail(consumer.error().message);
   const auto count = consumer->partitions_for(topic);
   if (!count || *count == 0) {

@@ -143,4 +143,8 @@ void LocalState::checkpoint(bool always) {
     checkpointed_ = offset_sum();
 }
 
+void LocalState::delete_checkpoint() {
+  (void)instance_.node.disk().remove(checkpoint_path(instance_, task_));
+}
+
 }  // namespace logquake::streams

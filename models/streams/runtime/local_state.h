@@ -40,6 +40,8 @@ class LocalState {
   /// Blocks for the disk. Unless `always`, only after ten thousand records. A failure leaves the
   /// older one.
   void checkpoint(bool always);
+  /// Until the next checkpoint, a new task on this machine restores everything (S-EOS-4).
+  void delete_checkpoint();
 
  private:
   Instance& instance_;

@@ -19,12 +19,13 @@ std::optional<std::string> StreamThread::run(const std::shared_ptr<Instance>& in
                                              const std::string& name) {
   auto& node = instance->node;
   const auto& config = instance->config;
-  auto reading = config.consumer;
+  auto reading = config.consumer_settings();
   reading["enable.auto.commit"] = "false";
   reading["allow.auto.create.topics"] = "false";
   auto restoring = reading;
   restoring.erase("group.instance.id");
   restoring["auto.offset.reset"] = "none";
+  if (instance->mistakes.restores_uncommitted) restoring.erase("isolation.level");
   reading["group.id"] = config.application_id;
   reading["partition.assignment.strategy"] = "cooperative-sticky";
   if (const auto own = reading.find("group.instance.id"); own != reading.end())
@@ -35,14 +36,17 @@ std::optional<std::string> StreamThread::run(const std::shared_ptr<Instance>& in
   auto restorer =
       kafka::Consumer::create(node, instance->client_config(restoring, name + "-restore-consumer"));
   if (!restorer) return restorer.error().message;
-  auto producer =
-      kafka::Producer::create(node, instance->client_config(config.producer, name + "-producer"));
+  const auto transactional_id =
+      format("{}-{}{}", config.application_id, instance->process_id, name.substr(name.rfind('-')));
+  const auto writing =
+      instance->client_config(config.producer_settings(transactional_id), name + "-producer");
+  auto producer = kafka::Producer::create(node, writing);
   if (!producer) return producer.error().message;
   auto admin = kafka::Admin::create(node, instance->client_config({}, name + "-admin"));
   if (!admin) return admin.error().message;
 
   StreamThread self(instance, name, std::move(*consumer), std::move(*restorer),
-                    std::move(*producer), std::move(*admin));
+                    {node, writing, std::move(*producer)}, std::move(*admin));
   self.work();
   self.end();
   return self.failure_;
@@ -50,11 +54,11 @@ std::optional<std::string> StreamThread::run(const std::shared_ptr<Instance>& in
 
 StreamThread::StreamThread(const std::shared_ptr<Instance>& instance, std::string name,
                            kafka::Consumer consumer, kafka::Consumer restorer,
-                           kafka::Producer producer, kafka::Admin admin)
+                           RecordCollector collector, kafka::Admin admin)
     : instance_(*instance),
       node_(instance->node),
       name_(std::move(name)),
-      collector_{std::move(producer)},
+      collector_(std::move(collector)),
       changelogs_(*instance, std::move(restorer)),
       consumer_(std::move(consumer)),
       last_commit_(node_.now()) {
@@ -62,7 +66,8 @@ StreamThread::StreamThread(const std::shared_ptr<Instance>& instance, std::strin
   consumer_.assign_by(
       {.name = "stream",
        .user_data =
-           [instance] {
+           [this, instance] {
+             is_rebalancing_ = true;
              return to_bytes(packed(ThreadSubscription{instance->process_id, instance->offset_sums,
                                                        instance->ends_application}));
            },
@@ -72,11 +77,16 @@ StreamThread::StreamThread(const std::shared_ptr<Instance>& instance, std::strin
            [this](ByteView bytes) {
              assignment_ = unpacked<ThreadAssignment>(text_of(bytes)).value_or(ThreadAssignment{});
              has_assignment_ = true;
+             is_rebalancing_ = false;
              join_again_at_.reset();
              if (assignment_.join_again_after)
                join_again_at_ = node_.now() + *assignment_.join_again_after;
              if (!assignment_.error.empty()) instance_.fail(assignment_.error);
            }});
+  subscribe();
+}
+
+void StreamThread::subscribe() {
   std::vector<std::string> topics;
   for (const auto& part : instance_.parts) {
     for (const auto& topic : part.sources) topics.push_back(instance_.topic_named(topic));
@@ -98,11 +108,12 @@ void StreamThread::work() {
       consumer_.enforce_rebalance();
     }
     poll();
+    recover();
     restore();
     process();
     note_failures();
-    if (!failure_ && node_.now() - last_commit_ >= instance_.config.commit_interval && commit())
-      last_commit_ = node_.now();
+    if (!failure_ && is_commit_due() && commit()) last_commit_ = node_.now();
+    recover();
     const auto runs = [](const auto& task) { return task.second->is_running(); };
     instance_.note_thread(name_, has_assignment_ && std::ranges::all_of(tasks_, runs));
   }
@@ -112,7 +123,7 @@ void StreamThread::work() {
 void StreamThread::end() {
   close_tasks(!failure_ && commit());
   while (!standbys_.empty()) close_standby(standbys_.begin()->first);
-  collector_.producer.flush();
+  collector_.flush();
   if (failure_ && instance_.config.on_failure == FailureResponse::shutdown_application) {
     instance_.ends_application = true;
     instance_.fail(*failure_);
@@ -143,6 +154,7 @@ void StreamThread::poll() {
 }
 
 void StreamThread::restore() {
+  if (instance_.config.is_exactly_once && !tasks_.empty() && !initialize_transactions()) return;
   changelogs_.read(Duration::zero());
   for (const auto& [id, task] : tasks_) {
     if (task->is_running() || !changelogs_.is_complete(task->state())) continue;
@@ -180,8 +192,10 @@ void StreamThread::process() {
       if (!task->is_processable(consumer_)) continue;
       task->process();
       if (task->failure()) return;
-      is_busy_ = true;
+      is_busy_ = has_processed_ = true;
     }
+    // Slow processing must not keep a transaction open until it times out.
+    if (instance_.config.is_exactly_once && (is_commit_due() || collector_.failure())) break;
   }
   for (const auto& [id, task] : tasks_) {
     if (!task->is_running()) continue;
@@ -199,15 +213,16 @@ void StreamThread::note_failures() {
   for (const auto& [id, task] : tasks_) {
     if (!failure_) failure_ = task->failure();
   }
-  auto& lost = *collector_.failure;
+  auto& lost = collector_.failure();
   if (failure_ || !lost) return;
+  if (instance_.config.is_exactly_once) return lose_transaction(collector_.commit({}, {}).error());
   if (!is_retriable(lost->code)) {
     failure_ = "Error encountered sending record: " + to_string(*lost);
     return;
   }
   // What was not written in time is made again, by tasks that begin anew (S-EOS-6).
   close_tasks(false);
-  collector_.producer.flush();
+  collector_.flush();
   lost.reset();
   follow_assignment();
 }
@@ -218,39 +233,61 @@ bool StreamThread::commit() {
   for (const auto& [id, task] : tasks_) {
     if (!task->needs_commit()) continue;
     task->prepare_commit(offsets);
-    if (task->failure()) return false;
+    if (task->failure()) {
+      // Its output is in the transaction of all tasks, so none of them may commit later.
+      if (instance_.config.is_exactly_once) {
+        failure_ = task->failure();
+        close_tasks(false);
+      }
+      return false;
+    }
     is_needed = true;
   }
   if (!is_needed) return true;
-  if (!instance_.mistakes.commits_before_flush) collector_.producer.flush();
-  if (*collector_.failure) return false;
+  if (!instance_.mistakes.commits_before_flush) collector_.flush();
+  if (instance_.config.is_exactly_once) return commit_transaction(offsets);
+  if (collector_.failure()) return false;
   const auto committed = consumer_.commit_sync(offsets);
   if (committed) {
-    commits_fail_since_.reset();
-    for (const auto& [id, task] : tasks_) {
-      task->note_commit();
-      if (task->is_running()) task->state().checkpoint(false);
-    }
-    for (const auto& [partition, offset] : offsets) {
-      const auto own = instance_.config.application_id.size() + 1;
-      if (instance_.topology.internal_topics().contains(
-              partition.topic.substr(std::min(own, partition.topic.size()))))
-        instance_.purgeable[partition] = offset.offset;
-    }
+    note_committed(offsets);
     return true;
   }
   using kafka::ErrorCode;
   if (committed.is(ErrorCode::unknown_member_id) || committed.is(ErrorCode::illegal_generation)) {
     close_tasks(false);  // they are another's
   } else if (is_retriable(committed.error().code)) {
-    if (!commits_fail_since_) commits_fail_since_ = node_.now();
-    if (node_.now() - *commits_fail_since_ > instance_.config.task_timeout)
-      failure_ =
-          "Task did not make progress within task.timeout.ms: " + to_string(committed.error());
+    note_timeout(committed.error());
   } else if (!committed.is(ErrorCode::rebalance_in_progress)) {
     failure_ = to_string(committed.error());
   }
   return false;
+}
+
+// During a rebalance the generation may be stale, which would abort a transaction (S-EOS-1).
+bool StreamThread::is_commit_due() const {
+  return node_.now() - last_commit_ >= instance_.config.commit_interval &&
+         !(instance_.config.is_exactly_once && is_rebalancing_);
+}
+
+void StreamThread::note_committed(const kafka::Offsets& offsets) {
+  has_processed_ = false;
+  commits_fail_since_.reset();
+  for (const auto& [id, task] : tasks_) {
+    task->note_commit();
+    if (task->is_running() && !instance_.config.is_exactly_once) task->state().checkpoint(false);
+  }
+  for (const auto& [partition, offset] : offsets) {
+    const auto own = instance_.config.application_id.size() + 1;
+    if (instance_.topology.internal_topics().contains(
+            partition.topic.substr(std::min(own, partition.topic.size()))))
+      instance_.purgeable[partition] = offset.offset;
+  }
+}
+
+void StreamThread::note_timeout(const kafka::Error& error) {
+  if (!commits_fail_since_) commits_fail_since_ = node_.now();
+  if (node_.now() - *commits_fail_since_ > instance_.config.task_timeout)
+    failure_ = "Task did not make progress within task.timeout.ms: " + to_string(error);
 }
 
 std::optional<TaskId> StreamThread::task_of(const kafka::TopicPartition& partition) const {
@@ -264,6 +301,12 @@ std::optional<TaskId> StreamThread::task_of(const kafka::TopicPartition& partiti
 }
 
 void StreamThread::on_revoked(const std::vector<kafka::TopicPartition>& partitions) {
+  const auto is_idle = [this](const auto& partition) {
+    const auto task = tasks_.find(task_of(partition).value_or(TaskId{-1}));
+    return task == tasks_.end() || !task->second->needs_commit();
+  };
+  if (instance_.mistakes.revokes_without_offsets && std::ranges::all_of(partitions, is_idle))
+    (void)collector_.commit({}, {});
   const bool is_committed = commit();
   for (const auto& partition : partitions) {
     const auto id = task_of(partition);
@@ -274,7 +317,7 @@ void StreamThread::on_revoked(const std::vector<kafka::TopicPartition>& partitio
 void StreamThread::follow_assignment() {
   const auto assigned = consumer_.assignment();
   (void)consumer_.pause(assigned);
-  if (instance_.is_ending()) return;
+  if (instance_.is_ending() || recovery_ != Recovery::none) return;
   std::map<TaskId, std::vector<kafka::TopicPartition>> wanted;
   for (const auto& partition : assigned) {
     if (const auto id = task_of(partition)) wanted[*id].push_back(partition);
@@ -288,6 +331,7 @@ void StreamThread::follow_assignment() {
     if (tasks_.contains(id) && tasks_[id]->partitions() != partitions) {
       const bool is_committed = commit();  // a topic has grown
       if (tasks_.contains(id)) close_task(id, is_committed);
+      if (recovery_ != Recovery::none) return;
     }
     auto& task = tasks_[id];
     if (!task) {
@@ -312,7 +356,9 @@ void StreamThread::close_task(TaskId id, bool is_clean) {
 }
 
 void StreamThread::close_tasks(bool are_clean) {
+  const bool aborts = instance_.config.is_exactly_once && !are_clean && !tasks_.empty();
   while (!tasks_.empty()) close_task(tasks_.begin()->first, are_clean);
+  if (aborts) collector_.reset();
 }
 
 void StreamThread::close_standby(TaskId id) {

@@ -1,5 +1,5 @@
 // One thread of an instance: it polls, restores, processes and commits, for the tasks that the group
-// gives it. Source: S-APP-2, S-APP-8, S-ASG-3, S-ASG-4, S-ASG-6, S-EOS-1, S-EOS-9.
+// gives it. Source: S-APP-2, S-APP-8, S-ASG-3, S-ASG-4, S-ASG-6, S-EOS-1 to S-EOS-12.
 #pragma once
 
 #include <map>
@@ -25,9 +25,10 @@ class StreamThread {
 
  private:
   StreamThread(const std::shared_ptr<Instance>& instance, std::string name,
-               kafka::Consumer consumer, kafka::Consumer restorer, kafka::Producer producer,
+               kafka::Consumer consumer, kafka::Consumer restorer, RecordCollector collector,
                kafka::Admin admin);
 
+  void subscribe();
   void work();
   void end();
   void poll();
@@ -35,7 +36,16 @@ class StreamThread {
   void process();
   /// Whether all that was processed is committed now.
   bool commit();
+  bool is_commit_due() const;
+  void note_committed(const kafka::Offsets& offsets);
+  void note_timeout(const kafka::Error& error);
   void note_failures();
+
+  // Only for exactly_once_v2.
+  bool initialize_transactions();
+  bool commit_transaction(const kafka::Offsets& offsets);
+  void lose_transaction(const kafka::Error& error);
+  void recover();
 
   std::optional<TaskId> task_of(const kafka::TopicPartition& partition) const;
   void on_revoked(const std::vector<kafka::TopicPartition>& partitions);
@@ -60,6 +70,9 @@ class StreamThread {
   Instant last_commit_;
   std::optional<Instant> commits_fail_since_;
   std::optional<std::string> failure_;
+  bool is_rebalancing_ = false;
+  bool has_processed_ = false;  // since the last commit
+  enum class Recovery : std::uint8_t { none, revive_tasks, rejoin } recovery_ = Recovery::none;
 };
 
 }  // namespace logquake::streams

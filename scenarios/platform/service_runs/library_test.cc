@@ -100,7 +100,7 @@ name = "broker"
 topology = """
 from "in" | group by key | cuont
 """
-properties = 'processing.guarantee=exactly_once_v2'
+properties = 'processing.guarantee=exactly_once_beta'
 [[queue]]
 name = "q"
 type = "quorum"
@@ -127,7 +127,7 @@ do = "begin"
   for (
       const auto* told :
       {R"(test.toml:14:28: streams.0.topology: expected a step of groups, found "cuont"; did you mean "count"?)",
-       "processing.guarantee=exactly_once_v2 is not modelled",
+       "processing.guarantee=exactly_once_beta is not modelled",
        "other nodes are already named \"broker-1\"", "invalid arg 'x-max-priority'",
        "did you mean \"amq.fanout\"?", "test.toml:28:1: service.0.endpoint.0.do: ERROR 1146",
        R"(found "sned"; did you mean "send"?)",

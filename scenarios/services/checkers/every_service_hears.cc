@@ -13,12 +13,14 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/kafka_losses.h"
 #include "scenarios/kafka/views/redeliveries.h"
+#include "scenarios/kafka/views/transaction_log.h"
 #include "scenarios/services/checkers/checkers.h"
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/views/handled_records.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
@@ -29,6 +31,7 @@ class EveryServiceHears : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     losses_.on_fact(event);
+    transactions_.on_fact(event);
     redeliveries_.on_fact(event);
     if (const auto handled = handled_records_.on_fact(event)) note(*handled, event.id, findings);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
@@ -51,6 +54,8 @@ class EveryServiceHears : public Checker {
       note(*began, event.id, findings);
     } else if (const auto* ended = event.as<services::WorkEnded>()) {
       if (!ended->failure.empty()) taken_.erase({ended->service, ended->what});
+    } else if (const auto* ends = event.as<kafka::client::TransactionEnding>()) {
+      check_offset(*ends, findings);
     } else if (const auto* rewound = event.as<services::ListenerRewound>()) {
       redeliveries_.allow_rewinds(rewound->group);
       std::erase_if(taken_, [&](const auto& each) { return each.first.first == rewound->service; });
@@ -61,6 +66,11 @@ class EveryServiceHears : public Checker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (!ending.pending.empty()) return;
+    for (auto& partition : records_)
+      std::erase_if(partition.second, [&](const auto& record) {
+        return transactions_->visibility(partition.first, kafka::Offset(record.first)) ==
+               TransactionLog::Visibility::aborted;
+      });
     for (const auto& service : plan_.services) {
       for (const auto& listener : service.listeners) {
         for (const auto& [partition, records] : records_) {
@@ -81,6 +91,7 @@ class EveryServiceHears : public Checker {
 
  private:
   void note(const services::RecordHandled& handled, sim::EventId id, Findings& findings) {
+    if (!handled.producer.empty()) in_transaction_[handled.producer] = handled;
     by_service_.emplace(handled.service, handled.partition, handled.offset);
     by_group_.emplace(handled.group, handled.partition, handled.offset);
     if (handled.outcome == "skipped")
@@ -105,8 +116,11 @@ class EveryServiceHears : public Checker {
     if (std::ranges::count_if(plan_.service(began.service)->listeners, is_one_group) != 1) return;
     const auto [first, is_new] = taken_.try_emplace({began.service, began.what}, fact);
     if (is_new) return;
-    const auto& group =
-        std::ranges::find_if(plan_.service(began.service)->listeners, is_one_group)->group;
+    const auto& service = *plan_.service(began.service);
+    const auto& listener = *std::ranges::find_if(service.listeners, is_one_group);
+    // An aborted attempt has no effect then, and the ledger counts the committed ones.
+    if (service.is_transactional() && listener.only_sends) return;
+    const auto& group = listener.group;
     const auto at = began.what.rfind(" at ");
     const kafka::Offset offset(parse_number<std::int64_t>(began.what.substr(at + 4)).value_or(-1));
     const bool is_committed = redeliveries_.has(group, began.what.substr(0, at), offset);
@@ -116,12 +130,29 @@ class EveryServiceHears : public Checker {
          is_committed
              ? format("{} processes {} again, although it has committed that offset", began.service,
                       began.what)
-             : format("{} processes a record of {} again, because its offset was not committed",
-                      began.service, topic),
+             : format("{} processes a record of {} again, because its offset was not committed{}",
+                      began.service, topic,
+                      service.is_transactional()
+                          ? "; the Kafka transaction does not roll back database writes or calls"
+                          : ""),
          {report::topic_scope(topic), report::group_scope(group)},
          1,
          {first->second, fact}},
         {is_committed ? nullptr : &excuses::redelivered_record});
+  }
+
+  void check_offset(const kafka::client::TransactionEnding& ending, Findings& findings) const {
+    const auto found = in_transaction_.find(ending.client);
+    if (found == in_transaction_.end() || !ending.commits) return;
+    const auto& handled = found->second;
+    for (const auto& sent : transactions_->current(ending.session)->offsets) {
+      if (to_string(sent.partition) == handled.partition &&
+          sent.offset.value() == handled.offset + 1)
+        return;
+    }
+    findings.violation("K-INV-56",
+                       format("{} commits the transaction for offset {} of {} without that offset",
+                              handled.service, handled.offset, handled.partition));
   }
 
   void doubt_acknowledgements(const services::Service& service, const services::Listener& listener,
@@ -195,8 +226,10 @@ class EveryServiceHears : public Checker {
   const AppsPlan& plan_;
   HandledRecords handled_records_{plan_};
   KafkaLosses losses_;
+  sim::SharedView<TransactionLog> transactions_;
   Redeliveries redeliveries_;
   std::map<std::string, Records> records_;
+  std::map<std::string, services::RecordHandled> in_transaction_;  // by producer
   Handled by_service_;
   Handled by_group_;
   Handled given_;

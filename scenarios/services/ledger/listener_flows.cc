@@ -16,14 +16,30 @@ ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers)
           automatic != listener.consumer.end() && automatic->second == "true";
       for (const auto& node : service.nodes()) {
         for (const auto& topic : listener.topics)
-          readers.add({"listener", "service " + service.name, listener.group_on(node), topic,
-                       commits_early ? "enable.auto.commit=true" : ""});
+          readers
+              .add({"listener", "service " + service.name, listener.group_on(node), topic,
+                    commits_early ? "enable.auto.commit=true" : ""})
+              .is_transactional = service.is_transactional() && listener.only_sends;
       }
     }
   }
 }
 
+void ListenerFlows::follow_transactions(const sim::TraceEvent& event) {
+  transactions_.on_fact(event);
+  if (const auto* began = event.as<kafka::client::TransactionBegan>())
+    began_[began->client] = event.id;
+  for (const auto& transaction : transactions_->just_committed()) {
+    if (const auto handled = uncommitted_.extract(transaction->began))
+      readers_.visit(handled.mapped().group, handled.mapped().partition,
+                     [&](TopicReader& reader, const PartitionRecords& records) {
+                       reader.commit_transaction(records, *transaction);
+                     });
+  }
+}
+
 void ListenerFlows::on_fact(const sim::TraceEvent& event) {
+  follow_transactions(event);
   using Records = const PartitionRecords&;
   if (const auto handled = handled_.on_fact(event)) {
     readers_.visit(handled->group, handled->partition, [&](TopicReader& reader, Records records) {
@@ -36,6 +52,9 @@ void ListenerFlows::on_fact(const sim::TraceEvent& event) {
              format("{} is in the same group and consumed them", handled->service));
       } else if (handled->outcome == "done") {
         reader.process(records, handled->offset);
+        if (!reader.is_transactional) return;
+        reader.add_to_transaction(records, handled->offset + 1, began_[handled->producer]);
+        uncommitted_[began_[handled->producer]] = *handled;
       } else if (handled->outcome == "dead-lettered") {
         drop(Column::removed, "a dead letter topic",
              format("they are stored in {}.DLT", records.topic));

@@ -5,8 +5,10 @@
 #include <string>
 
 #include "scenarios/kafka/ledger/readers.h"
+#include "scenarios/kafka/views/transaction_log.h"
 #include "scenarios/services/plan/apps_plan.h"
 #include "scenarios/services/views/handled_records.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::ledger {
 
@@ -16,7 +18,13 @@ class ListenerFlows {
   void on_fact(const sim::TraceEvent& event);
 
  private:
+  void follow_transactions(const sim::TraceEvent& event);
+
   Readers& readers_;
+  sim::SharedView<TransactionLog> transactions_;
+  std::map<std::string, sim::EventId> began_;  // the latest transaction, by producer
+  std::map<sim::EventId, services::RecordHandled> uncommitted_;  // by transaction
+
   HandledRecords handled_;
 };
 

@@ -11,7 +11,10 @@
 
 #include "models/services/script.h"
 #include "scenarios/common/nodes.h"
+#include "scenarios/common/settings_text.h"
 #include "scenarios/kafka/plan/client_settings.h"
+#include "scenarios/kafka/plan/transaction_needs.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
 
@@ -38,7 +41,8 @@ class ServiceReader {
     if (table.has("database")) service.database = trial_.database_in(table, "database");
     if (kafka_.cluster.brokers > 0)
       service.producer =
-          read_client_settings(table, kafka_.cluster, kafka::check_producer_settings, {});
+          read_client_settings(table, kafka_.cluster, kafka::check_producer_settings,
+                               with_defaults({}, kafka_.cluster.release.producer_defaults));
     service.relay_every = table.optional_duration("outbox_every", 1ms);
     service.replay = table.text("replay");
     for (const auto* key : {"outbox_every", "replay"}) {
@@ -60,6 +64,7 @@ class ServiceReader {
     }
     for (auto& listener : table.tables("listener")) read_listener(listener, service);
     for (auto& job : table.tables("job")) read_job(job, service);
+    if (service.is_transactional()) check_transactional(table, service);
     plan_.services.push_back(std::move(service));
   }
 
@@ -73,7 +78,29 @@ class ServiceReader {
   }
 
  private:
-  services::Handler read_handler(TableReader& table, services::Service& service) {
+  void check_transactional(TableReader& table, const services::Service& service) const {
+    require_transaction_log(table, kafka_.cluster);
+    if (service.listeners.empty() || service.relay_every)
+      table.fail("properties", format("transactional.id (transaction-id-prefix) is modelled only "
+                                      "for listeners, but this service has {}",
+                                      service.relay_every ? "an outbox relay" : "none"));
+    if (service.instances > 1)
+      settings_text(table, "properties")
+          .add_notice(table.problems(), 0,
+                      table.path() +
+                          ".properties: each simulated instance gets its own "
+                          "transaction-id-prefix; real instances that share one fence each other");
+  }
+
+  static bool has_effect_outside_kafka(const services::ScriptStep& step) {
+    using Kind = services::ScriptStep::Kind;
+    if (step.kind == Kind::sql) return !lower_case(step.subject).starts_with("select");
+    return step.kind == Kind::outbox || step.kind == Kind::call || step.kind == Kind::emit ||
+           step.kind == Kind::push;
+  }
+
+  services::Handler read_handler(TableReader& table, services::Service& service,
+                                 bool is_listener = false) {
     const auto text = table.placed_text("do");
     const auto name = table.optional_text("handler");
     if (table.has("do") == name.has_value()) table.fail("do", "expected either `do` or `handler`");
@@ -91,6 +118,12 @@ class ServiceReader {
     for (const auto& step : script.steps) {
       if (auto why = lack_of(step, service); !why.empty())
         script.problems.push_back({step.offset, std::move(why)});
+      if (step.kind == services::ScriptStep::Kind::send && service.is_transactional() &&
+          !is_listener)
+        script.problems.push_back(
+            {step.offset,
+             "with a transactional.id (transaction-id-prefix) only listeners can send: "
+             "transactions in endpoints and jobs are not modelled"});
       if (step.kind == services::ScriptStep::Kind::call)
         calls_.emplace_back(text, table.path(), step);
     }
@@ -115,7 +148,7 @@ class ServiceReader {
     services::Listener listener{table.texts("topics"), table.text("group", service.name)};
     if (listener.topics.empty()) table.fail("topics", "expected the topics to consume");
     if (kafka_.cluster.brokers == 0) table.fail("topics", "a listener needs a [cluster]");
-    listener.handler = read_handler(table, service);
+    listener.handler = read_handler(table, service, true);
     const auto steps = services::Script::parse(table.placed_text("do").text).steps;
     const auto acknowledgement = std::ranges::find(steps, services::ScriptStep::Kind::acknowledge,
                                                    &services::ScriptStep::kind);
@@ -134,10 +167,19 @@ class ServiceReader {
     listener.back_off = table.duration("back_off", listener.back_off);
     listener.has_dead_letters = table.boolean("dead_letters", false);
     listener.concurrency = table.integer("concurrency", 1, 1, 20);
-    listener.consumer =
-        read_client_settings(table, kafka_.cluster, kafka::check_consumer_settings,
-                             {{"group.id", listener.group}, {"enable.auto.commit", "false"}});
+    listener.consumer = read_client_settings(
+        table, kafka_.cluster, kafka::check_consumer_settings,
+        with_defaults({{"group.id", listener.group}, {"enable.auto.commit", "false"}},
+                      kafka_.cluster.release.consumer_defaults));
     listener.group = listener.consumer.at("group.id");
+    listener.only_sends = table.has("do") && std::ranges::none_of(steps, has_effect_outside_kafka);
+    if (service.is_transactional()) {
+      listener.ack_mode = services::AckMode::record;  // S-LSN-9
+      if (lower_case(listener.consumer.at("enable.auto.commit")) == "true")
+        table.fail("properties",
+                   "enable.auto.commit=true in a transactional listener is not modelled: it "
+                   "commits offsets outside the transaction");
+    }
     service.listeners.push_back(std::move(listener));
   }
 

@@ -143,10 +143,12 @@ Result<std::vector<std::string>> rows_of_query(sim::Node& node, const AuditSourc
 }
 
 Result<std::vector<std::string>> rows_of_topic(sim::Node& node, const AppsPlan& plan,
-                                               const AuditSource& source) {
-  auto consumer = kafka::Consumer::create(node, {{"bootstrap.servers", plan.bootstrap_servers},
-                                                 {"client.id", node.name()},
-                                                 {"auto.offset.reset", "earliest"}});
+                                               const AuditSource& source, bool reads_committed) {
+  auto consumer = kafka::Consumer::create(
+      node, {{"bootstrap.servers", plan.bootstrap_servers},
+             {"client.id", node.name()},
+             {"auto.offset.reset", "earliest"},
+             {"isolation.level", reads_committed ? "read_committed" : "read_uncommitted"}});
   const auto count = consumer->partitions_for(source.topic);
   if (!count) return Error{ErrorCode::timed_out, to_string(count.error())};
   std::vector<kafka::TopicPartition> partitions;
@@ -204,11 +206,11 @@ void hold_device(sim::Node& node, const DeviceWorkload& load, const services::Su
   Device(node, load, around, progress).run(is_last_round);
 }
 
-void audit(sim::Node& node, const AppsPlan& plan, Progress& progress) {
+void audit(sim::Node& node, const AppsPlan& plan, bool reads_committed, Progress& progress) {
   for (const auto& source : plan.audits) {
     for (;; node.sleep_for(1s)) {
-      auto rows =
-          source.topic.empty() ? rows_of_query(node, source) : rows_of_topic(node, plan, source);
+      auto rows = source.topic.empty() ? rows_of_query(node, source)
+                                       : rows_of_topic(node, plan, source, reads_committed);
       progress.trouble = rows ? "" : rows.error().message;
       if (rows.is(ErrorCode::timed_out)) continue;
       node.record(Audited{source.name(), rows ? std::move(*rows) : std::vector<std::string>(),

@@ -15,6 +15,6 @@ void hold_device(sim::Node& node, const DeviceWorkload& load, const services::Su
                  const std::function<bool()>& is_last_round, Progress& progress);
 
 /// States what each source holds.
-void audit(sim::Node& node, const AppsPlan& plan, Progress& progress);
+void audit(sim::Node& node, const AppsPlan& plan, bool reads_committed, Progress& progress);
 
 }  // namespace logquake::scenario

@@ -12,6 +12,7 @@
 
 #include "harness/scenario/grants.h"
 #include "models/client/facts.h"
+#include "models/client/transaction_facts.h"
 #include "models/database/facts.h"
 #include "models/scheduling/facts.h"
 #include "models/services/facts.h"
@@ -43,6 +44,14 @@ struct AppsView {
         platform.note_offset(handled->group, handled->partition, handled->offset + 1);
     } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
       members.insert(assigned->client);
+    } else if (event.as<kafka::client::TransactionBegan>() != nullptr) {
+      has_transactions = true;
+    } else if (const auto* sent = event.as<kafka::client::RecordSent>()) {
+      if (topic_part(event.node_name) == "feeder") feeding[sent->session] = event.node_name;
+    } else if (const auto* stored = event.as<kafka::client::RecordAcknowledged>()) {
+      feeding.erase(stored->session);
+    } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
+      feeding.erase(failed->session);
     } else if (const auto* started = event.as<services::InstanceReady>()) {
       ready.insert(started->instance);
       last_work[started->service] = last_start = event.at;
@@ -62,6 +71,7 @@ struct AppsView {
     } else if (const auto lost = machine_lost(event); !lost.empty()) {
       ready.erase(lost);
       working.erase(lost);
+      std::erase_if(feeding, [&lost](const auto& each) { return each.second == lost; });
     }
   }
 
@@ -79,7 +89,8 @@ struct AppsView {
   const AppsPlan& plan;
   Platform& platform;
   std::set<std::string> ready;
-  std::set<std::string> members;  // clients that have been in a group
+  std::set<std::string> members;                // clients that have been in a group
+  std::map<std::int64_t, std::string> feeding;  // `records` workloads with a send in flight
   Instant last_start;
   std::map<std::string, std::int64_t> working;  // by instance
   std::map<std::string, Instant> last_work;     // by service, as the next two
@@ -91,6 +102,7 @@ struct AppsView {
   std::map<std::string, sim::NodeId> runners;
   std::set<std::int64_t> healed_runs;
   bool is_healed = false;
+  bool has_transactions = false;
   bool is_lock_deleted = false;
   std::set<std::string> set_clocks;  // machines
 };
@@ -179,11 +191,13 @@ class AppsWorld : public World {
     view_->is_healed = true;
     auditor_ = platform_.add_client("auditor", [this](sim::Node& node, Progress& progress) {
       // A second of rest, so that nothing is on its way between two of them.
-      for (int quiet = 0; quiet < 4;
-           quiet = platform_.is_at_rest() && load_done() && unrest().empty() ? quiet + 1 : 0)
+      for (int quiet = 0; quiet < 4; quiet = platform_.is_at_rest() && load_done() &&
+                                                     view_->feeding.empty() && unrest().empty()
+                                                 ? quiet + 1
+                                                 : 0)
         node.sleep_for(250ms);
       *is_at_rest_ = true;
-      audit(node, plan_, progress);
+      audit(node, plan_, view_->has_transactions, progress);
     });
   }
 
@@ -198,7 +212,8 @@ class AppsWorld : public World {
     if (!auditor_->is_finished)
       return {{"the final check is still reading", {}, auditor_->trouble}};
     if (!are_finished(devices_)) return {{"a device cannot connect", "S-INV-55"}};
-    return {};
+    // Kafka Streams may have written more since. Jobs never stop writing.
+    return has_jobs() ? std::vector<Pending>() : unrest();
   }
 
   bool is_settled() const override { return *is_at_rest_ && pending().empty(); }

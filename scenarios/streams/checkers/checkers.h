@@ -1,4 +1,4 @@
-// The promises of Kafka Streams at least once. Each is held under the conditions of its clause, and
+// The promises of Kafka Streams. Each is held under the conditions of its clause, and
 // what lies outside them is told as excused.
 #pragma once
 
@@ -26,5 +26,12 @@ CheckerFactory outputs_are(std::string topic, std::vector<std::string> records);
 
 /// S-INV-18: a task starts where its last commit ended, and only committed records are purged.
 CheckerFactory tasks_resume_from_commits(Watched watched);
+
+/// S-INV-56.
+CheckerFactory tasks_commit_atomically();
+
+/// Shows `checker` the work of an exactly-once task when it is committed, and aborted work never
+/// (S-INV-3). The checker may use shared views only through TaskLives.
+CheckerFactory on_committed_work(const CheckerFactory& checker);
 
 }  // namespace logquake::scenario

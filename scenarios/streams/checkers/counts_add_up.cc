@@ -1,4 +1,4 @@
-// A count is the number of its records: exactly where no task has ended without a commit, at least
+// A count is the number of its records: exactly where no task has ended without a commit or under exactly_once_v2, at least
 // after a crash, and anything below what was applied after a zombie.
 #include <algorithm>
 #include <cstdint>
@@ -112,7 +112,12 @@ class CountsAddUp : public Checker {
     const auto key = emitted.key.value_or("");
     const auto value = parse_number<std::int64_t>(emitted.value.value_or("")).value_or(0);
     auto& count = count_of(emitted.life, emitted.node, key);
-    if (value > count.applied) {
+    if (value > count.applied && lives_.why_inexact(count.application)) {
+      KafkaLosses::judge(findings,
+                         {"S-INV-5", Harm::duplicates, "a count includes aborted work",
+                          lives_.scopes_of(count.application)},
+                         lives_.grant(count.application));
+    } else if (value > count.applied) {
       findings.violation(role.size > 0 ? "S-INV-7" : "S-INV-5",
                          format("{} counts {} for {}, but only {} records arrived in time",
                                 count.application, value, key, count.applied));
@@ -149,7 +154,7 @@ class CountsAddUp : public Checker {
     const auto records = is_clean ? count.applied : std::ssize(count.inputs);
     const auto told = format("the count of {} in {} ends at {} for {} records", key,
                              count.application, count.last, records);
-    if (count.last > records) {
+    if (count.last > records && !lives_.application(count.application).is_exactly_once) {
       findings.breach({"S-INV-5",
                        Harm::duplicates,
                        told + ": some were counted again after a crash",

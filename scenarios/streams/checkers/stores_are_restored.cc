@@ -1,6 +1,7 @@
 // A store that is restored holds what its changelog does, and all of it.
 #include <bit>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -27,6 +28,7 @@ class StoresAreRestored : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     lives_.on_fact(event);
+    for (const auto& commit : lives_.work().just_committed()) note_unfenced(*commit.transaction);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
       if (acknowledged->acks == -1) note(*acknowledged);
       if (!acknowledged->is_idempotent || acknowledged->offset.value() < 0)
@@ -36,13 +38,21 @@ class StoresAreRestored : public Checker {
     } else if (const auto* started = event.as<streams::TaskStarted>()) {
       running_[started->life] = {started->stores};
     } else if (const auto* committed = event.as<kafka::client::OffsetCommitted>()) {
-      check_commit(*committed, findings);
+      check_commit(committed->client.substr(0, committed->client.rfind('-')), findings,
+                   [&](const auto& life) {
+                     return life.input ==
+                            format("{}@{}", committed->partition, committed->offset - 1);
+                   });
+    } else if (const auto* done = event.as<streams::TasksCommitted>()) {
+      check_commit(done->client, findings,
+                   [&](const auto& life) { return life.instance == event.node_name; });
     } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
       note(*delivered);
     } else if (const auto* assigned = event.as<streams::TaskAssigned>()) {
       for (const auto& name : assigned->changelogs) {
         auto& log = logs_[name];
         log.application = assigned->application;
+        log.owner = {event.node, lives_.life(assigned->life).producer};
         log.task = lives_.life(assigned->life).task;
         log.needed[assigned->life] = log.changes.empty() ? 0 : log.changes.rbegin()->first + 1;
       }
@@ -77,6 +87,8 @@ class StoresAreRestored : public Checker {
   struct Changelog {
     std::string application;
     std::string task;
+    std::pair<sim::NodeId, std::string> owner;  // the producer of its latest life
+    bool has_two_writers = false;
     std::map<std::int64_t, Change> changes;
     std::map<std::int64_t, std::int64_t> needed;  // by life: its end when that was given its task
   };
@@ -88,10 +100,35 @@ class StoresAreRestored : public Checker {
                                                                        fact.value_digest};
   }
 
-  static std::int64_t digest_up_to(const Changelog& log, std::int64_t end) {
+  // Only offsets fence a zombie, so one that has processed no input can commit a punctuation.
+  void note_unfenced(const TransactionLog::Transaction& transaction) {
+    if (!transaction.offsets.empty()) return;
+    for (const auto& name : transaction.partitions) {
+      if (const auto log = logs_.find(name); log != logs_.end())
+        log->second.has_two_writers |=
+            log->second.owner != std::pair(transaction.node, transaction.client);
+    }
+  }
+
+  bool is_visible(const std::string& changelog, std::int64_t offset) const {
+    using Visibility = TransactionLog::Visibility;
+    const auto* batch =
+        lives_.work().history().transactions().batch_at(changelog, kafka::Offset(offset));
+    return batch == nullptr || batch->visibility == Visibility::committed ||
+           (batch->visibility == Visibility::open && batch->transaction->was_told_committed);
+  }
+
+  Grant grant_for(const std::string& changelog) const {
+    const auto torn = lives_.work().why_torn(logs_.at(changelog).application);
+    return torn ? torn : lives_.losses().grant_in({changelog});
+  }
+
+  std::int64_t digest_up_to(const std::string& changelog, std::int64_t end) {
+    const auto& log = logs_[changelog];
     std::map<std::int64_t, std::int64_t> folded;
-    for (auto at = log.changes.begin(); at != log.changes.end() && at->first < end; ++at)
-      folded[at->second.key] = at->second.value;
+    for (auto at = log.changes.begin(); at != log.changes.end() && at->first < end; ++at) {
+      if (is_visible(changelog, at->first)) folded[at->second.key] = at->second.value;
+    }
     std::uint64_t digest = 1;
     for (const auto& [key, value] : folded)
       digest += value == 0 ? 0 : streams::digest_of_entry(key, value);
@@ -110,19 +147,21 @@ class StoresAreRestored : public Checker {
                   "task was assigned",
                   log.task, restored.changelog, restored.to, log.needed[restored.life] - 1),
            lives_.scopes_of(log.application)},
-          lives_.losses().grant_in({restored.changelog}));
+          grant_for(restored.changelog));
     }
     // A checkpoint passes over what a zombie wrote between the owner's own records.
-    if (restored.digest == 0 || lives_.history(log.task) == TaskLives::History::zombie) return;
+    if (restored.digest == 0 || log.has_two_writers ||
+        lives_.history(log.task) == TaskLives::History::zombie)
+      return;
     ++restored_;
-    if (restored.digest == digest_up_to(log, restored.to)) return;
+    if (restored.digest == digest_up_to(restored.changelog, restored.to)) return;
     KafkaLosses::judge(findings,
                        {clause, Harm::loss,
                         format("{} of task {} does not match {} up to offset {}",
                                restored.life == 0 ? "a standby" : "the store", log.task,
                                restored.changelog, restored.to),
                         lives_.scopes_of(log.application)},
-                       lives_.losses().grant_in({restored.changelog}));
+                       grant_for(restored.changelog));
   }
 
   struct Running {
@@ -131,21 +170,22 @@ class StoresAreRestored : public Checker {
   };
 
   // A restore that began now would have to rebuild the stores as they are.
-  void check_commit(const kafka::client::OffsetCommitted& commit, Findings& findings) {
+  void check_commit(const std::string& thread, Findings& findings,
+                    const std::function<bool(const TaskLives::Life&)>& is_committed) {
     std::erase_if(running_, [](const auto& each) { return each.second.stores.expired(); });
-    const auto producer = commit.client.substr(0, commit.client.rfind('-')) + "-producer";
+    const auto producer = thread + "-producer";
     if (inexact_.contains(producer) || lives_.unanswered(producer) > 0) return;
-    const auto input = format("{}@{}", commit.partition, commit.offset - 1);
+
     for (auto& [id, running] : running_) {
       const auto& life = lives_.life(id);
-      if (life.producer != producer || life.input != input ||
+      if (life.producer != producer || !is_committed(life) ||
           lives_.history(life.task) != TaskLives::History::clean)
         continue;
       // It reads whole stores, so only commits 1, 2, 4, 8 and so on are checked.
       if (!std::has_single_bit(++running.commits)) continue;
       for (const auto& store : (*running.stores.lock())()) {
-        if (store.digest == 0 || store.digest == digest_up_to(logs_[store.changelog], store.to) ||
-            lives_.losses().grant_in({store.changelog}))
+        if (store.digest == 0 || store.digest == digest_up_to(store.changelog, store.to) ||
+            logs_[store.changelog].has_two_writers || grant_for(store.changelog))
           continue;
         return findings.violation(
             "S-INV-4",

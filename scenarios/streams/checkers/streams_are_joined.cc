@@ -144,7 +144,7 @@ class StreamsAreJoined : public Checker {
            format("task {} pairs the records of {} at {} and {} more often than it received them",
                   life.task, key, paired.left, paired.right),
            lives_.scopes_of(life.application)},
-          lives_.losses().grant_in(lives_.application(life.application).topics));
+          lives_.grant(life.application));
     }
     if (join.told_alone.erase(sides[0]) + join.told_alone.erase(sides[1]) > 0)
       findings.breach({"S-INV-10",

@@ -1,4 +1,4 @@
-// S-INV-18: compares how a task starts and ends, and what is purged, with its committed offsets.
+// S-INV-17, S-INV-18: compares how a task starts and ends, and what is purged, with its committed offsets.
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -15,6 +15,7 @@
 #include "scenarios/kafka/views/kafka_losses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/streams/checkers/checkers.h"
+#include "scenarios/streams/views/committed_work.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -27,10 +28,16 @@ class TasksResumeFromCommits : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     losses_.on_fact(event);
+    work_.on_fact(event);
+    for (const auto& each : work_->just_committed()) {
+      check_once(each, findings);
+      commit(*each.transaction, event.id);
+    }
     if (const auto* taken = event.as<streams::RecordTaken>()) {
       take(*taken, findings);
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
-      if (watched_->contains(committed->group)) commit(*committed, event.id);
+      if (watched_->contains(committed->group) && !watched_->at(committed->group).is_exactly_once)
+        commit(*committed, event.id);
     } else if (const auto* assigned = event.as<streams::TaskAssigned>()) {
       auto& life = lives_[assigned->life] = {assigned->application, assigned->task};
       for (const auto& [partition, input] : inputs_[life.application])
@@ -110,6 +117,30 @@ class TasksResumeFromCommits : public Checker {
     if (input.times.contains(offset)) input.last.stream_time = input.times[offset];
   }
 
+  void check_once(const CommittedWork::Commit& work, Findings& findings) {
+    for (const auto& step : work.steps) {
+      const auto* taken = step.event.as<streams::RecordTaken>();
+      if (taken == nullptr || may_go_back_) continue;
+      const auto& last = inputs_[work.application][taken->partition].last;
+      if (taken->offset < last.offset && !losses_.grant_in(watched_->at(work.application).topics))
+        return findings.violation(
+            "S-INV-17",
+            format("two committed transactions of {} have processed offset {} of {}",
+                   work.application, taken->offset, taken->partition),
+            {last.fact, step.event.id});
+    }
+  }
+
+  // The group coordinator learns of it later than the task.
+  void commit(const TransactionLog::Transaction& transaction, sim::EventId id) {
+    if (work_->history().grant_for(transaction)) may_go_back_ = true;
+    for (const auto& each : transaction.offsets)
+      commit(
+          kafka::OffsetCommitted{
+              .group = each.group, .partition = to_string(each.partition), .offset = each.offset},
+          id);
+  }
+
   void take(const streams::RecordTaken& taken, Findings& findings) {
     auto& life = lives_[taken.life];
     auto& time = inputs_[life.application][taken.partition]
@@ -159,6 +190,7 @@ class TasksResumeFromCommits : public Checker {
 
   Watched watched_;
   KafkaLosses losses_;
+  sim::SharedView<CommittedWork> work_;
   std::map<std::string, std::map<std::string, Input>> inputs_;  // by application and partition
   std::map<std::int64_t, Life> lives_;
   std::set<std::string> coordinated_;  // partitions of __consumer_offsets

@@ -1,5 +1,6 @@
 #include "scenarios/streams/ledger/streams_flows.h"
 
+#include <set>
 #include <utility>
 
 #include "models/streams/facts.h"
@@ -21,9 +22,10 @@ Outcome why_dropped(const streams::RecordDropped& dropped, bool has_key, sim::Ev
 }  // namespace
 
 void StreamsFlows::set_inputs(const std::string& application,
-                              const std::vector<std::string>& topics) {
+                              const std::vector<std::string>& topics, bool is_exactly_once) {
   for (const auto& topic : topics)
-    readers_.add({"stream", "streams " + application, application, topic});
+    readers_.add({"stream", "streams " + application, application, topic}).is_transactional =
+        is_exactly_once;
   for (auto& reader : readers_.all()) {
     if (reader.options().to == "streams " + application)
       reader.is_hidden = !contains(topics, reader.options().topic);
@@ -31,6 +33,28 @@ void StreamsFlows::set_inputs(const std::string& application,
 }
 
 void StreamsFlows::on_fact(const sim::TraceEvent& event) {
+  work_.on_fact(event);
+  if (!work_->is_held()) apply(event);
+  for (const auto& commit : work_->just_committed()) apply(commit);
+}
+
+// S-INV-17: what a transaction has processed counts, whichever offsets it has.
+void StreamsFlows::apply(const CommittedWork::Commit& commit) {
+  std::set<std::string> partitions;
+  for (const auto& step : commit.steps) {
+    apply(step.event);
+    if (const auto* taken = step.event.as<streams::RecordTaken>())
+      partitions.insert(taken->partition);
+  }
+  for (const auto& partition : partitions)
+    readers_.visit(commit.application, partition,
+                   [&](TopicReader& reader, const PartitionRecords& records) {
+                     reader.add_to_transaction(records, INT64_MAX, commit.transaction->began);
+                     reader.commit_transaction(records, *commit.transaction);
+                   });
+}
+
+void StreamsFlows::apply(const sim::TraceEvent& event) {
   using Records = const PartitionRecords&;
   if (const auto* taken = event.as<streams::RecordTaken>()) {
     auto& task = tasks_.at(taken->life);

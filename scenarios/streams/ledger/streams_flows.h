@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "scenarios/kafka/ledger/readers.h"
+#include "scenarios/streams/views/committed_work.h"
 
 namespace logquake::scenario::ledger {
 
@@ -14,7 +15,8 @@ class StreamsFlows {
  public:
   explicit StreamsFlows(Readers& readers) : readers_(readers) {}
   /// The application reads these topics from now on, and those that it read before no more.
-  void set_inputs(const std::string& application, const std::vector<std::string>& topics);
+  void set_inputs(const std::string& application, const std::vector<std::string>& topics,
+                  bool is_exactly_once);
   void on_fact(const sim::TraceEvent& event);
 
  private:
@@ -24,7 +26,11 @@ class StreamsFlows {
     std::int64_t offset = 0;
   };
 
+  void apply(const sim::TraceEvent& event);
+  void apply(const CommittedWork::Commit& commit);
+
   Readers& readers_;
+  sim::SharedView<CommittedWork> work_;
   std::map<std::int64_t, Task> tasks_;  // by life
 };
 

@@ -26,6 +26,8 @@ Watched watch_applications(const StreamsPlan& plan) {
     auto& watched = all[application.id()];
     watched.has_cache = application.config.cache_bytes > 0;
     watched.topics = {application.id() + '-', std::string(kafka::offsets_topic)};
+    watched.is_exactly_once = application.config.is_exactly_once;
+    if (watched.is_exactly_once) watched.topics.emplace(kafka::transactions_topic);
     const auto topology = application.topology();
     const auto& nodes = topology.nodes();
     const bool keeps_times =
@@ -46,15 +48,25 @@ Watched watch_applications(const StreamsPlan& plan) {
 }
 
 void TaskLives::on_fact(const sim::TraceEvent& event) {
-  losses_.on_fact(event);
-  redeliveries_.on_fact(event);
+  // An older event is a committed step, which the shared views have seen already.
+  if (event.id >= latest_) {
+    latest_ = event.id;
+    losses_.on_fact(event);
+    redeliveries_.on_fact(event);
+    work_.on_fact(event);
+  }
   if (const auto* taken = event.as<streams::RecordTaken>()) {
     auto& life = lives_.at(taken->life);
     life.has_worked = true;
     life.input = format("{}@{}", taken->partition, taken->offset);
     life.wall_clock = taken->wall_clock;
     auto& task = tasks_.at(life.task);
-    if (task.lives.back() != taken->life) task.history = History::zombie;
+    if (application(life.application).is_exactly_once) {
+      // An earlier life's commit may complete after this one was assigned.
+      for (const auto id : task.lives) lives_.at(id).is_first &= id == taken->life;
+    } else if (task.lives.back() != taken->life) {
+      task.history = History::zombie;
+    }
   } else if (const auto* sent = event.as<kafka::client::RecordSent>()) {
     ++unanswered_[sent->client][sent->session];
   } else if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
@@ -67,7 +79,7 @@ void TaskLives::on_fact(const sim::TraceEvent& event) {
     const auto name = format("{} of {}", assigned->task, assigned->application);
     auto& task = tasks_[name];
     task.application = assigned->application;
-    note_overlap(task);
+    if (!application(task.application).is_exactly_once) note_overlap(task);
     const bool is_first =
         std::ranges::none_of(task.lives, [this](auto id) { return life(id).has_worked; });
     lives_[assigned->life] = {assigned->application, name, assigned->instance,
@@ -127,7 +139,8 @@ std::int64_t TaskLives::unanswered(const std::string& producer) const {
 std::vector<std::string> TaskLives::scopes_of(const std::string& application_id) const {
   std::vector scopes{report::group_scope(application_id)};
   for (const auto& topic : application(application_id).topics) {
-    if (!topic.ends_with('-') && topic != kafka::offsets_topic)
+    if (!topic.ends_with('-') && topic != kafka::offsets_topic &&
+        topic != kafka::transactions_topic)
       scopes.push_back(report::topic_scope(topic));
   }
   return scopes;
@@ -138,7 +151,12 @@ void TaskLives::accuse(Findings& findings, const std::string& application_id, st
   KafkaLosses::judge(findings,
                      {std::move(clause), report::Harm::loss, std::move(message),
                       scopes_of(application_id), 1, std::move(facts)},
-                     losses_.grant_in(application(application_id).topics));
+                     grant(application_id));
+}
+
+Grant TaskLives::grant(const std::string& application_id) const {
+  const auto torn = work_->why_torn(application_id);
+  return torn ? torn : losses_.grant_in(application(application_id).topics);
 }
 
 }  // namespace logquake::scenario

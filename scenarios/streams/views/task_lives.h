@@ -10,6 +10,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/kafka_losses.h"
 #include "scenarios/kafka/views/redeliveries.h"
+#include "scenarios/streams/views/committed_work.h"
 #include "scenarios/streams/views/watched_applications.h"
 
 namespace logquake::scenario {
@@ -17,7 +18,7 @@ namespace logquake::scenario {
 class TaskLives {
  public:
   enum class History : std::uint8_t {
-    clean,    // each life ended with a commit
+    clean,    // each life ended with a commit, or its transaction was aborted
     crashed,  // records may have been processed again
     zombie,   // an earlier life may have written after a later one began (S-EOS-9)
   };
@@ -51,6 +52,13 @@ class TaskLives {
   /// The application's group, and the topics that it reads.
   std::vector<std::string> scopes_of(const std::string& application) const;
   const KafkaLosses& losses() const { return losses_; }
+  const CommittedWork& work() const { return *work_; }
+  /// Why Kafka may have lost a part of what the application has committed.
+  Grant grant(const std::string& application) const;
+  /// The same for an exactly-once application; nothing for any other.
+  Grant why_inexact(const std::string& id) const {
+    return application(id).is_exactly_once ? grant(id) : Grant{};
+  }
   /// Whether the application read records again below an offset that it had committed.
   bool has_reread(const std::string& application) const {
     return redeliveries_->has_any(application);
@@ -70,6 +78,8 @@ class TaskLives {
 
   Watched watched_;
   KafkaLosses losses_;
+  sim::SharedView<CommittedWork> work_;
+  sim::EventId latest_;
   sim::SharedView<Redeliveries> redeliveries_;
   std::map<std::int64_t, Life> lives_;
   std::map<std::string, Task> tasks_;

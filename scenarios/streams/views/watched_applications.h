@@ -19,6 +19,7 @@ struct WatchedApplication {
   std::map<std::string, WatchedOperator> operators{};  // by node; none where the topology changes
   std::set<std::string> topics{};                      // that it rests on, for KafkaLosses
   bool has_cache = false;
+  bool is_exactly_once = false;
 };
 
 using Watched = std::shared_ptr<const std::map<std::string, WatchedApplication>>;

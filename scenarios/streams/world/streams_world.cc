@@ -33,7 +33,10 @@ class StreamsWorld : public World {
     for (const auto& application : plan.applications) add(application);
     if (auto* readers = platform.readers()) {
       flows_ = platform.listening(std::make_shared<ledger::StreamsFlows>(*readers));
-      for (const auto& [id, versions] : sources_) flows_->set_inputs(id, versions.front());
+      for (const auto& [id, versions] : sources_)
+        flows_->set_inputs(id, versions.front(),
+                           std::ranges::find(plan.applications, id, &StreamsApplication::id)
+                               ->config.is_exactly_once);
     }
     auto& injector = platform.simulation.injector();
     injector.add_role("owner-of", [instances = instances_](std::string_view task) {
@@ -55,7 +58,9 @@ class StreamsWorld : public World {
             return Error{ErrorCode::not_found,
                          format("{} is no application with the key `upgraded`", id)};
           instances->upgraded.emplace(id);
-          if (flows_) flows_->set_inputs(found->id(), sources_.at(found->id()).back());
+          if (flows_)
+            flows_->set_inputs(found->id(), sources_.at(found->id()).back(),
+                               found->config.is_exactly_once);
           for (const auto& node : found->nodes()) instances->all[node].is_to_stop = true;
           return {};
         });
