@@ -20,6 +20,9 @@ add_library(logquake_broker
   zookeeper/zookeeper_schema.cc
   zookeeper/zookeeper_settings.cc
   zookeeper/zookeeper_store.cc
+  coordinator/consumer_group_records.cc
+  coordinator/consumer_group_store.cc
+  coordinator/consumer_groups.cc
   coordinator/group_coordinator.cc
   coordinator/group_deletion.cc
   coordinator/group_offsets.cc

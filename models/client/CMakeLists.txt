@@ -9,8 +9,10 @@ add_library(logquake_client
   consumer.cc
   consumer_core.cc
   consumer_fetching.cc
+  consumer_heartbeat.cc
   consumer_positions.cc
   consumer_rebalancing.cc
+  consumer_reconciling.cc
   facts.cc
   group_membership.cc
   metadata_cache.cc

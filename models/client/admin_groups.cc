@@ -4,11 +4,38 @@
 
 #include "models/client/admin.h"
 #include "models/client/admin_core.h"
+#include "models/protocol/consumer_group_messages.h"
+#include "models/protocol/consumer_protocol.h"
 #include "models/protocol/group_admin.h"
 #include "models/protocol/group_offsets.h"
 #include "models/protocol/list_offsets.h"
 
 namespace logquake::kafka {
+namespace {
+
+/// A KIP-848 group in the form of a classic one; "Dead" if there is none (K-GRP-56).
+Outcome<DescribedGroup> describe_consumer_group(AdminCore& core, const std::string& id) {
+  const auto answer = core.ask_coordinator(id, ConsumerGroupDescribeRequest{{id}});
+  if (!answer) return answer.error();
+  if (answer->groups.empty() || answer->groups.front().error_code == ErrorCode::group_id_not_found)
+    return DescribedGroup{.group_id = id, .group_state = "Dead"};
+  const auto& group = answer->groups.front();
+  if (group.error_code != ErrorCode::none) return kafka::Error{group.error_code, id};
+  DescribedGroup described{{}, id, group.group_state, consumer_protocol_type, group.assignor_name};
+  for (const auto& member : group.members) {
+    ConsumerAssignment assignment;
+    for (const auto& topic : member.assignment.topic_partitions) {
+      for (const auto partition : topic.partitions)
+        assignment.partitions.push_back({topic.topic_name, partition});
+    }
+    described.members.push_back(
+        {member.member_id, member.instance_id, member.client_id, member.client_host,
+         encode(ConsumerSubscription{member.subscribed_topic_names}), encode(assignment)});
+  }
+  return described;
+}
+
+}  // namespace
 
 Outcome<std::vector<ListedGroup>> Admin::list_groups() {
   const auto alive = brokers();
@@ -43,6 +70,8 @@ Outcome<DescribedGroup> Admin::describe_group(const std::string& group) {
     if (!answer) return answer.error();
     if (answer->groups.empty()) return kafka::Error{ErrorCode::group_id_not_found, group};
     auto& described = answer->groups.front();
+    if (described.error_code == ErrorCode::group_id_not_found && described.error_message)
+      return describe_consumer_group(*core_, group);
     if (described.error_code != ErrorCode::none) return kafka::Error{described.error_code, group};
     return std::move(described);
   });

@@ -7,6 +7,7 @@
 
 #include "models/client/config_table.h"
 #include "models/groups/assignors.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_binder.h"
 #include "sim/base/setting_values.h"
@@ -202,6 +203,24 @@ std::vector<std::string> read_assignors(Settings& settings, std::vector<std::str
   return offered;
 }
 
+// Source: K-CON-15.
+void read_group_protocol(Settings& settings, ConsumerConfig& config) {
+  const auto io = settings.bind();
+  std::string protocol;
+  io("group.protocol", protocol);
+  config.uses_consumer_protocol = lower_case(protocol) == "consumer";
+  if (!config.uses_consumer_protocol) return;
+  io("group.remote.assignor", config.remote_assignor);
+  if (const auto& name = config.remote_assignor; name && *name != "uniform" && *name != "range")
+    settings.fail("group.remote.assignor",
+                  format("group.remote.assignor: expected uniform or range, found \"{}\"", *name));
+  for (const auto* name :
+       {"partition.assignment.strategy", "heartbeat.interval.ms", "session.timeout.ms"}) {
+    if (settings.is_set(name))
+      settings.fail(name, format("{} cannot be set when group.protocol=CONSUMER", name));
+  }
+}
+
 ConsumerConfig read_consumer(Settings& settings) {
   ConsumerConfig config;
   const auto io = settings.bind();
@@ -232,6 +251,7 @@ ConsumerConfig read_consumer(Settings& settings) {
   io("isolation.level", isolation);
   config.reads_committed = isolation == "read_committed";
   io("exclude.internal.topics", config.exclude_internal_topics);
+  read_group_protocol(settings, config);
   config.assignors = read_assignors(settings, std::move(config.assignors));
   if (config.heartbeat_interval >= config.session_timeout)
     settings.fail("heartbeat.interval.ms", "Heartbeat must be set lower than the session timeout");

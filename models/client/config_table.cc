@@ -12,12 +12,10 @@ using enum SettingUse;
 constexpr std::string_view buffers = "the simulated network has no such limit";
 constexpr std::string_view bytes = "workloads produce and consume raw bytes";
 constexpr std::string_view checked = "records that are not checked are not modelled";
-constexpr std::string_view consumer_protocol = "only the group protocol of KIP-848 reads it";
 constexpr std::string_view interceptors = "interceptors are not modelled";
 constexpr std::string_view internal = "only Kafka's own components set it";
 constexpr std::string_view kraft_roles = "clients connect to brokers only";
 constexpr std::string_view metrics = "no metrics are gathered";
-constexpr std::string_view new_groups = "the group protocol of KIP-848 is not modelled";
 constexpr std::string_view availability = "a partition is left alone only while it has no leader";
 constexpr std::string_view security = "only connections with SSL or SASL read it";
 constexpr std::string_view security_refused =
@@ -111,9 +109,8 @@ constexpr SettingRow consumer_rows[] = {
     {"fetch.min.bytes", int32, "1", "[0,...]"},
     {"group.id", text, "null"},
     {"group.instance.id", text, "null", "non-empty string"},
-    {"group.protocol", text, "classic", "(case insensitive) [CONSUMER, CLASSIC]", refused,
-     new_groups},
-    {"group.remote.assignor", text, "null", "", without_effect, consumer_protocol},
+    {"group.protocol", text, "classic", "(case insensitive) [CONSUMER, CLASSIC]"},
+    {"group.remote.assignor", text, "null"},
     {"heartbeat.interval.ms", int32, "3000", "[0,...]"},
     {"interceptor.classes", list, "", "", refused, interceptors,
      "io.confluent.monitoring.clients.interceptor.MonitoringConsumerInterceptor"},

@@ -70,8 +70,9 @@ TEST(ProducerConfigs, DeliveryTimeoutCoversLingerAndRequest) {
 }
 
 TEST(ProducerConfigs, WhatIsNotModelledIsRefusedByName) {
-  EXPECT_EQ(producer_complaint({{"transactional.id", "t"}}),
-            "transactional.id: transactions are not modelled; expected no value, found \"t\"");
+  EXPECT_EQ(producer_complaint({{"interceptor.classes", "t"}})
+                .find("interceptor.classes: interceptors are not modelled"),
+            0U);
 }
 
 TEST(ProducerConfigs, UnknownNamesAreListedNotRefused) {
@@ -101,6 +102,13 @@ TEST(ConsumerConfigs, ComplainInKafkasWords) {
             "read_committed, read_uncommitted");
   EXPECT_EQ(consumer_complaint({{"enable.auto.commit", "true"}}),
             "enable.auto.commit cannot be set to true when default group id (null) is used.");
+}
+
+TEST(ConsumerConfigs, LeaveTheSessionToTheBrokerWithTheConsumerProtocol) {  // K-CON-15
+  Config config{{"bootstrap.servers", "b:9092"}, {"group.protocol", "CONSUMER"}};
+  EXPECT_TRUE(parse_consumer_config(config).value().uses_consumer_protocol);
+  config["session.timeout.ms"] = "45000";
+  EXPECT_TRUE(parse_consumer_config(config).is(ErrorCode::invalid_config));
 }
 
 TEST(ConsumerConfigs, TakeAssignorsByEitherOfTheirNames) {

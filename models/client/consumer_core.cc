@@ -57,6 +57,8 @@ ConsumerCore::ConsumerCore(sim::Node& node, const ConsumerConfig& config)
         return assign_members(protocol, members);
       },
       changed_);
+  if (config.uses_consumer_protocol)
+    heartbeat_ = std::make_unique<ConsumerHeartbeat>(cluster_, config_, *group_, changed_);
 }
 
 void ConsumerCore::start() {
@@ -65,7 +67,8 @@ void ConsumerCore::start() {
   node_.spawn(name + "/metadata", [self] { self->keep_metadata(); });
   node_.spawn(name + "/offsets", [self] { self->keep_offsets(); });
   if (!group_) return;
-  node_.spawn(name + "/group", [self] { self->group_->run(); });
+  node_.spawn(name + "/group",
+              [self] { self->heartbeat_ ? self->run_heartbeats() : self->group_->run(); });
   node_.spawn(name + "/commit", [self] { self->keep_committing(); });
 }
 
@@ -107,6 +110,7 @@ Outcome<> ConsumerCore::subscribe(std::vector<std::string> topics, RebalanceList
   mode_ = Mode::subscribed;
   topics_ = {topics.begin(), topics.end()};
   forget_pattern();
+  if (heartbeat_) extract_remote_regex();
   listener_ = std::move(listener);
   next_auto_commit_ = node_.now() + config_.auto_commit_interval;
   want_topics();
@@ -132,8 +136,7 @@ Outcome<> ConsumerCore::assign(const std::vector<TopicPartition>& partitions) {
 
 void ConsumerCore::unsubscribe() {
   if (mode_ == Mode::subscribed) {
-    prepare_leave();
-    group_->leave(config_.client.request_timeout);
+    leave_group(config_.client.request_timeout);
     is_prepared_ = false;
   }
   positions_.assign({});
@@ -146,6 +149,7 @@ void ConsumerCore::unsubscribe() {
 
 void ConsumerCore::forget_pattern() {
   pattern_.reset();
+  remote_regex_.clear();
   cluster_.want_all(false);
 }
 
@@ -188,7 +192,8 @@ Outcome<std::vector<ConsumerRecord>> ConsumerCore::poll(Duration timeout) {
     if (std::exchange(has_news_, false)) wake();  // its partitions were given up meanwhile
     const auto left = deadline - node_.now();
     if (left <= Duration::zero()) break;
-    changed_.wait(left);
+    // Time spent inside poll() does not count against max.poll.interval.ms.
+    changed_.wait(heartbeat_ ? std::min(left, config_.max_poll_interval / 2) : left);
   }
   auto records = positions_.take(node_.buggify(short_poll) ? 1 : config_.max_poll_records);
   for (auto& each : records) {
@@ -348,8 +353,7 @@ void ConsumerCore::close(Duration timeout) {
   if (is_closed_) return;
   await_async_commits(timeout);
   if (mode_ == Mode::subscribed) {
-    prepare_leave();
-    group_->leave(timeout);
+    leave_group(timeout);
   } else if (mode_ == Mode::assigned && config_.enable_auto_commit) {
     to_commit_.reset();
     (void)group_->commit(positions_.consumed(), false, timeout);
@@ -361,6 +365,7 @@ void ConsumerCore::abandon() {
   if (is_closed_) return;
   is_closed_ = true;
   if (group_) group_->close();
+  if (heartbeat_) heartbeat_->close();
   commit_wanted_.notify_all();
   cluster_.wake();
   wake();

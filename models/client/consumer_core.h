@@ -11,6 +11,7 @@
 
 #include "models/client/cluster_client.h"
 #include "models/client/consumer.h"
+#include "models/client/consumer_heartbeat.h"
 #include "models/client/consumer_positions.h"
 #include "models/client/group_membership.h"
 #include "models/client/read_replicas.h"
@@ -73,6 +74,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
     bool resets_at_new_leader = false;
     bool sticks_at_any_price = false;
     std::vector<TopicPartition> still_read{};  // of what it says it has given up
+    std::optional<Uuid> late_topic{};
   };
   struct AsyncCommit {
     Offsets offsets{};
@@ -103,6 +105,9 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   void revoke(const std::vector<TopicPartition>& revoked);
   void lose_partitions();
   Outcome<> take_assignment();
+  void start_reading(const std::vector<TopicPartition>& assigned,
+                     const std::vector<TopicPartition>& added);
+  void leave_group(Duration timeout);
   void watch_topics_of(const std::vector<JoinGroupMember>& members);
   std::map<std::string, Bytes> assign_members(const std::string& protocol,
                                               const std::vector<JoinGroupMember>& members);
@@ -112,6 +117,13 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   void settle_next_commit();
   void tell_commits();
   void await_async_commits(Duration timeout);
+
+  // With group.protocol=consumer.
+  void extract_remote_regex();
+  void run_heartbeats();
+  Outcome<> keep_consumer_group();
+  ConsumerHeartbeat::Owned named_target();
+  void reconcile();
 
   // Positions and fetches; whether something was done, nothing where it failed.
   std::vector<TopicPartition> led_by(BrokerId broker,
@@ -147,6 +159,8 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   std::optional<OwnAssignor> own_assignor_;  // offered instead
   RebalanceProtocol protocol_ = RebalanceProtocol::eager;
   MemberMemory memory_;
+  std::unique_ptr<ConsumerHeartbeat> heartbeat_;  // only with group.protocol=consumer
+  std::string remote_regex_;
   ConsumerGroupMetadata group_metadata_;
   Mode mode_ = Mode::idle;
   std::set<std::string> topics_;         // subscribed

@@ -34,6 +34,7 @@ Assignments assign_without_moving(const std::map<std::string, std::int32_t>& par
 
 // Source: K-CON-3.
 Outcome<> ConsumerCore::keep_group() {
+  if (heartbeat_) return keep_consumer_group();
   group_->note_poll();
   if (group_->take_lost()) lose_partitions();
   if (auto fatal = group_->take_fatal()) return *fatal;
@@ -160,6 +161,12 @@ Outcome<> ConsumerCore::take_assignment() {
   } else {
     memory_.on_assigned(*find_assignor(group_->protocol()), assigned, group_->generation());
   }
+  start_reading(assigned, rebalance.added);
+  return {};
+}
+
+void ConsumerCore::start_reading(const std::vector<TopicPartition>& assigned,
+                                 const std::vector<TopicPartition>& added) {
   mistakes_.still_read = without(mistakes_.still_read, assigned);
   auto read = assigned;
   read.insert(read.end(), mistakes_.still_read.begin(), mistakes_.still_read.end());
@@ -174,10 +181,9 @@ Outcome<> ConsumerCore::take_assignment() {
                           [this](const auto& each) { return !cluster_.metadata().leader(each); }))
     cluster_.wake();
   is_in_on_assigned_ = true;
-  if (listener_.on_assigned) listener_.on_assigned(rebalance.added);
+  if (listener_.on_assigned) listener_.on_assigned(added);
   is_in_on_assigned_ = false;
   wake();
-  return {};
 }
 
 std::map<std::string, std::int32_t> ConsumerCore::partition_counts(

@@ -71,6 +71,12 @@ void GroupMembership::close() {
   changed_.notify_all();
 }
 
+void GroupMembership::commit_as(const std::string& member_id, Generation epoch) {
+  is_classic_ = false;
+  member_id_ = member_id;
+  generation_ = epoch;
+}
+
 void GroupMembership::back_off() { node_.sleep_for(cluster_.config().retry_backoff); }
 
 void GroupMembership::fail(ErrorCode error, const std::string& deed) {
@@ -337,7 +343,7 @@ Outcome<> GroupMembership::commit_once(const Offsets& offsets, bool as_member) {
 
 Outcome<> GroupMembership::on_commit_error(ErrorCode error, const TopicPartition& partition) {
   if (concerns_coordinator(error)) forget_coordinator();
-  switch (error) {
+  switch (is_classic_ ? error : ErrorCode::none) {
     case ErrorCode::rebalance_in_progress:
       is_rejoin_wanted_ = true;
       break;

@@ -83,12 +83,19 @@ class GroupMembership {
   /// The committed offsets. Blocks; retries for `timeout`.
   Outcome<Offsets> committed(const std::vector<TopicPartition>& partitions, Duration timeout);
 
+  // ---- for ConsumerHeartbeat, which takes the place of run() and join() ----
+
+  /// Commits are sent as this member from now on, and their errors no longer change the membership.
+  void commit_as(const std::string& member_id, Generation epoch);
+  /// Blocks unless the coordinator is known.
+  Outcome<> find_coordinator();
+  /// Null while it is unknown.
+  Channel* coordinator();
+  void forget_coordinator() { coordinator_.reset(); }
+
  private:
   enum class Phase : std::uint8_t { unjoined, joining, stable };
 
-  Channel* coordinator();
-  Outcome<> find_coordinator();
-  void forget_coordinator() { coordinator_.reset(); }
   void join_once();
   bool sync(Channel& channel, const JoinGroupResponse& joined);
   void on_join_error(ErrorCode error, const std::string& member_id);
@@ -108,6 +115,7 @@ class GroupMembership {
   std::vector<JoinGroupProtocol> protocols_;
   std::string member_id_;
   Generation generation_ = no_generation;
+  bool is_classic_ = true;
   bool is_leader_ = false;
   bool is_rejoin_wanted_ = false;
   bool is_lost_ = false;

@@ -127,4 +127,11 @@ bool MetadataCache::is_incomplete(const std::set<std::string>& wanted) const {
   return false;
 }
 
+std::optional<std::string> MetadataCache::topic_name(const Uuid& id) const {
+  for (const auto& [name, topic] : topics_) {
+    if (topic.id == id) return name;
+  }
+  return std::nullopt;
+}
+
 }  // namespace logquake::kafka

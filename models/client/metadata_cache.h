@@ -36,6 +36,8 @@ class MetadataCache {
   std::optional<std::int32_t> partition_count(const std::string& topic) const;
   /// Every topic known, in order of names.
   std::vector<std::string> topics() const;
+  /// Nothing for an unknown topic id.
+  std::optional<std::string> topic_name(const Uuid& id) const;
   /// What the last answer said of the topic: NONE, or why it is unusable.
   ErrorCode topic_error(const std::string& topic) const;
   std::optional<sim::Address> address(BrokerId broker) const;

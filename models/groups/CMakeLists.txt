@@ -1,10 +1,13 @@
 add_library(logquake_groups
   assignors.cc
   balancing.cc
+  classic_members.cc
+  consumer_group.cc
   group.cc
   join_phase.cc
   member_memory.cc
   rebalance.cc
+  server_assignors.cc
   static_members.cc
   sticky_assignor.cc)
 add_library(logquake::groups ALIAS logquake_groups)
@@ -15,6 +18,7 @@ target_link_libraries(logquake_groups PUBLIC logquake::protocol PRIVATE logquake
 logquake_test(client
   SOURCES
     assignors_test.cc
+    consumer_group_test.cc
     group_test.cc
     join_phase_test.cc
     member_memory_test.cc

@@ -287,6 +287,12 @@ GroupEffects Group::unload() {
   return effects;
 }
 
+GroupEffects Group::rebalance(std::string why, Instant now) {
+  GroupEffects effects;
+  prepare_rebalance(std::move(why), now, effects);
+  return effects;
+}
+
 // ---- helpers ----
 
 void Group::change_to(GroupState state, std::string why, GroupEffects& effects) {

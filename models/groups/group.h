@@ -174,6 +174,8 @@ class Group {
   GroupEffects on_time(Instant now);
   /// The coordinator gives the group up: whoever waits is told NOT_COORDINATOR (K-GRP-17).
   GroupEffects unload();
+  /// Starts a rebalance in a stable group (K-GRP-56).
+  GroupEffects rebalance(std::string why, Instant now);
 
  private:
   struct Member {

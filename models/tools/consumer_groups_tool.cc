@@ -189,7 +189,7 @@ class ConsumerGroupsTool {
       return true;
     }
     if (state == "Empty") run_.print(format("\nConsumer group '{}' has no active members.", group));
-    if (state == "PreparingRebalance" || state == "CompletingRebalance")
+    if (state.ends_with("Rebalance") || state == "Assigning" || state == "Reconciling")
       run_.print(format("\nWarning: Consumer group '{}' is rebalancing.", group));
     if (arguments_.has("state")) {
       describe_state(*described);

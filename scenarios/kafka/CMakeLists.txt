@@ -4,6 +4,7 @@ logquake_library(kafka_system
     checkers/answers_in_time.cc
     checkers/catalog.cc
     checkers/committed_offsets_exist.cc
+    checkers/consumer_groups.cc
     checkers/controller_epochs.cc
     checkers/controllers_take_turns.cc
     checkers/epochs_match.cc
@@ -79,6 +80,7 @@ logquake_test(systems
     checkers/acked_records_survive_test.cc
     checkers/answers_in_time_test.cc
     checkers/committed_offsets_exist_test.cc
+    checkers/consumer_groups_test.cc
     checkers/controller_epochs_test.cc
     checkers/controllers_take_turns_test.cc
     checkers/epochs_match_test.cc

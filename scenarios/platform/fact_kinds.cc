@@ -1,12 +1,14 @@
 #include "scenarios/platform/fact_kinds.h"
 
 #include "harness/scenario/thread_reader.h"
+#include "models/broker/consumer_group_facts.h"
 #include "models/broker/facts.h"
 #include "models/broker/follower_facts.h"
 #include "models/broker/leader_facts.h"
 #include "models/broker/request_faults.h"
 #include "models/broker/transaction_facts.h"
 #include "models/client/facts.h"
+#include "models/client/member_facts.h"
 #include "models/client/transaction_facts.h"
 #include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/facts.h"
@@ -28,13 +30,13 @@ namespace logquake::scenario {
 std::vector<sim::FactShape> kafka_facts() {
   using WorkloadFacts = sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered,
                                       CommandRan, BatchAcknowledgedOutside, ChangeAnsweredOutside>;
-  auto facts = sim::shapes_of<kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts,
-                              kafka::LeaderFacts, kafka::ReplicationFacts, kafka::RequestFaultFacts,
-                              kafka::StorageFacts, kafka::TopicFacts, kafka::kraft::KraftFacts,
-                              kafka::TransactionFacts, kafka::client::TransactionFacts,
-                              kafka::client::ClientFacts, connect::ConnectFacts,
-                              connect::WorkerGroupFacts, connect::JdbcFacts, connect::CdcFacts,
-                              database::DatabaseFacts, database::ReplicaFacts, WorkloadFacts>();
+  auto facts = sim::shapes_of<
+      kafka::ClusterFacts, kafka::FollowerFacts, kafka::GroupFacts, kafka::LeaderFacts,
+      kafka::ReplicationFacts, kafka::RequestFaultFacts, kafka::StorageFacts, kafka::TopicFacts,
+      kafka::kraft::KraftFacts, kafka::TransactionFacts, kafka::client::TransactionFacts,
+      kafka::client::ClientFacts, kafka::ConsumerGroupFacts, kafka::client::MemberFacts,
+      connect::ConnectFacts, connect::WorkerGroupFacts, connect::JdbcFacts, connect::CdcFacts,
+      database::DatabaseFacts, database::ReplicaFacts, WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))
       facts.push_back(std::move(fact));  // no recipe runs here

@@ -18,6 +18,7 @@
 #include "models/database/defects.h"
 #include "models/database/probes.h"
 #include "models/database/wire/message_title.h"
+#include "models/groups/consumer_group_defects.h"
 #include "models/kraft/defects.h"
 #include "models/protocol/message_title.h"
 #include "models/protocol/probes.h"
@@ -83,8 +84,8 @@ class KafkaKit : public Kit {
     return concatenated<sim::Defect>(
         zookeeper::quorum_defects, zookeeper::zab_defects, kafka::log_defects,
         kafka::replication_defects, kafka::group_defects, kafka::client_defects,
-        kafka::kraft::kraft_defects, kafka::transaction_defects, kafka::transaction_client_defects,
-        database::database_defects, connect::connect_defects);
+        kafka::consumer_group_defects, kafka::kraft::kraft_defects, kafka::transaction_defects,
+        kafka::transaction_client_defects, database::database_defects, connect::connect_defects);
   }
   std::vector<sim::Probe> probes() const override {
     return concatenated<sim::Probe>(

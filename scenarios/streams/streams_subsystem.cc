@@ -67,6 +67,9 @@ void read_streams_settings(TableReader& table, const ClusterPlan& kafka,
   consumer["group.id"] = id;
   if (const auto read = kafka::parse_consumer_config(consumer); !read)
     table.fail("properties", read.error().message);
+  else if (read->uses_consumer_protocol)
+    table.fail("properties",
+               "Kafka Streams cannot use group.protocol=consumer: it has its own assignor");
   const auto writing = kafka::parse_producer_config(producer);
   if (!writing) return table.fail("properties", writing.error().message);
   if (!config.is_exactly_once) {

@@ -6,6 +6,7 @@
 #include "models/broker/group_facts.h"
 #include "models/broker/probes.h"
 #include "models/protocol/consumer_protocol.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
@@ -64,7 +65,12 @@ GroupCoordinator::GroupCoordinator(sim::Node& node, const BrokerConfig& config, 
       groups_(node, config, logs, std::move(services.append),
               [this](GroupEntry& entry) { perform(entry, entry.group.unload()); }),
       offsets_(node, config, groups_, std::move(services.exists)),
-      member_ids_(node.random().split("member-ids")) {}
+      member_ids_(node.random().split("member-ids")) {
+  if (!config.release.features.consumer_groups) return;
+  groups_.serve_consumer_groups(
+      {std::move(services.topics), std::move(services.append_in_epoch),
+       [this](GroupEntry& entry) { state_consumer_group(entry, false); }});
+}
 
 void GroupCoordinator::start() {
   groups_.start();
@@ -109,16 +115,22 @@ JoinGroupResponse GroupCoordinator::join(const JoinGroupRequest& request,
   JoinGroupRequest complete = request;
   if (complete.rebalance_timeout_ms < 0)
     complete.rebalance_timeout_ms = complete.session_timeout_ms;
+  GroupEntry& entry = groups_.find_or_create(request.group_id);
+  JoinContext context{
+      .tag = {},
+      .client_id = client.client_id,
+      .client_host = client.host,
+      .new_member_id = request.member_id.empty()
+                           ? new_member_id(request.group_instance_id.value_or(client.client_id))
+                           : "",
+      .requires_member_id = client.joins_twice};
+  if (entry.consumers && entry.is_empty()) convert_to_classic(entry, std::nullopt);
+  if (entry.consumers)
+    return respond(entry, client, [&](ConsumerGroup& group, const auto& at) {
+      return group.join(complete, context, at);
+    });
   return wait_for(joining_, [&](ReplyTag tag) {
-    GroupEntry& entry = groups_.find_or_create(request.group_id);
-    const JoinContext context{
-        .tag = tag,
-        .client_id = client.client_id,
-        .client_host = client.host,
-        .new_member_id = request.member_id.empty()
-                             ? new_member_id(request.group_instance_id.value_or(client.client_id))
-                             : "",
-        .requires_member_id = client.joins_twice};
+    context.tag = tag;
     perform(entry, entry.group.join(complete, context, node_.now()));
   });
 }
@@ -131,6 +143,9 @@ SyncGroupResponse GroupCoordinator::sync(const SyncGroupRequest& request, bool n
   if (error == ErrorCode::coordinator_load_in_progress) error = ErrorCode::rebalance_in_progress;
   if (error != ErrorCode::none) return refuse(error);
   if (groups_.find(request.group_id) == nullptr) return refuse(ErrorCode::unknown_member_id);
+  if (GroupEntry* mixed = groups_.find(request.group_id); mixed->consumers)
+    return respond(*mixed, {},
+                   [&](ConsumerGroup& group, const auto& at) { return group.sync(request, at); });
   return wait_for(syncing_, [&](ReplyTag tag) {
     GroupEntry* entry = groups_.find(request.group_id);
     perform(*entry, entry->group.sync(request, tag, node_.now()));
@@ -143,6 +158,10 @@ HeartbeatResponse GroupCoordinator::heartbeat(const HeartbeatRequest& request) {
   if (error != ErrorCode::none) return {.error_code = error};
   GroupEntry* entry = groups_.find(request.group_id);
   if (entry == nullptr) return {.error_code = ErrorCode::unknown_member_id};
+  if (entry->consumers)
+    return respond(*entry, {}, [&](ConsumerGroup& group, const auto& at) {
+      return group.heartbeat(request, at);
+    });
   return {.error_code = entry->group.heartbeat(request.member_id, request.generation_id,
                                                node_.now(), request.group_instance_id)};
 }
@@ -150,6 +169,9 @@ HeartbeatResponse GroupCoordinator::heartbeat(const HeartbeatRequest& request) {
 LeaveGroupResponse GroupCoordinator::leave(const LeaveGroupRequest& request) {
   if (const auto error = groups_.check(request.group_id, false); error != ErrorCode::none)
     return {.error_code = error};
+  if (GroupEntry* mixed = groups_.find(request.group_id); mixed != nullptr && mixed->consumers)
+    return respond(*mixed, {},
+                   [&](ConsumerGroup& group, const auto& at) { return group.leave(request, at); });
   LeaveGroupResponse response;
   for (const auto& leaving : request.members) {
     ErrorCode error = ErrorCode::unknown_member_id;
@@ -244,15 +266,22 @@ void GroupCoordinator::state_assignment(const GroupEntry& entry) {
 
 void GroupCoordinator::store(const Place& place, const StoreGroup& what) {
   const Timestamp now = wall_clock();
+  // A conversion from a KIP-848 group has to be in the log first.
+  const auto conversion = groups_.await_saved(place);
+  if (const GroupEntry* current = groups_.find(place); current != nullptr && current->consumers)
+    return;
   const auto appended =
-      groups_.append(place, {group_record(place.group, StoredGroup{what.snapshot, now}, now)});
+      conversion != ErrorCode::none
+          ? Outcome<Offset>(Error{conversion})
+          : groups_.append(place,
+                           {group_record(place.group, StoredGroup{what.snapshot, now}, now)});
   node_.yield(between_store_and_answer);
   GroupEntry* entry = groups_.find(place);
   if (entry == nullptr) {
     node_.probe(unloaded_while_storing);
     return;  // whoever waited was told when the group was unloaded
   }
-  if (!what.awaits_answer) return;
+  if (!what.awaits_answer || entry->consumers) return;
   const ErrorCode error = appended.ok() ? ErrorCode::none : store_error(appended.error().code);
   if (!what.swapped_in.empty())
     return perform(*entry, entry->group.swap_stored(what.swapped_in, error, node_.now()));
@@ -266,7 +295,7 @@ void GroupCoordinator::run_timers() {
   while (true) {
     std::optional<Instant> next;
     groups_.for_each([&](const GroupEntry& entry) {
-      const auto deadline = entry.group.next_deadline();
+      const auto deadline = entry.next_deadline();
       if (deadline) next = next ? std::min(*next, *deadline) : *deadline;
     });
     const Instant now = node_.now();
@@ -275,21 +304,30 @@ void GroupCoordinator::run_timers() {
       continue;
     }
     groups_.for_each([&](GroupEntry& entry) {
-      const auto deadline = entry.group.next_deadline();
-      if (deadline && *deadline <= now) perform(entry, entry.group.on_time(now));
+      const auto deadline = entry.next_deadline();
+      if (!deadline || *deadline > now) return;
+      if (entry.consumers) return apply(entry, {}, &ConsumerGroup::on_time);
+      perform(entry, entry.group.on_time(now));
     });
   }
 }
 
 // ---- looking at groups ----
 
-DescribeGroupsResponse GroupCoordinator::describe(const DescribeGroupsRequest& request) const {
+DescribeGroupsResponse GroupCoordinator::describe(const DescribeGroupsRequest& request,
+                                                  bool refuses_unknown) const {
   DescribeGroupsResponse response;
   for (const auto& id : request.groups) {
     DescribedGroup described{.error_code = groups_.check(id, true), .group_id = id};
     const GroupEntry* entry = groups_.find(id);
-    if (described.error_code == ErrorCode::none && entry == nullptr) described.group_state = "Dead";
-    if (entry != nullptr) {
+    if (described.error_code == ErrorCode::none && (entry == nullptr || entry->consumers)) {
+      described.group_state = "Dead";
+      if (refuses_unknown) {
+        described.error_code = ErrorCode::group_id_not_found;
+        described.error_message = logquake::format(
+            "Group {} {}.", id, entry == nullptr ? "not found" : "is not a classic group");
+      }
+    } else if (entry != nullptr) {
       const Group& group = entry->group;
       const bool is_stable = group.state() == GroupState::stable;
       described.group_state = name_of(group.state());
@@ -312,14 +350,24 @@ DescribeGroupsResponse GroupCoordinator::describe(const DescribeGroupsRequest& r
 
 ListGroupsResponse GroupCoordinator::list(const ListGroupsRequest& request) const {
   ListGroupsResponse response;
-  const auto& filter = request.states_filter;
+  const bool has_types = config_.release.features.consumer_groups;
+  const auto passes = [has_types](const std::vector<std::string>& filter,
+                                  const std::string& value) {
+    return filter.empty() || std::ranges::any_of(filter, [&](const std::string& each) {
+             return has_types ? lower_case(each) == lower_case(value) : each == value;
+           });
+  };
   if (groups_.is_loading()) response.error_code = ErrorCode::coordinator_load_in_progress;
   groups_.for_each([&](const GroupEntry& entry) {
     const Group& group = entry.group;
-    const std::string state(name_of(group.state()));
-    if (!filter.empty() && std::find(filter.begin(), filter.end(), state) == filter.end()) return;
+    const std::string type = entry.consumers ? "consumer" : has_types ? "classic" : "";
+    if (!passes(request.states_filter, entry.state()) || !passes(request.types_filter, type))
+      return;
     response.groups.push_back(
-        {.group_id = group.id(), .protocol_type = group.protocol_type(), .group_state = state});
+        {.group_id = group.id(),
+         .protocol_type = entry.consumers ? consumer_protocol_type : group.protocol_type(),
+         .group_state = entry.state(),
+         .group_type = type});
   });
   return response;
 }

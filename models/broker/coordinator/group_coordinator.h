@@ -35,11 +35,6 @@ struct GroupClient {
   bool joins_twice = true;  // first for its id: JoinGroup from version 4 on (K-GRP-4)
 };
 
-struct GroupTopic {
-  Uuid id;
-  std::int32_t partitions = 0;
-};
-
 /// What the coordinator needs of its broker.
 struct GroupServices {
   /// Appends to a partition this broker leads and waits until it is replicated (acks=-1): the base
@@ -51,6 +46,8 @@ struct GroupServices {
   std::function<bool(const TopicPartition& partition)> exists;
   /// All topics in the broker's metadata. Does not block.
   std::function<std::map<std::string, GroupTopic>()> topics{};
+  /// As `append`, but only while the partition has that leader epoch. KIP-848 groups need it.
+  GroupStore::AppendInEpoch append_in_epoch{};
 };
 
 /// Owned by the broker's main task, which outlives the tasks that start() spawns. Requests are
@@ -88,8 +85,8 @@ class GroupCoordinator {
   SyncGroupResponse sync(const SyncGroupRequest& request, bool names_its_protocol = true);
   HeartbeatResponse heartbeat(const HeartbeatRequest& request);
   LeaveGroupResponse leave(const LeaveGroupRequest& request);
-  OffsetCommitResponse commit(const OffsetCommitRequest& request) {
-    return offsets_.commit(request);
+  OffsetCommitResponse commit(const OffsetCommitRequest& request, bool has_member_epoch = true) {
+    return offsets_.commit(request, has_member_epoch);
   }
   OffsetFetchResponse fetch(const OffsetFetchRequest& request) const {
     return offsets_.fetch(request);
@@ -102,8 +99,18 @@ class GroupCoordinator {
   }
   GroupOffsets& offsets() { return offsets_; }
   const GroupStore& groups() const { return groups_; }
-  DescribeGroupsResponse describe(const DescribeGroupsRequest& request) const;
+  /// From version 6 on, what is no classic group is an error instead of "Dead" (K-GRP-56).
+  DescribeGroupsResponse describe(const DescribeGroupsRequest& request,
+                                  bool refuses_unknown = false) const;
   ListGroupsResponse list(const ListGroupsRequest& request) const;
+
+  // ---- consumer_groups.cc: both block until what they show is replicated ----
+
+  /// In version 0 the coordinator generates the member id.
+  ConsumerGroupHeartbeatResponse consumer_heartbeat(ConsumerGroupHeartbeatRequest request,
+                                                    const GroupClient& client,
+                                                    bool generates_id = false);
+  ConsumerGroupDescribeResponse describe_consumers(const ConsumerGroupDescribeRequest& request);
 
  private:
   /// A request that the group keeps waiting.
@@ -125,6 +132,25 @@ class GroupCoordinator {
   void state_assignment(const GroupEntry& entry);
   void store(const Place& place, const StoreGroup& what);
   void run_timers();
+
+  using ConsumerInput = std::function<void(ConsumerGroup&, const ConsumerGroup::Context&)>;
+  /// Gives a KIP-848 group one input, records what changed and starts to store it. Does not block.
+  void apply(GroupEntry& entry, const GroupClient& client, const ConsumerInput& input);
+  /// The same for a request. Blocks until the response may be sent.
+  template <class Input>
+  auto respond(GroupEntry& entry, const GroupClient& client, Input input) {
+    decltype(input(*entry.consumers, ConsumerGroup::Context{})) response;
+    apply(entry, client, [&](ConsumerGroup& group, const ConsumerGroup::Context& context) {
+      response = input(group, context);
+    });
+    if (response.error_code != ErrorCode::none) return response;
+    const auto error = groups_.await_saved(groups_.place_of(entry.group.id()));
+    return error == ErrorCode::none ? response : decltype(response){.error_code = error};
+  }
+  Outcome<> convert_to_consumer(GroupEntry& entry, const ConsumerGroupHeartbeatRequest& request);
+  void convert_to_classic(GroupEntry& entry, std::optional<GroupSnapshot> snapshot);
+  void state_consumer_group(const GroupEntry& entry, bool has_new_target);
+
   Timestamp wall_clock() const { return unix_milliseconds(node_.wall_clock()); }
 
   sim::Node& node_;

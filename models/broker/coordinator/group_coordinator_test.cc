@@ -43,9 +43,16 @@ struct Broker {
       return appended->base_offset;
     };
     coordinators.push_back(std::make_unique<GroupCoordinator>(
-        node, config, logs, GroupServices{.append = append, .exists = [](const TopicPartition& at) {
-                                            return at.topic == "orders";
-                                          }}));
+        node, config, logs,
+        GroupServices{.append = append,
+                      .exists = [](const TopicPartition& at) { return at.topic == "orders"; },
+                      .topics =
+                          [] {
+                            return GroupTopics{{"orders", {{0, 1}, 2}}};
+                          },
+                      .append_in_epoch =
+                          [append](const TopicPartition& at, LeaderEpoch, const RecordData& records,
+                                   Duration timeout) { return append(at, records, timeout); }}));
     coordinators.back()->start();
     coordinators.back()->on_leadership(shard, epoch, true);
   }
@@ -412,6 +419,72 @@ TEST(GroupCoordinator, TheDefectOfGenerationsStoresTheCommitsOfStrangers) {
 
   EXPECT_EQ(stored_by_a_stranger({}), no_offset);
   EXPECT_EQ(stored_by_a_stranger({std::string(stale_generation_accepted.name)}), Offset{5});
+}
+
+void with_kafka_4(const std::function<void(Broker&)>& test) {
+  BrokerConfig config;
+  config.release = kafka_4_3();
+  with_broker(test, config);
+}
+
+ConsumerGroupHeartbeatResponse beat(Broker& broker, std::int32_t epoch) {
+  return broker.groups().consumer_heartbeat({"g",
+                                             "new",
+                                             epoch,
+                                             {},
+                                             {},
+                                             60'000,
+                                             std::vector<std::string>{"orders"},
+                                             "o.*",
+                                             "range",
+                                             std::vector<HeartbeatTopic>{}},
+                                            bob);
+}
+
+void fail_over(Broker& broker, std::int32_t epoch) {
+  broker.groups().on_leadership(broker.shard, LeaderEpoch{epoch}, false);
+  broker.begin(LeaderEpoch{epoch});
+  broker.node.sleep_for(10ms);
+}
+
+TEST(GroupCoordinator, KeepsAMixedGroupAndItsConversionsAcrossFailovers) {  // K-OFS-10, K-GRP-56
+  with_kafka_4([](Broker& broker) {
+    const auto joined = join(broker, alice);
+    broker.groups().sync(sync_request(joined));
+    EXPECT_EQ(beat(broker, 0).member_epoch, 2);
+    EXPECT_EQ(broker.groups().describe_consumers({{"g"}}).groups.at(0).members.size(), 2U);
+    const auto before = broker.groups().groups().find("g")->consumers->data();
+
+    fail_over(broker, 2);
+    EXPECT_TRUE(broker.groups().groups().find("g")->consumers.value().data() == before);
+    EXPECT_EQ(broker.groups().describe({{"g"}}, true).groups.at(0).error_code,
+              ErrorCode::group_id_not_found);
+    EXPECT_EQ(broker.groups().list({{}, {"Consumer"}}).groups.size(), 1U);
+    beat(broker, -1);
+    EXPECT_EQ(broker.groups().list({}).groups.at(0).group_state, "PreparingRebalance");
+    fail_over(broker, 3);
+    EXPECT_EQ(broker.groups().list({}).groups.at(0).group_type, "classic");
+  });
+}
+
+TEST(GroupCoordinator, AnswersAConsumerOnlyWithWhatIsReplicated) {  // K-GRP-42
+  with_kafka_4([](Broker& broker) {
+    broker.failure = ErrorCode::request_timed_out;
+    EXPECT_EQ(beat(broker, 0).error_code, ErrorCode::coordinator_not_available);
+    EXPECT_EQ(beat(broker, 0).error_code, ErrorCode::coordinator_not_available);
+    broker.failure = ErrorCode::none;
+    const auto epoch = beat(broker, 0).member_epoch;
+    fail_over(broker, 2);
+    EXPECT_EQ(beat(broker, epoch).error_code, ErrorCode::none);
+
+    const DeleteGroupsRequest deletion{{"g"}};
+    EXPECT_EQ(broker.groups().remove(deletion).results.at(0).error_code,
+              ErrorCode::non_empty_group);
+    beat(broker, -1);
+    broker.groups().remove(deletion);
+    fail_over(broker, 3);
+    EXPECT_EQ(beat(broker, epoch).error_code, ErrorCode::group_id_not_found);
+  });
 }
 
 }  // namespace

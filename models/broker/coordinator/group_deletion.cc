@@ -40,12 +40,13 @@ ErrorCode GroupOffsets::delete_group(const std::string& group) {
   if (const auto error = groups_.check(group, true); error != ErrorCode::none) return error;
   GroupEntry* entry = groups_.find(group);
   if (entry == nullptr) return ErrorCode::group_id_not_found;
-  if (entry->group.state() != GroupState::empty) return ErrorCode::non_empty_group;
+  if (!entry->is_empty()) return ErrorCode::non_empty_group;
   std::vector<TopicPartition> all;
   for (const auto& [partition, stored] : entry->offsets) all.push_back(partition);
   entry->pending.clear();
-  delete_now(groups_.place_of(group), *entry, all);
-  return ErrorCode::none;
+  const Place place = groups_.place_of(group);
+  delete_now(place, *entry, all);
+  return groups_.await_saved(place);
 }
 
 DeleteGroupsResponse GroupOffsets::remove(const DeleteGroupsRequest& request) {
@@ -65,7 +66,9 @@ OffsetDeleteResponse GroupOffsets::remove(const OffsetDeleteRequest& request) {
     return response;
   }
   std::vector<std::string> subscribed;
-  if (entry->group.state() != GroupState::empty) {
+  if (entry->consumers) {
+    std::ranges::copy(entry->consumers->subscribed_topics(), std::back_inserter(subscribed));
+  } else if (entry->group.state() != GroupState::empty) {
     if (entry->group.protocol_type() != consumer_protocol_type) {
       response.error_code = ErrorCode::non_empty_group;
       return response;

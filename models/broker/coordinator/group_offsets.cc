@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/broker/consumer_group_facts.h"
 #include "models/broker/defects.h"
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/broker/probes.h"
+#include "models/groups/consumer_group_defects.h"
 #include "models/protocol/consumer_protocol.h"
 
 namespace logquake::kafka {
@@ -76,7 +78,8 @@ GroupOffsets::GroupOffsets(sim::Node& node, const BrokerConfig& config, GroupSto
       exists_(std::move(exists)),
       mistakes_{.acknowledges_before_append = node.has(offsets_acknowledged_early),
                 .accepts_stale_generations = node.has(stale_generation_accepted),
-                .expires_when_unstable = node.has(offsets_expire_when_unstable)} {}
+                .expires_when_unstable = node.has(offsets_expire_when_unstable),
+                .expires_with_pending = node.has(expires_with_pending)} {}
 
 void GroupOffsets::start() {
   node_.spawn("group-offset-expiry", [this] {
@@ -119,7 +122,31 @@ std::vector<GroupOffsets::Commit> GroupOffsets::admit(const OffsetCommitRequest&
   return commits;
 }
 
-OffsetCommitResponse GroupOffsets::commit(const OffsetCommitRequest& request) {
+ErrorCode GroupOffsets::check_consumer(const ConsumerGroup& group,
+                                       const OffsetCommitRequest& request, bool has_member_epoch) {
+  const auto member = group.data().members.find(request.member_id);
+  if (!has_member_epoch && member != group.data().members.end() && !member->second.metadata.classic)
+    return ErrorCode::unsupported_version;
+  MemberCommitAdmitted fact{request.group_id, config_.broker_id, request.member_id,
+                            request.generation_id.value()};
+  const auto topics = groups_.topics();
+  TopicIdPartitions partitions;
+  for (const auto& topic : request.topics) {
+    for (const auto& each : topic.partitions) {
+      const TopicPartition named{topic.name, each.partition_index};
+      if (!exists_(named)) continue;
+      partitions.insert({topics.at(topic.name).id, named.partition});
+      fact.partitions.push_back(to_string(named));
+    }
+  }
+  const auto error = group.check_commit(fact.member, fact.epoch, partitions);
+  if (error != ErrorCode::none && !mistakes_.accepts_stale_generations) return error;
+  node_.record(fact);
+  return ErrorCode::none;
+}
+
+OffsetCommitResponse GroupOffsets::commit(const OffsetCommitRequest& request,
+                                          bool has_member_epoch) {
   OffsetCommitResponse response;
   auto commits = admit(request, response);
   if (commits.empty() && names_only_strangers(response)) return response;  // no group is asked
@@ -132,7 +159,9 @@ OffsetCommitResponse GroupOffsets::commit(const OffsetCommitRequest& request) {
       entry = &groups_.find_or_create(request.group_id);
     }
   }
-  if (entry != nullptr) {
+  if (entry != nullptr && entry->consumers) {
+    error = check_consumer(*entry->consumers, request, has_member_epoch);
+  } else if (entry != nullptr) {
     error = entry->group.check_commit(request.member_id, request.generation_id, node_.now(),
                                       request.group_instance_id);
     const bool is_stale = error == ErrorCode::illegal_generation ||
@@ -156,11 +185,13 @@ OffsetCommitResponse GroupOffsets::commit(const OffsetCommitRequest& request) {
     return response;
   }
   if (commits.empty()) return response;
-  node_.record(OffsetCommitAdmitted{.group = request.group_id,
-                                    .coordinator = config_.broker_id,
-                                    .member = request.member_id,
-                                    .generation = request.generation_id,
-                                    .group_generation = entry->group.generation()});
+  // A KIP-848 group has no common generation: MemberCommitAdmitted has the details.
+  node_.record(OffsetCommitAdmitted{
+      .group = request.group_id,
+      .coordinator = config_.broker_id,
+      .member = request.member_id,
+      .generation = request.generation_id,
+      .group_generation = entry->consumers ? request.generation_id : entry->group.generation()});
   const Place place = groups_.place_of(request.group_id);
   if (mistakes_.acknowledges_before_append) {
     for (const auto& commit : commits) state_commit(place, commit);
@@ -262,6 +293,10 @@ std::vector<TopicPartition> GroupOffsets::expired_in(const GroupEntry& entry) co
     if (is_stable)
       subscribed.insert(subscribed.end(), subscription->topics.begin(), subscription->topics.end());
   }
+  // In a KIP-848 group the other offsets expire by their commit time, in any state (K-OFS-10).
+  if (entry.consumers) {
+    for (const auto& topic : entry.consumers->subscribed_topics()) subscribed.push_back(topic);
+  }
   const auto retention =
       std::chrono::duration_cast<std::chrono::milliseconds>(config_.offsets_retention).count();
   std::vector<TopicPartition> expired;
@@ -294,7 +329,7 @@ void GroupOffsets::forget(const Place& place, GroupEntry& entry,
                                .coordinator = config_.broker_id,
                                .partition = to_string(partition),
                                .offset = entry.offsets.at(partition).value.offset,
-                               .group_state = std::string(name_of(entry.group.state()))});
+                               .group_state = entry.state()});
   }
   // A tombstone that cannot be written is written at the next round by whoever coordinates then.
   if (auto tombstones = take_out(place, entry, partitions); !tombstones.empty())
@@ -310,8 +345,8 @@ std::vector<Record> GroupOffsets::take_out(const Place& place, GroupEntry& entry
     entry.offsets.erase(partition);
     tombstones.push_back(offset_record({place.group, partition}, std::nullopt, now));
   }
-  const bool is_over = entry.group.state() == GroupState::empty && entry.offsets.empty() &&
-                       entry.pending.empty() && entry.transactional.empty() &&
+  const bool is_over = entry.is_empty() && entry.offsets.empty() && entry.pending.empty() &&
+                       (entry.transactional.empty() || mistakes_.expires_with_pending) &&
                        entry.transactional_appends == 0 && !entry.group.next_deadline();
   if (is_over) {
     if (entry.group.generation() > Generation{0}) {

@@ -25,7 +25,8 @@ class GroupOffsets {
   /// Spawns the expiry.
   void start();
   /// Blocks until the positions are replicated.
-  OffsetCommitResponse commit(const OffsetCommitRequest& request);
+  /// Before version 9 a request has no member epoch (K-GRP-52).
+  OffsetCommitResponse commit(const OffsetCommitRequest& request, bool has_member_epoch = true);
   OffsetFetchResponse fetch(const OffsetFetchRequest& request) const;
   // ---- transactional_offsets.cc ----
   /// Appends records in the transaction without waiting for replication; their base offset.
@@ -55,11 +56,14 @@ class GroupOffsets {
     bool acknowledges_before_append = false;
     bool accepts_stale_generations = false;
     bool expires_when_unstable = false;
+    bool expires_with_pending = false;
   };
   std::vector<Commit> admit(const OffsetCommitRequest& request,
                             OffsetCommitResponse& response) const;
   void write_commits(const Place& place, std::vector<Commit>& commits);
   void state_commit(const Place& place, const Commit& commit);
+  ErrorCode check_consumer(const ConsumerGroup& group, const OffsetCommitRequest& request,
+                           bool has_member_epoch);
   ErrorCode check_transactional(const OffsetCommitRequest& request);
   void expire();
   std::vector<TopicPartition> expired_in(const GroupEntry& entry) const;

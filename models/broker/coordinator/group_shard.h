@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "models/broker/coordinator/consumer_group_records.h"
 #include "models/broker/coordinator/group_records.h"
 #include "models/groups/group.h"
 #include "models/protocol/ids.h"
@@ -41,6 +43,17 @@ struct GroupEntry {
   std::vector<TransactionalOffset> transactional;
   int transactional_appends = 0;  // admitted, and not in the log yet
 
+  std::optional<ConsumerGroup> consumers;  // a KIP-848 group; `group` is then empty
+
+  bool is_empty() const {
+    return consumers ? consumers->data().members.empty() : group.state() == GroupState::empty;
+  }
+  std::string state() const {
+    return std::string(consumers ? consumers->state() : name_of(group.state()));
+  }
+  std::optional<Instant> next_deadline() const {
+    return consumers ? consumers->next_deadline() : group.next_deadline();
+  }
   bool is_unstable(const TopicPartition& partition) const {
     return transactional_appends > 0 ||
            std::ranges::count(transactional, partition, &TransactionalOffset::partition) > 0;
@@ -49,6 +62,7 @@ struct GroupEntry {
 
 struct GroupShard {
   std::map<std::string, std::unique_ptr<GroupEntry>> groups;
+  std::map<std::string, std::shared_ptr<ConsumerGroupLog>> consumer_logs{};
 };
 
 }  // namespace logquake::kafka

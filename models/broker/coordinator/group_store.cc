@@ -18,6 +18,7 @@ struct LoadedRecords {
   std::map<std::string, std::map<TopicPartition, StoredOffset>> offsets;
 
   std::map<std::string, std::vector<TransactionalOffset>> transactional;
+  std::map<std::string, ConsumerGroupValues> consumer_groups;
 
   Outcome<> take(const wire::RecordBatch& batch) {
     const auto& header = batch.header;
@@ -52,6 +53,8 @@ struct LoadedRecords {
       } else {
         groups.erase(group->group);
       }
+    } else {
+      replay_consumer_record(record, consumer_groups);
     }
     return {};
   }
@@ -126,6 +129,7 @@ GroupStore::Place GroupStore::place_of(const std::string& group) const {
 
 void GroupStore::remove(const Place& place) {
   if (topic_.find(place.term) != nullptr) topic_.at(place.term.partition).groups.erase(place.group);
+  if (consumer_log(place)) save(place, group_record(place.group, std::nullopt, no_timestamp));
 }
 
 std::vector<GroupStore::Place> GroupStore::places() const {
@@ -159,6 +163,16 @@ std::optional<GroupShard> GroupStore::load(const TopicPartition& partition,
     entry.group = Group::load(group, rules(), stored.snapshot, node_.now());
     entry.state_timestamp = stored.state_timestamp;
   }
+  for (auto& [group, values] : loaded.consumer_groups) {
+    if (values.empty() || !consumer_services_.on_loaded) continue;
+    GroupEntry& entry = entry_of(group);
+    entry.group = Group(group, rules());
+    entry.consumers.emplace(consumer_rules(), decode_consumer_group(values), node_.now());
+    // What was loaded may be above the high watermark: the first response waits for a record behind it.
+    values[{ConsumerGroupKey::group_epoch}].clear();
+    shard.consumer_logs[group] = std::make_shared<ConsumerGroupLog>(
+        ConsumerGroupLog{.written = std::move(values), .changes = 1});
+  }
   for (auto& [group, offsets] : loaded.offsets) {
     if (mistakes_.loads_as_expired) {
       for (auto& [name, stored] : offsets) stored.value.expire_timestamp = 0;
@@ -180,6 +194,9 @@ void GroupStore::on_loaded(const TopicPartition& partition, LeaderEpoch epoch,
                             .epoch = epoch,
                             .groups = static_cast<std::int32_t>(shard.groups.size()),
                             .offsets = static_cast<std::int32_t>(offsets)});
+  for (const auto& [id, entry] : shard.groups) {
+    if (entry->consumers) consumer_services_.on_loaded(*entry);
+  }
   deadlines_changed_.notify_one();
 }
 

@@ -76,11 +76,36 @@ class GroupStore {
   /// Notified whenever a group may have got another deadline.
   sim::Signal& deadlines_changed() { return deadlines_changed_; }
 
+  GroupRules rules() const;
+
+  // ---- consumer_group_store.cc ----
+
+  using AppendInEpoch = std::function<Outcome<Offset>(const TopicPartition&, LeaderEpoch,
+                                                      const RecordData&, Duration timeout)>;
+  struct ConsumerServices {
+    std::function<GroupTopics()> topics{};
+    AppendInEpoch append{};
+    std::function<void(GroupEntry&)> on_loaded{};  // must not block
+  };
+  /// Before start(), if the release has KIP-848 groups.
+  void serve_consumer_groups(ConsumerServices services) {
+    consumer_services_ = std::move(services);
+  }
+  GroupTopics topics() const { return consumer_services_.topics(); }
+  ConsumerGroupRules consumer_rules() const;
+  /// Starts to write what has changed in a KIP-848 group, with `classic` in the same batch. Does not block.
+  void save(const Place& place, std::optional<Record> classic = {});
+  /// Blocks until all changes so far are replicated. A failure takes none back, and the next call writes them again.
+  /// Errors: COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, UNKNOWN_SERVER_ERROR. Source: K-GRP-42.
+  ErrorCode await_saved(const Place& place);
+
  private:
   std::int32_t partition_of(const std::string& group) const {
     return partition_of_group(group, partition_count_);
   }
-  GroupRules rules() const;
+  std::shared_ptr<ConsumerGroupLog> consumer_log(const Place& place) const;
+  void start_writer(const Place& place, const std::shared_ptr<ConsumerGroupLog>& log);
+  ErrorCode write_changes(const Place& place, ConsumerGroupLog& log);
   /// Defects; right as they stand.
   struct Mistakes {
     bool forgets_instances = false;
@@ -99,6 +124,8 @@ class GroupStore {
   std::int32_t partition_count_;
   InternalTopic<GroupShard> topic_;
   sim::Signal deadlines_changed_;
+  sim::Signal saved_{node_, "a group's records to be replicated"};
+  ConsumerServices consumer_services_;
 };
 
 }  // namespace logquake::kafka

@@ -80,6 +80,7 @@ class InternalTopic {
   State& at(std::int32_t partition) { return led_.at(partition).state; }
   /// Of a partition that is led.
   Term term_of(std::int32_t partition) const { return {partition, led_.at(partition).loaded_in}; }
+  LeaderEpoch leader_epoch_of(std::int32_t partition) const { return led_.at(partition).epoch; }
   bool is_loading() const;
   /// Calls `each` with term and state of all that are led; one that is being loaded is empty yet.
   template <class Each>

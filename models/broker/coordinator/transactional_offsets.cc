@@ -35,6 +35,10 @@ ErrorCode GroupOffsets::check_transactional(const OffsetCommitRequest& request) 
   if (entry == nullptr)
     return config_.release.is_kafka_4() ? ErrorCode::illegal_generation
                                         : ErrorCode::unknown_member_id;
+  if (entry->consumers) {
+    const auto refusal = check_consumer(*entry->consumers, request, true);
+    return refusal == ErrorCode::stale_member_epoch ? ErrorCode::illegal_generation : refusal;
+  }
   const auto error = entry->group.check_commit(request.member_id, request.generation_id,
                                                node_.now(), request.group_instance_id);
   return error == ErrorCode::rebalance_in_progress || mistakes_.accepts_stale_generations

@@ -95,6 +95,12 @@ GroupServices DataPlane::group_services() {
                 for (const auto& [name, topic] : metadata.topics())
                   topics[name] = {topic.id, static_cast<std::int32_t>(topic.partitions.size())};
                 return topics;
+              },
+          .append_in_epoch =
+              [this](const TopicPartition& partition, LeaderEpoch epoch, const RecordData& records,
+                     Duration timeout) {
+                return replicas.append_and_wait(partition, records, timeout,
+                                                {.leader_epoch = epoch});
               }};
 }
 

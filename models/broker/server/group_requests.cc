@@ -28,8 +28,8 @@ void serve_groups(RequestDispatcher& dispatcher, CoordinatorFinder& finder,
         return coordinator.leave(request);
       });
   dispatcher.serve<OffsetCommitRequest>(
-      [&coordinator](const OffsetCommitRequest& request, const RequestContext&) {
-        return coordinator.commit(request);
+      [&coordinator](const OffsetCommitRequest& request, const RequestContext& context) {
+        return coordinator.commit(request, context.api_version < 0 || context.api_version >= 9);
       });
   dispatcher.serve<OffsetFetchRequest>(
       [&coordinator](const OffsetFetchRequest& request, const RequestContext&) {
@@ -44,12 +44,21 @@ void serve_groups(RequestDispatcher& dispatcher, CoordinatorFinder& finder,
         return coordinator.remove(request);
       });
   dispatcher.serve<DescribeGroupsRequest>(
-      [&coordinator](const DescribeGroupsRequest& request, const RequestContext&) {
-        return coordinator.describe(request);
+      [&coordinator](const DescribeGroupsRequest& request, const RequestContext& context) {
+        return coordinator.describe(request, context.api_version >= 6);
       });
   dispatcher.serve<ListGroupsRequest>(
       [&coordinator](const ListGroupsRequest& request, const RequestContext&) {
         return coordinator.list(request);
+      });
+  dispatcher.serve<ConsumerGroupHeartbeatRequest>(
+      [&coordinator](const ConsumerGroupHeartbeatRequest& request, const RequestContext& context) {
+        return coordinator.consumer_heartbeat(request, {context.client_id, context.client_host},
+                                              context.api_version == 0);
+      });
+  dispatcher.serve<ConsumerGroupDescribeRequest>(
+      [&coordinator](const ConsumerGroupDescribeRequest& request, const RequestContext&) {
+        return coordinator.describe_consumers(request);
       });
 }
 

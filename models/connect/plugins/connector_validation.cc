@@ -76,6 +76,9 @@ std::optional<ConfigProblem> client_problem(ConnectorType type, const std::strin
     if (!parsed.ok()) message = parsed.error().message;
   } else {
     const auto parsed = kafka::parse_consumer_config(client);
+    if (parsed.ok() && parsed->uses_consumer_protocol)
+      return ConfigProblem{key, "group.protocol=consumer (KIP-848) is not modelled for Connect", "",
+                           true, false};
     if (!parsed.ok()) message = parsed.error().message;
   }
   if (message.empty()) return std::nullopt;

@@ -13,6 +13,7 @@
 #include "sim/base/setting_binder.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/suggestion.h"
+#include "sim/base/text.h"
 
 namespace logquake::connect {
 namespace {
@@ -29,7 +30,12 @@ SettingsReport check_producer(const PropertiesText& text) {
   return kafka::check_producer_settings(text, {{"enable.idempotence", "false"}});
 }
 SettingsReport check_consumer(const PropertiesText& text) {
-  return kafka::check_consumer_settings(text, {{"group.id", "connect"}});
+  auto report = kafka::check_consumer_settings(text, {{"group.id", "connect"}});
+  if (const auto* entry = text.find("group.protocol");
+      entry != nullptr && lower_case(trimmed_value(entry->value)) == "consumer")
+    report.problems.push_back({SettingRemark::Kind::conflict, entry->key, entry->value_place,
+                               "group.protocol=consumer (KIP-848) is not modelled for Connect"});
+  return report;
 }
 SettingsReport check_admin(const PropertiesText& text) { return kafka::check_admin_settings(text); }
 

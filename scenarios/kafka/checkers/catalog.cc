@@ -12,6 +12,7 @@
 #include "models/client/config.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/kafka/checkers/checkers.h"
+#include "scenarios/kafka/checkers/consumer_groups.h"
 #include "scenarios/kafka/checkers/kraft_metadata.h"
 #include "scenarios/kafka/checkers/transactions_are_atomic.h"
 
@@ -85,7 +86,9 @@ CheckerFactory read_recovery(TableReader& parameters, const ClusterDraft& plan) 
   Duration session = kafka::ConsumerConfig{}.session_timeout;
   for (const auto& each : plan.consume) {
     if (const auto config = kafka::parse_consumer_config(each.workload.config))
-      session = std::max(session, config->session_timeout);
+      session =
+          std::max(session, config->uses_consumer_protocol ? broker.consumer_groups.session_timeout
+                                                           : config->session_timeout);
   }
   return recovers_in_time(
       {2 * std::max(broker.replica_lag_time_max, broker.zookeeper_session_timeout) +
@@ -180,6 +183,13 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      "K-INV-60, 61, 63, 65, 70: group generations and committed offsets only increase, and commits "
      "cover only delivered records",
      has_brokers, without_arguments<groups_go_forward>},
+    {"consumer-groups-reconcile",
+     "K-INV-94, 95, 96, 97, 98, 99: a KIP-848 group gives each partition to one member at a time, "
+     "reaches a balanced target and keeps its epochs",
+     [](const ClusterPlan& plan) {
+       return has_brokers(plan) && plan.cluster.release.features.consumer_groups;
+     },
+     without_arguments<consumer_groups_reconcile>},
     {"every-send-ends", "K-PRD-13: every send succeeds or fails within delivery.timeout.ms",
      has_brokers, [](const ClusterPlan& plan) { return every_send_ends(plan.produce); }},
     {"group-offsets-are-kept",

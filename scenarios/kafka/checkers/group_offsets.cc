@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "harness/scenario/grants.h"
+#include "models/broker/consumer_group_facts.h"
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
@@ -58,6 +59,15 @@ class GroupOffsetsAreKept : public SelectiveChecker {
       for (const auto& share : assigned->shares)
         uses_[event.node][assigned->group].assigned.insert(share.partitions.begin(),
                                                            share.partitions.end());
+    } else if (const auto* updated = event.as<kafka::ConsumerGroupUpdated>()) {
+      auto& use =
+          uses_[event.node][updated->group] = {};  // only a subscription keeps offsets (K-OFS-10)
+      for (const auto& share : updated->members) {
+        for (const auto& partition : share.assigned) {
+          if (std::ranges::count(share.topics, topic_of(partition)) > 0)
+            use.assigned.insert(partition);
+        }
+      }
     } else if (event.as<kafka::GroupsLoaded>() != nullptr) {
       uses_.erase(event.node);
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "models/broker/consumer_group_facts.h"
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
@@ -46,6 +47,8 @@ class GroupsGoForward : public SelectiveChecker {
     } else if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
       // A group without members and offsets is forgotten, and begins again at generation 1.
       if (changed->to == "Dead") generations_.erase({changed->coordinator, changed->group});
+    } else if (const auto* converted = event.as<kafka::GroupConverted>()) {
+      generations_.erase({converted->coordinator, converted->group});
     } else if (const auto* loaded = event.as<kafka::GroupsLoaded>()) {
       std::erase_if(generations_,
                     [&](const auto& entry) { return entry.first.first == loaded->coordinator; });

@@ -17,6 +17,11 @@ kafka::Config read_client_settings(TableReader& parameters, const ClusterSetting
   config["bootstrap.servers"] = addresses_text(
       bootstrap_servers(cluster, settings_text(parameters, key),
                         format("{}.{}", parameters.path(), key), parameters.problems()));
+  if (config.contains("group.protocol") && !cluster.release.features.consumer_groups) {
+    if (const auto consumer = kafka::parse_consumer_config(config);
+        consumer && consumer->uses_consumer_protocol)
+      parameters.fail(key, "group.protocol=consumer (KIP-848) needs cluster.version = \"4.3\"");
+  }
   return config;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/broker/consumer_group_facts.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -24,6 +25,8 @@ std::optional<std::string> Handovers::on_fact(const sim::TraceEvent& event) {
     }
   } else if (const auto* shared = event.as<kafka::GroupAssigned>()) {
     assignments_[shared->group] = *shared;
+  } else if (const auto* updated = event.as<kafka::ConsumerGroupUpdated>()) {
+    assignments_.erase(updated->group);  // member epochs are not its generations
   }
   return std::nullopt;
 }

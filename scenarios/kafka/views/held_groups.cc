@@ -57,14 +57,16 @@ std::optional<Hold> hold_on_group(const kafka::Config& consumer, const ClusterSe
   if (!client || !broker) return std::nullopt;  // told when the scenario was read
   if (auto hold = hold_of_client(*client)) return hold;
   const auto session = client->session_timeout;
-  if (session < broker->group_min_session_timeout || session > broker->group_max_session_timeout) {
+  const bool is_classic = !client->uses_consumer_protocol;
+  if (is_classic && (session < broker->group_min_session_timeout ||
+                     session > broker->group_max_session_timeout)) {
     return hold_by(
         excuses::refused_session_timeout,
         format("the group's session.timeout.ms of {} is rejected: the brokers accept {} to {}",
                to_text(session), to_text(broker->group_min_session_timeout),
                to_text(broker->group_max_session_timeout)));
   }
-  if (broker->group_initial_rebalance_delay > too_long) {
+  if (is_classic && broker->group_initial_rebalance_delay > too_long) {
     return hold_by(excuses::group_timeouts,
                    format("group.initial.rebalance.delay.ms makes the group wait for {}",
                           to_text(broker->group_initial_rebalance_delay)));

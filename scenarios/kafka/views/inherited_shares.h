@@ -22,6 +22,10 @@ class InheritedShares {
       group = {.shared = event.id};
       for (const auto& share : shared->shares)
         group.has_partitions = group.has_partitions || !share.partitions.empty();
+    } else if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
+      // Only a KIP-848 group has members and no leader. Its coordinator watches the topics.
+      if (changed->leader.empty() && !changed->members.empty())
+        groups_[changed->group].has_partitions = true;
     } else if (const auto* owned = event.as<kafka::client::PartitionsAssigned>()) {
       auto& group = groups_[owned->group];
       group.has_partitions = group.has_partitions || !owned->partitions.empty();

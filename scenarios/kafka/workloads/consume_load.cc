@@ -1,6 +1,7 @@
 #include <string>
 #include <utility>
 
+#include "models/client/topic_pattern.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
 #include "scenarios/common/settings_text.h"
@@ -16,7 +17,8 @@ std::vector<KeyChoice> consume_keys() {
   const ConsumeWorkload usual;
   return {
       {"topics", "a list of texts", std::string(needed_key),
-       "the topics that the group subscribes to"},
+       "the topics that the group subscribes to; with `group.protocol=consumer` also `^regex`, of "
+       "whose matches only declared topics are checked"},
       text_key("group", "group-N", "the group's name, `group.id`"),
       number_key("members", 1, most_members, "1", "how many consumers the group has"),
       duration_key("processing", usual.processing,
@@ -64,6 +66,23 @@ void read_copying(TableReader& parameters, const ClusterSettings& cluster,
     parameters.fail("to", "expected neither `in_background` nor `commits_after_each_poll`");
 }
 
+/// The checkers follow topics by name, so the declared topics that a ^regex matches are named too.
+void name_matched_topics(TableReader& parameters, const ClusterDraft& plan,
+                         ConsumeWorkload& workload) {
+  for (const auto& name : std::vector(workload.topics)) {
+    if (!name.starts_with('^')) continue;
+    const auto pattern = kafka::TopicPattern::parse(name);
+    if (!pattern) return parameters.fail("topics", pattern.error().message);
+    if (const auto config = kafka::parse_consumer_config(workload.config);
+        config && !config->uses_consumer_protocol)
+      return parameters.fail("topics", "a regular expression needs group.protocol=consumer");
+    for (const auto& topic : plan.operations.topics) {
+      if (pattern->matches(topic.name) && std::ranges::count(workload.topics, topic.name) == 0)
+        workload.topics.push_back(topic.name);
+    }
+  }
+}
+
 void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers&) {
   ConsumerGroupPlan group;
   const auto properties = read_properties(settings_text(parameters, "properties").text);
@@ -93,6 +112,7 @@ void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers
       read_client_settings(parameters, plan.cluster, kafka::check_consumer_settings,
                            with_defaults({{"group.id", name}, {"auto.offset.reset", "earliest"}},
                                          plan.cluster.release.consumer_defaults));
+  name_matched_topics(parameters, plan, workload);
   read_copying(parameters, plan.cluster, workload);
   if (group.members > 1 && workload.config.contains("group.instance.id")) {
     parameters.fail("members",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 
@@ -75,13 +76,17 @@ class IdleParts {
 
   void groups() {
     std::size_t member = 0;
+    // Workloads with the same group and topics share the partitions, and one of them may get none.
+    std::map<std::pair<std::string, std::vector<std::string>>, std::int64_t> records;
     for (const auto& group : load_.plan.consume) {
-      std::int64_t records = 0;
       for (int each = 0; each < group.members && member < load_.consumers.size(); ++each)
-        records += load_.consumers[member++]->done_so_far;
+        records[{group.workload.config.at("group.id"), group.workload.topics}] +=
+            load_.consumers[member++]->done_so_far;
+    }
+    for (const auto& group : load_.plan.consume) {
       const auto& name = group.workload.config.at("group.id");
       const auto& topics = group.workload.topics;
-      if (records > 0) {
+      if (records[{name, topics}] > 0) {
         misnamed("group " + name, topics);
         continue;
       }
