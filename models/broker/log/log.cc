@@ -72,7 +72,8 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
       return append_error(fits.error());
     }
   }
-  if (header->is_transactional || transactions_.is_open(header->producer_id)) {
+  if (header->is_transactional || transactions_.is_open(header->producer_id) ||
+      first_unverified_.contains(header->producer_id)) {
     const auto fits = header->is_control ? check_marker(*header, *batch, conditions.is_v2)
                                          : check_transaction(*header, origin, conditions);
     if (!fits) return append_error(fits.error());

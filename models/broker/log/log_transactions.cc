@@ -14,6 +14,16 @@ void Log::begin_verification(const wire::BatchHeader& header) {
 Outcome<> Log::check_transaction(const wire::BatchHeader& header, AppendOrigin origin,
                                  const AppendConditions& conditions) const {
   const ProducerId producer = header.producer_id;
+  // Also after a failed verification: only a transactional batch or a marker clears the entry.
+  const auto first = first_unverified_.find(producer);
+  const bool is_from_client = origin == AppendOrigin::client;
+  const auto out_of_order = [] {
+    return Error{ErrorCode::out_of_order_sequence_number, "an earlier batch is missing"};
+  };
+  if (is_from_client && first != first_unverified_.end() &&
+      first->second.second < header.base_sequence)
+    return out_of_order();
+  if (!header.is_transactional && !transactions_.is_open(producer)) return {};
   if (!header.is_transactional)
     return Error{ErrorCode::invalid_txn_state,
                  "a plain batch from a producer with an open transaction"};
@@ -24,14 +34,9 @@ Outcome<> Log::check_transaction(const wire::BatchHeader& header, AppendOrigin o
     return Error{ErrorCode::invalid_producer_epoch, "the producer is fenced"};
   if (is_guard_stale)
     return Error{ErrorCode::invalid_txn_state, "Record was not part of an ongoing transaction"};
-  if (origin != AppendOrigin::client || epoch != no_producer_epoch) return {};
-  const auto first = first_unverified_.find(producer);
-  const bool overtakes = first != first_unverified_.end() &&
-                         first->second.first == header.producer_epoch &&
-                         first->second.second < header.base_sequence;
-  if (overtakes ||
-      (conditions.is_v2 && header.base_sequence != 0 && !node().has(first_sequence_any)))
-    return Error{ErrorCode::out_of_order_sequence_number, "an earlier batch is missing"};
+  if (is_from_client && conditions.is_v2 && epoch == no_producer_epoch &&
+      header.base_sequence != 0 && !node().has(first_sequence_any))
+    return out_of_order();
   return {};
 }
 

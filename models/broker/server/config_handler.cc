@@ -34,6 +34,16 @@ BrokerConfig unconfigured(const BrokerConfig& broker) {
   return BrokerConfig::of_release(broker.release, {}).value();
 }
 
+/// With eligible leader replicas, min.insync.replicas is always one of them (K-REP-67).
+Properties cluster_wide_settings(const CurrentConfig& config) {
+  auto settings = config.of_all();
+  const BrokerConfig& broker = config.broker();
+  if (broker.release.features.eligible_leader_replicas)
+    settings.try_emplace("min.insync.replicas",
+                         std::to_string(broker.topic_defaults.min_insync_replicas));
+  return settings;
+}
+
 /// The default of a broker or topic setting.
 std::string_view default_in(const Release& release, const SettingRow& row) {
   const auto inherited_names = inherited_from(row.name);
@@ -150,6 +160,7 @@ std::vector<DescribedConfig> ConfigHandler::topic_entries(const Properties& over
   std::vector<DescribedConfig> entries;
   const auto effective = config_.broker().topic_defaults.with(overrides);
   if (!effective) return entries;
+  const auto of_all = cluster_wide_settings(config_);
   const auto defaults = unconfigured(config_.broker()).topic_defaults.to_properties();
   for (const auto& [name, value] : effective->to_properties()) {
     const auto is_set_in = [inherited = inherited_from(name)](const Properties& settings) {
@@ -163,11 +174,11 @@ std::vector<DescribedConfig> ConfigHandler::topic_entries(const Properties& over
     entry.config_type = type_of(topic_settings(), name);
     const auto usual = defaults.find(name);
     const bool is_usual = usual != defaults.end() && usual->second == value;
-    entry.config_source = overrides.contains(name)      ? from_topic
-                          : is_set_in(config_.own())    ? from_this_broker
-                          : is_set_in(config_.of_all()) ? from_all_brokers
-                          : is_usual                    ? from_default
-                                                        : from_broker_file;
+    entry.config_source = overrides.contains(name)   ? from_topic
+                          : is_set_in(config_.own()) ? from_this_broker
+                          : is_set_in(of_all)        ? from_all_brokers
+                          : is_usual                 ? from_default
+                                                     : from_broker_file;
     entries.push_back(std::move(entry));
   }
   return entries;
@@ -177,6 +188,7 @@ std::vector<DescribedConfig> ConfigHandler::topic_entries(const Properties& over
 void ConfigHandler::add_synonyms(DescribeConfigsResult& result) const {
   const bool is_of_topic = result.resource_type == ConfigResourceType::topic;
   const auto in_force = config_.broker().to_properties();
+  const auto of_all = cluster_wide_settings(config_);
   for (auto& entry : result.configs) {
     if (entry.config_source == from_topic)
       entry.synonyms.push_back({entry.name, entry.value, from_topic});
@@ -191,7 +203,7 @@ void ConfigHandler::add_synonyms(DescribeConfigsResult& result) const {
     };
     const bool is_of_all = result.resource_name.empty();
     const bool is_own = !is_of_all && add(config_.own(), from_this_broker);
-    const bool is_dynamic = add(config_.of_all(), from_all_brokers) || is_own;
+    const bool is_dynamic = add(of_all, from_all_brokers) || is_own;
     const auto* row = find_setting(broker_settings(), name);
     if (is_of_all || row == nullptr) continue;
     const auto usual = default_in(config_.broker().release, *row);
@@ -214,9 +226,9 @@ void ConfigHandler::describe_broker(const DescribeConfigsResource& resource,
   }
   // The empty name asks for what was set for all brokers.
   const bool is_default = resource.resource_name.empty();
+  const auto of_all = cluster_wide_settings(config_);
   const auto defaults = unconfigured(config_.broker()).to_properties();
-  for (const auto& [name, value] :
-       is_default ? config_.of_all() : config_.broker().to_properties()) {
+  for (const auto& [name, value] : is_default ? of_all : config_.broker().to_properties()) {
     if (!is_wanted(resource, name)) continue;
     DescribedConfig entry;
     entry.name = name;
@@ -225,7 +237,7 @@ void ConfigHandler::describe_broker(const DescribeConfigsResource& resource,
     entry.read_only = reach_of(name) == SettingReach::nobody;
     const auto usual = defaults.find(name);
     entry.config_source = !is_default && config_.own().contains(name)         ? from_this_broker
-                          : config_.of_all().contains(name)                   ? from_all_brokers
+                          : of_all.contains(name)                             ? from_all_brokers
                           : usual != defaults.end() && usual->second == value ? from_default
                                                                               : from_broker_file;
     result.configs.push_back(std::move(entry));

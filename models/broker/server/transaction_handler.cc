@@ -1,5 +1,6 @@
 #include "models/broker/server/transaction_handler.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -137,7 +138,29 @@ Outcome<AppendConditions> TransactionHandler::admit_offsets(const TxnOffsetCommi
 
 TxnOffsetCommitResponse TransactionHandler::handle(const TxnOffsetCommitRequest& request,
                                                    std::int16_t version) {
+  // Unknown partitions are refused first, then the transaction is checked, and the member last.
+  const auto exists = [this](const auto& topic, const auto& each) {
+    return metadata.partition({topic.name, each.partition_index}) != nullptr;
+  };
+  const auto refusal = [&](ErrorCode error) {
+    TxnOffsetCommitResponse refused;
+    for (const auto& topic : request.topics) {
+      refused.topics.push_back({topic.name});
+      for (const auto& each : topic.partitions)
+        refused.topics.back().partitions.push_back(
+            {each.partition_index,
+             exists(topic, each) ? error : ErrorCode::unknown_topic_or_partition});
+    }
+    return refused;
+  };
+  const bool has_known = std::ranges::any_of(request.topics, [&](const auto& topic) {
+    return std::ranges::any_of(topic.partitions,
+                               [&](const auto& each) { return exists(topic, each); });
+  });
+  if (!has_known) return refusal(ErrorCode::unknown_topic_or_partition);
   const auto conditions = admit_offsets(request, version);
+  if (!conditions && groups.groups().has_loaded(home_of(request.group_id).partition))
+    return refusal(offset_commit_error(conditions.error().code));
   std::vector<PendingAppend> appended;
   const auto write_offsets = [&](std::vector<Record> records) -> Outcome<Offset> {
     if (!conditions) return conditions.error();

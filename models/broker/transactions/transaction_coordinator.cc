@@ -32,7 +32,7 @@ TransactionCoordinator::TransactionCoordinator(sim::Node& node, const BrokerConf
                          Duration timeout) {
                     return replicas_.append_and_wait(
                         partition, records, timeout,
-                        {.leader_epoch = topic_.term_of(partition.partition).loaded_in});
+                        {.leader_epoch = topic_.leader_epoch_of(partition.partition)});
                   },
               .load = std::bind_front(&TransactionCoordinator::load, this),
               .on_loaded =
@@ -50,8 +50,8 @@ void TransactionCoordinator::on_leadership(const TopicPartition& partition, Lead
                                            bool leads) {
   if (partition.topic != transactions_topic) return;
   if (!std::exchange(is_started_, true)) start();
-  // Every leader epoch is a new coordinator epoch, so a re-elected broker loads again.
-  topic_.on_leadership(partition, epoch, false);
+  // Under KRaft a re-elected leader loads again. With ZooKeeper it keeps its state and its coordinator epoch (K-TXN-20).
+  if (!leads || config_.release.features.kraft) topic_.on_leadership(partition, epoch, false);
   if (leads) topic_.on_leadership(partition, epoch, true);
 }
 
@@ -217,7 +217,11 @@ ErrorCode TransactionCoordinator::store(const std::string& id,
     return is_retriable(appended.error().code) ? ErrorCode::coordinator_not_available
                                                : ErrorCode::unknown_server_error;
   if (next) {
-    shard.at(id).state = *next;
+    auto& state = shard.at(id).state;
+    const auto started = std::exchange(state, *next).started;
+    // InitProducerId of Kafka 3.7 resets the start time only in the log.
+    if (state.phase == TransactionPhase::empty && !config_.release.is_kafka_4())
+      state.started = started;
     take_effect(id, *next);
   } else {
     shard.erase(id);

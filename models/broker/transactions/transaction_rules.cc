@@ -17,6 +17,7 @@ TransactionState TransactionRules::prepared(bool commits, bool is_v2) const {
       moved_to(commits ? TransactionPhase::prepare_commit : TransactionPhase::prepare_abort);
   next.is_v2 = is_v2;
   if (!is_v2) return next;
+  if (state.phase != TransactionPhase::ongoing) next.started = now;  // an abort without partitions
   if (state.is_exhausted()) next.next_id = fresh_id;
   next.last_epoch = state.epoch;
   ++next.epoch;
