@@ -3,11 +3,15 @@
 if(LOGQUAKE_BUILD_TESTS)
   add_library(logquake_kafka_conformance EXCLUDE_FROM_ALL
     admin_steps.cc
+    consumer_group_steps.cc
     group_steps.cc
     log_steps.cc
+    plan.cc
     recording.cc
     session.cc
     simulated_platform.cc
+    suites.cc
+    transaction_steps.cc
     transcript.cc)
   target_link_libraries(logquake_kafka_conformance PUBLIC logquake::broker PRIVATE logquake::warnings)
   

@@ -14,7 +14,6 @@ namespace {
 
 constexpr std::int32_t no_hurry = 1'800'000;  // ms: no session ends within a run
 constexpr std::size_t most_members = 4;
-constexpr std::int32_t offsets_partitions = 3;
 
 }  // namespace
 
@@ -24,9 +23,7 @@ GroupSteps::Group& GroupSteps::any_group() {
 }
 
 BrokerId GroupSteps::coordinator_of(const Group& group) {
-  return session_.partitions()
-      .at({std::string(offsets_topic), partition_of_group(group.name, offsets_partitions)})
-      .leader_id;
+  return session_.coordinator(offsets_topic, group.name);
 }
 
 BrokerId GroupSteps::broker_for(const Group& group) {
@@ -50,6 +47,7 @@ std::vector<JoinGroupProtocol> GroupSteps::draw_protocols() {
 
 JoinGroupResponse GroupSteps::take_join(const Asked& asked, Member& member) {
   auto response = session_.await<JoinGroupResponse>(asked);
+  session_.await_group_writes();
   if (!response.member_id.empty() && response.member_id != member.request.member_id) {
     session_.transcript().call(response.member_id, format("m{}", ++ids_given_));
     member.request.member_id = response.member_id;
@@ -101,6 +99,7 @@ void GroupSteps::go(Group& group) {
   group.members.erase(leaving);
   if (!group.members.empty()) return rebalance(group, {});
   session_.until("the group is empty", [&] { return state_of(group) == "Empty"; });
+  session_.await_group_writes();
   session_.platform().wait(100ms);  // that is written without anybody waiting for it
 }
 

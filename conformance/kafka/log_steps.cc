@@ -104,6 +104,14 @@ void LogSteps::await_commits() {
   for (const auto& [partition, state] : session_.partitions()) await_commit(partition);
 }
 
+void LogSteps::forget_old_batches() {
+  for (auto& [partition, log] : logs_) {
+    for (auto& [id, producer] : log.producers) {
+      if (!producer.sent.empty()) producer.sent = {producer.sent.back()};
+    }
+  }
+}
+
 Offset LogSteps::any_offset(const TopicPartition& partition) {
   const auto end = logs_[partition].end.value();
   const auto first = session_.once_in(3) ? 0 : std::max<std::int64_t>(end - 12, 0);

@@ -21,6 +21,8 @@ class LogSteps {
   void delete_records();
   /// Waits until each leader has committed all that it can.
   void await_commits();
+  /// From now on only the last batch of each producer is resent: a restarted broker may know no other.
+  void forget_old_batches();
 
  private:
   struct Producer {

@@ -12,19 +12,6 @@
 namespace logquake::kafka::conformance {
 
 inline constexpr int broker_count = 3;
-/// It starts first and is never stopped: who would follow it is a race.
-inline constexpr BrokerId controller{1};
-
-/// What both kinds run with. Nothing happens by the clock that the steps do not ask for.
-inline constexpr std::string_view broker_settings = R"(auto.create.topics.enable=false
-auto.leader.rebalance.enable=false
-group.initial.rebalance.delay.ms=0
-log.retention.ms=-1
-offsets.topic.num.partitions=3
-replica.fetch.backoff.ms=100
-replica.fetch.wait.max.ms=100
-zookeeper.session.timeout.ms=6000
-)";
 
 /// One connection. Frames are without their length.
 class Link {

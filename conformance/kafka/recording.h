@@ -5,19 +5,20 @@
 #include <string>
 #include <vector>
 
+#include "conformance/kafka/plan.h"
 #include "conformance/kafka/platform.h"
 
 namespace logquake::kafka::conformance {
 
 struct Recording {
-  std::uint64_t seed = 0;
-  std::size_t operations = 0;  // so many lines at least
+  Plan plan{};
   std::vector<std::string> lines{};
-  std::string trouble{};  // why it has ended before that
+  std::string trouble{};  // why it has ended early
 };
 
-Recording play(Platform& platform, std::uint64_t seed, std::size_t operations);
+Recording play(Platform& platform, const Plan& plan);
 
+/// A path that ends in ".zst" is a compressed file.
 void write_recording(const std::string& path, const Recording& recording);
 /// Throws where it is none.
 Recording read_recording(const std::string& path);

@@ -9,25 +9,28 @@
 namespace logquake::kafka::conformance {
 namespace {
 
-Recording recorded(int seed) {
-  return read_recording(std::string(LOGQUAKE_SOURCE_DIR) + "/conformance/kafka/testdata/seed-" +
-                        std::to_string(seed) + ".txt");
+Recording recorded(const std::string& name) {
+  return read_recording(std::string(LOGQUAKE_SOURCE_DIR) + "/conformance/kafka/testdata/" + name +
+                        ".txt.zst");
 }
 
-class KafkaRecording : public testing::TestWithParam<int> {};
+class KafkaRecording : public testing::TestWithParam<std::string> {};
 
 TEST_P(KafkaRecording, IsWhatTheSimulatedBrokersAnswer) {
   const auto real = recorded(GetParam());
 
-  ASSERT_GE(real.lines.size(), real.operations);
+  ASSERT_GE(real.lines.size(), real.plan.operations);
   EXPECT_EQ(compare_with_simulation(real), "");
 }
-INSTANTIATE_TEST_SUITE_P(Seeds, KafkaRecording, testing::Values(1, 8));
+INSTANTIATE_TEST_SUITE_P(Files, KafkaRecording,
+                         testing::Values("3.7.0-mixed-1", "3.7.0-mixed-8", "4.3.1-logs-1",
+                                         "4.3.1-transactions-1", "3.7.0-transactions-2",
+                                         "4.3.1-classic-groups-1", "4.3.1-consumer-groups-1"));
 
 TEST(KafkaRecordings, DoNotPassWithOneAnswerChanged) {
-  auto real = recorded(1);
-  real.operations = 100;
-  real.lines.resize(real.operations);
+  auto real = recorded("3.7.0-mixed-1");
+  real.plan.operations = 100;
+  real.lines.resize(real.plan.operations);
   const auto answer = std::find_if(real.lines.begin(), real.lines.end(), [](const auto& line) {
     return line.find("base_offset=") != std::string::npos;
   });

@@ -1,36 +1,53 @@
 #include "conformance/kafka/session.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <vector>
 
+#include "models/protocol/admin.h"
+#include "models/protocol/alter_configs.h"
 #include "models/protocol/group_admin.h"
+#include "models/protocol/group_deletion.h"
+#include "models/protocol/group_offsets.h"
 #include "models/protocol/internal_topics.h"
 #include "models/protocol/list_offsets.h"
 #include "models/protocol/partition_reassignments.h"
+#include "models/protocol/transaction_admin.h"
 #include "models/protocol/wire/frame.h"
 
 namespace logquake::kafka::conformance {
 
-Asked Session::send(BrokerId broker, ApiKey key, sim::Payload body, int lane) {
+namespace {
+
+// One for each partition of an internal topic. No step uses them.
+constexpr std::array probe_keys{"0", "1", "2"};
+
+}  // namespace
+
+Asked Session::send(BrokerId broker, ApiKey key, sim::Payload body, int lane, std::int16_t newest) {
   auto& link = links_[{broker, lane}];
   if (!link) until("a broker listens", [&] { return (link = platform_.dial(broker)) != nullptr; });
-  Asked asked{link.get(), key,
-              format("b{} {} {}", broker, name_of(key), transcript_.text_of(body.fields()))};
-  link->send(wire::encode_request({key, CorrelationId(1), "player", std::move(body)}).value());
+  const auto version = std::min(newest, release_.handled_versions(key).value().max);
+  Asked asked{link.get(), key, version,
+              format("b{} {}{} {}", broker, name_of(key),
+                     newest == INT16_MAX ? "" : format(" v{}", version),
+                     transcript_.text_of(body.fields()))};
+  link->send(
+      wire::encode_request({key, CorrelationId(1), "player", std::move(body), version}).value());
   return asked;
 }
 
 std::optional<sim::Payload> Session::await(const Asked& asked) {
   const auto frame = asked.link->receive();
   if (!frame) return std::nullopt;
-  return wire::decode_response(*frame, asked.key, range_of(asked.key)->max).value().body;
+  return wire::decode_response(*frame, asked.key, asked.version).value().body;
 }
 
 void Session::until(std::string_view what, const std::function<bool()>& holds) {
   Duration waited{};
   for (Duration pause = 1ms; !holds(); pause = std::min<Duration>(pause * 2, 100ms)) {
-    if (waited > 60s) throw std::runtime_error(format("timed out waiting until {}", what));
+    if (waited > 180s) throw std::runtime_error(format("timed out waiting until {}", what));
     platform_.wait(pause);
     waited += pause;
   }
@@ -66,6 +83,19 @@ LeaderEpoch Session::epoch_for(const TopicPartition& partition) {
   return once_in(2) ? epoch + 1 : epoch - 1;
 }
 
+BrokerId Session::coordinator(std::string_view topic, std::string_view key) const {
+  return partitions_.at({std::string(topic), partition_of_group(key, probe_keys.size())}).leader_id;
+}
+
+void Session::start_all() {
+  for (BrokerId broker(1); broker.value() <= broker_count; ++broker) {
+    platform_.start(broker);
+    live_.insert(broker);
+    // A KRaft node serves nothing until a majority runs.
+    if (!is_kafka_4() || live_.size() == broker_count) come_to_rest();
+  }
+}
+
 void Session::start(BrokerId broker) {
   platform_.start(broker);
   live_.insert(broker);
@@ -88,11 +118,60 @@ void Session::come_to_rest() {
   until("the cluster is at rest", [this] {
     if (!do_all_agree()) return false;
     // The controller answers this in its turn: it has then ordered all that follows from before.
-    if (!look(controller, ListPartitionReassignmentsRequest{}).topics.empty()) return false;
+    if (!look(controller(), ListPartitionReassignmentsRequest{}).topics.empty()) return false;
+    await_metadata();
     const auto before = partitions_;
     platform_.wait(100ms);
-    return do_all_agree() && partitions_ == before && are_roles_taken();
+    return do_all_agree() && partitions_ == before && are_roles_taken() &&
+           are_coordinators_loaded();
   });
+}
+
+// KRaft brokers apply the metadata log after the controller has responded. A broker that shows the second of two further changes has applied everything before the first.
+void Session::await_metadata() {
+  const std::string topic(offsets_topic);
+  if (!is_kafka_4() || !partitions_.contains({topic, 0})) return;
+  const std::vector<std::string> keys{"delete.retention.ms"};
+  for (int round = 0; round < 2; ++round) {
+    const auto value = std::to_string(86'400'000 + ++barriers_);
+    const IncrementalAlterConfigsRequest change{
+        {{ConfigResourceType::topic, topic, {{keys[0], ConfigOperation::set, value}}}}};
+    until("the controller takes a change",
+          [&] { return look(controller(), change).responses.at(0).error_code == ErrorCode::none; });
+    for (const BrokerId broker : live_) {
+      until("a broker has the newest metadata", [&] {
+        return look(broker, DescribeConfigsRequest{{{ConfigResourceType::topic, topic, keys}}})
+                   .results.at(0)
+                   .configs.at(0)
+                   .value == value;
+      });
+    }
+  }
+}
+
+// A write operation without records waits for all earlier ones (K-GRP-42).
+void Session::await_group_writes() {
+  if (!is_kafka_4()) return;
+  for (const char* key : probe_keys)
+    look(coordinator(offsets_topic, key), DeleteGroupsRequest{{key}});
+}
+
+bool Session::are_coordinators_loaded() {
+  for (const auto& [id, state] : partitions_) {
+    if (!is_internal(id.topic)) continue;
+    const std::string key = probe_keys.at(static_cast<std::size_t>(id.partition));
+    for (const BrokerId broker : live_) {
+      const auto error = id.topic == offsets_topic
+                             ? look(broker, OffsetFetchRequest{key}).error_code
+                             : look(broker, DescribeTransactionsRequest{{key}})
+                                   .transaction_states.at(0)
+                                   .error_code;
+      const bool serves =
+          error == ErrorCode::none || error == ErrorCode::transactional_id_not_found;
+      if (serves != (broker == state.leader_id)) return false;
+    }
+  }
+  return true;
 }
 
 bool Session::do_all_agree() {

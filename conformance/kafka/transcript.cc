@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/protocol/wire/record_batch.h"
+#include "models/protocol/wire/transaction_marker.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
@@ -18,7 +19,14 @@ constexpr auto left_out = std::to_array<std::string_view>(
      "authorized_operations", "topic_authorized_operations", "error_message", "host", "port",
      "topic_id", "timeout_ms", "rebalance_timeout_ms", "replica_id", "max_bytes"});
 
-std::string text_of_batches(ByteView bytes) {
+using Aliases = std::map<std::string, std::string>;
+
+std::string text_of_producer(std::int64_t id, const Aliases& names) {
+  const auto known = names.find(format("producer {}", id));
+  return known == names.end() ? format("{}", id) : known->second;
+}
+
+std::string text_of_batches(ByteView bytes, const Aliases& names) {
   const auto views = wire::split(bytes);
   if (!views) return "no batch";
   std::vector<std::string> batches;
@@ -33,7 +41,14 @@ std::string text_of_batches(ByteView bytes) {
     if (header.compression != wire::Compression::none)
       text += format("z{}", static_cast<int>(header.compression));
     if (header.has_producer())
-      text += format("p{}.{}.{}", header.producer_id, header.producer_epoch, header.base_sequence);
+      text += format("p{}.{}.{}", text_of_producer(header.producer_id.value(), names),
+                     header.producer_epoch, header.base_sequence);
+    if (const auto marker = wire::marker_in(encoded)) {
+      batches.push_back(format("{}:{}@{}", text, marker->commits ? "commit" : "abort",
+                               marker->coordinator_epoch));
+      continue;
+    }
+    if (header.is_transactional) text += 't';
     batches.push_back(text + (batch ? format("#{:04x}", content.value() & 0xffff) : "#corrupt"));
   }
   if (views->leftover > 0) batches.emplace_back("cut");
@@ -42,9 +57,12 @@ std::string text_of_batches(ByteView bytes) {
 
 class Printer : public FieldSink {
  public:
-  explicit Printer(const std::map<std::string, std::string>& names) : names_(names) {}
+  explicit Printer(const Aliases& names) : names_(names) {}
 
   void integer(std::string_view name, std::int64_t value) override {
+    if (name == "producer_id" && value > 0) return put(name, text_of_producer(value, names_));
+    if (value > 0 && (name == "last_timestamp" || name == "transaction_start_time_ms"))
+      return put(name, "set");
     if (value != 0 || name.empty()) put(name, format("{}", value));
   }
   void boolean(std::string_view name, bool value) override {
@@ -58,7 +76,8 @@ class Printer : public FieldSink {
   void duration(std::string_view name, Duration value) override { put(name, to_text(value)); }
   void bytes(std::string_view name, ByteView value) override {
     if (value.empty()) return;
-    put(name, name == "bytes" ? text_of_batches(value) : format("#{:04x}", hash64(value) & 0xffff));
+    put(name, name == "bytes" ? text_of_batches(value, names_)
+                              : format("#{:04x}", hash64(value) & 0xffff));
   }
   void absent(std::string_view) override {}
   void open_struct(std::string_view name) override { open_.push_back({std::string(name), {}}); }
@@ -67,7 +86,7 @@ class Printer : public FieldSink {
   void close_list() override {
     // Real brokers answer in the order of their hash tables, and followers catch up in any.
     auto& [name, parts] = open_.back();
-    if (name == "isr_nodes" ||
+    if (name == "isr_nodes" || name == "partitions" || name == "subscribed_topic_names" ||
         (!parts.empty() && parts.front().starts_with('{') && name != "protocols"))
       std::sort(parts.begin(), parts.end());
     close("[", "]");
@@ -92,11 +111,15 @@ class Printer : public FieldSink {
       put(closed.name, format("{}{}{}", before, joined(closed.parts, " "), after));
   }
 
-  const std::map<std::string, std::string>& names_;
+  const Aliases& names_;
   std::vector<Open> open_{1};
 };
 
 }  // namespace
+
+void Transcript::name_producer(ProducerId id) {
+  names_.try_emplace(format("producer {}", id), format("P{}", names_.size() + 1));
+}
 
 std::string Transcript::text_of(const DescribedView& message) const {
   Printer printer(names_);

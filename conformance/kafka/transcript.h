@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "sim/base/describe.h"
 
 namespace logquake::kafka::conformance {
@@ -15,6 +16,8 @@ class Transcript {
   std::string text_of(const DescribedView& message) const;
   /// A member's id, which its coordinator has drawn, stands as `name` from now on.
   void call(const std::string& id, std::string name) { names_.try_emplace(id, std::move(name)); }
+  /// Likewise a producer id above 0, which depends on the order in which brokers got their blocks.
+  void name_producer(ProducerId id);
 
   void add(std::string line) { lines_.push_back(std::move(line)); }
   const std::vector<std::string>& lines() const { return lines_; }
