@@ -53,6 +53,11 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
   if (!header) return header.error();
   auto batch = as_stored(records.view(), *header, *config_);
   if (!batch) return batch.error();
+  // Kafka rolls before it checks the producer, so a refused batch can start a segment.
+  // Other batches roll only when they are written.
+  if (header->is_transactional && needs_roll(*header)) {
+    if (auto rolled = roll(log_end_); !rolled) return append_error(rolled.error());
+  }
   if (header->has_producer() && origin == AppendOrigin::client &&
       !directory_.defects().sequences_unchecked) {
     if (const auto known = producers_.find_duplicate(*header)) {
