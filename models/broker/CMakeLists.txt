@@ -132,6 +132,8 @@ log/checkpoints_test.cc
     log/log_test.cc
     log/producer_snapshots_test.cc
     log/producer_states_test.cc
+    log/transaction_index_test.cc
+    transactions/transaction_rules_test.cc
     config_test.cc
     described_settings_test.cc
     protocol_level_test.cc

@@ -136,10 +136,11 @@ ErrorCode ConsumerGroup::check_heartbeat(const ConsumerGroupHeartbeatRequest& re
     if (!has_room_for(id, request.instance_id)) return ErrorCode::group_max_size_reached;
     if (is_known && rules_.mistakes.refuses_rejoins) return ErrorCode::fenced_member_epoch;
     const auto holder = data_.members.find(holder_of(request.instance_id));
-    if (holder == data_.members.end() || holder->first == id) return ErrorCode::none;
+    if (holder == data_.members.end()) return ErrorCode::none;
     const bool is_released =
         holder->second.epoch == static_leave_epoch || holder->second.metadata.classic;
-    return is_released && !is_known ? ErrorCode::none : ErrorCode::unreleased_instance_id;
+    return is_released && (!is_known || holder->first == id) ? ErrorCode::none
+                                                             : ErrorCode::unreleased_instance_id;
   }
   if (const auto error = check_identity(id, request.instance_id); error != ErrorCode::none)
     return error;
@@ -334,16 +335,24 @@ bool ConsumerGroup::is_free(const TopicIdPartition& partition) const {
 // Source: K-GRP-48.
 void ConsumerGroup::reconcile(const std::string& id, const Owned& owned, const Context& context) {
   Member& member = data_.members.at(id);
-  if (may_own_any(owned, member.revoking)) return;
+  const auto subscribed = topics_of(member);
+  const auto is_unsubscribed = [&](const TopicIdPartition& each) {
+    const auto name = topic_name_in(context.topics, each.topic);
+    return !name || !subscribed.contains(*name);
+  };
+  if (may_own_any(owned, member.revoking)) {
+    for (const auto& partition : without_epochs(member.assigned)) {
+      if (!is_unsubscribed(partition)) continue;
+      member.revoking.insert(member.assigned.extract(partition));
+      start_rebalance_timer(id, context.now);
+    }
+    return;
+  }
   member.revoking.clear();
   timers_[id].rebalance.reset();
 
-  const auto subscribed = topics_of(member);
   auto wanted = member.target;
-  std::erase_if(wanted, [&](const TopicIdPartition& each) {
-    const auto name = topic_name_in(context.topics, each.topic);
-    return !name || !subscribed.contains(*name);
-  });
+  std::erase_if(wanted, is_unsubscribed);
   AssignmentEpochs dropped;
   for (const auto& partition : without_epochs(member.assigned)) {
     if (wanted.erase(partition) == 0) dropped.insert(member.assigned.extract(partition));
@@ -354,7 +363,7 @@ void ConsumerGroup::reconcile(const std::string& id, const Owned& owned, const C
     member.revoking = std::move(dropped);
     return start_rebalance_timer(id, context.now);
   }
-  if (member.epoch != data_.assignment_epoch)
+  if (member.epoch != data_.assignment_epoch || member.state != Member::State::stable)
     member.previous_epoch = std::exchange(member.epoch, data_.assignment_epoch);
   member.state = Member::State::stable;
   for (const auto& partition : wanted) {

@@ -41,9 +41,11 @@ DescribedConsumerGroup described_consumer_group(const ConsumerGroup& group,
                                    .assignor_name = std::string(group.assignor())};
   for (const auto& [id, member] : group.data().members) {
     const auto& about = member.metadata;
+    auto held = without_epochs(member.assigned);
+    held.merge(without_epochs(member.revoking));
     described.members.push_back({id, about.instance_id, about.rack_id, member.epoch,
                                  about.client_id, about.client_host, about.topics, about.regex,
-                                 described_assignment(without_epochs(member.assigned), topics),
+                                 described_assignment(held, topics),
                                  described_assignment(member.target, topics),
                                  static_cast<std::int8_t>(about.classic ? 0 : 1)});
   }

@@ -340,7 +340,8 @@ DescribeGroupsResponse GroupCoordinator::describe(const DescribeGroupsRequest& r
              .client_id = member.client_id,
              .client_host = member.client_host,
              .member_metadata = is_stable ? group.metadata_of(member) : Bytes{},
-             .member_assignment = is_stable ? member.assignment : Bytes{}});
+             .member_assignment =
+                 is_stable || config_.release.is_kafka_4() ? member.assignment : Bytes{}});
       }
     }
     response.groups.push_back(std::move(described));

@@ -154,7 +154,8 @@ OffsetCommitResponse GroupOffsets::commit(const OffsetCommitRequest& request,
   GroupEntry* entry = error == ErrorCode::none ? groups_.find(request.group_id) : nullptr;
   if (error == ErrorCode::none && entry == nullptr) {
     if (request.generation_id >= Generation{0}) {
-      error = ErrorCode::illegal_generation;
+      error = has_member_epoch && config_.release.is_kafka_4() ? ErrorCode::group_id_not_found
+                                                               : ErrorCode::illegal_generation;
     } else {
       entry = &groups_.find_or_create(request.group_id);
     }

@@ -32,6 +32,7 @@ ErrorCode GroupOffsets::check_transactional(const OffsetCommitRequest& request) 
   // Without group metadata nothing fences the committer.
   if (request.generation_id < Generation{0} && request.member_id.empty()) return ErrorCode::none;
   GroupEntry* entry = groups_.find(request.group_id);
+  if (entry == nullptr && request.generation_id < Generation{0}) return ErrorCode::none;
   if (entry == nullptr)
     return config_.release.is_kafka_4() ? ErrorCode::illegal_generation
                                         : ErrorCode::unknown_member_id;
