@@ -12,6 +12,7 @@ logquake_test(cluster
     clients_and_brokers_test.cc
     operations_test.cc
     release_test.cc
+    connect_worker_exactly_once_test.cc
     connect_worker_group_test.cc
     connect_worker_rest_test.cc
     connect_worker_restart_test.cc

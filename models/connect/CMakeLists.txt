@@ -94,6 +94,7 @@ add_library(logquake_connect
   worker/error_settings.cc
   worker/forwarding.cc
   worker/herder.cc
+  worker/herder_fencing.cc
   worker/loggers.cc
   worker/message_title.cc
   worker/offset_requests.cc
@@ -113,6 +114,7 @@ add_library(logquake_connect
   worker/worker_group.cc
   worker/worker_sink_task.cc
   worker/worker_source_task.cc
+  worker/worker_source_transactions.cc
   cdc/cdc_definition.cc
   cdc/column_rules.cc
   data/avro_compatibility.cc

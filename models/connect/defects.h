@@ -138,6 +138,22 @@ inline constexpr sim::Defect stale_source_offsets{
     .breaks = "C-INV-26",
     .needs = "a source task restarts or moves after an offset commit"};
 
+inline constexpr sim::Defect commit_without_offsets{
+    .name = "connect.commit-without-offsets",
+    .about =
+        "A source task fails to serialize the offsets of every third transaction, and commits its "
+        "records anyway.",
+    .source = "KAFKA-14339 (D-K125)",
+    .breaks = "C-INV-86, C-INV-70",
+    .needs = "exactly.once.source.support=enabled"};
+
+inline constexpr sim::Defect transactional_id_per_worker{
+    .name = "connect.transactional-id-per-worker",
+    .about = "A source task's transactional.id includes its worker, so a zombie is not fenced.",
+    .source = "logquake",
+    .breaks = "C-INV-70, C-EOS-6",
+    .needs = "an exactly-once source task moves while its old worker is paused or cut off"};
+
 inline constexpr std::array connect_defects{commit_offset_before_send,
                                             offset_commit_waits_for_all_in_flight,
                                             commit_sink_offsets_before_put,
@@ -153,6 +169,8 @@ inline constexpr std::array connect_defects{commit_offset_before_send,
                                             position_after_snapshot,
                                             skip_rest_of_transaction,
                                             keep_stale_window,
-                                            stale_source_offsets};
+                                            stale_source_offsets,
+                                            commit_without_offsets,
+                                            transactional_id_per_worker};
 
 }  // namespace logquake::connect

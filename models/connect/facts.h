@@ -239,6 +239,7 @@ struct RecordRead {
   std::string value{};             // the record's value as text
   std::string table{};             // "shop.users", and
   std::string key{};               // the row in it, where the offset does not say which
+  bool is_continued = false;       // the next poll begins with the same offset; for checkers alone
   LOGQUAKE_FIELDS(connector, task, topic, source_partition, source_offset, value, table, key);
   std::string sentence() const;
 };

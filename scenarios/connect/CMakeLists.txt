@@ -9,6 +9,7 @@ logquake_library(connect_system
     checkers/offsets_are_stored.cc
     checkers/rows_converge.cc
     checkers/sinks_write_rows.cc
+  checkers/sources_write_once.cc
     checkers/table_is_fold.cc
     checkers/tasks_resume.cc
     checkers/tasks_run_once.cc
@@ -40,6 +41,7 @@ logquake_library(connect_system
     views/row_tracker.cc
     views/skip_reasons.cc
     views/skipped_records.cc
+  views/source_transactions.cc
     views/table_rows.cc
     views/unwritten_changes.cc
     views/worker_shares.cc

@@ -68,6 +68,15 @@ inline constexpr Excuse at_least_once{
         "again",
     .covers = "records after the task's last stored offset",
     .harms = {Harm::duplicates}};
+inline constexpr Excuse stale_offset_read{
+    .name = "connect.stale-offset-read",
+    .clause = "C-INV-70",
+    .allowed_by = "a stale read of source offsets",
+    .when =
+        "Debezium reconnected during an open transaction, or a task started while a deposed leader "
+        "served its offsets",
+    .covers = "repeated records of that exactly-once source",
+    .harms = {Harm::duplicates}};
 inline constexpr Excuse zombie_sink{
     .name = "connect.zombie-sink",
     .clause = "C-JSI-56",
@@ -231,38 +240,18 @@ inline constexpr Excuse dropped_delete{
     .covers = "deleted rows",
     .harms = {Harm::staleness}};
 
-inline constexpr std::array of_connect{&failed_task,
-                                       &lost_task_configs,
-                                       &source_filter,
-                                       &sink_filter,
-                                       &tolerated_error,
-                                       &tolerated_send,
-                                       &lost_dead_letter,
-                                       &at_least_once,
-                                       &zombie_sink,
-                                       &default_for_null,
-                                       &update_only,
-                                       &other_unique_key,
-                                       &row_per_update,
-                                       &bulk_mode,
-                                       &unseen_update,
-                                       &unseen_delete,
-                                       &late_id,
-                                       &late_timestamp,
-                                       &unordered_versions,
-                                       &floating_point,
-                                       &year_as_date,
-                                       &odd_time,
-                                       &rounded_time,
-                                       &no_socket_timeout,
-                                       &lost_position,
-                                       &lost_schema_history,
+inline constexpr std::array of_connect{
+    &failed_task,       &lost_task_configs,  &source_filter,
+    &sink_filter,       &tolerated_error,    &tolerated_send,
+    &lost_dead_letter,  &at_least_once,      &stale_offset_read,
+    &zombie_sink,       &default_for_null,   &update_only,
+    &other_unique_key,  &row_per_update,     &bulk_mode,
+    &unseen_update,     &unseen_delete,      &late_id,
+    &late_timestamp,    &unordered_versions, &floating_point,
+    &year_as_date,      &odd_time,           &rounded_time,
+    &no_socket_timeout, &lost_position,      &lost_schema_history,
 
-                                       &no_row_events,
-                                       &half_a_change,
-                                       &snapshot_overlap,
-                                       &between_snapshots,
-                                       &zombie_source,
-                                       &dropped_delete};
+    &no_row_events,     &half_a_change,      &snapshot_overlap,
+    &between_snapshots, &zombie_source,      &dropped_delete};
 
 }  // namespace logquake::scenario::excuses

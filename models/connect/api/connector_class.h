@@ -36,6 +36,7 @@ struct ConnectorClass {
   /// A place that it would not find in the simulated world.
   std::function<std::optional<ConfigProblem>(const Properties&, const Resolver&)> unreachable{};
   std::function<Translation(const Properties&)> translate{};
+  bool supports_exactly_once = false;  // what it declares (C-EOS-8)
 };
 
 }  // namespace logquake::connect

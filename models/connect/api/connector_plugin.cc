@@ -75,11 +75,11 @@ ConfigDefinition common_definition(ConnectorType type) {
   add_common(keys);
   if (type == ConnectorType::source) {
     keys.push_back(key("topic.creation.groups", list, ""));
-    keys.push_back(key("exactly.once.support", string, "requested")
-                       .one_of({"requested", "required"})
-                       .only({"requested"}));
+    keys.push_back(
+        key("exactly.once.support", string, "requested").one_of({"requested", "required"}));
     keys.push_back(
         key("transaction.boundary", string, "poll").one_of({"poll", "interval", "connector"}));
+    keys.push_back(key("transaction.boundary.interval.ms", int64, std::nullopt).at_least(0));
     keys.push_back(key("offsets.storage.topic", string, std::nullopt).only({}));
   } else {
     keys.push_back(key("topics", list, ""));

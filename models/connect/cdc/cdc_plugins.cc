@@ -41,7 +41,8 @@ ConnectorClass cdc_class(const std::string& name) {
           .problems = cdc_problems,
           .idle_settings = cdc_idle_settings,
           .unreachable = unreachable_server,
-          .translate = translate_cdc};
+          .translate = translate_cdc,
+          .supports_exactly_once = true};
 }
 
 }  // namespace

@@ -144,7 +144,11 @@ Result<std::vector<SourceRecord>> CdcTask::poll() {
     batch.push_back(std::move(capture_->events.records.front()));
     capture_->events.records.pop_front();
   }
-  if (!batch.empty()) retries_ = 0;
+  if (batch.empty()) return batch;
+  retries_ = 0;
+  const auto& rest = capture_->events.records;
+  batch.back().is_continued =
+      !rest.empty() && rest.front().source_offset == batch.back().source_offset;
   return batch;
 }
 

@@ -27,8 +27,9 @@ struct SourceRecord {
   std::optional<std::int64_t> timestamp;  // milliseconds since the epoch
   sim::EventId read{};                    // the fact that says that the framework has it
   std::vector<Header> headers{};
-  std::string table{};    // "shop.users", and
-  std::string row_key{};  // the row that it tells of, as the database's facts name it
+  std::string table{};        // "shop.users", and
+  std::string row_key{};      // the row that it tells of, as the database's facts name it
+  bool is_continued = false;  // the next poll begins with the same offset (C-DBZ-93)
 };
 
 }  // namespace logquake::connect

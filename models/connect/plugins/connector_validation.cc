@@ -128,6 +128,21 @@ void check_converters(const Properties& config, std::vector<ConfigProblem>& prob
   }
 }
 
+// C-EOS-5, C-EOS-8. None of the built-in connectors defines its own boundaries.
+void check_transactions(const ConnectorClass& known, const Properties& config,
+                        std::vector<ConfigProblem>& problems) {
+  if (setting_in(config, "exactly.once.support") == "required" && !known.supports_exactly_once)
+    problems.push_back({"exactly.once.support",
+                        "The connector does not implement the API required for preflight "
+                        "validation of exactly-once source support.",
+                        "requested"});
+  if (setting_in(config, "transaction.boundary") == "connector")
+    problems.push_back({"transaction.boundary",
+                        "The connector does not support connector-defined transaction boundaries "
+                        "with the given configuration.",
+                        "poll or interval"});
+}
+
 std::string key_as_written(const Translation& translation, const std::string& key) {
   for (const auto& [written, current] : translation.renamed) {
     if (current == key) return written;
@@ -178,7 +193,10 @@ std::vector<ConfigProblem> validate_connector(const ConnectorPlugin& plugin,
   for (ConfigProblem& problem : transform_problems(config)) problems.push_back(std::move(problem));
   check_clients(plugin.type, config, problems);
   check_converters(config, problems);
-  if (plugin.type == ConnectorType::source) check_topic_creation(config, problems);
+  if (plugin.type == ConnectorType::source) {
+    check_topic_creation(config, problems);
+    check_transactions(known, config, problems);
+  }
   for (auto& problem : unmodelled_settings(plugin.type, known.settings, config))
     problems.push_back(std::move(problem));
   if (auto other = unmodelled_system(config)) problems.push_back(std::move(*other));
@@ -187,6 +205,16 @@ std::vector<ConfigProblem> validate_connector(const ConnectorPlugin& plugin,
       problems.begin(), problems.end(),
       [](const ConfigProblem& a, const ConfigProblem& b) { return a.is_limit < b.is_limit; });
   return problems;
+}
+
+std::optional<ConfigProblem> unmet_exactly_once(const Properties& written, bool is_enabled) {
+  if (is_enabled || trimmed_value(setting_in(written, "exactly.once.support")) != "required")
+    return std::nullopt;
+  if (const auto plugin = plugin_of(written); !plugin || plugin->type != ConnectorType::source)
+    return std::nullopt;
+  return ConfigProblem{"exactly.once.support",
+                       "This worker does not have exactly-once source support enabled.",
+                       "exactly.once.source.support=enabled on distributed workers"};
 }
 
 std::optional<Error> refusal_of(const ConnectorPlugin& plugin,
@@ -238,7 +266,6 @@ std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Prop
   name_if_given("errors.log.include.messages", "there is no log");
   if (plugin.type == ConnectorType::source) {
     name_if_given("errors.log.enable", "there is no log");
-    name_if_given("transaction.boundary", "sources have no transactions here");
   } else if (trimmed_value(setting_in(config, "errors.deadletterqueue.topic.name")).empty()) {
     for (const std::string name : {"topic.replication.factor", "context.headers.enable"})
       name_if_given("errors.deadletterqueue." + name,

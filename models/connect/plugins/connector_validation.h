@@ -17,6 +17,9 @@ std::vector<ConfigProblem> validate_connector(const ConnectorPlugin& plugin,
                                               const Properties& written,
                                               std::string_view worker_group);
 
+/// The problem of exactly.once.support=required on a worker that has not enabled it (C-EOS-8).
+std::optional<ConfigProblem> unmet_exactly_once(const Properties& written, bool is_enabled);
+
 /// What the worker answers to a configuration with these problems; nothing where there are none.
 /// What the connector or a client throws is answered alone, with 500 (C-RST-5).
 std::optional<Error> refusal_of(const ConnectorPlugin& plugin,

@@ -83,8 +83,7 @@ TEST(ConnectorValidation, RefusesByNameWhatIsNotModelled) {
        {"source db.timezone=Asia/Thimphu", "source quote.sql.identifiers=never",
         "source transaction.isolation.mode=READ_COMMITTED",
         "source connection.url=jdbc:mysql://localhost/shop?sessionVariables=a=1",
-        "source connection.nullCatalogMeansCurrent=false",
-        "source producer.override.transactional.id=t", "source exactly.once.support=required",
+        "source connection.nullCatalogMeansCurrent=false", "source offsets.storage.topic=own",
         "source timestamp.granularity=nanos_long"}) {
     const Properties config = changed(directive);
     const auto plugin = find_connector_plugin(config.at("connector.class")).value();

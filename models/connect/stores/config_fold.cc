@@ -57,6 +57,7 @@ std::string commit_key(std::string_view name) { return format("{}{}", commit_pre
 std::string target_state_key(std::string_view name) {
   return format("{}{}", target_state_prefix, name);
 }
+std::string fencing_key(std::string_view name) { return format("{}{}", fencing_prefix, name); }
 std::string restart_key(std::string_view name) { return format("{}{}", restart_prefix, name); }
 
 std::string properties_value(const Properties& properties) {
@@ -66,6 +67,8 @@ std::string properties_value(const Properties& properties) {
   json.set("properties", std::move(members));
   return to_json_text(json);
 }
+std::string fencing_value(int tasks) { return format(R"({{"task-count":{}}})", tasks); }
+
 std::string commit_value(int tasks) { return format(R"({{"tasks":{}}})", tasks); }
 std::string target_state_value(TargetState state) {
   const auto old_field = state == TargetState::stopped ? TargetState::paused : state;
@@ -102,7 +105,11 @@ ConfigChange ConfigFold::apply(std::string_view key, std::optional<std::string_v
     return properties ? apply_connector(name, properties) : ConfigChange{};
   }
   if (key.starts_with(fencing_prefix)) {
-    if (value) pending_fencing_.erase(std::string(key.substr(fencing_prefix.size())));
+    const std::string name(key.substr(fencing_prefix.size()));
+    if (value) pending_fencing_.erase(name);
+    if (const Json* count = json.find("task-count");
+        count != nullptr && count->integer() != nullptr)
+      fenced_counts_[name] = static_cast<int>(*count->integer());
     return {};
   }
   if (key.starts_with(task_prefix)) {
@@ -207,6 +214,11 @@ bool ConfigFold::is_inconsistent(std::string_view connector) const {
 }
 bool ConfigFold::is_pending_fencing(std::string_view connector) const {
   return pending_fencing_.contains(connector);
+}
+
+int ConfigFold::fenced_task_count(std::string_view connector) const {
+  const auto at = fenced_counts_.find(connector);
+  return at == fenced_counts_.end() ? 0 : at->second;
 }
 
 std::optional<int> ConfigFold::task_config_generation(std::string_view connector) const {

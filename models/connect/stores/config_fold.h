@@ -23,8 +23,10 @@ std::string task_key(const TaskId& id);
 std::string commit_key(std::string_view name);
 std::string target_state_key(std::string_view name);
 std::string restart_key(std::string_view name);
+std::string fencing_key(std::string_view name);
 std::string properties_value(const Properties& properties);
 std::string commit_value(int tasks);
+std::string fencing_value(int tasks);
 std::string target_state_value(TargetState state);
 std::string restart_value(bool include_tasks, bool only_failed);
 }  // namespace config_record
@@ -63,6 +65,8 @@ class ConfigFold {
   const Properties* task_config(const TaskId& id) const;  // null if never applied
   bool is_inconsistent(std::string_view connector) const;
   bool is_pending_fencing(std::string_view connector) const;
+  /// How many tasks the last fencing record allowed to run; 0 without one (C-EOS-3).
+  int fenced_task_count(std::string_view connector) const;
   /// Commits with buffered records applied so far minus one; nothing before the first (C-CFG-7).
   std::optional<int> task_config_generation(std::string_view connector) const;
 
@@ -83,6 +87,7 @@ class ConfigFold {
   std::set<std::string, std::less<>> inconsistent_;
   std::set<std::string, std::less<>> pending_fencing_;
   std::map<std::string, int, std::less<>> generations_;
+  std::map<std::string, int, std::less<>> fenced_counts_;
 };
 
 }  // namespace logquake::connect

@@ -25,7 +25,42 @@ void ConfigStore::apply(const kafka::ConsumerRecord& consumed) {
   if (change.kind != ConfigChange::Kind::none) listener_(change);
 }
 
-Status ConfigStore::append(const std::vector<Entry>& entries, Instant deadline) {
+Status ConfigStore::claim_writes() {
+  if (leader_ || log_.settings().leader_id.empty()) return {};
+  kafka::Config config = log_.settings().producer;
+  config["client.id"] += "-leader";
+  config["enable.idempotence"] = "true";
+  config["transactional.id"] = log_.settings().leader_id;
+  auto producer = kafka::Producer::create(node_, config);
+  const auto claimed = producer ? producer->init_transactions() : producer.error();
+  if (!claimed)
+    return connect_error("Failed to create and initialize fencable producer for config topic: " +
+                         to_string(claimed.error()));
+  leader_.emplace(std::move(*producer));
+  return {};
+}
+
+Status ConfigStore::commit(const std::vector<Entry>& entries) {
+  if (auto claimed = claim_writes(); !claimed || entries.empty()) return claimed;
+  auto done = leader_->begin_transaction();
+  if (done) {
+    for (const auto& [key, value] : entries)
+      leader_->send({.topic = log_.settings().topic,
+                     .key = to_bytes(key),
+                     .value = value ? std::optional(to_bytes(*value)) : std::nullopt});
+    done = leader_->commit_transaction();
+  }
+  if (done) return {};
+  release_writes();
+  return connect_error("Failed to perform fencable send to config topic: " +
+                       to_string(done.error()));
+}
+
+Status ConfigStore::append(const std::vector<Entry>& entries, Instant deadline, bool as_leader) {
+  if (as_leader && !log_.settings().leader_id.empty()) {
+    if (auto committed = commit(entries); !committed) return committed;
+    return log_.read_to_end(std::max(deadline - node_.now(), Duration::zero()));
+  }
   // One after another: one producer with one request in flight would keep their order as well.
   for (const Entry& entry : entries) {
     const Duration left = std::max(deadline - node_.now(), Duration::zero());
@@ -76,7 +111,12 @@ Status ConfigStore::put_restart(const std::string& connector, bool include_tasks
 Status ConfigStore::put_target_state(const std::string& connector, TargetState state) {
   return append(
       {{config_record::target_state_key(connector), config_record::target_state_value(state)}},
-      node_.now() + write_budget);
+      node_.now() + write_budget, /*as_leader=*/false);
+}
+
+Status ConfigStore::put_fencing(const std::string& connector, int tasks) {
+  return append({{config_record::fencing_key(connector), config_record::fencing_value(tasks)}},
+                node_.now() + write_budget);
 }
 
 }  // namespace logquake::connect

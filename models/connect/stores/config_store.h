@@ -35,19 +35,26 @@ class ConfigStore {
   Status put_tasks(const std::string& connector, const std::vector<Properties>& configs);
   Status put_target_state(const std::string& connector, TargetState state);
   Status put_restart(const std::string& connector, bool include_tasks, bool only_failed);
+  Status put_fencing(const std::string& connector, int tasks);
+
+  /// If leaders write in transactions, fences the previous one (C-EOS-10). Blocks, unless the claim is still held. Errors: connect.
+  Status claim_writes();
+  void release_writes() { leader_.reset(); }
 
  private:
   struct Entry {
     std::string key;
     std::optional<std::string> value;
   };
-  Status append(const std::vector<Entry>& entries, Instant deadline);
+  Status append(const std::vector<Entry>& entries, Instant deadline, bool as_leader = true);
+  Status commit(const std::vector<Entry>& entries);
   void apply(const kafka::ConsumerRecord& record);
 
   sim::Node& node_;
   Listener listener_;
   ConfigFold fold_;
   TopicLog log_;
+  std::optional<kafka::Producer> leader_;
 };
 
 }  // namespace logquake::connect

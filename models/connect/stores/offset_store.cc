@@ -70,6 +70,15 @@ Status OffsetStore::write(std::string_view connector, const std::vector<Partitio
   return {};
 }
 
+void OffsetStore::send_with(kafka::Producer& producer, std::string_view connector,
+                            const std::vector<PartitionOffset>& offsets) const {
+  for (const auto& [partition, offset] : offsets)
+    producer.send(
+        {.topic = topic(),
+         .key = to_bytes(offset_key(connector, partition)),
+         .value = offset.is_null() ? std::nullopt : std::optional(to_bytes(to_json_text(offset)))});
+}
+
 std::vector<PartitionOffset> OffsetStore::known(std::string_view connector) const {
   std::vector<PartitionOffset> out;
   for (const auto& [key, offset] : offsets_) {

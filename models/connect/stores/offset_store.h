@@ -30,6 +30,10 @@ class OffsetStore {
   /// arrive), connect.
   Status write(std::string_view connector, const std::vector<PartitionOffset>& offsets,
                Duration timeout);
+  /// Sends them into the producer's open transaction, whose commit reports any failure. May block.
+  void send_with(kafka::Producer& producer, std::string_view connector,
+                 const std::vector<PartitionOffset>& offsets) const;
+  const std::string& topic() const { return log_.settings().topic; }
   /// What the last read saw of a connector, for GET …/offsets.
   std::vector<PartitionOffset> known(std::string_view connector) const;
 

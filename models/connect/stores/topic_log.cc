@@ -47,7 +47,9 @@ Status TopicLog::read_to_end(Duration timeout) {
 
 Result<kafka::Consumer> TopicLog::open_consumer(std::vector<kafka::TopicPartition>& partitions) {
   const std::string action = "read " + settings_.topic;
-  auto created = kafka::Consumer::create(node_, settings_.consumer);
+  kafka::Config config = settings_.consumer;
+  if (settings_.reads_committed) config["isolation.level"] = "read_committed";
+  auto created = kafka::Consumer::create(node_, config);
   if (!created.ok()) return Error{ErrorCode::config, created.error().message};
   kafka::Consumer consumer = std::move(created).value();
   const auto count = consumer.partitions_for(settings_.topic);
@@ -64,13 +66,26 @@ Result<kafka::Consumer> TopicLog::open_consumer(std::vector<kafka::TopicPartitio
   return consumer;
 }
 
+// To stop at the last stable offset would miss what was committed behind an open transaction.
+kafka::Outcome<std::map<kafka::TopicPartition, kafka::Offset>> TopicLog::high_watermarks(
+    kafka::Consumer& reader, const std::vector<kafka::TopicPartition>& partitions) {
+  if (!settings_.reads_committed) return reader.end_offsets(partitions);
+  kafka::Config config = settings_.consumer;
+  config["client.id"] += "-admin";
+  auto uncommitted = kafka::Consumer::create(node_, config);
+  if (!uncommitted) return uncommitted.error();
+  auto ends = uncommitted->end_offsets(partitions);
+  uncommitted->close();
+  return ends;
+}
+
 Status TopicLog::read_new(Instant deadline) {
   const std::string action = "read " + settings_.topic;
   std::vector<kafka::TopicPartition> partitions;
   auto opened = open_consumer(partitions);
   if (!opened.ok()) return opened.error();
   kafka::Consumer consumer = std::move(opened).value();
-  const auto ends = consumer.end_offsets(partitions);
+  const auto ends = high_watermarks(consumer, partitions);
   if (!ends.ok()) return failure_of(action, ends.error());
   for (const auto& [partition, end] : ends.value()) {
     for (;;) {
@@ -81,7 +96,8 @@ Status TopicLog::read_new(Instant deadline) {
         return Error{ErrorCode::timed_out,
                      format("Timed out waiting to read to the end of topic {}", settings_.topic)};
       }
-      const auto records = consumer.poll(poll_slice);
+      // A marker moves the position without ending the poll, so the end is looked for more often.
+      const auto records = consumer.poll(settings_.reads_committed ? poll_slice / 10 : poll_slice);
       if (!records.ok()) return failure_of(action, records.error());
       for (const auto& record : records.value()) {
         if (is_followed_ && record.offset < positions_[record.partition]) continue;

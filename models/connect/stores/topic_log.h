@@ -27,6 +27,8 @@ class TopicLog {
     kafka::Config consumer;
     /// Of a standalone worker, in the place of the topic; empty: its memory.
     std::optional<std::string> file{};
+    bool reads_committed = false;
+    std::string leader_id{};  // the transactional.id with which a leader writes; empty: none
   };
   /// `reader` is told of every record, in order within each Kafka partition; it must not block.
   TopicLog(sim::Node& node, Settings settings, Reader reader);
@@ -38,6 +40,7 @@ class TopicLog {
   Status read_to_end(Duration timeout);
   /// From now on a task of its own reads whatever comes.
   void follow();
+  const Settings& settings() const { return settings_; }
   /// The offset behind the last record read of partition 0.
   std::int64_t offset() const;
   /// Appends; the callback is told of the outcome and must not block. A null value is a tombstone.
@@ -55,6 +58,8 @@ class TopicLog {
  private:
   /// One that is at the positions.
   Result<kafka::Consumer> open_consumer(std::vector<kafka::TopicPartition>& partitions);
+  kafka::Outcome<std::map<kafka::TopicPartition, kafka::Offset>> high_watermarks(
+      kafka::Consumer& reader, const std::vector<kafka::TopicPartition>& partitions);
   Status read_new(Instant deadline);
   Status read_for_ever();
   /// Hands the reader what a local log has got.

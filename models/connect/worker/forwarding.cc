@@ -20,15 +20,25 @@ sim::Address seen_from(const sim::Node& node, std::string_view worker) {
   return address;
 }
 
-}  // namespace
-
-bool send_task_configs(sim::Node& node, const std::string& leader,
-                       const TaskConfigsRequest& request) {
+template <class Request>
+bool leader_accepts(sim::Node& node, const std::string& leader, const Request& request) {
   if (leader.empty()) return false;
   auto connection = node.connect(seen_from(node, leader), forwarding_timeout);
   if (!connection.ok() || !connection->send(request).ok()) return false;
   const auto answer = connection->receive(forwarding_timeout);
   return answer.ok() && answer->as<HttpResponse>()->status < 300;
+}
+
+}  // namespace
+
+bool send_task_configs(sim::Node& node, const std::string& leader,
+                       const TaskConfigsRequest& request) {
+  return leader_accepts(node, leader, request);
+}
+
+Status request_fencing(sim::Node& node, const std::string& leader, const FenceRequest& request) {
+  if (leader_accepts(node, leader, request)) return {};
+  return connect_error("Failed to perform zombie fencing: the leader did not confirm it");
 }
 
 std::optional<std::string> responsible_for(const RestRequest& request, const WorkerGroup& group,

@@ -26,6 +26,18 @@ struct TaskConfigsRequest {
 bool send_task_configs(sim::Node& node, const std::string& leader,
                        const TaskConfigsRequest& request);
 
+/// PUT /connectors/NAME/fence, which no user can sign.
+struct FenceRequest {
+  std::string connector;
+  template <class Io>
+  void io(Io& io) {
+    io("connector", connector);
+  }
+};
+
+/// Blocks until the leader has fenced the connector's earlier tasks. Errors: connect.
+Status request_fencing(sim::Node& node, const std::string& leader, const FenceRequest& request);
+
 /// The worker that is to execute the request in this one's place; empty where nobody is known who
 /// could. Nothing where it is this one's to do.
 std::optional<std::string> responsible_for(const RestRequest& request, const WorkerGroup& group,

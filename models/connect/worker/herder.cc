@@ -40,7 +40,9 @@ Herder::Herder(const WorkerEnvironment& environment)
                   [this](const std::string& name) {
                     later(Duration::zero(), [this, name] { reconfigure(name); });
                   }),
-      tasks_(environment, configs_.snapshot(), status_writer_, offsets_),
+      tasks_(environment, configs_.snapshot(), status_writer_, offsets_,
+             {[this](const std::string& name) { return fence_zombies(name); },
+              [this](const TaskInstance& task) { return verify_current(task); }}),
       work_(environment.node, "work for the herder") {}
 
 Status Herder::load() {
@@ -57,7 +59,11 @@ Status Herder::load() {
   if (auto loaded = load(configs_); !loaded.ok()) return loaded;
   if (auto loaded = load(offsets_); !loaded.ok()) return loaded;
   is_loaded_ = true;
-  if (!environment_.is_one_of_several) return {};
+  if (!environment_.is_one_of_several) {
+    // A transaction whose commit has timed out may still become visible.
+    if (environment_.config.has_transactional_leader) configs_.follow();
+    return {};
+  }
   statuses_.follow();
   configs_.follow();
   group_.emplace(environment_, configs_, work_, [this](const Work& work) { revoke(work); });
@@ -77,6 +83,8 @@ void Herder::later(Duration delay, std::function<void()> request) {
 void Herder::tick() {
   sim::Node& node = environment_.node;
   if (group_) follow_group();
+  stage_ = "reclaiming write privileges for the config topic";
+  if (is_leader()) (void)configs_.claim_writes();  // the next write reports a failure
   stage_ = "processing requests";
   while (const auto request = requests_.take_due(node.now())) (*request)();
   if (assignment_is_old_) {
@@ -189,7 +197,12 @@ void Herder::apply_assignment(bool starts) {
   Running running;
   for (const auto& [name, instance] : connectors_.instances())
     running.connectors.emplace(name, instance->config);
-  for (const auto& [id, instance] : tasks_.instances()) running.tasks.emplace(id, instance->config);
+  for (const auto& [id, instance] : tasks_.instances()) {
+    // A new generation fences every old task, also one whose configuration is the same.
+    const bool is_outdated = environment_.config.is_exactly_once &&
+                             instance->generation != fold().task_config_generation(id.connector);
+    running.tasks.emplace(id, is_outdated ? Properties{} : instance->config);
+  }
   const Work nothing;
   const AssignmentPlan plan = plan_assignment(fold(), running,
                                               !group_  ? nullptr
@@ -219,7 +232,7 @@ void Herder::reconfigure(const std::string& connector) {
   const auto instance = at->second;
   auto configs = new_task_configs(connector, *instance);
   if (!configs.ok() || !*configs) return retry_reconfiguration(connector, *instance, !configs.ok());
-  if (!group_ || group_->is_leader())
+  if (is_leader())
     return retry_reconfiguration(connector, *instance,
                                  !configs_.put_tasks(connector, **configs).ok());
   // On a task of its own: the leader may be waiting for this worker to join.

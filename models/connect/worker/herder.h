@@ -45,6 +45,9 @@ class Herder {
   /// Whether a change of the configuration has been read, and its rebalance is yet to come.
   bool expects_rebalance() const { return expects_rebalance_; }
 
+  /// Fences the tasks of the connector's earlier generations, unless that is done (C-EOS-3). Blocks; not to be called within a tick. Errors: connect, rebalance, timed_out.
+  Status fence_as_leader(const std::string& connector);
+
   // For requests, which run within a tick.
   void enter(std::string stage) { stage_ = std::move(stage); }
   ConfigStore& configs() { return configs_; }
@@ -55,11 +58,19 @@ class Herder {
   RestartPlan plan_restart(const std::string& connector, bool include_tasks,
                            bool only_failed) const;
   void restart(const RestartPlan& plan);
+  /// Raises the epochs of the transactional ids of the connector's first `tasks` tasks. Blocks.
+  Status fence_producers(const std::string& connector, int tasks);
 
  private:
   void tick();
   void on_config_change(const ConfigChange& change);
   void follow_group();
+  bool is_leader() const { return !group_ || group_->is_leader(); }
+  /// Has `work` run in a tick, once the config topic is read to its end, and waits for it.
+  Status with_current_configs(const std::function<Status()>& work);
+  Status fence_zombies(const std::string& connector);
+  Status run_fencing_round(const std::string& connector);
+  Status verify_current(const TaskInstance& task);
   void revoke(const Work& work);
   bool owns(const TaskId& job) const { return !group_ || group_->work().contains(job); }
   /// Without `starts` it only stops what is not to run so any more.
@@ -89,6 +100,7 @@ class Herder {
   bool assignment_is_old_ = true;
   bool is_loaded_ = false;
   std::string stage_ = "starting";
+  sim::Mutex fencing_{environment_.node, "a round of zombie fencing"};
 };
 
 }  // namespace logquake::connect

@@ -81,6 +81,7 @@ HttpResponse OffsetRequests::alter(const std::string& connector, std::string_vie
   if (const auto refused = refusal(connector)) return error_response(*refused);
   if (type_of(herder_.fold(), connector) == ConnectorType::sink)
     return change_group(connector, wanted.value());
+  if (const auto fenced = fence(connector); !fenced) return error_response(fenced.error());
   return write(connector, wanted.value(), "altered");
 }
 
@@ -88,6 +89,7 @@ HttpResponse OffsetRequests::reset(const std::string& connector) {
   if (const auto refused = refusal(connector)) return error_response(*refused);
   if (type_of(herder_.fold(), connector) == ConnectorType::sink)
     return change_group(connector, std::nullopt);
+  if (const auto fenced = fence(connector); !fenced) return error_response(fenced.error());
   const auto read = herder_.offsets().read(connector, {}, offsets_budget);
   if (!read.ok()) return error_response(read.error());
   auto offsets = herder_.offsets().known(connector);
@@ -98,9 +100,36 @@ HttpResponse OffsetRequests::reset(const std::string& connector) {
 HttpResponse OffsetRequests::write(const std::string& connector,
                                    const std::vector<PartitionOffset>& offsets,
                                    std::string_view done) {
-  const auto written = herder_.offsets().write(connector, offsets, offsets_budget);
+  const auto written = environment_.config.is_exactly_once
+                           ? write_in_transaction(connector, offsets)
+                           : herder_.offsets().write(connector, offsets, offsets_budget);
   if (!written.ok()) return error_response(written.error());
   return changed(done);
+}
+
+Status OffsetRequests::fence(const std::string& connector) {
+  if (!environment_.config.is_exactly_once || !herder_.fold().is_pending_fencing(connector))
+    return {};
+  const Status fenced =
+      herder_.fence_producers(connector, herder_.fold().fenced_task_count(connector));
+  return fenced ? herder_.configs().put_fencing(connector, 0) : fenced;
+}
+
+Status OffsetRequests::write_in_transaction(const std::string& connector,
+                                            const std::vector<PartitionOffset>& offsets) {
+  const WorkerConfig& worker = environment_.config;
+  auto producer = kafka::Producer::create(
+      environment_.node,
+      worker.client_config(environment_.bootstrap, "connector-offset-producer-" + connector,
+                           {{"transactional.id", format("{}-{}", worker.group_id, connector)}},
+                           ""));
+  auto done = producer ? producer->init_transactions() : producer.error();
+  if (done) done = producer->begin_transaction();
+  if (done) {
+    herder_.offsets().send_with(*producer, connector, offsets);
+    done = producer->commit_transaction();
+  }
+  return done ? Status() : connect_error("Failed to write offsets: " + to_string(done.error()));
 }
 
 HttpResponse OffsetRequests::change_group(

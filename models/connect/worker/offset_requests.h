@@ -34,6 +34,11 @@ class OffsetRequests {
   HttpResponse write(const std::string& connector, const std::vector<PartitionOffset>& offsets,
                      std::string_view done);
 
+  /// Keeps a zombie of a stopped exactly-once source from overwriting the offsets.
+  Status fence(const std::string& connector);
+  Status write_in_transaction(const std::string& connector,
+                              const std::vector<PartitionOffset>& offsets);
+
   const WorkerEnvironment& environment_;
   Herder& herder_;
 };

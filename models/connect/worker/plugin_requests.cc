@@ -55,7 +55,8 @@ HttpResponse plugin_settings(const RestRequest& request) {
   return {200, {}, to_json_text(all)};
 }
 
-HttpResponse validate_settings(const RestRequest& request, std::string_view worker_group) {
+HttpResponse validate_settings(const RestRequest& request, std::string_view worker_group,
+                               bool is_exactly_once) {
   const auto body = parse_json(request.body);
   if (!body) return error_response({ErrorCode::internal, to_string(body.error())});
   std::vector<ConnectorProblem> unread;
@@ -79,6 +80,8 @@ HttpResponse validate_settings(const RestRequest& request, std::string_view work
   const auto plugin = plugin_of(config);
   if (!plugin) return error_response(plugin.error());
   auto problems = validate_connector(*plugin, config, worker_group);
+  if (auto unmet = unmet_exactly_once(config, is_exactly_once))
+    problems.push_back(std::move(*unmet));
   std::erase_if(problems, [](const ConfigProblem& problem) { return problem.is_late; });
   std::vector<ConfigKey> keys = definition_of(*plugin).keys();
   for (const ConfigProblem& problem : problems) {

@@ -9,6 +9,7 @@ namespace logquake::connect {
 
 HttpResponse plugin_settings(const RestRequest& request);
 /// `worker_group` is the worker's group.id.
-HttpResponse validate_settings(const RestRequest& request, std::string_view worker_group);
+HttpResponse validate_settings(const RestRequest& request, std::string_view worker_group,
+                               bool is_exactly_once = false);
 
 }  // namespace logquake::connect

@@ -90,7 +90,8 @@ HttpResponse RestRequests::execute(const RestRequest& request) {
     case RestCall::plugin_settings:
       return plugin_settings(request);
     case RestCall::validate:
-      return validate_settings(request, environment_.config.group_id);
+      return validate_settings(request, environment_.config.group_id,
+                               environment_.config.is_exactly_once);
     case RestCall::loggers:
       return loggers_.show(request);
     case RestCall::set_logger:
@@ -170,7 +171,9 @@ HttpResponse RestRequests::write_config(const std::string& name, const Propertie
   }
   const auto plugin = plugin_of(config);
   if (!plugin.ok()) return error_response(plugin.error());
-  const auto problems = validate_connector(plugin.value(), config, environment_.config.group_id);
+  auto problems = validate_connector(plugin.value(), config, environment_.config.group_id);
+  if (auto unmet = unmet_exactly_once(config, environment_.config.is_exactly_once))
+    problems.push_back(std::move(*unmet));
   if (const auto refusal = refusal_of(plugin.value(), problems)) return error_response(*refusal);
   // Judged first, looked up then: an invalid one is refused with 400 even where the name is taken.
   const bool exists = herder_.fold().contains(name);

@@ -68,6 +68,11 @@ void RestServer::serve(sim::Connection connection) {
       (void)connection.send(write_task_configs(*configs));  // or else it comes again
       return;
     }
+    if (const auto* fence = received->as<FenceRequest>()) {
+      const Status fenced = herder_.fence_as_leader(fence->connector);
+      (void)connection.send(fenced ? HttpResponse{204, {}, {}} : error_response(fenced.error()));
+      return;
+    }
     const auto* request = received->as<HttpRequest>();
     if (request == nullptr) return;
     HttpResponse response = answer(*request);

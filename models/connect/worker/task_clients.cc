@@ -47,6 +47,23 @@ kafka::Config TaskClients::producer() const {
   return producer_called(*this, format("connector-producer-{}", id));
 }
 
+kafka::Config TaskClients::transactional_producer() const {
+  auto config = producer();
+  config["enable.idempotence"] = "true";
+  config["transactional.id"] = transactional_id();
+  return config;
+}
+
+std::string TaskClients::transactional_id() const { return format("{}-{}", worker.group_id, id); }
+
+Duration TaskClients::transaction_interval() const {
+  if (trimmed_value(setting_in(connector, "transaction.boundary")) != "interval") return {};
+  const auto given = whole_number_value(setting_in(connector, "transaction.boundary.interval.ms"));
+  constexpr std::int64_t longest = Duration::max() / 1ms;
+  return given ? std::chrono::milliseconds(std::min(*given, longest))
+               : worker.offset_flush_interval;
+}
+
 kafka::Config TaskClients::dead_letter_producer() const {
   return producer_called(*this, format("connector-dlq-producer-{}", id));
 }

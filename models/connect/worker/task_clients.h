@@ -44,6 +44,11 @@ struct TaskClients {
 
   /// Of a source task: acknowledged by all replicas, in order, without end.
   kafka::Config producer() const;
+  /// The same with a transactional.id and idempotence, whatever the user has set for them (C-EOS-2).
+  kafka::Config transactional_producer() const;
+  std::string transactional_id() const;
+  /// The least time between commits; zero for transaction.boundary=poll (C-EOS-5).
+  Duration transaction_interval() const;
   /// Of a sink task: in the group connect-NAME, from the beginning.
   kafka::Config consumer() const;
   /// Of a sink task that writes dead letters.

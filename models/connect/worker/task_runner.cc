@@ -13,8 +13,12 @@
 namespace logquake::connect {
 
 TaskRunner::TaskRunner(const WorkerEnvironment& environment, const ConfigFold& fold,
-                       StatusWriter& statuses, OffsetStore& offsets)
-    : environment_(environment), fold_(fold), statuses_(statuses), offsets_(offsets) {}
+                       StatusWriter& statuses, OffsetStore& offsets, Fencing fencing)
+    : environment_(environment),
+      fold_(fold),
+      statuses_(statuses),
+      offsets_(offsets),
+      fencing_(std::move(fencing)) {}
 
 void TaskRunner::start(const TaskId& id) {
   const auto* config = fold_.task_config(id);
@@ -22,6 +26,7 @@ void TaskRunner::start(const TaskId& id) {
   const auto instance = std::make_shared<TaskInstance>(environment_.node);
   instance->id = id;
   instance->config = *config;
+  instance->generation = fold_.task_config_generation(id.connector);
   instance->paused = fold_.target_state(id.connector) == TargetState::paused;
   instances_[id] = instance;
   ++incarnations_[id];
@@ -91,21 +96,28 @@ Status TaskRunner::run_source(TaskInstance& instance, const ConnectorPlugin& plu
   auto transforms = TransformChain::of(clients.connector);
   if (!transforms.ok()) return transforms.error();
   const WorkerConfig& worker = environment_.config;
+  std::optional<WorkerSourceTask::ExactlyOnce> exactly_once;
+  if (worker.is_exactly_once)
+    exactly_once = {clients.transaction_interval(),
+                    [this, &instance] { return fencing_.fence_zombies(instance.id.connector); },
+                    [this, &instance] { return fencing_.verify_current(instance); }};
   const auto task = std::make_unique<WorkerSourceTask>(
       environment_.node,
-      WorkerSourceTask::Settings{.id = instance.id,
-                                 .plugin = plugin,
-                                 .config = instance.config,
-                                 .producer = clients.producer(),
-                                 .topic_creation = std::move(topic_creation).value(),
-                                 .resolve = environment_.resolve,
-                                 .driver = environment_.driver,
-                                 .offset_flush_interval = worker.offset_flush_interval,
-                                 .offset_flush_timeout = worker.offset_flush_timeout,
-                                 .key_converter = std::move(converters->key),
-                                 .value_converter = std::move(converters->value),
-                                 .transforms = std::move(transforms).value(),
-                                 .errors = ErrorSettings::of(clients.connector)},
+      WorkerSourceTask::Settings{
+          .id = instance.id,
+          .plugin = plugin,
+          .config = instance.config,
+          .producer = exactly_once ? clients.transactional_producer() : clients.producer(),
+          .topic_creation = std::move(topic_creation).value(),
+          .resolve = environment_.resolve,
+          .driver = environment_.driver,
+          .offset_flush_interval = worker.offset_flush_interval,
+          .offset_flush_timeout = worker.offset_flush_timeout,
+          .key_converter = std::move(converters->key),
+          .value_converter = std::move(converters->value),
+          .transforms = std::move(transforms).value(),
+          .errors = ErrorSettings::of(clients.connector),
+          .exactly_once = exactly_once},
       control_of(instance, ConnectorType::source), offsets_);
   instance.cancel = [&task] { task->cancel(); };
   const Status status = task->run();

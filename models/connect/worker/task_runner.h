@@ -2,6 +2,7 @@
 // WorkerTask.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <vector>
@@ -20,9 +21,15 @@ class TaskRunner {
  public:
   using Instances = std::map<TaskId, std::shared_ptr<TaskInstance>>;
 
+  /// What an exactly-once source task asks of the herder before and after it gets its epoch. Both block.
+  struct Fencing {
+    std::function<Status(const std::string& connector)> fence_zombies;
+    std::function<Status(const TaskInstance&)> verify_current;
+  };
+
   /// All are lent for the runner's life.
   TaskRunner(const WorkerEnvironment& environment, const ConfigFold& fold, StatusWriter& statuses,
-             OffsetStore& offsets);
+             OffsetStore& offsets, Fencing fencing = {});
 
   /// Runs the task as it is configured, on a task of its own. Does not block.
   void start(const TaskId& id);
@@ -47,6 +54,7 @@ class TaskRunner {
   const ConfigFold& fold_;
   StatusWriter& statuses_;
   OffsetStore& offsets_;
+  Fencing fencing_;
   Instances instances_;
   std::map<TaskId, int> incarnations_;
 };

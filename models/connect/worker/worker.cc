@@ -14,6 +14,8 @@ namespace {
 
 WorkerEnvironment environment_of(sim::Node& node, const WorkerSettings& settings,
                                  WorkerConfig config, std::vector<sim::Address> bootstrap) {
+  if (settings.standalone_connectors)  // only a distributed worker reads the setting
+    config.has_transactional_leader = config.is_exactly_once = false;
   std::string id =
       format("{}:{}", config.rest_host.empty() ? node.name() : config.rest_host, config.rest_port);
   return {.node = node,

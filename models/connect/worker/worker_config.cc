@@ -100,10 +100,23 @@ PropertiesText own_settings(PropertiesText text) {
   return text;
 }
 
+std::string exactly_once_support(const PropertiesText& text) {
+  const auto* entry = text.find("exactly.once.source.support");
+  return entry == nullptr ? "disabled" : lower_case(trimmed_value(entry->value));
+}
+
 void add_section(SettingsReport& report, const PropertiesText& text, const Section& section) {
   PropertiesText part;
   for (auto entry : text.entries) {
     if (section_of(entry.key) != &section) continue;
+    if ((entry.key == "producer.transactional.id" || entry.key == "producer.enable.idempotence") &&
+        exactly_once_support(text) == "enabled") {
+      report.notices.push_back(
+          {Kind::without_effect, entry.key, entry.key_place,
+           "with exactly.once.source.support=enabled, Connect sets it for each source task",
+           entry.value});
+      continue;
+    }
     entry.key.erase(0, section.prefix.size());
     part.entries.push_back(std::move(entry));
   }
@@ -235,6 +248,8 @@ Result<WorkerConfig> WorkerConfig::from(std::string_view properties_text) {
   std::string protocol;
   io("connect.protocol", protocol);
   worker.is_eager = lower_case(protocol) == "eager";
+  worker.has_transactional_leader = exactly_once_support(text) != "disabled";
+  worker.is_exactly_once = exactly_once_support(text) == "enabled";
   io("rest.advertised.host.name", worker.rest_host);
   if (const auto* listeners = text.find("listeners"); listeners != nullptr)
     worker.rest_port = port_of(listeners->value).value_or(worker.rest_port);

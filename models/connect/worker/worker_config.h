@@ -51,6 +51,9 @@ struct WorkerConfig {
   Duration rebalance_timeout = 60s;
   Duration sync_timeout = 3s;
   Duration longest_rebalance_delay = 5min;  // scheduled.rebalance.max.delay.ms
+  // exactly.once.source.support (C-EOS-1).
+  bool has_transactional_leader = false;  // preparing or enabled
+  bool is_exactly_once = false;           // enabled
 
   /// Errors: config, in ConfigDef's words. What is wrong under "producer." and the like is found by
   /// the tasks that need it, and by check_worker_settings().

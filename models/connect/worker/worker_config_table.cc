@@ -11,7 +11,6 @@ using enum SettingUse;
 // Why a setting has no effect, or is refused.
 constexpr std::string_view buffers = "the simulated network has no such limit";
 constexpr std::string_view built_in = "the connectors are built in";
-constexpr std::string_view exactly_once = "sources that write exactly once are not modelled";
 constexpr std::string_view headers = "headers are text, as SimpleHeaderConverter writes them";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view older_kafka = "only older versions of Kafka read it";
@@ -41,7 +40,7 @@ constexpr SettingRow worker_rows[] = {
     {"connector.client.config.override.policy", text, "All", "", refused, overrides,
      "org.apache.kafka.connect.connector.policy.AllConnectorClientConfigOverridePolicy"},
     {"exactly.once.source.support", text, "disabled",
-     "(case insensitive) [DISABLED, ENABLED, PREPARING]", refused, exactly_once},
+     "(case insensitive) [DISABLED, ENABLED, PREPARING]"},
     {"group.id", text, "required"},
     {"header.converter", klass, "org.apache.kafka.connect.storage.SimpleHeaderConverter", "",
      without_effect, headers},

@@ -75,6 +75,11 @@ bool WorkerGroup::ensure_active() {
     if (environment_.config.is_eager) give_up(work_);
     const WorkerAssignment assignment = join();
     take(assignment);
+    if (is_leader()) {
+      (void)configs_.claim_writes();  // the herder tries again
+    } else {
+      configs_.release_writes();
+    }
     if (catches_up(assignment)) return true;
   }
 }

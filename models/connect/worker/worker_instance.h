@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "models/connect/api/connector.h"
@@ -46,7 +47,8 @@ struct ConnectorInstance : Instance {
 struct TaskInstance : Instance {
   using Instance::Instance;
   TaskId id;
-  std::function<void()> cancel;  // gives up what a cancelled task may no longer do; may be empty
+  std::function<void()> cancel;   // gives up what a cancelled task may no longer do; may be empty
+  std::optional<int> generation;  // of its configuration (C-CFG-7)
 };
 
 }  // namespace logquake::connect

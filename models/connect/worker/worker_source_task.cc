@@ -41,28 +41,43 @@ WorkerSourceTask::WorkerSourceTask(sim::Node& node, Settings settings, TaskContr
       control_(std::move(control)),
       offsets_(offsets),
       mistakes_{.commits_before_send = node.has(commit_offset_before_send),
-                .waits_for_all = node.has(offset_commit_waits_for_all_in_flight)},
+                .waits_for_all = node.has(offset_commit_waits_for_all_in_flight),
+                .commits_without_offsets = node.has(commit_without_offsets),
+                .has_id_per_worker = node.has(transactional_id_per_worker)},
       shared_(std::make_shared<Shared>(node)) {}
 
 Status WorkerSourceTask::run() {
   if (!control_.wait_to_start(pause_slice)) return {};
+  if (settings_.exactly_once && mistakes_.has_id_per_worker)
+    settings_.producer["transactional.id"] += node_.name();
   auto producer = kafka::Producer::create(node_, settings_.producer);
   if (!producer.ok()) return Error{ErrorCode::config, producer.error().message};
   producer_.emplace(std::move(producer).value());
+  if (settings_.exactly_once) {
+    if (auto ready = init_transactions(); !ready || control_.stop.raised()) return ready;
+  }
 
   SourceTaskContext context{
       {node_, settings_.id, settings_.resolve, settings_.driver, control_.stop}, {}};
-  context.stored_offsets = [this](const std::vector<Json>& partitions) {
-    return offsets_.read(settings_.id.connector, partitions, read_offsets_budget);
+  std::unique_ptr<SourceTask> task;
+  context.stored_offsets = [&](const std::vector<Json>& partitions) -> Result<std::vector<Json>> {
+    // Debezium returns empty polls while it waits to reconnect, so a boundary may have passed.
+    if (auto committed = commit_at_boundary(*task); !committed) return committed.error();
+    for (;;) {  // another task's open transaction blocks the read until it times out
+      auto read = offsets_.read(settings_.id.connector, partitions, read_offsets_budget);
+      if (!settings_.exactly_once || !read.is(ErrorCode::timed_out) || control_.stop.raised())
+        return read;
+    }
   };
   context.brokers = settings_.producer["bootstrap.servers"];
-  const auto task = make_source_task(settings_.plugin, context);
+  task = make_source_task(settings_.plugin, context);
   if (auto started = task->start(settings_.config); !started.ok()) {
     task->stop();
     return started;
   }
   reported_paused_ = control_.paused;
   if (!control_.stop.raised()) control_.on_started();
+  if (settings_.exactly_once) return run_in_transactions(*task);
 
   // The commit timer: off the task's own loop, with a fixed delay (C-SRC-4).
   shared_->timer_runs = true;
@@ -95,12 +110,15 @@ Status WorkerSourceTask::execute(SourceTask& task) {
     if (reported_paused_ != control_.paused) {
       reported_paused_ = control_.paused;
       control_.on_pause_or_resume(reported_paused_);
+      if (auto committed = commit_transaction(task); !committed) return committed;
     }
     if (control_.paused) {
       control_.stop.sleep(pause_slice);
       continue;
     }
     if (shared_->send_failure) return *shared_->send_failure;
+    if (auto committed = commit_at_boundary(task); !committed) return committed;
+    if (control_.stop.raised()) break;
     auto records = task.poll();
     if (!records.ok()) return records.error();
     if (records->empty()) continue;
@@ -117,6 +135,7 @@ Status WorkerSourceTask::execute(SourceTask& task) {
       fact.value = to_text(record.value_schema, record.value);
       fact.table = record.table;
       fact.key = record.row_key;
+      fact.is_continued = record.is_continued;
       record.read = node_.record(fact, asked);
     }
     if (mistakes_.commits_before_send) {
@@ -217,11 +236,13 @@ Status WorkerSourceTask::send(const SourceRecord& record) {
   if (!produced) return {};
   const std::string topic = produced->topic;
   node_.set_cause({});  // what is written about the topic is no stop on a row's way
+  if (auto added = add_to_transaction(record, topic); !added) return added;
   if (auto ensured = ensure_topic(topic); !ensured.ok()) return ensured;
   if (control_.on_topic) control_.on_topic(topic);
 
   std::optional<SourceRecordSkipped> tolerated;  // what is said if Kafka refuses it
-  if (settings_.errors.tolerates) tolerated = skipped(record);
+  if (settings_.errors.tolerates && !settings_.producer.contains("transactional.id"))
+    tolerated = skipped(record);
   RecordProduced done;
   done.connector = settings_.id.connector;
   done.task = settings_.id.task;

@@ -3,6 +3,7 @@
 // WorkerSourceTask.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -29,6 +30,13 @@ class WorkerSourceTask {
  public:
   using TopicCreation = connect::TopicCreation;
   using Control = connect::Control;
+  /// Records and offsets go into one transaction (C-EOS-2 to 7, C-EOS-11).
+  struct ExactlyOnce {
+    Duration interval;  // between commits, at least
+    std::function<Status()> fence_zombies;
+    std::function<Status()> verify_current;
+  };
+
   struct Settings {
     TaskId id;
     ConnectorPlugin plugin;
@@ -43,6 +51,7 @@ class WorkerSourceTask {
     Converter value_converter;
     TransformChain transforms{};
     ErrorSettings errors{};
+    std::optional<ExactlyOnce> exactly_once{};
   };
   WorkerSourceTask(sim::Node& node, Settings settings, TaskControl control, OffsetStore& offsets);
 
@@ -56,6 +65,8 @@ class WorkerSourceTask {
   struct Mistakes {
     bool commits_before_send = false;
     bool waits_for_all = false;
+    bool commits_without_offsets = false;
+    bool has_id_per_worker = false;
   };
   struct Shared;  // what the producer's callbacks and the offset timer touch
   Status execute(SourceTask& task);
@@ -69,6 +80,13 @@ class WorkerSourceTask {
   /// Whether everything committable is stored.
   bool commit_offsets(SourceTask& task);
   void commit_at_stop(SourceTask& task);
+  // In worker_source_transactions.cc.
+  Status init_transactions();
+  Status run_in_transactions(SourceTask& task);
+  Status add_to_transaction(const SourceRecord& record, const std::string& topic);
+  /// Both do nothing without an open transaction.
+  Status commit_transaction(SourceTask& task);
+  Status commit_at_boundary(SourceTask& task);
 
   sim::Node& node_;
   Settings settings_;
@@ -79,6 +97,9 @@ class WorkerSourceTask {
   std::shared_ptr<Shared> shared_;
   std::optional<kafka::Producer> producer_;
   std::set<std::string> known_topics_;
+  std::map<std::string, PartitionOffset> transaction_;  // its offsets; empty unless one is open
+  Instant last_boundary_{};
+  std::int64_t transactions_ = 0;
 };
 
 }  // namespace logquake::connect

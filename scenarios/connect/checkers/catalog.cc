@@ -9,6 +9,7 @@
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
 #include "scenarios/connect/checkers/checkers.h"
+#include "scenarios/connect/plan/connect_reader.h"
 #include "scenarios/connect/plan/mirror_reader.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/row_route_reader.h"
@@ -22,6 +23,8 @@ namespace {
 bool has_connect(const ConnectPlan& plan) { return plan.cluster.connect_workers > 0; }
 bool has_workers(const ConnectPlan& plan) { return plan.cluster.connect_workers > 1; }
 bool has_captures(const ConnectPlan& plan) { return !captures_of(plan).empty(); }
+
+bool has_exactly_once(const ConnectPlan& plan) { return has_exactly_once_sources(plan.cluster); }
 
 CheckerFactory watch_drops(const ConnectPlan& plan) {
   std::set<std::string> tolerant;
@@ -90,6 +93,10 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
      "C-INV-26: a worker or source task starts with the configuration and offset that were last "
      "stored",
      has_connect, watch_restarts},
+    {"sources-write-once",
+     "C-INV-70, C-INV-86: an exactly-once source commits each record once, together with its "
+     "offset",
+     has_exactly_once, without_arguments<sources_write_once>},
     {.name = "source-offsets-are-stored",
      .about = "C-SRC-4: a source offset is stored soon after Kafka acknowledges its record",
      .keys = patience_key,

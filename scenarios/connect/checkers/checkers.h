@@ -75,4 +75,7 @@ CheckerFactory sinks_write_rows(std::vector<SinkTable> tables);
 /// C-INV-26: workers and source tasks start with what was last stored in these topics.
 CheckerFactory tasks_resume_from_offsets(std::string offsets_topic, std::string config_topic);
 
+/// C-INV-70, C-INV-86: an exactly-once source commits each record once, together with its offset.
+CheckerFactory sources_write_once();
+
 }  // namespace logquake::scenario

@@ -201,6 +201,7 @@ class RowsConverge : public Checker {
     Copies read_again;
     Copies stored_again;
     Copies inserted_again;
+    Copies aborted;
     Copies below_stored_offset;
     for (const auto& [key, copies] : rows_->copies()) {
       if (copies < 2) continue;
@@ -223,7 +224,11 @@ class RowsConverge : public Checker {
       const auto stored = reasons.stored_again(key);
       const auto by_kafka = std::min(extra, stored.again);
       stored_again.add(by_kafka, stored.appends);
-      inserted_again.add(extra - by_kafka, reasons.commits(key));
+      const auto dirty = source == rows_->source().end()
+                             ? 0
+                             : std::min(extra - by_kafka, rows_->aborted_copies(source->second));
+      aborted.add(dirty, reasons.commits(key));
+      inserted_again.add(extra - by_kafka - dirty, reasons.commits(key));
     }
     tell(nullptr, "more than once: a task repeated records from before its stored offset",
          below_stored_offset, findings);
@@ -233,8 +238,13 @@ class RowsConverge : public Checker {
     tell(&excuses::bulk_mode, "more than once: mode=bulk reads the whole table at every poll",
          read_again, findings);
     const auto* at_least_once = repeat_causes_->exist() ? &excuses::at_least_once : nullptr;
-    tell(at_least_once, "more than once: Kafka stored one record twice, and the table has no key",
-         stored_again, findings);
+    tell(at_least_once,
+         "more than once: the sink also inserted aborted records, because its isolation.level is "
+         "read_uncommitted",
+         aborted, findings);
+    tell(rows_->is_exactly_once() ? nullptr : at_least_once,
+         "more than once: Kafka stored one record twice, and the table has no key", stored_again,
+         findings);
     tell(at_least_once,
          "more than once: the sink inserted one record twice, and the table has no key",
          inserted_again, findings);

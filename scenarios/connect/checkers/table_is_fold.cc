@@ -16,6 +16,7 @@
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/connect/views/skip_reasons.h"
+#include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
@@ -31,14 +32,18 @@ class TableIsFold : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     history_.on_fact(event);
+    sources_.on_fact(event);
     obstacles_.on_fact(event);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
       if (acknowledged->partition.topic != topic_) return;
-      auto& last = fold_[acknowledged->key_digest];
-      if (acknowledged->offset < last.offset) return;
       const auto partition = to_string(acknowledged->partition);
-      last = {partition, acknowledged->offset, epoch_of(partition, acknowledged->offset),
-              acknowledged->value_digest == no_value};
+      const Last record{partition, acknowledged->offset, epoch_of(partition, acknowledged->offset),
+                        acknowledged->value_digest == no_value};
+      if (sources_->acknowledged_in()) {
+        transacted_.emplace_back(acknowledged->key_digest, record);
+      } else {
+        fold(acknowledged->key_digest, record);
+      }
     } else if (const auto* inserted = event.as<database::RowInserted>()) {
       if (inserted->table == table_) set(inserted->key, inserted->commit, true, event.node);
     } else if (const auto* updated = event.as<database::RowUpdated>()) {
@@ -65,6 +70,13 @@ class TableIsFold : public Checker {
   }
 
   void at_end(const Ending& ending, Findings& findings) override {
+    for (const auto& [key, record] : transacted_) {
+      if (sources_->has_uncommitted_sink(topic_) ||
+          history_->transactions().visibility(record.partition, record.offset) ==
+              TransactionLog::Visibility::committed ||
+          history_->excuse(record.partition, record.offset, record.epoch) != nullptr)
+        fold(key, record);
+    }
     if (fold_.empty()) {
       return findings.unknown(format(
           "no record of {} was acknowledged: there is nothing to compare with {}", topic_, table_));
@@ -100,6 +112,10 @@ class TableIsFold : public Checker {
     database::CommitNumber commit;
     bool is_there = false;
   };
+
+  void fold(std::int64_t key, const Last& record) {
+    if (auto& last = fold_[key]; last.offset <= record.offset) last = record;
+  }
 
   /// Of the batch that has the record, in whatever log.
   kafka::LeaderEpoch epoch_of(const std::string& partition, kafka::Offset offset) const {
@@ -181,7 +197,8 @@ class TableIsFold : public Checker {
 
   std::string topic_;
   std::string table_;
-  std::map<std::int64_t, Last> fold_;               // by the key's digest
+  std::vector<std::pair<std::int64_t, Last>> transacted_;  // folded once their outcome is known
+  std::map<std::int64_t, Last> fold_;                      // by the key's digest
   std::map<std::string, std::vector<State>> rows_;  // by their keys, what later commits left last
   std::optional<sim::NodeId> server_;               // that has the table
   std::optional<sim::EventId> overlap_;             // of two tasks that put the topic
@@ -191,6 +208,7 @@ class TableIsFold : public Checker {
   std::int64_t belated_ = 0;                    // records that may have been put after newer ones
   std::map<std::pair<std::string, std::int64_t>, CleanHistory::Excuse> skipped_;  // by the sink
   sim::SharedView<CleanHistory> history_;
+  sim::SharedView<SourceTransactions> sources_;
   sim::SharedView<Obstacles> obstacles_;
 };
 

@@ -19,6 +19,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/connect/checkers/checkers.h"
+#include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
@@ -34,6 +35,7 @@ class TasksResumeFromOffsets : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);
+    sources_.on_fact(event);
     if (!on_broker_fact(event) && !on_worker_fact(event, findings)) on_task_fact(event, findings);
   }
 
@@ -74,6 +76,7 @@ class TasksResumeFromOffsets : public Checker {
     std::map<std::string, Start> tasks{};
     std::set<std::string> zombies{};  // a cancelled task's events look like its successor's
     std::optional<kafka::Offset> unread_config{};
+    kafka::Offset next_config{};
   };
   struct Partition {
     std::set<sim::NodeId> leaders;  // by their own belief
@@ -149,6 +152,7 @@ class TasksResumeFromOffsets : public Checker {
       if (!is_partition_of(configs_partition_, read->partition.topic)) return true;
       auto& unread = workers_[event.node].unread_config;
       if (unread <= read->offset) unread.reset();
+      workers_[event.node].next_config = read->offset + 1;
     } else if (event.as<sim::NodeStarted>() != nullptr) {
       auto& worker = workers_[event.node] = {};
       if (const auto end = partitions_[configs_partition_].committed; end > kafka::Offset{})
@@ -156,7 +160,9 @@ class TasksResumeFromOffsets : public Checker {
     } else if (const auto* started = event.as<connect::WorkerStarted>()) {
       is_distributed_ = !started->group.empty() && partitions_.contains(offsets_topic_ + "-0");
       const auto& unread = workers_[event.node].unread_config;
-      if (is_distributed_ && unread && is_reliable(configs_partition_))
+      const auto next = history_->transactions().next_visible(configs_partition_,
+                                                              workers_[event.node].next_config);
+      if (is_distributed_ && unread && next <= *unread && is_reliable(configs_partition_))
         findings.violation("C-INV-26", format("{} starts without having read offset {} of {}",
                                               event.node_name, *unread, configs_partition_));
     } else if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
@@ -230,7 +236,7 @@ class TasksResumeFromOffsets : public Checker {
   void require(Start& start, const std::string& connector, const std::string& partition,
                Test explains, const std::string& what, Findings& findings) {
     const auto& source = connectors_[connector].sources[partition];
-    if (!is_reliable(source.partition)) return;
+    if (!is_reliable(source.partition) || sources_->why_torn(connector)) return;
     ++starts_;
     const auto& confirmed = start.confirmed[partition];
     for (const auto& [offset, writes] : source.offsets) {
@@ -300,6 +306,7 @@ class TasksResumeFromOffsets : public Checker {
   std::string offsets_topic_;
   std::string configs_partition_;
   sim::SharedView<CleanHistory> history_;
+  sim::SharedView<SourceTransactions> sources_;
   std::map<std::string, Connector> connectors_;
   std::map<sim::NodeId, Worker> workers_;
   std::map<std::string, Partition> partitions_;

@@ -71,6 +71,7 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
   bool was_read = false;
   if (reads_ != nullptr && reads_->keys.contains(key)) {
     for (const auto* read : reads_->keys.at(key)) {
+      if (is_aborted(*read)) continue;
       // After a failover the old server's commits have other numbers, and the same order.
       const auto& known = read->server->history(table_).keys;
       const auto own = known.find(key);
@@ -112,6 +113,20 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
   return traces;
 }
 
+bool Capture::is_aborted(const RowRead& read) const {
+  if (source_->transactions == nullptr || read.record == no_record) return false;
+  const auto invisible = end_->fates[read.partition->id].why_invisible(read.record);
+  return invisible && invisible->column == Column::removed;
+}
+
+std::vector<const RowRead*> Capture::aborted_reads(const std::string& key) const {
+  std::vector<const RowRead*> aborted;
+  if (reads_ != nullptr && reads_->keys.contains(key))
+    std::ranges::copy_if(reads_->keys.at(key), std::back_inserter(aborted),
+                         [this](const RowRead* read) { return is_aborted(*read); });
+  return aborted;
+}
+
 Outcome Capture::outcome_of_reads(const KeyChange& change,
                                   const std::vector<const RowRead*>& reads) const {
   std::array<int, 2> stored{};  // events and tombstones: a deletion has one of each
@@ -146,6 +161,15 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
   if (table_ == connect::own_query || source_->server->history(table_).was_redefined ||
       source_->server->last_loss())
     return twice("mode=" + source_->setting("mode"), "the connector's queries returned them again");
+  if (const auto* transactions = source_->transactions) {
+    if (transactions->was_rewound(source_->placed.name))
+      return twice("a change of the source offsets", "the connector read them again");
+    if (source_->lives > 1 && source_->setting("mode") == "timestamp")
+      return twice("mode=timestamp", "a transaction ended between rows with the same timestamp");
+    const auto grant = transactions->why_repeated(source_->placed.name);
+    return grant ? twice(std::string(grant.excuse->allowed_by), grant.why)
+                 : twice("", "the exactly-once source committed them twice");
+  }
   if (source_->lives > 1) {
     return twice("at-least-once source offsets",
                  "after a restart the connector read again from its last stored offset");

@@ -44,8 +44,11 @@ class Capture {
   std::vector<Trace> traces_of(const std::string& key) const;
   /// `is_compared`: a copy flow reports the end state of every row, and nobody else reads the topic.
   report::Flow flow(bool is_compared) const;
+  /// The row's records in aborted transactions, which traces_of() leaves out.
+  std::vector<const RowRead*> aborted_reads(const std::string& key) const;
 
  private:
+  bool is_aborted(const RowRead& read) const;
   void answer_query();
   Outcome outcome_of_reads(const KeyChange& change, const std::vector<const RowRead*>& reads) const;
   Outcome why_stored_twice(const std::vector<const RowRead*>& reads) const;

@@ -51,6 +51,10 @@ std::string incrementing_column(const Connector& source) {
 }
 
 void Connectors::on_fact(const sim::TraceEvent& event) {
+  transactions_.on_fact(event);
+  for (const auto& commit : transactions_->just_committed()) {
+    if (auto* source = find(commit.records.front().connector)) source->has_committed = true;
+  }
   // Looked up once for each type, because comparing the kind of every fact is slow.
   auto [handler, is_new] = handlers_.try_emplace(event.type->kind_hash, nullptr);
   if (is_new) handler->second = handler_of(event);
@@ -99,6 +103,8 @@ void Connectors::on_source_fact(const sim::TraceEvent& event) {
   if (const auto* record = event.as<connect::RecordRead>()) {
     read(*record, event.id);
   } else if (const auto* produced = event.as<connect::RecordProduced>()) {
+    if (transactions_->acknowledged_in() && of(produced))
+      of(produced)->transactions = &*transactions_;
     auto* row = take_open(produced->read);
     const auto* records = topics_.partition(produced->partition);
     if (row == nullptr || records == nullptr) return;
@@ -122,6 +128,8 @@ void Connectors::on_source_fact(const sim::TraceEvent& event) {
     of(status)->is_at_rest = status->status == "PAUSED" || status->status == "STOPPED";
   } else if (const auto* taken = event.as<connect::SnapshotTaken>(); of(taken)) {
     auto& source = *of(taken);
+    // After an aborted snapshot this is the first one, so no change falls between two.
+    if (source.transactions != nullptr && !source.has_committed) source.snapshots.clear();
     if (source.server != nullptr)
       source.snapshots.push_back(
           source.server->commit_before({taken->file, taken->position}, taken->gtids));
@@ -141,7 +149,13 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
   if (const auto* put = event.as<connect::SinkPutCompleted>()) {
     auto& skipped = skipped_[{put->connector, put->partition}];
     visit(*put, [&](TopicReader& reader, Records records) {
+      const auto& log = topics_.history().transactions();
+      const bool skips_aborted =
+          log.is_used() && transactions_->reads_committed(find(put->connector)->group());
       for (auto offset = put->first; offset <= put->last; ++offset) {
+        if (skips_aborted && log.visibility(put->partition, kafka::Offset(offset)) ==
+                                 TransactionLog::Visibility::aborted)
+          continue;
         if (!skipped.contains(offset)) reader.process(records, offset);
       }
     });

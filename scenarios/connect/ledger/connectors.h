@@ -13,6 +13,7 @@
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/database/ledger/databases.h"
 #include "scenarios/kafka/ledger/readers.h"
 
@@ -47,6 +48,7 @@ struct Connector {
   std::optional<connect::CdcSettings> cdc;
   const Server* server = nullptr;  // that it logs in to; null where that is unknown
   std::int64_t lives = 0;          // starts of its tasks, and reconnections to the binary log
+  const SourceTransactions* transactions = nullptr;  // null unless it has written in one
   bool was_reconfigured = false;
   bool has_moved = false;  // to another server
   bool is_removed = false;
@@ -56,6 +58,7 @@ struct Connector {
   std::map<std::string, TableReads> tables;
   std::vector<std::int64_t> snapshots;  // the last commit that each of them holds
   std::int64_t reached = 0;             // the commit that it has got to in the binary log
+  bool has_committed = false;           // a transaction
   std::string refusal;                  // of its request for the binary log
   // Of a sink.
   std::optional<Instant> first_put;
@@ -95,6 +98,7 @@ class Connectors {
   Connector* find(const std::string& name);
 
   Cluster cluster_;
+  sim::SharedView<SourceTransactions> transactions_;
   Topics& topics_;
   Readers& readers_;
   const Databases& databases_;

@@ -160,6 +160,9 @@ class Comparison {
       outcome.why += "; the sink inserts every duplicate, because no key of the table prevents it";
       if (outcome.column == Column::duplicated) return outcome;
     }
+    for (const auto* read : capture_.aborted_reads(key)) {
+      if (auto outcome = at_sink(*read); outcome.column == Column::duplicated) return outcome;
+    }
     const auto twice = [](std::string allowed_by, std::string why) {
       return Outcome{Column::duplicated, std::move(allowed_by), std::move(why)};
     };
@@ -168,7 +171,13 @@ class Comparison {
       return twice(mode, "each version of a row is inserted as a new row");
     if (has_other_writers(key))
       return twice("another writer", route_.table + " also has rows from other writers");
-    if (source_.lives > 1) {
+    if (source_.lives > 1 && source_.transactions != nullptr) {
+      // The task may have died before it heard of the record.
+      if (!source_.transactions->reads_committed(sink_.group()))
+        return twice("isolation.level=read_uncommitted", "the sink also inserted aborted records");
+      if (const auto torn = source_.transactions->why_torn(source_.placed.name))
+        return twice(std::string(torn.excuse->allowed_by), torn.why);
+    } else if (source_.lives > 1) {
       return twice("at-least-once source offsets",
                    "the source sent them again after a restart, and the sink inserted both");
     }

@@ -41,6 +41,12 @@ void judge(const PlacedConnector& connector, const std::string& usual_name,
   const auto resolve = [&cluster](std::string_view where) {
     return Cluster(cluster).resolve_database(where);
   };
+  const bool is_exactly_once = has_exactly_once_sources(cluster);
+  if (const auto unmet = connect::unmet_exactly_once(connector.config, is_exactly_once))
+    connector.fail(problems, unmet->key, format("{} Expected {}", unmet->message, unmet->expected));
+  if (const std::string key = "transaction.boundary";
+      !is_exactly_once && connector.config.contains(key))
+    connector.tell(problems, key, "has no effect without exactly.once.source.support=enabled");
   const auto& text = connector.text;
   for (auto problem : connect::check_connector(text.text, resolve, "connect-cluster", usual_name)) {
     const auto offset = problem.line > 0 ? text.offset_of(problem.line, problem.column) : 0;
@@ -160,6 +166,12 @@ RowRoute with_servers(RowRoute route, const ConnectPlan& plan) {
         server_of_connector(plan, connector.name);
   }
   return route;
+}
+
+bool has_exactly_once_sources(const ClusterSettings& cluster) {
+  if (cluster.connect_workers == 0 || cluster.standalone_connectors) return false;
+  const auto worker = connect::WorkerConfig::from(Cluster(cluster).worker_settings().properties);
+  return worker && worker->is_exactly_once;
 }
 
 }  // namespace logquake::scenario

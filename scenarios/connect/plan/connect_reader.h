@@ -26,4 +26,7 @@ std::string server_of_connector(const ConnectPlan& plan, const std::string& conn
 /// The route with the servers of its source and its sink.
 RowRoute with_servers(RowRoute route, const ConnectPlan& plan);
 
+/// Whether distributed workers run with exactly.once.source.support=enabled.
+bool has_exactly_once_sources(const ClusterSettings& cluster);
+
 }  // namespace logquake::scenario

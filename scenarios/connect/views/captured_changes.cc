@@ -26,6 +26,8 @@ sim::SharedView<CapturedChanges> shared_changes(PlannedCapture capture) {
 
 void CapturedChanges::on_fact(const sim::TraceEvent& event) {
   history_.on_fact(event);
+  sources_.on_fact(event);
+  for (const auto& commit : sources_->just_committed()) note_commit(commit);
   has_struck_ = has_struck_ || event.as<sim::FaultStruck>() != nullptr;
   if (event.node_name == capture_.server) {
     on_server_fact(event);
@@ -92,16 +94,18 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
   };
   if (const auto* read = event.as<connect::RecordRead>(); own(read)) {
     may_overlap_ = may_overlap_ || event.node != tasks_.back().worker;
-    note(read->source_offset, false);
+    const bool is_transactional = sources_->is_transactional(capture_.connector);
+    if (!is_transactional || event.node == task_that_counts().worker)  // otherwise it is fenced
+      note(read->source_offset, false, read->is_continued && history_->transactions().is_used());
   } else if (const auto* produced = event.as<connect::RecordProduced>(); own(produced)) {
-    note(produced->source_offset, true);
+    if (!sources_->acknowledged_in()) note(produced->source_offset, true);
   } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>(); own(skipped)) {
     note(skipped->source_offset, true);
   } else if (own(event.as<connect::TaskStarted>())) {
     may_overlap_ = may_overlap_ || task_that_counts().unanswered > 0;
     std::erase_if(tasks_,
                   [&](const Task& task) { return task.has_ended || task.worker == event.node; });
-    tasks_.push_back({.worker = event.node});
+    tasks_.push_back({.worker = event.node, .started = event.id});
     ++life_;
   } else if (const auto* snapshot = event.as<connect::SnapshotTaken>(); own(snapshot)) {
     note_snapshot(*snapshot);
@@ -125,7 +129,7 @@ void CapturedChanges::on_task_fact(const sim::TraceEvent& event, Task& task) {
   };
   if (own(event.as<connect::RecordRead>())) {
     ++task.unanswered;
-  } else if (own(event.as<connect::RecordProduced>()) ||
+  } else if ((own(event.as<connect::RecordProduced>()) && !sources_->acknowledged_in()) ||
              own(event.as<connect::SourceRecordSkipped>())) {
     if (task.unanswered > 0) --task.unanswered;
   } else if (own(event.as<connect::StreamingBegan>())) {
@@ -173,7 +177,17 @@ std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() co
   return std::nullopt;
 }
 
-void CapturedChanges::note(const std::string& source_offset, bool is_done) {
+void CapturedChanges::note_commit(const SourceTransactions::Commit& commit) {
+  const auto task = std::ranges::find(tasks_, commit.transaction->node, &Task::worker);
+  for (const auto& record : commit.records) {
+    if (record.connector != capture_.connector) return;
+    note(record.source_offset, true);
+    if (task != tasks_.end() && task->started < record.read && task->unanswered > 0)
+      --task->unanswered;
+  }
+}
+
+void CapturedChanges::note(const std::string& source_offset, bool is_done, bool is_continued) {
   if (source_offset.find(R"("row":)") == std::string::npos) return;  // saves parsing a snapshot's
   const auto offset = connect::CdcOffset::of(connect::parse_json(source_offset).value());
   const auto group = groups_.find(offset.start);
@@ -185,6 +199,7 @@ void CapturedChanges::note(const std::string& source_offset, bool is_done) {
   if (!is_done) {
     if (std::exchange(records.life, life_) != life_) records.read = 0;
     ++records.read;
+    records.is_continued = is_continued;
     return;
   }
   if (++records.stored > 1) return;
@@ -230,7 +245,8 @@ std::optional<std::string> CapturedChanges::lack() const {
 
 std::int64_t CapturedChanges::Group::half_told() const {
   return std::ranges::count_if(changes, [](const auto& change) {
-    return change.second.stored > 0 && change.second.stored < change.second.read;
+    return change.second.stored > 0 &&
+           change.second.stored < change.second.read + (change.second.is_continued ? 1 : 0);
   });
 }
 

@@ -15,6 +15,7 @@
 #include "models/database/binlog/binary_log.h"
 #include "models/database/facts.h"
 #include "scenarios/connect/plan/mirror.h"
+#include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/database/views/logged_changes.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/trace/shared_view.h"
@@ -60,6 +61,7 @@ class CapturedChanges {
   struct Records {
     std::int64_t life = 0;  // of the task, in which it was read last
     std::int64_t read = 0;
+    bool is_continued = false;  // a transaction boundary may come before its next record
     std::int64_t stored = 0;
   };
   struct Group {
@@ -76,6 +78,7 @@ class CapturedChanges {
     std::int64_t unanswered = 0;  // records
     bool is_streaming = false;
     bool has_ended = false;
+    sim::EventId started{};
   };
 
   void on_task_fact(const sim::TraceEvent& event, Task& task);
@@ -86,7 +89,8 @@ class CapturedChanges {
   void excuse_lost_end();
   std::optional<Excuse> why_structures_lack() const;
   void note_snapshot(const connect::SnapshotTaken& snapshot);
-  void note(const std::string& source_offset, bool is_done);
+  void note(const std::string& source_offset, bool is_done, bool is_continued = false);
+  void note_commit(const SourceTransactions::Commit& commit);
 
   PlannedCapture capture_;
   std::map<database::BinlogPosition, Group> groups_;
@@ -96,6 +100,7 @@ class CapturedChanges {
   database::BinlogPosition reached_{};  // by the connector
   std::optional<Excuse> excuse_;
   sim::SharedView<CleanHistory> history_;
+  sim::SharedView<SourceTransactions> sources_;
   std::vector<Task> tasks_{Task{.has_ended = true}};  // as they were started; never empty
   std::int64_t life_ = 0;
   std::set<database::BinlogPosition> snapshots_;

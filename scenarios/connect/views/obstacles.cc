@@ -238,6 +238,8 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
     case RowTracker::Stage::read: {
       if (auto known = of_connector("source", std::string(table_read(route)))) return *known;
       if (auto known = of_topic(rows.topic())) return *known;
+      if (!rows.source().at(key).transacted.empty())
+        return {"the source connector has sent it, but has not committed its transaction"};
       return {"the source connector has read it, but Kafka has not acknowledged it"};
     }
     case RowTracker::Stage::stored: {

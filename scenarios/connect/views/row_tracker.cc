@@ -39,7 +39,14 @@ sim::SharedView<RowTracker> shared_rows(RowRoute route) {
 
 void RowTracker::on_fact(const sim::TraceEvent& event) {
   history_.on_fact(event);
+  sources_.on_fact(event);
   on_connect_fact(event);
+  for (const auto& commit : sources_->just_committed()) {
+    for (const auto& record : commit.records) {
+      if (auto held = uncommitted_.extract(record.read))
+        store(held.mapped().first, held.mapped().second);
+    }
+  }
   if (!route_.query.empty()) follow_query(event);
   if (!is_elsewhere(event, route_.from, route_.from_server) &&
       !is_elsewhere(event, route_.to, route_.to_server))
@@ -144,10 +151,33 @@ void RowTracker::note_produced(const connect::RecordProduced& produced, sim::Eve
   const auto& epochs = epochs_[produced.partition];
   if (const auto next = epochs.upper_bound(offset); next != epochs.begin())
     epoch = std::prev(next)->second;
-  auto& places =
-      is_latest(row->second, found.seen_commit) ? row->second.places : row->second.earlier_places;
-  places.push_back({produced.partition, offset, epoch, fact, read->second.number});
-  row->second.partitions.insert(produced.partition);
+  Place place{produced.partition, offset, epoch, fact, read->second.number};
+  if (!sources_->acknowledged_in()) return store(found, std::move(place));
+  connector_ = produced.connector;
+  row->second.transacted.push_back(place);
+  uncommitted_[produced.read] = {found, std::move(place)};
+}
+
+void RowTracker::store(const Reading::Row& read, Place place) {
+  auto& row = source_.at(read.key);
+  row.partitions.insert(place.partition);
+  (is_latest(row, read.seen_commit) ? row.places : row.earlier_places).push_back(std::move(place));
+}
+
+std::int64_t RowTracker::aborted_copies(const SourceRow& row) const {
+  if (!sources_->has_uncommitted_sink(topic_)) return 0;
+  return std::ranges::count_if(
+      row.transacted, [&](const Place& place) { return is_aborted(place) && was_put(place); });
+}
+
+bool RowTracker::is_aborted(const Place& place) const {
+  return history_->transactions().visibility(place.partition, place.offset) ==
+         TransactionLog::Visibility::aborted;
+}
+
+bool RowTracker::is_exactly_once() const {
+  return !connector_.empty() && mode_.ends_with("incrementing") &&
+         !sources_->was_rewound(connector_) && !sources_->why_repeated(connector_);
 }
 
 bool RowTracker::is_carrier(const std::string& connector) const {
@@ -488,6 +518,8 @@ std::optional<RowTracker::Excuse> RowTracker::excused(const SourceRow& row) cons
 
 std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) const {
   if (const auto* lost = history_->excuse(place.partition, place.offset, place.epoch)) return *lost;
+  if (const auto torn = is_aborted(place) ? sources_->why_torn(connector_) : Grant{})
+    return Excuse::by(*torn.excuse, torn.why);
   if (const auto unwritten = unwritten_.find({place.partition, place.offset.value()});
       unwritten != unwritten_.end() && was_put(place))
     return unwritten->second;

@@ -19,6 +19,7 @@
 #include "scenarios/connect/views/carried_value.h"
 #include "scenarios/connect/views/query_rows.h"
 #include "scenarios/connect/views/skipped_records.h"
+#include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
@@ -60,6 +61,7 @@ class RowTracker {
     database::CommitNumber commit{};
     sim::EventId fact;
     std::optional<CleanHistory::Excuse> skipped{};  // the source went on without its last version
+    std::vector<Place> transacted{};  // of any version, whatever became of the transaction
   };
   struct TargetRow {
     std::string key;
@@ -117,6 +119,10 @@ class RowTracker {
   /// Whether one version of a row became the other on its way.
   bool is_carried(const database::RowImage& sent, const database::RowImage& found) const;
   Stage stage_of(const std::string& key) const;
+  /// How many aborted records of the row a sink with isolation.level=read_uncommitted has put.
+  std::int64_t aborted_copies(const SourceRow& row) const;
+  /// Whether the source must commit each version only once (C-INV-70).
+  bool is_exactly_once() const;
   /// The upsert that changed another row instead of adding this one; null where there was none.
   const Conflict* conflict_of(const std::string& key) const;
   /// Whether the row in the target of that key was changed by another one's upsert.
@@ -154,6 +160,7 @@ class RowTracker {
   bool is_carrier(const std::string& connector) const;
   void note_put(const connect::SinkPutCompleted& put);
   bool was_put(const Place& place) const;
+  bool is_aborted(const Place& place) const;
   void commit_source(const database::RowImage& row, database::CommitNumber commit,
                      sim::EventId fact);
   void insert_target(const std::string& row_key, const database::RowImage& row,
@@ -191,6 +198,7 @@ class RowTracker {
   std::string target_server_;
   bool lacks_key_ = false;
   sim::SharedView<CleanHistory> history_;
+  sim::SharedView<SourceTransactions> sources_;
   SkippedRecords skipped_;
   std::map<std::pair<std::string, std::int64_t>, Excuse> unwritten_;  // that sinks went on without
   /// What was read at one source partition and offset: one row or, where the mode has no offsets of
@@ -203,7 +211,10 @@ class RowTracker {
     std::int64_t number = 0;
     std::deque<Row> rows{};
   };
+  void store(const Reading::Row& read, Place place);
   std::map<std::pair<std::string, std::string>, Reading> reads_;
+  std::map<sim::EventId, std::pair<Reading::Row, Place>> uncommitted_;         // by RecordRead
+  std::string connector_;                                                      // the source
   std::map<std::string, std::map<kafka::Offset, kafka::LeaderEpoch>> epochs_;  // as acknowledged
   std::map<std::string, std::map<std::int64_t, std::int64_t>> puts_;  // partition: first, end
   std::map<std::string, sim::EventId> deleted_topics_;

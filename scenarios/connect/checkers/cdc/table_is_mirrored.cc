@@ -13,9 +13,11 @@
 #include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/mirror.h"
+#include "scenarios/connect/views/captured_changes.h"
 #include "scenarios/connect/views/repeat_causes.h"
 #include "scenarios/connect/views/row_images.h"
 #include "scenarios/connect/views/row_tracker.h"
+#include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/connect/views/table_rows.h"
 #include "scenarios/connect/views/unwritten_changes.h"
 #include "scenarios/database/excuses.h"
@@ -57,6 +59,7 @@ class TableIsMirrored : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     changes_.on_fact(event);
     history_.on_fact(event);
+    sources_.on_fact(event);
     unwritten_.on_fact(event);
     redeliveries_.on_fact(event);
     repeat_causes_.on_fact(event);
@@ -423,12 +426,15 @@ class TableIsMirrored : public Checker {
       return Excuse::by(excuses::unsynced_commit,
                         "their changes were lost with the tail of the binary log");
     if (const auto* lost = loss_in_kafka(key, place)) return *lost;
+    if (const auto torn = sources_->why_torn(mirror_.capture.connector))
+      return Excuse::by(*torn.excuse, torn.why);
     if (!last.row && changes_->has_gap())
       return Excuse::by(excuses::between_snapshots, "they were deleted between two snapshots");
     if (changes_->is_half_told(place))
       return Excuse::by(excuses::half_a_change,
                         "the task stopped between two records of the same change");
-    if (changes_->may_overlap() && was_overtaken(key))
+    if (changes_->may_overlap() && !sources_->is_transactional(mirror_.capture.connector) &&
+        was_overtaken(key))
       return Excuse::by(
           excuses::zombie_source,
           "records that a task sent before its restart may have arrived after newer ones");
@@ -476,6 +482,7 @@ class TableIsMirrored : public Checker {
   Mirror mirror_;
   sim::SharedView<CapturedChanges> changes_;
   sim::SharedView<CleanHistory> history_;
+  sim::SharedView<SourceTransactions> sources_;
   UnwrittenChanges unwritten_;
   // Results of loss_of_transaction(), which would scan a snapshot once for each missing row.
   mutable std::map<database::BinlogPosition, const Excuse*> losses_;

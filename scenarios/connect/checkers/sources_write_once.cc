@@ -1,0 +1,102 @@
+// C-INV-70, C-INV-86: what read_committed consumers get from exactly-once sources.
+#include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/cdc/cdc_offset.h"
+#include "scenarios/common/checker_factory.h"
+#include "scenarios/connect/checkers/checkers.h"
+#include "scenarios/connect/views/source_transactions.h"
+#include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+class SourcesWriteOnce : public Checker {
+ public:
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    sources_.on_fact(event);
+    if (const auto* streams = event.as<connect::StreamingBegan>())
+      streams_[{streams->connector, event.node}].push_back(event.id);
+    for (const auto& commit : sources_->just_committed()) {
+      ++commits_;
+      for (const auto& record : commit.without_offset)
+        findings.violation(
+            "C-INV-86",
+            format("{} commits records of {} without their offset {}: a restart would repeat them",
+                   record.connector, record.source_partition, record.source_offset),
+            {record.read});
+      for (const auto& record : commit.records) note(record, *commit.transaction);
+    }
+  }
+
+  // Only now: a transaction may turn out to be torn after its records were repeated.
+  void at_end(const Ending&, Findings& findings) override {
+    for (const auto& [where, repeats] : repeats_)
+      findings.breach({"C-INV-70",
+                       report::Harm::duplicates,
+                       format("the exactly-once source {} committed records to {} twice",
+                              where.first, where.second),
+                       {report::topic_scope(where.second)},
+                       repeats.count,
+                       repeats.reads},
+                      sources_->why_repeated(where.first));
+    if (commits_ > 0)
+      findings.promise("C-INV-70",
+                       format("{} source transactions and {} source offsets checked for repeats",
+                              commits_, first_.size()));
+  }
+
+ private:
+  /// Records may share an offset (C-DBZ-93), but only within one pass over the source.
+  struct Pass {
+    std::int64_t session = 0;
+    std::ptrdiff_t stream = 0;
+    sim::EventId read;
+  };
+  struct Repeats {
+    std::int64_t count = 0;
+    std::vector<sim::EventId> reads;
+  };
+
+  /// Empty if a task that resumes from this offset may read its record again.
+  static std::string position_of(const std::string& source_offset) {
+    const auto json = connect::json_or_null(source_offset);
+    if (json.find("incrementing") != nullptr) return source_offset;
+    const auto offset = connect::CdcOffset::of(json);
+    const auto* time = json.find("ts_sec");  // RESET MASTER reuses positions
+    if (offset.row == 0 || offset.is_in_snapshot || time == nullptr) return {};
+    return format("{} {} {} {} {}", to_json_text(*time), offset.start.file, offset.start.offset,
+                  offset.event, offset.row);
+  }
+
+  void note(const connect::RecordProduced& record, const TransactionLog::Transaction& transaction) {
+    const auto position = position_of(record.source_offset);
+    if (position.empty() || sources_->was_rewound(record.connector)) return;
+    const auto& streams = streams_[{record.connector, transaction.node}];
+    const Pass pass{transaction.session,
+                    std::ranges::lower_bound(streams, record.read) - streams.begin(), record.read};
+    const Pass& first =
+        first_.try_emplace(record.connector + record.source_partition + position, pass)
+            .first->second;
+    if (first.session == pass.session && first.stream == pass.stream) return;
+    auto& repeats = repeats_[{record.connector, topic_of(record.partition)}];
+    if (repeats.count++ == 0) repeats.reads = {first.read, record.read};
+  }
+
+  sim::SharedView<SourceTransactions> sources_;
+  std::map<std::pair<std::string, sim::NodeId>, std::vector<sim::EventId>> streams_;
+  std::map<std::string, Pass> first_;
+  std::map<std::pair<std::string, std::string>, Repeats> repeats_;  // by connector and topic
+  std::int64_t commits_ = 0;
+};
+
+}  // namespace
+
+CheckerFactory sources_write_once() { return factory_of<SourcesWriteOnce>("sources-write-once"); }
+
+}  // namespace logquake::scenario

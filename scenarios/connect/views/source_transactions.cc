@@ -1,0 +1,164 @@
+#include "scenarios/connect/views/source_transactions.h"
+
+#include <string_view>
+
+#include "models/broker/facts.h"
+#include "models/broker/storage_facts.h"
+#include "models/broker/topic_facts.h"
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/stores/offset_store.h"
+#include "models/protocol/wire/transaction_marker.h"
+#include "scenarios/connect/excuses.h"
+#include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario {
+
+void SourceTransactions::on_fact(const sim::TraceEvent& event) {
+  history_.on_fact(event);
+  on_rare_fact(event);
+  if (!history_->transactions().is_used()) return;
+  committed_.clear();
+  for (const auto& transaction : history_->transactions().just_committed()) commit(transaction);
+  on_task_fact(event);
+  note_rewinds(event);
+}
+
+// These may come before the first transaction.
+void SourceTransactions::on_rare_fact(const sim::TraceEvent& event) {
+  if (const auto* leads = event.as<kafka::BecameLeader>()) {
+    leaders_[leads->partition].emplace(event.node_name);
+  } else if (const auto* follows = event.as<kafka::BecameFollower>()) {
+    leaders_[follows->partition].erase(std::string(event.node_name));
+  } else if (const auto* crashed = event.as<sim::NodeCrashed>()) {
+    for (auto& [partition, nodes] : leaders_) nodes.erase(crashed->node);
+  } else if (const auto* reads = event.as<kafka::client::ReadsCommitted>()) {
+    committed_clients_.insert(reads->client);
+  } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
+    if (committed_clients_.contains(assigned->client)) {
+      committed_groups_.insert(assigned->group);
+    } else if (event.node_name.starts_with("connect-")) {
+      for (const auto& partition : assigned->partitions) read_uncommitted_.insert(partition.topic);
+    }
+  }
+}
+
+void SourceTransactions::on_task_fact(const sim::TraceEvent& event) {
+  if (const auto* written = event.as<kafka::client::RecordAcknowledged>()) {
+    acknowledged_in_ = history_->transactions().current(written->session);
+    if (acknowledged_in_ && event.node_name.starts_with("connect-"))
+      open_[acknowledged_in_->began].writes[{written->key_digest, written->value_digest}] =
+          written->partition;
+  } else if (const auto* produced = event.as<connect::RecordProduced>()) {
+    if (!acknowledged_in_) return;
+    auto& records = open_[acknowledged_in_->began].records;
+    if (records.empty()) sources_[produced->connector].transactions.push_back(acknowledged_in_);
+    records.push_back(*produced);
+    if (acknowledged_in_->has_committed_batch) commit(acknowledged_in_);  // by a late marker
+  } else if (const auto* read = event.as<connect::RecordRead>()) {
+    sources_[read->connector].uncommitted.insert(event.node);
+  } else if (const auto* stored = event.as<connect::SourceOffsetsCommitted>()) {
+    sources_[stored->connector].uncommitted.erase(event.node);
+  } else if (const auto* started = event.as<connect::TaskStarted>()) {
+    sources_[started->connector].uncommitted.erase(event.node);
+  } else if (const auto* interrupted = event.as<connect::CaptureInterrupted>()) {
+    note_deposed_leaders(event.id);
+    if (auto& source = sources_[interrupted->connector]; source.uncommitted.contains(event.node))
+      source.stale_read = {
+          &excuses::stale_offset_read,
+          "Debezium reconnected from its stored offset while its transaction was open",
+          {event.id}};
+  } else if (event.as<kafka::client::ProducerIdentified>() != nullptr) {
+    note_deposed_leaders(event.id);
+  }
+}
+
+void SourceTransactions::note_deposed_leaders(sim::EventId fact) {
+  for (auto& [name, source] : sources_) {
+    for (const auto& partition : source.offset_partitions) {
+      if (leaders_[partition].size() > 1)
+        source.stale_read = {&excuses::stale_offset_read,
+                             format("a deposed leader still served an older end of {}", partition),
+                             {fact}};
+    }
+  }
+}
+
+void SourceTransactions::note_rewinds(const sim::TraceEvent& event) {
+  if (const auto* appended = event.as<kafka::BatchAppended>()) {
+    was_administered_ |= appended->as_leader &&
+                         is_partition_of(appended->partition, offsets_topic_) &&
+                         !kafka::wire::has_transactional_bit(appended->bytes);
+  } else if (const auto* grown = event.as<kafka::TopicGrown>()) {
+    was_administered_ |= grown->topic == offsets_topic_;
+  } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
+    was_administered_ |= is_partition_of(moved->partition, offsets_topic_);
+  } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
+    was_administered_ |= deleting->name() == offsets_topic_;
+  } else if (const auto* began = event.as<kafka::client::TransactionBegan>()) {
+    constexpr std::string_view prefix = "connector-offset-producer-";  // of the REST API
+    if (began->client.starts_with(prefix))
+      sources_[began->client.substr(prefix.size())].was_rewound = true;
+  } else if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
+    auto config = configured->config;
+    sources_[configured->connector].modes.insert(config["mode"]);
+  }
+}
+
+void SourceTransactions::commit(const Transaction& transaction) {
+  auto open = open_.extract(transaction->began);
+  if (!open || open.mapped().records.empty()) return;
+  auto& done = committed_.emplace_back(Commit{transaction, std::move(open.mapped().records)});
+  if (!transaction->asked_to_commit) return;
+  std::map<std::string, const connect::RecordProduced*> last;
+  for (const auto& record : done.records) {
+    auto& known = last[record.source_partition];
+    if (known == nullptr || known->read < record.read) known = &record;
+  }
+  const auto digest = [](const std::string& text) {
+    return kafka::client::digest_of(to_bytes(text));
+  };
+  const auto& writes = open.mapped().writes;
+  for (const auto& [partition, record] : last) {
+    if (record->source_offset == "null") continue;
+    const auto key = connect::offset_key(record->connector, connect::json_or_null(partition));
+    if (const auto write = writes.find({digest(key), digest(record->source_offset)});
+        write != writes.end()) {
+      offsets_topic_ = write->second.topic;
+      sources_[record->connector].offset_partitions.insert(to_string(write->second));
+    } else {
+      done.without_offset.push_back(*record);
+    }
+  }
+}
+
+bool SourceTransactions::is_transactional(const std::string& connector) const {
+  const auto source = sources_.find(connector);
+  return source != sources_.end() && !source->second.transactions.empty();
+}
+
+bool SourceTransactions::was_rewound(const std::string& connector) const {
+  const auto source = sources_.find(connector);
+  return was_administered_ || (source != sources_.end() &&
+                               (source->second.was_rewound || source->second.modes.size() > 1));
+}
+
+Grant SourceTransactions::why_torn(const std::string& connector) const {
+  if (!is_transactional(connector)) return {};
+  for (const auto& each : sources_.at(connector).transactions) {
+    if (each->has_aborted_batch ? each->has_committed_batch || each->was_told_committed
+                                : each->has_committed_batch && !each->asked_to_commit)
+      return history_->grant_for(*each);
+  }
+  return {};
+}
+
+Grant SourceTransactions::why_repeated(const std::string& connector) const {
+  if (auto torn = why_torn(connector); torn || !is_transactional(connector)) return torn;
+  const auto& source = sources_.at(connector);
+  auto lost = history_->loss_under({.partitions = source.offset_partitions});
+  return lost ? lost : source.stale_read;
+}
+
+}  // namespace logquake::scenario
