@@ -199,6 +199,8 @@ constexpr std::array all_clauses{
            "letter queue if there is one."},
     Clause{"C-INV-82", "At the same GTID a replica has the tables of its primary."},
     Clause{"C-INV-85", "A commit is as durable as the settings require before anyone sees it."},
+    Clause{"C-INV-70", "An exactly-once source connector commits each record once."},
+    Clause{"C-INV-86", "A source task's transaction contains the offsets of all its records."},
     Clause{
         "C-DB-64",
         "Events that are purged from a binary log are lost to readers that had not reached them."},

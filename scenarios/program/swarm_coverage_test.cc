@@ -55,7 +55,7 @@ std::map<std::string, std::string> exemptions() {
       {"Kafka transactions and config providers are not modelled",
        "/transaction.state.log.min.isr, /transaction.state.log.num.partitions, "
        "/transaction.state.log.replication.factor, /transaction.state.log.segment.bytes, "
-       "/transaction.boundary, /config.action.reload"},
+       "/transaction.boundary=connector, /config.action.reload"},
       {"it only shortens or scripts a workload, or switches a check off",
        "commands.ctrl_c, consume.awaited, connect.restarts_failed, publish.after, publish.count, "
        "receive.after, records.after, records.count, records.lines, "
