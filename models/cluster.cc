@@ -19,6 +19,7 @@
 #include "models/zookeeper/server/zookeeper_server.h"
 #include "models/zookeeper/server_settings.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 #include "sim/injector.h"
 
 namespace logquake {
@@ -105,6 +106,12 @@ void place_quorum(sim::Simulation& simulation, const Cluster& cluster, Brokers& 
   auto random = simulation.random("cluster-id");
   const auto quorum = std::make_shared<kafka::kraft::KraftCluster>();
   quorum->cluster_id = kafka::base64_of(kafka::Uuid{random.next(), random.next()});
+  auto properties = read_properties(settings.broker_properties).values();
+  quorum->has_dynamic_voters = settings.release.is_kafka_4() &&
+                               properties["controller.quorum.voters"].empty() &&
+                               !properties["controller.quorum.bootstrap.servers"].empty();
+  quorum->joins_automatically =
+      lower_case(trimmed_value(properties["controller.quorum.auto.join.enable"])) == "true";
   for (auto& [node, broker] : brokers) {
     broker.kraft = quorum;
     const auto id = broker.config.broker_id;

@@ -120,6 +120,7 @@ constexpr std::array all_clauses{
            "Once all brokers are back, every partition has a leader and all its replicas in sync."},
     Clause{"K-INV-81", "Once all brokers are back, producers and consumers make progress."},
     Clause{"K-INV-82", "After healing, nothing stalls for longer than the timeouts explain."},
+    Clause{"K-INV-84", "A KRaft leader changes one voter at a time."},
     Clause{"K-INV-85",
            "A broker without heartbeats is fenced, and a fenced broker leads no partition."},
     Clause{"K-INV-86",

@@ -18,6 +18,7 @@ constexpr std::string_view cleaner =
 constexpr std::string_view codecs = "offsets are stored uncompressed";
 constexpr std::string_view consumer_protocol =
     "KIP-848 groups have both built-in assignors and no per-group settings";
+constexpr std::string_view default_only = "only its default is modelled";
 constexpr std::string_view eligible = "cluster.eligible_leader_replicas chooses it";
 constexpr std::string_view indexes = "indexes are kept in memory";
 constexpr std::string_view kraft = "the simulated KRaft quorum does not read it";
@@ -380,8 +381,8 @@ constexpr SettingRow other_rows[] = {
     {"config.providers", list, "", "", without_effect, placeholders},
     {"config.providers.*", text, "", "", without_effect, placeholders},
     {"confluent.*", text, "", "", without_effect, plug_ins},
-    {"controller.quorum.auto.join.enable", boolean, "false", "", without_effect, kraft},
-    {"controller.quorum.bootstrap.servers", list, "", "", without_effect, kraft},
+    {"controller.quorum.auto.join.enable", boolean, "false", ""},
+    {"controller.quorum.bootstrap.servers", list, "", ""},
     {"cruise.control.*", text, "", "", without_effect, plug_ins},
     {"group.share.enable", boolean, "false", "", refused, share_groups},
     {"group.share.*", text, "", "", without_effect, share_groups},
@@ -396,7 +397,36 @@ constexpr SettingRow other_rows[] = {
     {"zookeeper.sync.time.ms", int32, "2000", "", without_effect, older_kafka},
 };
 
-constexpr auto all_broker_rows = joined_settings(broker_rows, security_settings, other_rows);
+constexpr SettingRow kafka_4_rows[] = {
+    {"add.partitions.to.txn.retry.backoff.max.ms", int32, "100", "", without_effect, default_only},
+    {"add.partitions.to.txn.retry.backoff.ms", int32, "20", "", without_effect, default_only},
+    {"compression.gzip.level", int32, "-1", "", without_effect, default_only},
+    {"compression.lz4.level", int32, "9", "", without_effect, default_only},
+    {"compression.zstd.level", int32, "3", "", without_effect, default_only},
+    {"controller.quorum.fetch.max.bytes", int32, "1048576", "", without_effect, kraft},
+    {"controller.quorum.fetch.snapshot.max.bytes", int32, "1048576", "", without_effect, kraft},
+    {"cordoned.log.dirs", list, "", "", without_effect, default_only},
+    {"follower.fetch.last.tiered.offset.enable", boolean, "false", "", without_effect, tiers},
+    {"group.consumer.assignment.interval.ms", int32, "1000", "", without_effect, default_only},
+    {"group.consumer.max.assignment.interval.ms", int32, "15000", "", without_effect,
+     consumer_protocol},
+    {"group.consumer.migration.policy", text, "bidirectional", "", without_effect, default_only},
+    {"group.consumer.min.assignment.interval.ms", int32, "0", "", without_effect,
+     consumer_protocol},
+    {"group.coordinator.append.linger.ms", int32, "-1", "", without_effect, threads},
+    {"group.coordinator.background.threads", int32, "2", "", without_effect, threads},
+    {"group.coordinator.cached.buffer.max.bytes", int32, "1048588", "", without_effect, buffers},
+    {"log.dir.failure.timeout.ms", int64, "30000", "", without_effect, no_request},
+    {"max.request.partition.size.limit", int32, "2000", "", without_effect, default_only},
+    {"remote.fetch.max.wait.ms", int32, "500", "", without_effect, tiers},
+    {"remote.list.offsets.request.timeout.ms", int64, "30000", "", without_effect, tiers},
+    {"remote.log.manager.*", text, "", "", without_effect, tiers},
+    {"sasl.oauthbearer.*", text, "", "", without_effect, security},
+    {"transaction.two.phase.commit.enable", boolean, "false", "", without_effect, default_only},
+};
+
+constexpr auto all_broker_rows =
+    joined_settings(broker_rows, security_settings, other_rows, kafka_4_rows);
 
 }  // namespace
 

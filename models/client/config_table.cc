@@ -12,6 +12,7 @@ using enum SettingUse;
 constexpr std::string_view buffers = "the simulated network has no such limit";
 constexpr std::string_view bytes = "workloads produce and consume raw bytes";
 constexpr std::string_view checked = "records that are not checked are not modelled";
+constexpr std::string_view default_level = "codecs use their default level";
 constexpr std::string_view interceptors = "interceptors are not modelled";
 constexpr std::string_view internal = "only Kafka's own components set it";
 constexpr std::string_view kraft_roles = "clients connect to brokers only";
@@ -36,6 +37,8 @@ constexpr SettingRow client_rows[] = {
     {"confluent.*", text, "", "", without_effect, plug_ins},
     {"enable.metrics.push", boolean, "true", "", without_effect, metrics},
     {"metadata.max.age.ms", int64, "300000", "[0,...]"},
+    {"metadata.recovery.rebootstrap.trigger.ms", int64, "300000", "", without_effect,
+     "clients bootstrap again only when all known brokers are unavailable"},
     {"metadata.recovery.strategy", text, "none", "[none, rebootstrap]"},
     {"metrics.num.samples", int32, "2", "[1,...]", without_effect, metrics},
     {"metrics.recording.level", text, "INFO", "[INFO, DEBUG, TRACE]", without_effect, metrics},
@@ -67,6 +70,9 @@ constexpr SettingRow producer_rows[] = {
     {"batch.size", int32, "16384", "[0,...]"},
     {"bootstrap.servers", list, ""},
     {"buffer.memory", int64, "33554432", "[0,...]"},
+    {"compression.gzip.level", int32, "-1", "", without_effect, default_level},
+    {"compression.lz4.level", int32, "9", "", without_effect, default_level},
+    {"compression.zstd.level", int32, "3", "", without_effect, default_level},
     {"compression.type", text, "none", "[none, gzip, snappy, lz4, zstd]"},
     {"connections.max.idle.ms", int64, "540000", "", without_effect, buffers},
     {"delivery.timeout.ms", int32, "120000", "[0,...]"},

@@ -1,5 +1,5 @@
 logquake_library(kraft
-  SOURCES quorum.cc quorum_replication.cc raft_node.cc raft_storage.cc
+  SOURCES quorum.cc quorum_replication.cc quorum_voters.cc raft_node.cc raft_storage.cc
   PUBLIC logquake::protocol logquake::sim)
 
 logquake_test(broker SOURCES quorum_test.cc LIBRARIES logquake::kraft)

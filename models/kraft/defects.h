@@ -77,14 +77,17 @@ inline constexpr sim::Defect resigned_announces_leader{
     .breaks = "K-KR-29",
     .needs = "the active controller restarts"};
 
-inline constexpr std::array kraft_defects{backoff_without_jitter,
-                                          resigned_announces_leader,
-                                          no_sessions_at_activation,
-                                          registration_keeps_partitions,
-                                          elr_kept,
-                                          observer_stays_at_bootstrap,
-                                          shutdown_offset_moves,
-                                          reassignment_ends_early,
-                                          vote_for_any_log};
+inline constexpr sim::Defect overlapping_voter_changes{
+    .name = "raft.overlapping-voter-changes",
+    .about = "The leader changes the voters again before the last change is committed.",
+    .source = "logquake",
+    .breaks = "K-INV-84",
+    .needs = "two voters are removed at once"};
+
+inline constexpr std::array kraft_defects{overlapping_voter_changes,     backoff_without_jitter,
+                                          resigned_announces_leader,     no_sessions_at_activation,
+                                          registration_keeps_partitions, elr_kept,
+                                          observer_stays_at_bootstrap,   shutdown_offset_moves,
+                                          reassignment_ends_early,       vote_for_any_log};
 
 }  // namespace logquake::kafka::kraft

@@ -32,6 +32,20 @@ struct RoleChanged {
   std::string subject() const { return format("KRaft voter {}", id); }
 };
 
+/// When the leader appends the VotersRecord.
+struct VotersChanged {
+  static constexpr std::string_view kind = "kraft.voters-changed";
+  static constexpr sim::Level level = sim::Level::info;
+  BrokerId id{};
+  bool added = false;
+  std::int32_t epoch = 0;
+  std::int64_t offset = 0;
+  LOGQUAKE_FIELDS(id, added, epoch, offset);
+  std::string sentence() const {
+    return format("the KRaft leader {} voter {}", added ? "adds" : "removes", id);
+  }
+};
+
 struct EntryCommitted {
   static constexpr std::string_view kind = "kraft.entry-committed";
   static constexpr sim::Level level = sim::Level::trace;
@@ -95,6 +109,6 @@ struct MetadataChanged {
 };
 
 using KraftFacts = sim::FactList<RoleChanged, EntryCommitted, SnapshotLoaded, BrokerStateChanged,
-                                 ElrChanged, MetadataChanged>;
+                                 ElrChanged, VotersChanged, MetadataChanged>;
 
 }  // namespace logquake::kafka::kraft

@@ -17,6 +17,7 @@ Quorum::Quorum(QuorumRules rules, Election stored, RaftLog log, sim::Random rand
       random_(random),
       high_watermark_(log_.start()),
       flushed_end_(log_.end()) {
+  read_voters();
   if (election_.epoch < log_.position().epoch) election_ = {log_.position().epoch};
   if (is_voter() && is_majority(1)) {
     start_election(Role::candidate, now);
@@ -37,10 +38,10 @@ Instant Quorum::election_deadline(Instant now) {
 
 void Quorum::become(Role role, Instant timer) {
   role_ = role;
-  timer_ = is_voter() ? timer : Instant::max();
-  unanswered_ = {rules_.voters.begin(), rules_.voters.end()};
-  unanswered_.erase(rules_.self);
-  granted_ = fetched_ = {rules_.self};
+  timer_ = is_voter() || role == Role::resigned ? timer : Instant::max();
+  const auto others = other_voters();
+  unanswered_ = {others.begin(), others.end()};
+  granted_ = {rules_.self};
   has_fetched_ = seeks_leader_ = false;
 }
 
@@ -65,9 +66,8 @@ void Quorum::observe(std::int32_t epoch, BrokerId leader, Instant now) {
 void Quorum::on_time(Instant now) {
   if (role_ == Role::leader && now >= next_reminder_) {
     next_reminder_ = now + rules_.fetch_timeout / 2;
-    for (const BrokerId voter : rules_.voters) {
-      if (voter != rules_.self && progress_[voter].last_fetch <= now - rules_.fetch_timeout / 2)
-        unanswered_.insert(voter);
+    for (const BrokerId voter : other_voters()) {
+      if (progress_[voter].last_fetch <= now - rules_.fetch_timeout / 2) unanswered_.insert(voter);
     }
   }
   if (now < timer_) return;
@@ -81,6 +81,12 @@ void Quorum::on_time(Instant now) {
   } else {
     start_election(rules_.has_pre_vote ? Role::prospective : Role::candidate, now);
   }
+}
+
+void Quorum::restart_check_quorum(Instant now) {
+  fetched_.clear();
+  if (is_voter()) fetched_.insert(rules_.self);
+  timer_ = is_majority(fetched_.size()) ? Instant::max() : now + rules_.fetch_timeout * 3 / 2;
 }
 
 void Quorum::start_election(Role role, Instant now) {
@@ -105,8 +111,10 @@ void Quorum::count_votes(Instant now) {
   }
   if (role_ == Role::prospective) return start_election(Role::candidate, now);
   election_.leader = rules_.self;
-  become(Role::leader, is_majority(1) ? Instant::max() : now + rules_.fetch_timeout * 3 / 2);
-  next_reminder_ = is_majority(1) ? Instant::max() : now + rules_.fetch_timeout / 2;
+  become(Role::leader, now);
+  restart_check_quorum(now);
+  voters_end_ = 0;
+  next_reminder_ = rules_.voters.size() == 1 ? Instant::max() : now + rules_.fetch_timeout / 2;
   progress_.clear();
   epoch_start_ = append({});
 }
@@ -124,9 +132,9 @@ RaftRequest Quorum::next_request() {
                                RaftApi::begin_epoch, RaftApi::end_epoch, RaftApi::fetch};
   RaftRequest request{by_role.at(static_cast<std::size_t>(role_)), rules_.self, election_.epoch,
                       log_.position(), high_watermark_};
+  request.directory = rules_.directory;
   if (role_ != Role::resigned) return request;
-  request.successors = rules_.voters;
-  std::erase(request.successors, rules_.self);
+  request.successors = other_voters();
   std::ranges::stable_sort(request.successors, [this](BrokerId one, BrokerId other) {
     return progress_[one].end > progress_[other].end;
   });
@@ -140,6 +148,7 @@ void Quorum::on_response(BrokerId from, const RaftRequest& request,
     // An observer asks the leader and another voter by turns (K-KR-28).
     const bool is_stuck = rules_.observer_stays_at_bootstrap && seeks_leader_;
     if (seeks_leader_ || role_ == Role::unattached) ++bootstrap_;
+    if (!is_voter()) has_fetched_ = false;  // others may already need its pre-vote
     seeks_leader_ = !is_voter() && (!seeks_leader_ || is_stuck);
   }
   if (!response) return;
@@ -147,12 +156,13 @@ void Quorum::on_response(BrokerId from, const RaftRequest& request,
   if (request.epoch != election_.epoch || request.api != next_request().api) return;
   if (request.api != RaftApi::fetch) {
     if (unanswered_.erase(from) == 0 || role_ == Role::leader || role_ == Role::resigned) return;
-    if (is_ok) granted_.insert(from);
+    if (is_ok && is_voter({from, response->directory})) granted_.insert(from);
     count_votes(now);
   } else if (is_ok && role_ == Role::follower && request.position == log_.position()) {
     has_fetched_ = true;
-    if (is_voter()) timer_ = now + rules_.fetch_timeout;
     apply_fetched(*response);
+    if (is_voter()) seeks_leader_ = false;
+    timer_ = is_voter() ? now + rules_.fetch_timeout : Instant::max();
   }
 }
 
@@ -167,7 +177,10 @@ RaftResponse Quorum::on_request(const RaftRequest& request, Instant now) {
   observe(request.epoch, is_vote ? no_broker : request.from, now);
   const bool is_ok = request.epoch == election_.epoch && (!is_vote || grant_vote(request, now));
   if (is_ok && request.api == RaftApi::end_epoch) on_end_epoch(request, now);
-  return {election_.epoch, election_.leader, is_ok};
+  return {.epoch = election_.epoch,
+          .leader = election_.leader,
+          .is_ok = is_ok,
+          .directory = rules_.directory};
 }
 
 // K-KR-6, K-KR-23.
@@ -177,14 +190,14 @@ bool Quorum::grant_vote(const RaftRequest& request, Instant now) {
   if (election_.leader != no_broker) return false;
   if (election_.voted == no_broker) {
     election_.voted = request.from;
-    timer_ = election_deadline(now);
+    if (is_voter()) timer_ = election_deadline(now);
   }
   return election_.voted == request.from;
 }
 
 // K-KR-26.
 void Quorum::on_end_epoch(const RaftRequest& request, Instant now) {
-  if (role_ != Role::follower) return;
+  if (role_ != Role::follower || !is_voter()) return;
   const auto count = std::ssize(request.successors);
   const auto place =
       std::ranges::find(request.successors, rules_.self) - request.successors.begin();

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "models/kraft/raft_log.h"
+#include "models/protocol/errors.h"
 #include "sim/base/time.h"
 #include "sim/random.h"
 
@@ -20,16 +21,19 @@ std::string_view name_of(Role role);
 
 struct QuorumRules {
   BrokerId self{};
-  std::vector<BrokerId> voters{};  // without `self`: it is an observer
+  std::vector<BrokerId> voters{};  // the initial ones, and all that can become one
   Duration election_timeout = 1s;
   Duration election_backoff = 1s;  // only without pre-vote
   Duration fetch_timeout = 2s;
   bool has_pre_vote = true;
+  bool has_dynamic_voters = false;
+  std::int32_t directory = 0;
   // Injected bugs.
 
   bool votes_for_any_log = false;
   bool observer_stays_at_bootstrap = false;
   bool backs_off_without_jitter = false;
+  bool overlaps_voter_changes = false;
 };
 
 /// What the leader knows of a node that fetches.
@@ -37,6 +41,7 @@ struct FetchProgress {
   std::int64_t end = -1;
   std::optional<Instant> last_fetch{};
   std::optional<Instant> last_caught_up{};
+  std::int32_t directory = 0;
 };
 
 class Quorum {
@@ -48,7 +53,10 @@ class Quorum {
   const RaftLog& log() const { return log_; }
   std::int64_t high_watermark() const { return high_watermark_; }
   const QuorumRules& rules() const { return rules_; }
-  bool is_voter() const { return std::ranges::count(rules_.voters, rules_.self) > 0; }
+  const std::vector<Voter>& voters() const { return voters_; }
+  bool is_voter(const Voter& node) const { return std::ranges::count(voters_, node) > 0; }
+  bool is_voter() const { return is_voter({rules_.self, rules_.directory}); }
+  bool is_controller() const { return std::ranges::count(rules_.voters, rules_.self) > 0; }
   /// It leads, and an entry of its own epoch is committed (K-KR-9).
   bool has_committed_epoch() const {
     return role_ == Role::leader && high_watermark_ > epoch_start_;
@@ -75,6 +83,8 @@ class Quorum {
 
   /// As leader. Returns the entry's offset.
   std::int64_t append(Bytes data);
+  /// As leader. Appends the new set of voters, which counts at once.
+  ErrorCode change_voters(const ChangeVoter& change, Instant now);
   void resign(Instant now);
   /// Replaces the committed entries below `end`.
   void compact(std::int64_t end, Bytes snapshot);
@@ -92,7 +102,13 @@ class Quorum {
   bool grant_vote(const RaftRequest& request, Instant now);
   void on_end_epoch(const RaftRequest& request, Instant now);
   Instant election_deadline(Instant now);
-  bool is_majority(std::size_t count) const { return 2 * count > rules_.voters.size(); }
+  bool is_majority(std::size_t count) const { return 2 * count > voters_.size(); }
+  void restart_check_quorum(Instant now);
+
+  // quorum_voters.cc
+  void read_voters();
+  std::vector<BrokerId> other_voters() const;
+
   // quorum_replication.cc
   void note_fetch(const RaftRequest& fetch, Instant now);
   void apply_fetched(const RaftResponse& response);
@@ -105,6 +121,8 @@ class Quorum {
   Election election_;
   RaftLog log_;
   sim::Random random_;
+  std::vector<Voter> voters_;
+  std::int64_t voters_end_ = 0;  // after the VotersRecord that it has appended in this epoch
   Role role_ = Role::unattached;
   Instant timer_{};          // the election, fetch or check-quorum timeout
   Instant next_reminder_{};  // BeginQuorumEpoch to silent voters

@@ -15,8 +15,9 @@ std::int64_t Quorum::append(Bytes data) {
 void Quorum::compact(std::int64_t end, Bytes snapshot) {
   if (end <= log_.start()) return;
   const auto position = log_.position_at(end);
+  const auto voters = log_.voters_at(end);
   log_.entries.erase(log_.entries.begin(), log_.entries.begin() + (end - log_.start()));
-  log_.snapshot = {position, std::move(snapshot)};
+  log_.snapshot = {position, std::move(snapshot), voters};
 }
 
 void Quorum::on_flushed() {
@@ -25,10 +26,13 @@ void Quorum::on_flushed() {
 }
 
 void Quorum::advance_high_watermark() {
-  progress_[rules_.self].end = flushed_end_;
+  progress_[rules_.self] = {.end = flushed_end_, .directory = rules_.directory};
   std::vector<std::int64_t> ends;
-  ends.reserve(rules_.voters.size());
-  for (const BrokerId voter : rules_.voters) ends.push_back(progress_[voter].end);
+  ends.reserve(voters_.size());
+  for (const auto& [id, directory] : voters_) {
+    const auto& known = progress_[id];
+    ends.push_back(known.directory == directory ? known.end : -1);
+  }
   std::ranges::stable_sort(ends);
   const auto on_majority = ends[(ends.size() - 1) / 2];
   if (on_majority > epoch_start_) high_watermark_ = std::max(high_watermark_, on_majority);
@@ -48,16 +52,16 @@ bool Quorum::matches(const LogPosition& position) const {
 void Quorum::note_fetch(const RaftRequest& fetch, Instant now) {
   if (role_ != Role::leader || fetch.epoch != election_.epoch) return;
   auto& known = progress_[fetch.from];
+  if (known.directory != fetch.directory) known = {.directory = fetch.directory};
   known.last_fetch = now;
-  if (std::ranges::count(rules_.voters, fetch.from) > 0 && fetched_.insert(fetch.from).second &&
-      is_majority(fetched_.size())) {
-    fetched_ = {rules_.self};
-    timer_ = now + rules_.fetch_timeout * 3 / 2;
-  }
+  if (is_voter({fetch.from, fetch.directory}) && fetched_.insert(fetch.from).second &&
+      is_majority(fetched_.size()))
+    restart_check_quorum(now);
   if (!matches(fetch.position)) return;
   known.end = fetch.position.end;
   if (known.end == log_.end()) known.last_caught_up = now;
   advance_high_watermark();
+  if (!is_voter() && high_watermark_ >= voters_end_) resign(now);  // K-KR-53
 }
 
 bool Quorum::has_news_for(const RaftRequest& fetch) const {
@@ -95,7 +99,11 @@ void Quorum::apply_fetched(const RaftResponse& response) {
   } else {
     log_.entries.insert(log_.entries.end(), response.entries.begin(), response.entries.end());
     high_watermark_ = std::max(high_watermark_, std::min(response.high_watermark, log_.end()));
+    if (std::ranges::all_of(response.entries,
+                            [](const Entry& entry) { return entry.voters.empty(); }))
+      return;
   }
+  read_voters();
 }
 
 BrokerId Quorum::fetch_target() const {

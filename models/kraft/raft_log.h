@@ -22,6 +22,13 @@ struct RaftLog {
     return offset == start() ? snapshot.position : LogPosition{at(offset - 1).epoch, offset};
   }
   LogPosition position() const { return position_at(end()); }
+  /// The latest VotersRecord below `offset`; empty without one.
+  const std::vector<Voter>& voters_at(std::int64_t offset) const {
+    while (--offset >= start()) {
+      if (!at(offset).voters.empty()) return at(offset).voters;
+    }
+    return snapshot.voters;
+  }
   /// Where the latest epoch up to `epoch` ends.
   LogPosition end_of(std::int32_t epoch) const {
     return position_at(

@@ -10,11 +10,30 @@
 
 namespace logquake::kafka::kraft {
 
+/// K-KR-50. With static voters every directory is 0.
+struct Voter {
+  BrokerId id{};
+  std::int32_t directory =
+      0;  // stands for the directory id: how often the node was formatted again
+  bool operator==(const Voter&) const = default;
+  LOGQUAKE_FIELDS(id, directory);
+};
+
+/// AddRaftVoter or RemoveRaftVoter.
+struct ChangeVoter {
+  BrokerId id{};
+  bool adds = false;
+  std::int32_t directory = -1;  // of the voter to remove; -1: any
+  bool operator==(const ChangeVoter&) const = default;
+  LOGQUAKE_FIELDS(id, adds, directory);
+};
+
 struct Entry {
   std::int32_t epoch = 0;
-  Bytes data{};  // empty: LeaderChange or NoOp
+  Bytes data{};                 // empty: LeaderChange or NoOp
+  std::vector<Voter> voters{};  // of a VotersRecord
   bool operator==(const Entry&) const = default;
-  LOGQUAKE_FIELDS(epoch, data);
+  LOGQUAKE_FIELDS(epoch, data, voters);
 };
 
 struct LogPosition {
@@ -28,8 +47,9 @@ struct LogPosition {
 struct Snapshot {
   LogPosition position{};
   Bytes data{};
+  std::vector<Voter> voters{};  // empty: the initial ones
   bool operator==(const Snapshot&) const = default;
-  LOGQUAKE_FIELDS(position, data);
+  LOGQUAKE_FIELDS(position, data, voters);
 };
 
 /// The file quorum-state (K-KR-2).
@@ -50,8 +70,9 @@ struct RaftRequest {
   LogPosition position{};              // votes and Fetch
   std::int64_t high_watermark = 0;     // Fetch
   std::vector<BrokerId> successors{};  // EndQuorumEpoch
+  std::int32_t directory = 0;
   bool operator==(const RaftRequest&) const = default;
-  LOGQUAKE_FIELDS(api, from, epoch, position, high_watermark, successors);
+  LOGQUAKE_FIELDS(api, from, epoch, position, high_watermark, successors, directory);
 };
 
 struct RaftResponse {
@@ -62,8 +83,9 @@ struct RaftResponse {
   std::vector<Entry> entries{};
   std::optional<LogPosition> diverging{};
   std::optional<Snapshot> snapshot{};
+  std::int32_t directory = 0;  // of a vote
   bool operator==(const RaftResponse&) const = default;
-  LOGQUAKE_FIELDS(epoch, leader, is_ok, high_watermark, entries, diverging, snapshot);
+  LOGQUAKE_FIELDS(epoch, leader, is_ok, high_watermark, entries, diverging, snapshot, directory);
 };
 
 }  // namespace logquake::kafka::kraft

@@ -46,10 +46,12 @@ void RaftNode::step(const std::function<void(Quorum&)>& change) {
     quorum_.on_flushed();
   }
   const auto& election = quorum_.election();
-  if (const std::pair now(quorum_.role(), election);
-      quorum_.is_voter() && std::exchange(recorded_, now) != now)
-    node_.record(RoleChanged{options_.rules.self, std::string(name_of(quorum_.role())),
-                             election.epoch, election.leader, election.voted, quorum_.log().end()});
+  const std::string_view role =
+      quorum_.is_voter() || quorum_.role() == Role::leader ? name_of(quorum_.role()) : "Observer";
+  if (const std::pair now(role, election);
+      quorum_.is_controller() && std::exchange(recorded_, now) != now)
+    node_.record(RoleChanged{options_.rules.self, std::string(role), election.epoch,
+                             election.leader, election.voted, quorum_.log().end()});
   options_.on_step();
   if (summary() != before) changed_.notify_all();
   if (quorum_.deadline() < wakes_at_) timer_moved_.notify_all();
@@ -97,6 +99,23 @@ RaftResponse RaftNode::handle(const RaftRequest& request) {
   return quorum_.answer_fetch(request);
 }
 
+ErrorCode RaftNode::change_voters(const ChangeVoter& change) {
+  auto error = ErrorCode::none;
+  LogPosition record;
+  step([&](Quorum& quorum) {
+    error = quorum.change_voters(change, node_.now());
+    record = quorum.log().position();
+    if (error == ErrorCode::none)
+      node_.record(VotersChanged{change.id, change.adds, record.epoch, record.end - 1});
+  });
+  if (error != ErrorCode::none) return error;
+  const auto is_committed = [&] {
+    return quorum_.election().epoch == record.epoch && quorum_.high_watermark() >= record.end;
+  };
+  changed_.wait_until([&] { return is_committed() || quorum_.role() != Role::leader; });
+  return is_committed() ? ErrorCode::none : ErrorCode::not_leader_or_follower;
+}
+
 QuorumPartition RaftNode::describe() const {
   QuorumPartition described{.leader_id = quorum_.election().leader,
                             .leader_epoch = quorum_.election().epoch,
@@ -104,19 +123,31 @@ QuorumPartition RaftNode::describe() const {
   const auto stamp = [this](std::optional<Instant> at) -> std::int64_t {
     return at ? unix_milliseconds(node_.wall_clock() - (node_.now() - *at)) : -1;
   };
+  const auto directory_id = [this](const Voter& voter) {
+    if (!options_.rules.has_dynamic_voters) return Uuid{};
+    auto random = sim::Random(0).split(format("{}/{}", voter.id, voter.directory));
+    return Uuid{random.next(), random.next()};
+  };
+  for (const auto& voter : quorum_.voters()) {
+    // Its node has been formatted again, and is listed as an observer.
+    if (const auto known = quorum_.progress().find(voter.id);
+        known == quorum_.progress().end() || known->second.directory != voter.directory)
+      described.current_voters.push_back({voter.id, directory_id(voter), -1, -1, -1});
+  }
   for (auto [id, known] : quorum_.progress()) {
     if (id == options_.rules.self) known.last_fetch = known.last_caught_up = node_.now();
-    const bool is_voter = options_.voters.contains(id);
+    const bool is_voter = quorum_.is_voter({id, known.directory});
     if (!is_voter && known.last_fetch < node_.now() - 5min) continue;
     (is_voter ? described.current_voters : described.observers)
-        .push_back({id, {}, known.end, stamp(known.last_fetch), stamp(known.last_caught_up)});
+        .push_back({id, directory_id({id, known.directory}), known.end, stamp(known.last_fetch),
+                    stamp(known.last_caught_up)});
   }
   return described;
 }
 
 void RaftNode::shut_down() {
   is_stopping_ = true;
-  if (options_.voters.size() == 1) return;
+  if (quorum_.voters().size() == 1) return;
   step([this](Quorum& quorum) {
     if (quorum.role() == Role::leader) quorum.resign(node_.now());
   });

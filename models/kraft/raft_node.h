@@ -31,6 +31,8 @@ class RaftNode {
   /// Changes the state machine, and blocks until that is durable. Steps exclude one another, as on Kafka's single Raft thread.
   void step(const std::function<void(Quorum&)>& change);
   RaftResponse handle(const RaftRequest& request);
+  /// As leader. Blocks until the change is committed, or this node no longer leads.
+  ErrorCode change_voters(const ChangeVoter& change);
   QuorumPartition describe() const;
   /// Notified when the role, the log or the high watermark has changed.
   sim::Signal& changed() { return changed_; }
@@ -51,7 +53,7 @@ class RaftNode {
   sim::Signal timer_moved_;
   Instant wakes_at_{};
   std::map<BrokerId, sim::Signal> senders_;
-  std::optional<std::pair<Role, Election>> recorded_;
+  std::optional<std::pair<std::string_view, Election>> recorded_;
   bool is_stopping_ = false;
 };
 

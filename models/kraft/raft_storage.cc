@@ -54,6 +54,19 @@ sim::File RaftStorage::replace(std::string_view path, const Bytes& content) {
   return file;
 }
 
+std::int32_t RaftStorage::load_directory(std::int32_t& formats) {
+  constexpr std::string_view path = "kraft-metadata/directory-id";
+  const auto bytes = open(path).read_all();
+  if (!bytes) require(bytes.error());
+  wire::Reader in(*bytes);
+  if (const auto stored = read_frame<Voter>(in)) return stored->directory;
+  const Voter formatted{.directory = formats++};
+  Bytes content;
+  add_frame(content, formatted);
+  replace(path, content);
+  return formatted.directory;
+}
+
 Election RaftStorage::load_election() {
   const auto bytes = open(election_path).read_all();
   if (!bytes) require(bytes.error());
@@ -110,7 +123,7 @@ void RaftStorage::save(const Quorum& quorum) {
   const bool truncates = log_.size() > kept;
   if (truncates) require(log_.truncate(kept));
   if (!added.empty()) require(log_.append(added));
-  if (quorum.is_voter() || truncates) require(log_.sync());
+  if (quorum.is_controller() || truncates) require(log_.sync());
 }
 
 }  // namespace logquake::kafka::kraft

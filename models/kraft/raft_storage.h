@@ -15,11 +15,13 @@ class RaftStorage {
  public:
   explicit RaftStorage(sim::Node& node) : node_(node) {}
 
+  /// On an empty disk it takes, and stores, the next value of `formats`.
+  std::int32_t load_directory(std::int32_t& formats);
   Election load_election();
   /// Drops a torn tail.
   RaftLog load_log();
   bool is_behind(const Quorum& quorum) const;
-  /// Blocks until the disk has it. An observer does not sync its log (K-KR-8).
+  /// Blocks until the disk has it. A broker without the controller role does not sync its log (K-KR-8).
   void save(const Quorum& quorum);
 
  private:

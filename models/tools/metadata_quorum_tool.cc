@@ -44,6 +44,8 @@ void print_status(ToolRun& run, const std::string& cluster_id,
     std::string text;
     for (const auto& each : replicas) {
       text += format(R"({}{{"id": {})", text.empty() ? "" : ", ", each.replica_id);
+      if (!each.replica_directory_id.is_none())
+        text += format(R"(, "directoryId": "{}")", base64_of(each.replica_directory_id));
       const auto node =
           std::ranges::find(response.nodes, each.replica_id, &QuorumEndpoints::node_id);
       if (node != response.nodes.end())

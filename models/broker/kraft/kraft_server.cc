@@ -49,7 +49,11 @@ RaftNode::Options KraftServer::raft_options() {
                     .has_pre_vote = config_.release.features.pre_vote,
                     .votes_for_any_log = node_.has(vote_for_any_log),
                     .observer_stays_at_bootstrap = node_.has(observer_stays_at_bootstrap),
-                    .backs_off_without_jitter = node_.has(backoff_without_jitter)};
+                    .backs_off_without_jitter = node_.has(backoff_without_jitter),
+                    .overlaps_voter_changes = node_.has(overlapping_voter_changes)};
+  rules.has_dynamic_voters = cluster_.has_dynamic_voters;
+  if (rules.has_dynamic_voters)
+    rules.directory = RaftStorage(node_).load_directory(cluster_.formats[rules.self]);
   for (const auto& [id, host] : cluster_.voters) rules.voters.push_back(id);
   return {rules, cluster_.voters, times.request_timeout, times.retry_backoff, [this] {
             apply_committed();
@@ -59,7 +63,26 @@ RaftNode::Options KraftServer::raft_options() {
 
 void KraftServer::start() {
   raft_.start();
-  if (raft_.quorum().is_voter()) node_.spawn("controller-acceptor", [this] { accept(); });
+  if (!raft_.quorum().is_controller()) return;
+  node_.spawn("controller-acceptor", [this] { accept(); });
+  if (cluster_.has_dynamic_voters && cluster_.joins_automatically)
+    node_.spawn("raft-auto-join", [this] { join_voters(); });
+}
+
+// K-KR-54: first it removes the voter that it was on its previous disk.
+void KraftServer::join_voters() {
+  const Quorum& quorum = raft_.quorum();
+  ControllerLink link(node_);
+  while (true) {
+    node_.sleep_for(config_.kraft.fetch_timeout);
+    if (quorum.is_voter() || quorum.role() != Role::follower) continue;
+    ChangeVoter change{config_.broker_id, true};
+    for (const auto& voter : quorum.voters()) {
+      if (voter.id == change.id) change = {voter.id, false, voter.directory};
+    }
+    link.call<ControllerReply>(cluster_.voters.at(quorum.election().leader), change,
+                               config_.kraft.request_timeout);
+  }
 }
 
 void KraftServer::apply_committed() {
@@ -148,6 +171,8 @@ std::int64_t KraftServer::write(const std::function<void(ActiveController&)>& de
 ControllerReply KraftServer::handle(const sim::Payload& request) {
   if (active_ && request.as<DescribeQuorumRequest>() != nullptr)
     return {.quorum = raft_.describe()};
+  if (const auto* change = request.as<ChangeVoter>(); active_ && change != nullptr)
+    return {raft_.change_voters(*change)};
   ControllerReply reply;
   const auto end = write([&](ActiveController& controller) {
     reply = dispatch_to<BrokerHeartbeat, BrokerRegistration, AlterPartitionRequest, AllocateIds,
@@ -182,6 +207,18 @@ void KraftServer::serve(sim::Connection& connection) {
                                             : sim::Payload(handle(*request))))
       return;
   }
+}
+
+ErrorCode request_voter_change(sim::Node& node, const std::vector<std::string>& hosts,
+                               const ChangeVoter& change) {
+  ControllerLink link(node);
+  for (const Instant deadline = node.now() + 30s; node.now() < deadline; node.sleep_for(100ms)) {
+    for (const auto& host : hosts) {
+      const auto reply = link.call<ControllerReply>(host, change, 5s);
+      if (reply && reply->error != ErrorCode::not_controller) return reply->error;
+    }
+  }
+  return ErrorCode::request_timed_out;
 }
 
 void run_controller(sim::Node& node, const BrokerConfig& config, KraftCluster& cluster) {

@@ -34,6 +34,7 @@ class KraftServer {
   std::int64_t write(const std::function<void(ActiveController&)>& decide,
                      bool even_nothing = false);
   void run_ticks();
+  void join_voters();
 
   sim::Node& node_;
   const BrokerConfig config_;

@@ -39,6 +39,11 @@ class MetadataIsConsistent : public SelectiveChecker {
         findings.violation("K-KR-29",
                            format("controller {} becomes active while it is {} in the quorum",
                                   elected->broker, state));
+    } else if (const auto* change = event.as<kafka::kraft::VotersChanged>()) {
+      const auto last = std::exchange(voter_changes_[change->epoch], change->offset);
+      if (last >= std::ssize(committed_))
+        findings.violation(
+            "K-INV-84", "the KRaft leader changes the voters before its last change is committed");
     } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
       if (voters_.erase(wiped->node) > 0) damaged_voter_ = wiped->node;
     } else if (const auto* changed = event.as<kafka::kraft::MetadataChanged>()) {
@@ -128,7 +133,8 @@ class MetadataIsConsistent : public SelectiveChecker {
   std::int32_t min_isr_;
   std::vector<std::pair<std::int32_t, std::uint32_t>> committed_;  // epoch and digest, by offset
   std::map<std::string, kafka::kraft::RoleChanged> voters_;
-  std::set<std::int32_t> leaders_;  // epochs
+  std::set<std::int32_t> leaders_;                      // epochs
+  std::map<std::int32_t, std::int64_t> voter_changes_;  // the latest offset, by epoch
   std::string damaged_voter_;
   DiskDamage damage_;
 };

@@ -28,6 +28,15 @@ TEST(KafkaReleases, ProcessRolesChoosesKRaft) {
   EXPECT_EQ(run.count("zookeeper.znode-created"), 0U);
 }
 
+TEST(KafkaReleases, AControllerWithANewDiskDoesNotVoteUntilItIsAdded) {
+  EXPECT_EQ(Played("kraft-replace-disks").trouble(), "");
+  const Played manual("kraft-replace-disks",
+                      {.sets = {"cluster.properties/controller.quorum.auto.join.enable=false",
+                                "expect=[]", "settle=10s"}});
+  EXPECT_PRED2(has, manual.trouble(), "not converged");
+  EXPECT_LT(manual.facts("kraft.role-changed", "Leader").back().at, Instant{} + 20s);
+}
+
 TEST(KafkaReleases, Kafka4RejectsZooKeeper) {
   EXPECT_PRED2(has, Played("[cluster]\nversion = \"4.3\"\nquorum = \"zookeeper\"\n").refusal,
                "ZooKeeper");

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/broker/kraft/kraft_cluster.h"
 #include "models/broker/request_fault.h"
 #include "models/connect/worker/rest.h"
 #include "models/database/client/database_client.h"
@@ -233,6 +234,28 @@ Status begin_removal(const Operations& on, std::string_view name, const std::str
                [servers, path](sim::Node& node) { return remove_znode(node, servers, path); });
 }
 
+template <bool adds>
+Status begin_voter_change(const Operations& on, std::string_view name, const std::string& voter) {
+  const auto& settings = on.plan.cluster;
+  if (!settings.release.features.kraft)
+    return Error{ErrorCode::not_found, "this cluster has no KRaft quorum"};
+  const Cluster cluster(settings);
+  auto hosts =
+      settings.has_separate_controllers ? cluster.controller_nodes() : cluster.broker_nodes();
+  hosts.resize(static_cast<std::size_t>(settings.controllers));
+  const auto found = std::ranges::find(hosts, voter);
+  if (found == hosts.end())
+    return Error{ErrorCode::not_found,
+                 format("expected a controller from {} to {}", hosts.front(), hosts.back())};
+  const auto first =
+      settings.has_separate_controllers ? kafka::before_controller_ids.value() + 1 : 1;
+  const kafka::BrokerId id(first + static_cast<std::int32_t>(found - hosts.begin()));
+  return begin(on.simulation, name, voter, [hosts, id](sim::Node& node) {
+    const auto error = kafka::kraft::request_voter_change(node, hosts, {id, adds});
+    return std::string(error == kafka::ErrorCode::none ? "done" : name_of(error));
+  });
+}
+
 /// As an administrator, with the admin client.
 template <std::string (*deed)(kafka::Admin&, const AdminOrder&)>
 Status begin_as_admin(const Operations& on, std::string_view name, const std::string& argument) {
@@ -297,6 +320,11 @@ constexpr auto action_table = std::to_array<Action>({
     {"remove-znode",
      "argument: a ZooKeeper path; deletes the znode (\"/controller\" forces a controller election)",
      begin_removal},
+    {"add-controller", "argument: a controller, \"controller-2\"; makes it a KRaft voter again",
+     begin_voter_change<true>},
+    {"remove-controller",
+     "argument: a controller; removes it from the KRaft voters, which must be dynamic",
+     begin_voter_change<false>},
     {create_topic_action,
      "argument: \"orders partitions=3 replicas=2 retention.ms=60000\"; creates the topic",
      begin_as_admin<create_topic>},
