@@ -48,6 +48,7 @@ logquake_library(connect_system
     workloads/command_load.cc
     workloads/command_workload.cc
     workloads/curl.cc
+    world/blocked_connectors.cc
     world/connect_world.cc
     world/misled_workers.cc
   PUBLIC logquake::database_system logquake::kafka_system)

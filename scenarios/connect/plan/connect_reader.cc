@@ -13,6 +13,7 @@
 #include "scenarios/common/limits.h"
 #include "scenarios/common/settings_text.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "scenarios/kafka/plan/transaction_needs.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -103,6 +104,8 @@ void read_connect(TableReader& root, const ConnectDraft& plan) {
   plan.operations.connect = Cluster(plan.cluster).connect_address();
   const auto worker =
       connect::WorkerConfig::from(Cluster(plan.cluster).worker_settings().properties);
+  if (worker && worker->has_transactional_leader && !plan.cluster.standalone_connectors)
+    require_transaction_log(*table, plan.cluster);
   if (!worker || plan.cluster.connect_workers == 1) return;
   plan.lost_worker_delay = worker->is_eager ? Duration{} : worker->longest_rebalance_delay;
   if (!worker->rest_host.empty()) {

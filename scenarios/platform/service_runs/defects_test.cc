@@ -67,7 +67,7 @@ const std::vector<Catch> catches{
     {"replica.long-backoff", "defects/slow-rejoin", "recovers-in-time"},
     {"db.binlog-sync-one-behind", "database-swarm", "commits-are-synced"},
     {"connect.stale-source-offsets", "workers-swarm", "tasks-resume-from-offsets"},
-    {"connect.commit-without-offsets", "tables-exactly-once", "sources-write-once"},
+    {"connect.commit-without-offsets", "exactly-once-sources-swarm", "sources-write-once"},
     {"streams.forget-stream-time", "streams-swarm", "tasks-resume-from-commits"},
     {"streams.purge-uncommitted", "streams-swarm", "tasks-resume-from-commits"},
     {"recovery.skip-crc", "defects/torn-batch", "logs-are-durable"},

@@ -4,6 +4,7 @@
 
 #include "models/broker/request_faults.h"
 #include "scenarios/common/listening.h"
+#include "scenarios/connect/world/blocked_connectors.h"
 #include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/kafka/world/open_transactions.h"
 #include "scenarios/platform/ledger/ledger.h"
@@ -104,6 +105,9 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
                         .pending = pending()});
   std::ranges::move(hanging_transactions(*cluster_.permitted_losses(), plan_, pending()),
                     std::back_inserter(all));
+  std::ranges::move(
+      blocked_connectors(connect_, plan_.cluster, *cluster_.permitted_losses(), pending()),
+      std::back_inserter(all));
   return all.empty() ? connect_.rows_of_busy_sinks(*this) : all;
 }
 

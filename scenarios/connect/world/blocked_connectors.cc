@@ -1,0 +1,51 @@
+#include "scenarios/connect/world/blocked_connectors.h"
+
+#include <algorithm>
+#include <string>
+
+#include "harness/scenario/grants.h"
+#include "models/connect/worker/worker_config.h"
+#include "scenarios/kafka/views/topic_identity.h"
+
+namespace logquake::scenario {
+
+std::vector<Hopeless> blocked_connectors(const ConnectWorld& world, const ClusterSettings& cluster,
+                                         const CleanHistory& history,
+                                         const std::vector<Pending>& pending) {
+  std::vector<Hopeless> found;
+  const auto& log = history.transactions();
+  if (cluster.connect_workers == 0 || !log.is_used()) return found;
+  const auto worker = connect::WorkerConfig::from(Cluster(cluster).worker_settings().properties);
+  const bool is_exactly_once = worker && worker->is_exactly_once;
+  const auto waits = [&](const Pending& each, const std::string& partition) {
+    const auto topic = topic_of(partition);
+    // Workers and source tasks read these to their ends before they start.
+    if (is_exactly_once &&
+        (topic == worker->offset_topic.name || topic == worker->config_topic.name))
+      return each.kind == pending_table || each.kind == pending_capture ||
+             each.kind == pending_sink || each.clause == "C-INV-31" ||
+             each.line.starts_with("the operator ");
+    if (each.kind == pending_sink) return each.subject == partition;
+    return each.kind == pending_table && std::ranges::any_of(world.rows(), [&](const auto& rows) {
+             return rows->topic() == topic &&
+                    each.subject == rows->route().from + ">" + rows->route().to;
+           });
+  };
+  const auto explain = [&](const Grant& grant, const std::string& partition) {
+    for (const auto& each : pending) {
+      if (grant && waits(each, partition))
+        found.push_back(dead_end(each, *grant.excuse, "a transaction never ends: " + grant.why));
+    }
+  };
+  for (const auto& open : log.open()) {
+    if (!open.is_ongoing) explain(history.loss_under(*open.transaction), open.partition);
+  }
+  // No task or leader gets an epoch while the markers of its id are refused.
+  for (const auto& id : log.completing()) {
+    if (is_exactly_once && id.find(worker->group_id) != std::string::npos)
+      explain(history.loss_under({}), worker->config_topic.name + "-0");
+  }
+  return found;
+}
+
+}  // namespace logquake::scenario
