@@ -182,6 +182,7 @@ constexpr std::array all_clauses{
     Clause{"N-K01",
            "Under transaction protocol v1, a late request can end or join the next transaction."},
     Clause{"N-K02", "Without verification, a late write opens a transaction that never ends."},
+    Clause{"N-K15", "A producer can get a fatal error when its transaction coordinator moves."},
     Clause{"C-CFG-6", "A connector's tasks start when the settings of all of them are stored."},
     Clause{"C-CNV-7",
            "For a NULL the JSON converter writes and reads the field's default, where it has one."},

@@ -1,5 +1,6 @@
 // The excuses of brokers, their clients, ZooKeeper and gossip.
 #include "models/broker/facts.h"
+#include "models/broker/transaction_facts.h"
 #include "models/client/facts.h"
 #include "models/client/transaction_facts.h"
 #include "models/gossip/facts.h"
@@ -135,6 +136,9 @@ std::vector<ExcuseCase> kafka_cases() {
       {"kafka.late-transaction-request",
        {"transaction-late-commit", 1, {"expect=[]"}},
        without<client::TransactionRequestLost>()},
+      {"kafka.stale-transaction-coordinator",
+       {"transactions-swarm", 190},
+       without<kafka::TransactionStateChanged>()},
       {"kafka.hanging-transaction",
        {"transaction-hanging", 1, {"expect=[]"}},
        run_with({broker + "transaction.partition.verification.enable=true"},

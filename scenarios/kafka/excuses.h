@@ -248,6 +248,13 @@ inline constexpr Excuse late_transaction_request{
         "retry",
     .covers = "torn transactions, aborted reads and lost writes in that producer epoch",
     .harms = {Harm::loss, Harm::duplicates, Harm::outage}};
+inline constexpr Excuse stale_transaction_coordinator{
+    .name = "kafka.stale-transaction-coordinator",
+    .clause = "N-K15",
+    .allowed_by = "transaction coordinator failover",
+    .when = "the coordinator has moved since the producer began its previous transaction",
+    .covers = "an error that aborts the transaction or closes the producer; no data",
+    .harms = {Harm::outage}};
 inline constexpr Excuse hanging_transaction{
     .name = "kafka.hanging-transaction",
     .clause = "N-K02",
@@ -286,6 +293,7 @@ inline constexpr std::array of_kafka{&acks_1,
                                      &deposed_controller,
                                      &compacted_end,
                                      &late_transaction_request,
+                                     &stale_transaction_coordinator,
                                      &hanging_transaction};
 
 }  // namespace logquake::scenario::excuses

@@ -55,6 +55,15 @@ class KafkaRemedies {
       for (const auto& each : clients("consumer"))
         each.set(next(), "isolation.level", "read_committed");
     }
+    if (is("^transaction.partition.verification"))
+      set_for_brokers(next(), "transaction.partition.verification.enable", "true");
+    if (is("^transaction protocol v1")) {
+      auto& remedy =
+          next("Brokers and producers need Kafka 4, and the feature transaction.version=2.");
+      if (!cluster_.key("version").starts_with('4')) cluster_.set_key(remedy, "version", "\"4.3\"");
+      if (cluster_.key("quorum") == "zookeeper") cluster_.set_key(remedy, "quorum", "\"kraft\"");
+      cluster_.set_key(remedy, "transaction_version", "2");
+    }
     if (is("^retention")) keep_longer();
     if (is("a client timeout")) rejoin_sooner();
     if (is("^auto.offset.reset=(latest|none)")) {

@@ -41,7 +41,16 @@ class TransactionsAreAtomic : public Checker {
     } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
       if (const auto own = log().current(failed->session); own && !own->asked_to_commit)
         failed_sends_[own->began] = event.id;
+      if (failed->error == kafka::ErrorCode::invalid_txn_state)
+        producers_[failed->session].has_fatal_send = true;
+    } else if (const auto* state = event.as<kafka::TransactionStateChanged>()) {
+      auto& claims = claims_[state->transactional_id];
+      if (std::exchange(claims.coordinator, event.node).value_or(event.node) != event.node)
+        claims.moved = event.id;
     } else if (const auto* began = event.as<kafka::client::TransactionBegan>()) {
+      auto& producer = producers_[began->session];
+      producer.previous_began = std::exchange(producer.began, event.id);
+      producer.has_fatal_send = false;
       if (began->is_v2) written_under_v2_.try_emplace({began->producer_id, began->producer_epoch});
     } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
       judge_first_batch(*appended, findings);
@@ -68,11 +77,16 @@ class TransactionsAreAtomic : public Checker {
   struct Producer {
     std::string id;
     sim::EventId started;
+    sim::EventId began{};
+    sim::EventId previous_began{};
+    bool has_fatal_send = false;
   };
   /// Of one transactional id.
   struct Claims {
     std::int64_t latest = 0;  // session
     sim::EventId timed_out;
+    std::optional<sim::NodeId> coordinator;
+    sim::EventId moved;           // to another coordinator
     bool has_stray_init = false;  // an InitProducerId may arrive at any later time
   };
 
@@ -166,13 +180,21 @@ class TransactionsAreAtomic : public Checker {
         injected_.contains(fact.error))
       return;
     // After a timeout a v2 producer can abort and go on (K-TXN-55).
-    const bool is_fatal_send = fact.error == ErrorCode::invalid_txn_state && !own->asked_to_commit;
-    if (claims.timed_out > producer.started && !(own->is_v2 && (is_fenced || is_fatal_send)))
+
+    if (claims.timed_out > producer.started && !(own->is_v2 && is_fenced) &&
+        !producer.has_fatal_send)
       return;
+    auto grant = history_->grant_for(*own);
+    // Ending the previous transaction was its last contact with a coordinator.
+    if (!grant && claims.moved > producer.previous_began)
+      grant = {&excuses::stale_transaction_coordinator,
+               "its transaction coordinator has moved, and the old one may have answered from "
+               "another state",
+               {claims.moved}};
     findings.breach({"K-INV-92", report::Harm::outage,
                      format("{} is the only producer with transactional id {}, but gets {}",
                             fact.client, producer.id, name_of(fact.error))},
-                    history_->grant_for(*own));
+                    grant);
   }
 
   bool verifies_partitions_;

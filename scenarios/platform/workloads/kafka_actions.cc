@@ -14,6 +14,7 @@
 #include "models/database/client/database_client.h"
 #include "models/database/execution/script.h"
 #include "models/database/sql/parser.h"
+#include "models/protocol/controller_ids.h"
 #include "models/zookeeper/client/zookeeper_client.h"
 #include "models/zookeeper/facts.h"
 #include "models/zookeeper/tree/session_tracker.h"
