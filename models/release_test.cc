@@ -35,16 +35,15 @@ class ClusterRelease : public ::testing::Test {
   sim::Simulation simulation_;
 };
 
-TEST(Kafka37, HasEveryVersionThatIsImplemented) {
-  const auto release = kafka_3_7();
-  EXPECT_EQ(release.apis.size(), api_ranges.size());
+TEST(Releases, HaveEveryVersionThatIsImplemented) {
   for (const auto& implemented : api_ranges) {
     const auto key = implemented.key;
-    const auto handled = release.handled_versions(key);
-    ASSERT_TRUE(handled) << name_of(key);
-    EXPECT_EQ(handled->min, implemented.min) << name_of(key);
-    EXPECT_EQ(handled->max, implemented.max) << name_of(key);
-    EXPECT_EQ(*release.api(key), (Release::Api{key, 0, wire::api_of(key)->newest}));
+    const auto oldest = kafka_3_7().api(key) ? kafka_3_7() : kafka_4_3();
+    const auto newest = kafka_4_3().api(key) ? kafka_4_3() : kafka_3_7();
+    ASSERT_TRUE(oldest.handled_versions(key) && newest.handled_versions(key)) << name_of(key);
+    EXPECT_EQ(oldest.handled_versions(key)->min, implemented.min) << name_of(key);
+    EXPECT_EQ(newest.handled_versions(key)->max, implemented.max) << name_of(key);
+    EXPECT_EQ(newest.api(key)->newest, wire::api_of(key)->newest) << name_of(key);
   }
 }
 

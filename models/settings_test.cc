@@ -119,6 +119,10 @@ Lines other_values(const SettingRow& row) {
                             "a:1",
                             "http://:1234",
                             "sticky",
+                            "rebootstrap",
+                            "consumer",
+                            "range",
+                            "read_committed",
                             "murmur2",
                             "lz4",
                             "2.6",
@@ -169,7 +173,8 @@ TEST(Settings, ThatAreObeyedReachTheModels) {
            [&](const std::string& name, const std::string& value) {
              return value_of<kafka::BrokerConfig>(kafka::BrokerConfig::from(broker(name, value)));
            }),
-      Lines{});
+      // The cluster reads these for all of its controllers.
+      (Lines{"controller.quorum.auto.join.enable", "controller.quorum.bootstrap.servers"}));
   EXPECT_EQ(
       idle(kafka::topic_settings(),
            [&](const std::string& name, const std::string& value) {
@@ -186,8 +191,9 @@ TEST(Settings, ThatAreObeyedReachTheModels) {
             Lines{});
   EXPECT_EQ(idle(kafka::consumer_settings(),
                  [&](const std::string& name, const std::string& value) {
-                   return value_of<kafka::ConsumerConfig>(
-                       kafka::parse_consumer_config(client(name, value)));
+                   auto config = client(name, value);
+                   if (name == "group.remote.assignor") config["group.protocol"] = "consumer";
+                   return value_of<kafka::ConsumerConfig>(kafka::parse_consumer_config(config));
                  }),
             Lines{});
   EXPECT_EQ(

@@ -13,6 +13,20 @@
 
 namespace logquake::kafka {
 
+namespace {
+
+struct HeartbeatMistakes {
+  bool acknowledges_early = false;
+  bool joins_without_id = false;
+};
+
+HeartbeatMistakes heartbeat_mistakes(sim::Node& node) {
+  return {.acknowledges_early = node.has(acknowledges_unrevoked),
+          .joins_without_id = node.has(server_made_member_id)};
+}
+
+}  // namespace
+
 ConsumerHeartbeat::ConsumerHeartbeat(ClusterClient& cluster, const ConsumerConfig& config,
                                      GroupMembership& group, sim::Signal& changed)
     : node_(cluster.node()),
@@ -23,7 +37,7 @@ ConsumerHeartbeat::ConsumerHeartbeat(ClusterClient& cluster, const ConsumerConfi
   // Not from a labelled stream: two consumers of one process may have the same client.id.
   const auto high = node_.random().next();
   const Uuid id{high, node_.random().next()};
-  group_.commit_as(node_.has(server_made_member_id) ? "" : base64_of(id), no_generation);
+  group_.commit_as(heartbeat_mistakes(node_).joins_without_id ? "" : base64_of(id), no_generation);
 }
 
 void ConsumerHeartbeat::run(const std::function<void()>& on_wake) {
@@ -122,7 +136,7 @@ bool ConsumerHeartbeat::reach_coordinator() {
 ConsumerGroupHeartbeatRequest ConsumerHeartbeat::full_request() const {
   // The target counts as owned, because poll() may take it up while the request is under way.
   auto claimed = target_.value_or(TopicIdPartitions{});
-  if (owned_ && !node_.has(acknowledges_unrevoked)) {
+  if (owned_ && !heartbeat_mistakes(node_).acknowledges_early) {
     for (const auto& each : *owned_) claimed.insert(each.first);
   }
   return {.group_id = config_.group_id,

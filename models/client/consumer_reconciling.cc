@@ -7,6 +7,20 @@
 
 namespace logquake::kafka {
 
+namespace {
+
+struct ReconcilingMistakes {
+  bool commits_in_background = false;
+  bool takes_part_for_whole = false;
+};
+
+ReconcilingMistakes reconciling_mistakes(sim::Node& node) {
+  return {.commits_in_background = node.has(background_auto_commit),
+          .takes_part_for_whole = node.has(partial_assignment)};
+}
+
+}  // namespace
+
 // As in librdkafka, a name that starts with '^' is a regular expression for the coordinator (K-GRP-53).
 void ConsumerCore::extract_remote_regex() {
   for (const auto& name : std::set(topics_)) {
@@ -19,7 +33,7 @@ void ConsumerCore::extract_remote_regex() {
 
 void ConsumerCore::run_heartbeats() {
   heartbeat_->run([this] {
-    if (node_.has(background_auto_commit)) commit_automatically();
+    if (reconciling_mistakes(node_).commits_in_background) commit_automatically();
   });
 }
 
@@ -49,7 +63,7 @@ ConsumerHeartbeat::Owned ConsumerCore::named_target() {
       named[each] = {*topic, each.partition};
     } else {
       cluster_.request_refresh();
-      if (node_.has(partial_assignment)) mistakes_.late_topic = each.topic;
+      if (reconciling_mistakes(node_).takes_part_for_whole) mistakes_.late_topic = each.topic;
     }
   }
   if (const auto late = mistakes_.late_topic; late && cluster_.metadata().topic_name(*late))

@@ -15,6 +15,18 @@
 
 namespace logquake::kafka {
 
+namespace {
+
+struct SendMistakes {
+  bool ignores_early_failure = false;
+};
+
+SendMistakes send_mistakes(sim::Node& node) {
+  return {.ignores_early_failure = node.has(early_failure_ignored)};
+}
+
+}  // namespace
+
 ProducerCore::ProducerCore(sim::Node& node, const ProducerConfig& config)
     : node_(node),
       config_(config),
@@ -473,7 +485,8 @@ void ProducerCore::finish(const SendDone& done) {
                                       done.error, done.is_indeterminate, done.message},
                  state->sent);
     state->result = kafka::Error{done.error, done.message};
-    const bool is_ignored = state->sent == sim::EventId() && node_.has(early_failure_ignored);
+    const bool is_ignored =
+        state->sent == sim::EventId() && send_mistakes(node_).ignores_early_failure;
     if (transactions_ && !is_closed_ && !is_ignored)
       transactions_->on_send_failed(state->result->error());
   }

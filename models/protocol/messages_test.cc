@@ -8,10 +8,14 @@
 #include "models/protocol/alter_configs.h"
 #include "models/protocol/alter_partition.h"
 #include "models/protocol/api_versions.h"
+#include "models/protocol/consumer_group_messages.h"
 #include "models/protocol/control.h"
 #include "models/protocol/create_partitions.h"
 #include "models/protocol/delete_records.h"
 #include "models/protocol/describe_cluster.h"
+#include "models/protocol/describe_log_dirs.h"
+#include "models/protocol/describe_quorum.h"
+#include "models/protocol/describe_topic_partitions.h"
 #include "models/protocol/elect_leaders.h"
 #include "models/protocol/envelope.h"
 #include "models/protocol/fetch.h"
@@ -25,6 +29,8 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/transaction_admin.h"
+#include "models/protocol/transactions.h"
 #include "sim/base/describe.h"
 
 namespace logquake::kafka {
@@ -94,7 +100,20 @@ TEST(Messages, AreAllDescribed) {
                                      printed<ListPartitionReassignmentsRequest>(),
                                      printed<OffsetDeleteRequest>(),
                                      printed<AlterPartitionRequest>(),
-                                     printed<DescribeClusterRequest>()};
+                                     printed<DescribeClusterRequest>(),
+                                     printed<AddPartitionsToTxnRequest>(),
+                                     printed<AddOffsetsToTxnRequest>(),
+                                     printed<EndTxnRequest>(),
+                                     printed<WriteTxnMarkersRequest>(),
+                                     printed<TxnOffsetCommitRequest>(),
+                                     printed<DescribeLogDirsRequest>(),
+                                     printed<DescribeQuorumRequest>(),
+                                     printed<DescribeProducersRequest>(),
+                                     printed<DescribeTransactionsRequest>(),
+                                     printed<ListTransactionsRequest>(),
+                                     printed<ConsumerGroupHeartbeatRequest>(),
+                                     printed<ConsumerGroupDescribeRequest>(),
+                                     printed<DescribeTopicPartitionsRequest>()};
 
   EXPECT_EQ(all.size(), api_ranges.size());
 }

@@ -10,7 +10,7 @@ namespace {
 TEST(KafkaFactKinds, AreAllThatItsModelsDeclare) {
   auto declared = declared_fact_kinds(
       {"models/broker", "models/client", "models/connect", "models/database", "models/groups",
-       "models/protocol", "models/tools", "models/zookeeper", "scenarios/common",
+       "models/kraft", "models/protocol", "models/tools", "models/zookeeper", "scenarios/common",
        "scenarios/connect", "scenarios/database", "scenarios/kafka", "scenarios/platform"});
   std::erase_if(declared, [](const std::string& kind) { return kind.starts_with("recipe."); });
 

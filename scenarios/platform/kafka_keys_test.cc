@@ -95,7 +95,8 @@ TEST(KafkaKeys, OfCheckersAreThoseThatAreRead) {
 
 TEST(KafkaCheckers, AreCalledAsTheirRows) {
   for (const auto& choice : kafka_checkers()) {
-    std::string text(platform);
+    std::string text(choice.name == "metadata-is-consistent" ? "[cluster]\nversion = \"4.3\"\n"
+                                                             : platform);
     text += format("[[expect]]\nchecker = \"{}\"\n", choice.name);
     Problems problems("x.toml");
     const auto document = parse_document(text, problems);

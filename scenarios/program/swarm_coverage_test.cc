@@ -52,9 +52,10 @@ std::map<std::string, std::string> exemptions() {
       {"only for `serve`, real clients or handlers in C++",
        "action=leads-to, /offset.metadata.max.bytes, /exclude.internal.topics, "
        "/topic.tracking.allow.reset, /4lw.commands.whitelist, .handler"},
-      {"Kafka transactions and config providers are not modelled",
-       "/transaction.state.log.min.isr, /transaction.state.log.num.partitions, "
-       "/transaction.state.log.replication.factor, /transaction.state.log.segment.bytes, "
+      {"the transaction log keeps three copies; connector boundaries and config providers are not "
+       "modelled",
+       "/transaction.state.log.min.isr, "
+       "/transaction.state.log.replication.factor, "
        "/transaction.boundary=connector, /config.action.reload"},
       {"it only shortens or scripts a workload, or switches a check off",
        "commands.ctrl_c, consume.awaited, connect.restarts_failed, publish.after, publish.count, "

@@ -10,6 +10,18 @@
 
 namespace logquake::kafka {
 
+namespace {
+
+struct GroupLogMistakes {
+  bool stores_nothing = false;
+};
+
+GroupLogMistakes group_log_mistakes(sim::Node& node) {
+  return {.stores_nothing = node.has(epochs_unstored)};
+}
+
+}  // namespace
+
 ConsumerGroupRules GroupStore::consumer_rules() const {
   return {.session_timeout = config_.consumer_groups.session_timeout,
           .heartbeat_interval = config_.consumer_groups.heartbeat_interval,
@@ -27,7 +39,7 @@ std::shared_ptr<ConsumerGroupLog> GroupStore::consumer_log(const Place& place) c
 }
 
 void GroupStore::save(const Place& place, std::optional<Record> classic) {
-  if (node_.has(epochs_unstored)) return;
+  if (group_log_mistakes(node_).stores_nothing) return;
   auto& log = topic_.at(place.term.partition).consumer_logs[place.group];
   if (!log) log = std::make_shared<ConsumerGroupLog>();
   if (classic) log->classic = std::move(classic);

@@ -14,6 +14,14 @@ namespace logquake::kafka {
 
 namespace {
 
+struct JoinMistakes {
+  bool makes_member_id = false;
+};
+
+JoinMistakes join_mistakes(sim::Node& node) {
+  return {.makes_member_id = node.has(server_made_member_id)};
+}
+
 std::vector<std::string> traced_partitions(const TopicIdPartitions& partitions,
                                            const GroupTopics& topics) {
   std::vector<std::string> names;
@@ -65,7 +73,8 @@ ConsumerGroupHeartbeatResponse GroupCoordinator::consumer_heartbeat(
     return ConsumerGroupHeartbeatResponse{.error_code = error.code, .error_message = error.message};
   };
   const bool joins = request.member_epoch == 0;
-  if (joins && request.member_id.empty() && (generates_id || node_.has(server_made_member_id))) {
+  if (joins && request.member_id.empty() &&
+      (generates_id || join_mistakes(node_).makes_member_id)) {
     const auto high = member_ids_.next();
     request.member_id = base64_of(Uuid{high, member_ids_.next()});
   }

@@ -14,6 +14,14 @@ namespace logquake::kafka::kraft {
 
 namespace {
 
+struct ActivationMistakes {
+  bool activates_when_resigned = false;
+};
+
+ActivationMistakes activation_mistakes(sim::Node& node) {
+  return {.activates_when_resigned = node.has(resigned_announces_leader)};
+}
+
 template <class... Requests>
 ControllerReply dispatch_to(ActiveController& controller, const sim::Payload& request) {
   ControllerReply reply;
@@ -126,11 +134,15 @@ void KraftServer::follow_role() {
     active_.reset();
     node_.record(
         ControllerResigned{config_.broker_id, active_epoch_, "it no longer leads the quorum"});
-  } else if (!active_ && (quorum.has_committed_epoch() || (quorum.role() == Role::resigned &&
-                                                           node_.has(resigned_announces_leader)))) {
+  } else if (!active_ && (quorum.has_committed_epoch() ||
+                          (quorum.role() == Role::resigned &&
+                           activation_mistakes(node_).activates_when_resigned))) {
     const ActiveController::Mistakes mistakes{
-        node_.has(no_sessions_at_activation), node_.has(registration_keeps_partitions),
-        node_.has(elr_kept), node_.has(shutdown_offset_moves), node_.has(reassignment_ends_early)};
+        .starts_without_sessions = node_.has(no_sessions_at_activation),
+        .registration_keeps_partitions = node_.has(registration_keeps_partitions),
+        .keeps_elr = node_.has(elr_kept),
+        .moves_shutdown_offset = node_.has(shutdown_offset_moves),
+        .ends_moves_early = node_.has(reassignment_ends_early)};
     active_ = std::make_unique<ActiveController>(config_, mistakes, state_, node_.now());
     active_epoch_ = ControllerEpoch(quorum.election().epoch);
     node_.record(ControllerElected{config_.broker_id, active_epoch_});

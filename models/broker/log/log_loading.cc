@@ -12,6 +12,18 @@
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
+
+namespace {
+
+struct IndexMistakes {
+  bool forgets_aborts = false;
+};
+
+IndexMistakes index_mistakes(sim::Node& node) {
+  return {.forgets_aborts = node.has(aborts_forgotten)};
+}
+
+}  // namespace
 namespace {
 
 bool is_leftover(std::string_view name) {
@@ -48,7 +60,7 @@ Outcome<> Log::load(const LogStart& start) {
   if (auto replayed = replay_producers(headers); !replayed) return replayed;
   producers_.expire(unix_milliseconds(node().wall_clock()), start.producer_expiration,
                     &transactions_);
-  if (node().has(aborts_forgotten)) transactions_.forget_markers(Offset{0}, log_end_);
+  if (index_mistakes(node()).forgets_aborts) transactions_.forget_markers(Offset{0}, log_end_);
   first_dirty_ = start.first_dirty.value_or(log_start_);
   recovery_point_ = start.was_clean ? log_end_ : std::min(recovery_point_, log_end_);
   epochs_.truncate_from_end(log_end_);

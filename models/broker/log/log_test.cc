@@ -394,7 +394,7 @@ TEST(Log, RefusesBatchesInTheOrderOfTheChecks) {
     EXPECT_EQ(outcome(shifted), ErrorCode::invalid_record);
     EXPECT_EQ(outcome(control), ErrorCode::invalid_record);
     EXPECT_EQ(outcome(unsequenced), ErrorCode::invalid_record);
-    EXPECT_EQ(outcome(transactional), ErrorCode::invalid_txn_state);
+    EXPECT_EQ(outcome(transactional), ErrorCode::invalid_record) << "it has no producer id";
     EXPECT_EQ(log.log_end(), Offset{0});
 
     const auto refused = log.append_as_leader(encoded(keyless), first_epoch);

@@ -5,6 +5,24 @@
 
 namespace logquake::kafka {
 
+namespace {
+
+struct AdmissionMistakes {
+  bool checks_guard_first = false;
+  bool takes_any_sequence = false;
+  bool takes_equal_epoch = false;
+  bool refuses_repeats = false;
+};
+
+AdmissionMistakes admission_mistakes(sim::Node& node) {
+  return {.checks_guard_first = node.has(guard_before_epoch),
+          .takes_any_sequence = node.has(first_sequence_any),
+          .takes_equal_epoch = node.has(marker_equal_epoch),
+          .refuses_repeats = node.has(marker_repeat_refused)};
+}
+
+}  // namespace
+
 void Log::begin_verification(const wire::BatchHeader& header) {
   const std::pair first(header.producer_epoch, header.base_sequence);
   auto& known = first_unverified_.try_emplace(header.producer_id, first).first->second;
@@ -30,12 +48,13 @@ Outcome<> Log::check_transaction(const wire::BatchHeader& header, AppendOrigin o
   const auto epoch = producers_.epoch_of(producer);
   const bool is_guard_stale = conditions.guard && !transactions_.is_open(producer) &&
                               *conditions.guard != transactions_.last_marker(producer);
-  if (header.producer_epoch < epoch && !(is_guard_stale && node().has(guard_before_epoch)))
+  if (header.producer_epoch < epoch &&
+      !(is_guard_stale && admission_mistakes(node()).checks_guard_first))
     return Error{ErrorCode::invalid_producer_epoch, "the producer is fenced"};
   if (is_guard_stale)
     return Error{ErrorCode::invalid_txn_state, "Record was not part of an ongoing transaction"};
   if (is_from_client && conditions.is_v2 && epoch == no_producer_epoch &&
-      header.base_sequence != 0 && !node().has(first_sequence_any))
+      header.base_sequence != 0 && !admission_mistakes(node()).takes_any_sequence)
     return out_of_order();
   return {};
 }
@@ -45,8 +64,8 @@ Outcome<> Log::check_marker(const wire::BatchHeader& header, ByteView batch, boo
   // Under v2 a marker raises the epoch. An equal one is a repetition, which must not end the next transaction.
   const bool is_repeated = is_v2 && header.producer_epoch == epoch && epoch.value() != INT16_MAX;
   const bool refuses_repeat = transactions_.is_open(header.producer_id)
-                                  ? !node().has(marker_equal_epoch)
-                                  : node().has(marker_repeat_refused);
+                                  ? !admission_mistakes(node()).takes_equal_epoch
+                                  : admission_mistakes(node()).refuses_repeats;
   if (header.producer_epoch < epoch || (is_repeated && refuses_repeat))
     return Error{ErrorCode::invalid_producer_epoch, "the marker is of an earlier transaction"};
   const auto marker = wire::marker_in(batch);

@@ -386,7 +386,7 @@ TEST(BrokerApi, HandsOutEveryProducerIdOnce) {
     InitProducerIdRequest transactional;
     transactional.transactional_id = "tx";
     EXPECT_EQ(client.call(BrokerId(1), std::move(transactional))->error_code,
-              ErrorCode::unsupported_version);
+              ErrorCode::invalid_transaction_timeout);
   });
 }
 

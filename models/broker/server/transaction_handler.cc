@@ -10,6 +10,14 @@ namespace logquake::kafka {
 
 namespace {
 
+struct VerificationMistakes {
+  bool skips_offsets = false;
+};
+
+VerificationMistakes verification_mistakes(sim::Node& node) {
+  return {.skips_offsets = node.has(offsets_unverified)};
+}
+
 /// Older clients know PRODUCER_FENCED as INVALID_PRODUCER_EPOCH.
 ErrorCode fenced_for(ErrorCode error, bool knows_fenced) {
   return error == ErrorCode::producer_fenced && !knows_fenced ? ErrorCode::invalid_producer_epoch
@@ -126,7 +134,7 @@ Outcome<AppendConditions> TransactionHandler::admit_offsets(const TxnOffsetCommi
   const auto found = replicas.find(home_of(request.group_id));
   if (!found) return found.error();
   const bool is_v2 = version >= txn_offset_commit_of_v2;
-  if (!is_v2 && node.has(offsets_unverified)) return AppendConditions{};
+  if (!is_v2 && verification_mistakes(node).skips_offsets) return AppendConditions{};
   auto admitted =
       verifier.admit(request.transactional_id,
                      {.producer_id = request.producer_id, .producer_epoch = request.producer_epoch},

@@ -16,7 +16,8 @@ namespace {
 struct Catch {
   std::string defect;
   std::string scenario;
-  std::string checker;
+  std::string checker;  // or its rule
+  Texts sets{};
 
   friend void PrintTo(const Catch& each, std::ostream* out) {
     *out << each.defect << "/" << each.checker;
@@ -75,18 +76,56 @@ const std::vector<Catch> catches{
     {"recovery.marker-write-unloaded", "defects/early-marker", "logs-are-durable"},
     {"db.commit-without-sync", "defects/powerless-database", "commits-are-synced"},
     {"db.logs-before-prepare", "database-swarm", "commits-are-synced"},
+    {"txn.marker-equal-epoch", "defects/late-commit-marker", "K-INV-53"},
+    {"txn.marker-repeat-refused", "defects/repeated-marker", "K-INV-81"},
+    {"txn.first-sequence-any", "defects/first-batch-fails", "K-INV-41"},
+    {"txn.epoch-before-pending", "defects/abort-after-commit", "K-INV-92"},
+    {"txn.fence-bumps-twice", "defects/transaction-timeout", "K-INV-92"},
+    {"txn.offsets-unverified",
+     "transaction-hanging",
+     "K-INV-91",
+     {"cluster.properties/transaction.partition.verification.enable=true"}},
+    {"txn.aborts-forgotten", "defects/read-after-restart", "K-INV-51"},
+    {"producer.early-failure-ignored", "defects/oversized-record", "K-INV-93"},
+    {"kraft.no-sessions-at-activation", "kraft-controller-failover", "counts"},
+    {"kraft.registration-keeps-partitions", "kraft-swarm", "K-INV-86"},
+    {"elr.kept-at-min-isr-change", "kraft-swarm", "K-INV-86"},
+    {"raft.observer-stays-at-bootstrap", "kraft-swarm", "K-INV-80"},
+    {"kraft.shutdown-offset-moves", "kraft-swarm", "K-INV-80"},
+    {"kraft.reassignment-ends-early", "defects/fewer-replicas", "K-KR-48"},
+    {"raft.vote-for-any-log", "kraft-swarm", "K-INV-31"},
+    {"raft.backoff-without-jitter", "defects/split-vote", "counts"},
+    {"raft.resigned-announces-leader", "kraft-controller-failover", "K-KR-29"},
+    {"raft.overlapping-voter-changes", "kraft-voters-swarm", "K-INV-84"},
+    {"group.expires-with-pending", "defects/empty-group-in-transaction", "counts"},
+    {"consumer.background-auto-commit", "defects/slow-handover", "K-INV-65"},
+    {"consumer.partial-assignment", "defects/regex-subscription", "K-INV-95"},
+    {"group.server-made-member-id", "defects/close-while-joining", "K-INV-97"},
+    {"uniform.extras-to-first", "defects/slow-handover", "K-INV-98"},
+    {"group.rejoin-refused", "defects/lost-join-response", "K-INV-97"},
+    {"group.regex-topics-unwatched", "defects/regex-subscription", "K-INV-97"},
+    {"group.assigns-unrevoked", "defects/slow-handover", "K-INV-94"},
+    {"consumer.acknowledges-unrevoked", "defects/slow-handover", "K-INV-95"},
+    {"group.epochs-unstored", "kafka-consumer-protocol", "K-INV-99"},
+    {"connect.transactional-id-per-worker", "tables-exactly-once", "C-INV-70", {"expect=[]"}},
+    {"txn.guard-before-epoch", "defects/slow-verification", "K-INV-92"},
+
 };
 
 class ServicesDefects : public ::testing::TestWithParam<Catch> {};
 
 TEST_P(ServicesDefects, AreCaughtInARunThatPassesWithoutThem) {
-  const auto& [defect, scenario, checker] = GetParam();
+  const auto& [defect, scenario, checker, sets] = GetParam();
 
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
-    const auto violations = Played(scenario, {.defects = {defect}}, {}, seed).report.violations;
-    if (std::ranges::find(violations, checker, &report::Violation::checker) == violations.end())
+    Overrides injected{.sets = sets};
+    injected.defects = {defect};
+    const Played run(scenario, injected, {}, seed);
+    const auto& violations = run.report.violations;
+    if (!run.broken().contains(checker) &&
+        std::ranges::find(violations, checker, &report::Violation::checker) == violations.end())
       continue;
-    EXPECT_EQ(Played(scenario, {}, {}, seed).trouble(), "") << "seed " << seed;
+    EXPECT_EQ(Played(scenario, {.sets = sets}, {}, seed).trouble(), "") << "seed " << seed;
     return;
   }
   FAIL() << checker << " has noticed nothing";

@@ -38,11 +38,17 @@ class IdleDefects : public ::testing::TestWithParam<Idle> {
     Problems problems(file);
     const auto scenario = load_scenario(file, catalog_, {.defects = {GetParam().defect}}, problems);
     EXPECT_TRUE(scenario.has_value()) << problems.to_text();
-    return scenario ? run(*scenario, {.seed = seed}).report.verdict : report::Verdict::passed;
+    if (!scenario) return report::Verdict::passed;
+    const auto result =
+        run(*scenario, {.seed = seed, .record = GetParam().defect.starts_with("zk.")}).report;
+    ran_kraft_ = std::ranges::any_of(
+        result.facts, [](const auto& fact) { return fact.kind == "kraft.role-changed"; });
+    return result.verdict;
   }
 
   static constexpr const char* library = LOGQUAKE_SOURCE_DIR "/scenarios/library";
   Catalog catalog_;
+  bool ran_kraft_ = false;
   std::map<std::string, std::string> files_;  // by path
 };
 
@@ -50,8 +56,10 @@ TEST_P(IdleDefects, AreNoticedByEveryScenarioThatHasTheirPart) {
   int asked = 0;
   for (const auto& [path, text] : files_) {
     if (text.find(GetParam().part) == std::string::npos) continue;
+    const auto verdict = verdict_of(path, 1);
+    if (GetParam().defect.starts_with("zk.") && ran_kraft_) continue;
     ++asked;
-    EXPECT_NE(verdict_of(path, 1), report::Verdict::passed) << path;
+    EXPECT_NE(verdict, report::Verdict::passed) << path;
   }
   EXPECT_GE(asked, 3);
 }
