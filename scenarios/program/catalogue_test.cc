@@ -21,19 +21,20 @@ struct CatalogueSection {
 };
 
 std::vector<CatalogueSection> catalogue_sections() {
-  return {
-      {"Kafka",
-       {"kafka-", "administration-", "groups-", "keyed-", "replication-", "served-", "standard-"}},
-      {"Change data capture with Debezium",
-       {"cdc-", "tables-cdc", "tables-five-ways", "tables-incremental-", "tables-outbox"}},
-      {"Kafka Connect and JDBC", {"tables-", "incrementing-", "pipeline-", "users-", "workers-"}},
-      {"MariaDB", {"database-", "replicas-"}},
-      {"Kafka Streams", {"streams-"}},
-      {"RabbitMQ", {"queue-"}},
-      {"Services and scheduled jobs", {"service", "scheduler-", "naive/"}},
-      {"ZooKeeper", {"zookeeper-"}},
-      {"Gossip", {"gossip"}},
-      {"Scenarios for injected bugs", {"defects/"}}};
+  return {{"Kafka",
+           {"kafka-", "kraft-", "transaction", "consumer-", "administration-", "groups-", "keyed-",
+            "replication-", "served-", "standard-"}},
+          {"Change data capture with Debezium",
+           {"cdc-", "tables-cdc", "tables-five-ways", "tables-incremental-", "tables-outbox"}},
+          {"Kafka Connect and JDBC",
+           {"tables-", "exactly-once-", "incrementing-", "pipeline-", "users-", "workers-"}},
+          {"MariaDB", {"database-", "replicas-"}},
+          {"Kafka Streams", {"streams-"}},
+          {"RabbitMQ", {"queue-"}},
+          {"Services and scheduled jobs", {"service", "listeners-", "scheduler-", "naive/"}},
+          {"ZooKeeper", {"zookeeper-"}},
+          {"Gossip", {"gossip"}},
+          {"Scenarios for injected bugs", {"defects/"}}};
 }
 
 /// Empty if no section lists the path.
