@@ -7,10 +7,15 @@
 #include "models/broker/log/checkpoints.h"
 #include "models/broker/probes.h"
 #include "models/broker/storage_facts.h"
+#include "models/broker/transaction_defects.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
 namespace {
+
+struct FencingMistakes {
+  bool checks_guard_first = false;
+};
 
 AppendError append_error(const Error& error) { return {error.code, error.message, {}}; }
 
@@ -74,6 +79,10 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
     }
     if (auto fits = producers_.check(*header); !fits) {
       node().probe(sequence_refused);
+      const FencingMistakes mistakes{.checks_guard_first = node().has(guard_before_epoch)};
+      if (mistakes.checks_guard_first && conditions.guard &&
+          *conditions.guard != transactions_.last_marker(header->producer_id))
+        return append_error(Error{ErrorCode::invalid_txn_state});
       return append_error(fits.error());
     }
   }

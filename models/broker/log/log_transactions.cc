@@ -8,15 +8,13 @@ namespace logquake::kafka {
 namespace {
 
 struct AdmissionMistakes {
-  bool checks_guard_first = false;
   bool takes_any_sequence = false;
   bool takes_equal_epoch = false;
   bool refuses_repeats = false;
 };
 
 AdmissionMistakes admission_mistakes(sim::Node& node) {
-  return {.checks_guard_first = node.has(guard_before_epoch),
-          .takes_any_sequence = node.has(first_sequence_any),
+  return {.takes_any_sequence = node.has(first_sequence_any),
           .takes_equal_epoch = node.has(marker_equal_epoch),
           .refuses_repeats = node.has(marker_repeat_refused)};
 }
@@ -48,8 +46,7 @@ Outcome<> Log::check_transaction(const wire::BatchHeader& header, AppendOrigin o
   const auto epoch = producers_.epoch_of(producer);
   const bool is_guard_stale = conditions.guard && !transactions_.is_open(producer) &&
                               *conditions.guard != transactions_.last_marker(producer);
-  if (header.producer_epoch < epoch &&
-      !(is_guard_stale && admission_mistakes(node()).checks_guard_first))
+  if (header.producer_epoch < epoch)
     return Error{ErrorCode::invalid_producer_epoch, "the producer is fenced"};
   if (is_guard_stale)
     return Error{ErrorCode::invalid_txn_state, "Record was not part of an ongoing transaction"};
