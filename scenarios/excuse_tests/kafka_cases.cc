@@ -136,7 +136,7 @@ std::vector<ExcuseCase> kafka_cases() {
        without<client::TransactionRequestLost>()},
       {"kafka.stale-transaction-coordinator",
        {"transactions-swarm", 190},
-       without<kafka::TransactionStateChanged>()},
+       with<kafka::TransactionStateChanged>([](auto& fact) { fact.transactional_id += "-other"; })},
       {"kafka.hanging-transaction",
        {"transaction-hanging", 1, {"expect=[]"}},
        run_with({broker + "transaction.partition.verification.enable=true"},

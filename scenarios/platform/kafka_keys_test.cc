@@ -95,8 +95,11 @@ TEST(KafkaKeys, OfCheckersAreThoseThatAreRead) {
 
 TEST(KafkaCheckers, AreCalledAsTheirRows) {
   for (const auto& choice : kafka_checkers()) {
-    std::string text(choice.name == "metadata-is-consistent" ? "[cluster]\nversion = \"4.3\"\n"
-                                                             : platform);
+    const bool needs_kafka_4 =
+        choice.name == "metadata-is-consistent" || choice.name == "consumer-groups-reconcile";
+    std::string text(needs_kafka_4 ? "[cluster]\nversion = \"4.3\"\n" : platform);
+    if (choice.name == "sources-write-once")
+      text.insert(text.find("workers"), "properties = \"exactly.once.source.support=enabled\"\n");
     text += format("[[expect]]\nchecker = \"{}\"\n", choice.name);
     Problems problems("x.toml");
     const auto document = parse_document(text, problems);
