@@ -5,7 +5,7 @@
 namespace logquake::scenario {
 namespace {
 
-constexpr std::array all_clauses{
+constexpr auto all_clauses = std::to_array<Clause>({
     // ---- Kafka ----
     Clause{"K-ANO-1",
            "An acknowledged record is at the offset that was returned to its producer, and at no "
@@ -454,7 +454,7 @@ constexpr std::array all_clauses{
     // ---- gossip ----
     Clause{"G-INV-1", "Every acknowledged rumour reaches every node once all faults are healed."},
     Clause{"G-INV-2", "A node that has acknowledged a rumour keeps it across crashes."},
-};
+});
 
 }  // namespace
 
