@@ -1,0 +1,43 @@
+// The frames that the loader and the simulator exchange. They take turns: only one of them runs.
+#pragma once
+
+#include <cstdint>
+
+namespace logquake::loader {
+
+/// Journals store these numbers: append only.
+enum class FrameKind : std::int32_t {
+  // From the loader. A turn ends with `wait`, `exit` or `failure`.
+  connect = 1,  // opens connection `id` (positive); `value` is IPv4 address << 16 | port
+  send,         // bytes for connection `id`
+  close,        // connection `id`
+  listen,       // on port `value`
+  unlisten,     // port `value`
+  print,        // bytes for standard output (`id` 1) or standard error (2)
+  unsupported,  // the bytes name a refused call, once each: "fork (child processes)"
+  wait,         // nothing to do before `value`, unless a frame arrives
+  exit,         // `id` is the exit code, 128 + N after signal N
+  failure,      // the program cannot be simulated any further; the bytes say why
+
+  // From the simulator. A turn ends with `go`.
+  connected = 101,  // connection `id`
+  incoming,         // a new connection `id` (negative) to port `value`
+  data,             // bytes from connection `id`
+  end,              // of connection `id`; `value` is an errno, or 0 for an orderly close
+  signal,           // number `id`
+  quiet,            // no frame comes before `value`, unless the program causes it
+  go,               // `value` is the wall clock minus the monotonic clock
+};
+
+/// Followed by `size` bytes. Times are nanoseconds of the machine's monotonic clock.
+struct FrameHeader {
+  FrameKind kind;
+  std::int32_t id;
+  std::int64_t at;
+  std::int64_t value;
+  std::int64_t size;
+};
+
+inline constexpr std::int64_t never = INT64_MAX;
+
+}  // namespace logquake::loader
