@@ -17,8 +17,8 @@ struct Layer {
 // "/*". ENGINE and ALL stand for these lists.
 constexpr std::string_view engine =
     "harness/document harness/serve/endpoint harness/scenario harness/process harness/run "
-    "harness/inspect reports/* sim sim/base";
-constexpr std::string_view everything = "scenarios/* harness/* models/* reports/* sim/*";
+    "harness/inspect harness/programs loader reports/* sim sim/base";
+constexpr std::string_view everything = "scenarios/* harness/* loader models/* reports/* sim/*";
 constexpr auto layers = std::to_array<Layer>({
     {"sim/base", ""},
     {"sim/testing", "sim sim/base"},
@@ -151,10 +151,15 @@ constexpr auto layers = std::to_array<Layer>({
     {"harness/serve/endpoint", "harness/document sim sim/base"},
     {"harness/scenario", "harness/serve/endpoint harness/document reports/* sim sim/base"},
     {"harness/process", "reports/* sim sim/base"},
+    {"loader", ""},
+    {"harness/programs", "loader sim sim/base"},
     {"harness/run",
+     "harness/programs loader "
      "harness/scenario harness/serve/endpoint harness/document harness/process reports/* sim "
      "sim/base"},
-    {"harness/inspect", "harness/run harness/scenario harness/document reports/* sim sim/base"},
+    {"harness/inspect",
+     "harness/run harness/programs loader harness/scenario harness/document reports/* sim "
+     "sim/base"},
     {"harness/campaign", "harness/shrink ENGINE"},
     {"harness/advise", "harness/campaign harness/shrink ENGINE"},
     {"harness/serve", "ENGINE"},
@@ -177,7 +182,13 @@ constexpr auto layers = std::to_array<Layer>({
      "scenarios/queue scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
     {"scenarios/remedies",
      "scenarios/connect scenarios/database scenarios/config scenarios/common models/* ENGINE"},
+    {"scenarios/user_programs",
+     "scenarios/services scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
+    {"scenarios/program_traffic",
+     "scenarios/user_programs scenarios/services scenarios/kafka scenarios/database "
+     "scenarios/common models/* ENGINE"},
     {"scenarios/platform",
+     "scenarios/program_traffic scenarios/user_programs "
      "scenarios/remedies scenarios/services scenarios/queue scenarios/streams scenarios/connect "
      "scenarios/kafka "
      "scenarios/database scenarios/zookeeper scenarios/config scenarios/common models/* ENGINE"},
@@ -188,6 +199,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"property_tests", "ALL"},
     {"conformance/released", "ALL"},
     {"conformance/clients", ""},
+    {"conformance/programs", "ALL"},
     {"conformance/fuzz", "scenarios/* models/* ENGINE"},
     {"conformance/streams", "scenarios/platform models/streams/* sim/base"},
     {"conformance/kafka", "models/* sim sim/base"},
@@ -268,9 +280,11 @@ struct Door {
 };
 
 constexpr std::array<Door, 25> doors{{
-    {"librdkafka/", "conformance/clients/", false},
-    {"boost/asio", "harness/serve/", false},
-    {"boost/beast/", "harness/serve/ scenarios/connect/wire/rest_protocol.cc", false},
+    {"librdkafka/", "conformance/clients/ examples/", false},
+    {"boost/asio", "harness/serve/ scenarios/user_programs/workloads/", false},
+    {"boost/beast/",
+     "harness/serve/ scenarios/user_programs/workloads/ scenarios/connect/wire/rest_protocol.cc",
+     false},
     {"boost/context/", "sim/schedule/stack_jump.h conformance/database/sessions.", false},
     {"boost/container/", "scenarios/kafka/views/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},
