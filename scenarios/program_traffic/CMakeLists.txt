@@ -1,0 +1,19 @@
+logquake_library(program_traffic
+  SOURCES
+    checkers/connection_leaks.cc
+    checkers/early_commits.cc
+    checkers/lasting_lag.cc
+    checkers/lost_sends.cc
+    checkers/open_transactions.cc
+    checkers/rebalance_storms.cc
+    checkers/zombie_writes.cc
+    program_attacks.cc
+    program_traffic.cc
+    views/activity.cc
+    views/consumer_lag.cc
+    views/processes.cc
+    wire/kafka_observer.cc
+    wire/sql_observer.cc
+    world/catch_up.cc
+    world/traffic_world.cc
+  PUBLIC logquake::database_system logquake::kafka_system)

@@ -1,0 +1,124 @@
+// Records that a program sent in vain, although it committed their input (S-PRG-12).
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "models/broker/storage_facts.h"
+#include "models/client/facts.h"
+#include "models/protocol/wire/record_batch.h"
+#include "scenarios/kafka/views/topic_identity.h"
+#include "scenarios/program_traffic/checkers/checkers.h"
+#include "scenarios/program_traffic/excuses.h"
+#include "scenarios/program_traffic/facts.h"
+#include "scenarios/program_traffic/views/processes.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario::traffic {
+namespace {
+
+/// Topic, and digests of key and value: a retry may use another batch and another partition.
+using Content = std::tuple<std::string, std::int64_t, std::int64_t>;
+
+std::vector<Content> contents_of(const std::string& partition, ByteView bytes) {
+  std::vector<Content> contents;
+  const auto batch = kafka::wire::decode(bytes);
+  if (!batch) return contents;
+  for (const auto& each : batch->records)
+    contents.emplace_back(topic_of(partition), kafka::client::digest_of(each.record.key),
+                          kafka::client::digest_of(each.record.value));
+  return contents;
+}
+
+class LostSends : public Checker {
+ public:
+  void on_fact(const sim::TraceEvent& event, Findings& /*findings*/) override {
+    processes_.on_fact(event);
+    if (const auto* batch = event.as<kafka::BatchAppended>()) {
+      if (!batch->as_leader || unstored_.empty()) return;
+      for (const auto& content : contents_of(batch->partition, batch->bytes)) {
+        if (unstored_.erase(content) > 0) stored_.insert(content);
+      }
+    } else if (const auto* process = processes_->on(event.node_name)) {
+      on_traffic(*process, event);
+    }
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    for (const auto& [content, send] : unstored_) {
+      const auto& process = processes_->all()[send.process];
+      const bool may_retry = process.is_running() && (!ending.pending.empty() ||
+                                                      send.at > processes_->due_until(ending.now));
+      if (!send.inputs.empty() || may_retry) continue;
+      const auto& topic = std::get<std::string>(content);
+      report_finding(
+          findings, excuses::program_lost_send,
+          {{},
+           report::Harm::loss,
+           format("{} committed its input, but no broker stored a record that it sent to {}{}",
+                  process.machine, topic, send.error.empty() ? "" : format(" ({})", send.error)),
+           {report::topic_scope(topic)},
+           1,
+           {send.fact}});
+    }
+  }
+
+ private:
+  struct Send {
+    std::size_t process = 0;
+    std::string partition;
+    sim::EventId fact;
+    Instant at;
+    /// Which record caused it is unknown, so all that were fetched must be committed.
+    std::map<std::string, std::int64_t> inputs{};
+    std::string error{};
+  };
+
+  void on_traffic(const Process& process, const sim::TraceEvent& event) {
+    if (const auto* sent = event.as<ProduceSent>()) {
+      if (!sent->transactional_id.empty()) return;
+      Send send{process.number, sent->partition, event.id, event.at};
+      bool has_input = false;
+      for (const auto& [partition, reading] : process.readings) {
+        has_input = has_input || reading.next > reading.start;
+        if (reading.has_uncommitted()) send.inputs[partition] = reading.next;
+      }
+      for (const auto& content : contents_of(sent->partition, sent->batch.view())) {
+        if (has_input && !stored_.contains(content)) unstored_.try_emplace(content, send);
+      }
+    } else if (const auto* commit = event.as<CommitAcknowledged>()) {
+      for (auto& [content, send] : unstored_) {
+        const auto input = send.inputs.find(commit->partition);
+        if (send.process == process.number && input != send.inputs.end() &&
+            input->second <= commit->offset)
+          send.inputs.erase(input);
+      }
+    } else if (const auto* fetched = event.as<Fetched>()) {
+      // The input is processed again, perhaps with a new timestamp or id in its output.
+      std::erase_if(unstored_, [&](const auto& each) {
+        const auto input = each.second.inputs.find(fetched->partition);
+        return each.second.process == process.number && input != each.second.inputs.end() &&
+               fetched->offset < input->second;
+      });
+    } else if (const auto* failed = event.as<ProduceFailed>()) {
+      for (auto& [content, send] : unstored_) {
+        if (send.process == process.number && send.partition == failed->partition)
+          send.error = failed->error;
+      }
+    }
+  }
+
+  sim::SharedView<Processes> processes_;
+  std::map<Content, Send> unstored_;
+  std::set<Content> stored_;
+};
+
+}  // namespace
+
+std::unique_ptr<Checker> lost_sends() { return std::make_unique<LostSends>(); }
+
+}  // namespace logquake::scenario::traffic

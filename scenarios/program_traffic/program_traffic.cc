@@ -1,0 +1,130 @@
+#include "scenarios/program_traffic/program_traffic.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "scenarios/program_traffic/checkers/checkers.h"
+#include "scenarios/program_traffic/program_attacks.h"
+#include "scenarios/program_traffic/wire/observer.h"
+#include "scenarios/program_traffic/world/traffic_world.h"
+
+namespace logquake::scenario {
+namespace {
+
+struct TrafficChecker {
+  std::string_view name;
+  std::string_view about;
+  std::unique_ptr<Checker> (*make)();
+  bool needs_brokers = true;
+};
+
+constexpr auto traffic_checkers = std::to_array<TrafficChecker>({
+    {"program-commits", "S-PRG-11: a program commits no offset of a record that it never processes",
+     traffic::early_commits},
+    {"program-sends", "S-PRG-12: a program commits no input whose output was never stored",
+     traffic::lost_sends},
+    {"program-zombies",
+     "S-PRG-13: a program does not write after another member took over its records",
+     traffic::zombie_writes},
+    {"program-rebalances", "S-PRG-14: a program's group does not keep rebalancing without a cause",
+     traffic::rebalance_storms},
+    {"program-lag", "S-PRG-15: after healing, a program catches up with the topics that it reads",
+     traffic::lasting_lag},
+    {"program-transactions", "S-PRG-16: a running program ends its Kafka transactions",
+     traffic::open_transactions},
+    {"program-connections", "S-PRG-17: a program's open connections do not keep growing",
+     traffic::connection_leaks, false},
+});
+
+traffic::CatchUp::Options catch_up_options(const Value& root) {
+  traffic::CatchUp::Options options;
+  if (const auto* settle = root.find("settle")) {
+    if (const auto length = parse_duration(settle->text())) options.settle = *length;
+  }
+  const auto is_leads_to = [](const Value& table) {
+    const auto* checker = table.find("checker");
+    return checker != nullptr && checker->text() == "leads-to";
+  };
+  const auto* expected = root.find("expect");
+  options.expects_only_leads_to =
+      expected == nullptr || std::ranges::all_of(expected->elements(), is_leads_to);
+  return options;
+}
+
+class TrafficFamily : public Family {
+ public:
+  TrafficFamily(const Value& root, std::vector<ProgramPlan> programs, const ClusterPlan& plan)
+      : programs_(std::move(programs)), plan_(plan), options_(catch_up_options(root)) {}
+
+  bool add_workload(const std::string& /*type*/, TableReader& /*parameters*/) override {
+    return false;
+  }
+  bool add_checker(const std::string& /*name*/, TableReader& /*parameters*/,
+                   std::optional<CheckerFactory>& /*made*/) override {
+    return false;
+  }
+
+  std::vector<CheckerFactory> checkers() const override {
+    std::vector<CheckerFactory> factories;
+    for (const auto& each : traffic_checkers) {
+      if (has_traffic() && (plan_.cluster.brokers > 0 || !each.needs_brokers))
+        factories.push_back({std::string(each.name), each.make});
+    }
+    return factories;
+  }
+
+  void add_targets(FaultTargets& targets) const override {
+    if (has_traffic()) traffic::add_program_attacks(programs_, plan_.cluster, targets);
+  }
+
+  // Only an upper bound: the world decides when to stop waiting.
+  Duration further_settle() const override {
+    return has_traffic() ? 2 * traffic::CatchUp::longest_client_timeout : Duration::zero();
+  }
+
+  std::unique_ptr<World> build(Platform& platform) const override {
+    return has_traffic() ? traffic::traffic_world(platform, programs_, options_) : nullptr;
+  }
+
+ private:
+  bool has_traffic() const {
+    return !programs_.empty() && (plan_.cluster.brokers > 0 || !plan_.cluster.databases.empty());
+  }
+
+  std::vector<ProgramPlan> programs_;
+  ClusterPlan plan_;
+  traffic::CatchUp::Options options_;
+};
+
+}  // namespace
+
+std::vector<Door> observed_doors(std::vector<Door> doors) {
+  for (auto& door : doors) {
+    if (door.protocol != "kafka" && door.protocol != "database") continue;
+    const auto observe = door.protocol == "kafka" ? traffic::kafka_observer : traffic::sql_observer;
+    door.interpreter = [observe, inner = door.interpreter,
+                        server = door.inside.host](Advertise advertise) {
+      return observe(inner(std::move(advertise)), server);
+    };
+  }
+  return doors;
+}
+
+std::unique_ptr<Family> program_traffic_family(const TableReader& root,
+                                               const std::vector<ProgramPlan>& programs,
+                                               const ClusterPlan& plan) {
+  return std::make_unique<TrafficFamily>(root.table_value(), programs, plan);
+}
+
+std::vector<Choice> program_traffic_checkers() {
+  std::vector<Choice> choices;
+  for (const auto& each : traffic_checkers)
+    choices.push_back({std::string(each.name), std::string(each.about)});
+  return choices;
+}
+
+}  // namespace logquake::scenario

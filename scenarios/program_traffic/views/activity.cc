@@ -1,0 +1,78 @@
+#include "scenarios/program_traffic/views/activity.h"
+
+#include <algorithm>
+
+#include "models/broker/transaction_facts.h"
+#include "scenarios/program_traffic/facts.h"
+#include "scenarios/user_programs/facts.h"
+#include "sim/trace/kernel_facts.h"
+
+namespace logquake::scenario::traffic {
+
+void Activity::on_fact(const sim::TraceEvent& event) {
+  processes_.on_fact(event);
+  if (const auto* changed = event.as<kafka::TransactionStateChanged>()) {
+    open_transactions_.erase(changed->transactional_id);
+    if (changed->to == "Ongoing") open_transactions_.insert(changed->transactional_id);
+  } else if (event.as<sim::FaultStruck>() != nullptr) {
+    for (auto& [machine, state] : machines_) state.was_disturbed = true;
+  } else if (const auto* process = processes_->on(event.node_name)) {
+    on_traffic(*process, event);
+  }
+}
+
+void Activity::on_traffic(const Process& process, const sim::TraceEvent& event) {
+  auto& state = machines_[process.machine];
+  if (event.as<ProgramStarted>() != nullptr || event.as<ProgramExited>() != nullptr) {
+    state = {};
+    latest_ = event.at;
+  } else if (event.as<Connected>() != nullptr) {
+    connected_.insert(process.program);
+  } else if (event.as<Assigned>() != nullptr || event.as<SqlCommitted>() != nullptr) {
+    latest_ = event.at;
+  } else if (event.as<Fetched>() != nullptr) {
+    state.read_at.reset();  // the next SELECT may be for these records, and no poll
+    state.last_rest = Duration::zero();
+    working_.insert(process.program);
+    latest_ = event.at;
+  } else if (const auto* sent = event.as<ProduceSent>()) {
+    if (sent->acks == 0) working_.insert(process.program);
+    if (sent->acks != 0) state.unacknowledged.insert(sent->partition);
+    latest_ = event.at;
+  } else if (const auto* acknowledged = event.as<ProduceAcknowledged>()) {
+    state.unacknowledged.erase(acknowledged->partition);
+    working_.insert(process.program);
+    latest_ = event.at;
+  } else if (const auto* written = event.as<SqlWritten>()) {
+    if (written->error == 0) working_.insert(process.program);
+    if (written->rows > 0) latest_ = event.at;
+  } else if (event.as<SqlRead>() != nullptr) {
+    if (state.read_at) {
+      state.last_rest = event.at - *state.read_at;
+      if (!state.was_disturbed) longest_rest_ = std::max(longest_rest_, *state.last_rest);
+    }
+    state.read_at = event.at;
+    state.was_disturbed = false;
+    working_.insert(process.program);
+  }
+}
+
+Duration Activity::poll_interval() const {
+  auto longest = longest_rest_;
+  for (const auto& [machine, state] : machines_)
+    longest = std::max(longest, state.last_rest.value_or(0s));
+  return longest;
+}
+
+bool Activity::may_poll_again() const {
+  return std::ranges::any_of(
+      machines_, [](const auto& each) { return each.second.read_at && !each.second.last_rest; });
+}
+
+bool Activity::has_unfinished_writes() const {
+  return !open_transactions_.empty() || std::ranges::any_of(machines_, [](const auto& each) {
+    return !each.second.unacknowledged.empty();
+  });
+}
+
+}  // namespace logquake::scenario::traffic

@@ -1,0 +1,51 @@
+// When users' programs last moved data, and the signs that they will do so again.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "scenarios/program_traffic/views/processes.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario::traffic {
+
+class Activity {
+ public:
+  void on_fact(const sim::TraceEvent& event);
+
+  /// The last start, assignment, fetch of records, send or change of rows.
+  Instant latest() const { return latest_; }
+  /// The longest time that a program is known to rest between two SELECTs.
+  Duration poll_interval() const;
+  /// Whether a process has run one SELECT and nothing since, as a slow poller would.
+  bool may_poll_again() const;
+  /// Whether a send is unacknowledged, or a transaction is open.
+  bool has_unfinished_writes() const;
+  bool has_connected(const std::string& program) const { return connected_.contains(program); }
+  /// The programs that have fetched a record, sent one successfully, or run a statement on a table.
+  const std::set<std::string>& working() const { return working_; }
+
+ private:
+  struct State {
+    std::optional<Instant> read_at;
+    bool was_disturbed = false;  // by a fault since then
+    std::optional<Duration> last_rest;
+    std::set<std::string> unacknowledged;  // partitions
+  };
+
+  void on_traffic(const Process& process, const sim::TraceEvent& event);
+
+  sim::SharedView<Processes> processes_;
+  std::map<std::string, State> machines_;
+  std::set<std::string> open_transactions_;
+  std::set<std::string> connected_;
+  std::set<std::string> working_;
+  Instant latest_{};
+  Duration longest_rest_{};
+};
+
+}  // namespace logquake::scenario::traffic

@@ -1,0 +1,54 @@
+// How far users' programs are behind in the partitions that they read.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/program_traffic/views/processes.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario::traffic {
+
+struct Lag {
+  std::string program;
+  std::string group;  // empty without one
+  std::string partition;
+  std::int64_t offset = 0;  // committed; of a program that never commits, fetched
+  std::int64_t end = 0;
+
+  bool operator==(const Lag&) const = default;
+  std::string line() const;
+};
+
+/// Share it with SharedView.
+class ConsumerLag {
+ public:
+  void on_fact(const sim::TraceEvent& event);
+
+  /// Where a program has not consumed a record that was appended up to that instant.
+  std::vector<Lag> behind(Instant until = Instant::max()) const;
+
+ private:
+  struct Subscription {
+    std::set<std::string> topics;
+    std::set<std::string> partitions;  // that it has fetched or committed
+    bool commits = false;
+
+    bool covers(const std::string& partition) const;
+  };
+
+  std::int64_t consumed(const Lag& lag, bool commits) const;
+
+  sim::SharedView<Processes> processes_;
+  ClusterView cluster_;
+  /// By program and group. Fetches name no group, so they are all under the empty name.
+  std::map<std::string, std::map<std::string, Subscription>> subscriptions_;
+  std::map<std::string, std::map<std::int64_t, Instant>> appended_;  // by partition and last offset
+};
+
+}  // namespace logquake::scenario::traffic

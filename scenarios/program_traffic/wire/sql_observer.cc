@@ -1,0 +1,69 @@
+// Trace events for a program's connection to a database.
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "models/database/sql/lexer.h"
+#include "models/database/wire/messages.h"
+#include "scenarios/program_traffic/facts.h"
+#include "scenarios/program_traffic/wire/observer.h"
+
+namespace logquake::scenario::traffic {
+namespace {
+
+/// The first keyword of a statement that matters here, or empty. A SELECT without FROM is a ping.
+std::string verb_of(std::string_view sql) {
+  using Kind = database::Token::Kind;
+  database::Lexer lexer(sql);
+  auto token = lexer.next();
+  for (const auto* verb : {"INSERT", "UPDATE", "DELETE", "REPLACE", "ROLLBACK"}) {
+    if (token.is_word(verb)) return verb;
+  }
+  if (!token.is_word("SELECT") && !token.is_word("WITH")) return {};
+  for (; token.kind != Kind::end && token.kind != Kind::broken; token = lexer.next()) {
+    if (token.is_word("FROM")) return "SELECT";
+  }
+  return {};
+}
+
+class SqlObserver : public Observer {
+ public:
+  using Observer::Observer;
+
+ private:
+  void on_request(const sim::Payload& message, Passage& /*passage*/) override {
+    const auto* query = message.as<database::Query>();
+    verb_ = query == nullptr ? "" : verb_of(query->sql);
+    if (message.as<database::ResetSession>() != nullptr) verb_ = "ROLLBACK";
+  }
+
+  void on_response(const sim::Payload& message, Passage& passage) override {
+    if (const auto* greeting = message.as<database::Greeting>())
+      record(passage, Connected{{}, server(), greeting->connection_id, while_open()});
+    const auto* answer = message.as<database::Answer>();
+    if (answer == nullptr) return;
+    const auto error = answer->error ? static_cast<std::int64_t>(answer->error->code) : 0;
+    if (verb_ == "SELECT") {
+      if (error == 0) record(passage, SqlRead{{}, server(), std::ssize(answer->result.rows)});
+    } else if (!verb_.empty() && verb_ != "ROLLBACK") {
+      record(passage, SqlWritten{{}, server(), verb_, answer->result.affected_rows, error});
+      has_changes_ = has_changes_ || answer->result.affected_rows > 0;
+    }
+    if (answer->in_transaction) return;
+    if (std::exchange(has_changes_, false) && error == 0 && verb_ != "ROLLBACK")
+      record(passage, SqlCommitted{{}, server()});
+  }
+
+  std::string verb_;          // of the statement that is being answered
+  bool has_changes_ = false;  // in the current transaction
+};
+
+}  // namespace
+
+std::unique_ptr<Interpreter> sql_observer(std::unique_ptr<Interpreter> inner, std::string server) {
+  return std::make_unique<SqlObserver>(std::move(inner), std::move(server));
+}
+
+}  // namespace logquake::scenario::traffic

@@ -1,0 +1,101 @@
+#include "scenarios/program_traffic/world/traffic_world.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "scenarios/program_traffic/excuses.h"
+#include "scenarios/program_traffic/views/activity.h"
+
+namespace logquake::scenario::traffic {
+namespace {
+
+class TrafficWorld : public World {
+ public:
+  TrafficWorld(Platform& platform, std::vector<ProgramPlan> programs, CatchUp::Options options)
+      : simulation_(platform.simulation),
+        programs_(std::move(programs)),
+        processes_(sim::SharedView<Processes>().fed_by(simulation_.trace())),
+        lag_(sim::SharedView<ConsumerLag>().fed_by(simulation_.trace())),
+        outputs_(sim::SharedView<AwaitedOutputs>().fed_by(simulation_.trace())),
+        activity_(platform.listening(std::make_shared<Activity>())),
+        catch_up_(options) {}
+
+  void start_load() override {}
+  bool load_done() const override { return true; }
+
+  bool is_settled() const override {
+    const auto now = simulation_.now();
+    if (now < next_sample_) return is_over_;
+    next_sample_ = now + 1s;
+    is_over_ = catch_up_.is_over({.now = now,
+                                  .last_activity = activity_->latest(),
+                                  .poll_interval = activity_->poll_interval(),
+                                  .has_unfinished_work = activity_->has_unfinished_writes() ||
+                                                         activity_->may_poll_again() ||
+                                                         !lag_->behind().empty(),
+                                  .due_lags = lag_->behind(processes_->due_until(now)),
+                                  .missing = outputs_->count(),
+                                  .has_had_faults = processes_->has_had_faults(),
+                                  .have_all_exited = have_all_exited()});
+    return is_over_;
+  }
+
+  // Lag that has stopped shrinking is a finding, and must not keep `leads-to` from its verdict.
+  std::vector<Pending> pending() const override {
+    std::vector<Pending> lines;
+    if (is_over_) return lines;
+    for (const auto& lag : lag_->behind(processes_->due_until(simulation_.now())))
+      lines.push_back({.line = lag.line(),
+                       .clause = std::string(excuses::program_lasting_lag.clause),
+                       .lag = lag.end - lag.offset});
+    return lines;
+  }
+
+  // A program that uses no server may be a stub that the others call.
+  std::vector<std::string> idle() const override {
+    std::vector<std::string> lines;
+    for (const auto& program : programs_) {
+      const bool has_connected = activity_->has_connected(program.name);
+      if (activity_->working().contains(program.name) ||
+          (!has_connected && !activity_->working().empty()))
+        continue;
+      lines.push_back(format("program {} {}", program.name,
+                             has_connected ? "read and wrote no record and no row"
+                                           : "never connected to a broker or a database"));
+    }
+    return lines;
+  }
+
+ private:
+  bool have_all_exited() const {
+    return std::ranges::all_of(programs_, [this](const ProgramPlan& program) {
+      return std::ranges::all_of(program.machines, [&](const std::string& machine) {
+        const auto* process = processes_->on(machine);
+        return process != nullptr && !process->is_running() &&
+               simulation_.now() > process->ended_at + program.restart_delay;
+      });
+    });
+  }
+
+  sim::Simulation& simulation_;
+  std::vector<ProgramPlan> programs_;
+  std::shared_ptr<const Processes> processes_;
+  std::shared_ptr<const ConsumerLag> lag_;
+  std::shared_ptr<const AwaitedOutputs> outputs_;
+  std::shared_ptr<const Activity> activity_;
+  // The runner polls is_settled(); a timer of our own would change the run.
+  mutable CatchUp catch_up_;
+  mutable Instant next_sample_{};
+  mutable bool is_over_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<World> traffic_world(Platform& platform, std::vector<ProgramPlan> programs,
+                                     CatchUp::Options options) {
+  return std::make_unique<TrafficWorld>(platform, std::move(programs), options);
+}
+
+}  // namespace logquake::scenario::traffic
