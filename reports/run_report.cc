@@ -54,7 +54,9 @@ std::string change_text(const RunReport& report) {
     text += "The scenario has changed since. ";
   } else if (then.fingerprint && !was_cut_off(report) &&
              report.verdict != Verdict::nondeterministic) {
-    text += "The scenario is the same: logquake has changed since. ";
+    const bool has_programs = report.replay_command.find(" --allow-programs") != std::string::npos;
+    text += format("The scenario is the same: {}logquake has changed since. ",
+                   has_programs ? "a program, a file that it reads, or " : "");
   }
   if (report.verdict == Verdict::passed &&
       then.verdict.value_or(Verdict::passed) != Verdict::passed)

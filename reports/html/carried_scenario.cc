@@ -21,7 +21,9 @@ std::string command_for(const RunReport& report, std::string_view file) {
   std::string strategy;
   if (const auto at = command.find(flag); at != std::string::npos)
     strategy = command.substr(at, command.find(' ', at + flag.size()) - at);
-  return format("logquake run {} --seed {}{}", file, report.seed, strategy);
+  constexpr std::string_view allow = " --allow-programs";
+  return format("logquake run {} --seed {}{}{}", file, report.seed, strategy,
+                command.find(allow) == std::string::npos ? "" : allow);
 }
 
 std::string element_for(const CarriedFile& file, std::string_view about, bool is_open,

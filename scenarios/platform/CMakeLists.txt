@@ -36,7 +36,9 @@ logquake_library(services_kit
     services_keys.cc
     services_kit.cc
     services_setup.cc
-  PUBLIC logquake::kafka_scenarios logquake::queue_system logquake::services_system logquake::streams_system)
+    world/services_world.cc
+  PUBLIC logquake::kafka_scenarios logquake::queue_system logquake::services_system logquake::streams_system
+  PRIVATE logquake::program_traffic logquake::user_programs)
 
 logquake_test(platform
   SOURCES
@@ -50,8 +52,8 @@ logquake_test(platform
     service_runs/ledger_runs_test.cc
     service_runs/library_test.cc
     service_runs/patience_test.cc
-        service_runs/releases_test.cc
-service_runs/request_faults_test.cc
+    service_runs/releases_test.cc
+    service_runs/request_faults_test.cc
     service_runs/service_runs_test.cc
     service_runs/streams_runs_test.cc
     threads_test.cc

@@ -2,10 +2,14 @@
 
 #include <vector>
 
+#include "scenarios/program_traffic/program_traffic.h"
+#include "scenarios/user_programs/programs_subsystem.h"
+
 namespace logquake::scenario {
 
 std::vector<Choice> services_keys() {
   return {
+      program_keys(),
       {"streams",
        "[[streams]]: a Kafka Streams application",
        {{"name", "a name", "required", "the application.id; its nodes are named NAME-1 and so on"},
@@ -119,6 +123,7 @@ std::vector<Choice> services_keys() {
 
 std::vector<Choice> services_workloads() {
   return {
+      http_workload_keys(),
       {"records",
        "produces records with explicit timestamps, for Kafka Streams; its nodes are named feeder-1 "
        "and so on",
@@ -192,7 +197,7 @@ std::vector<Choice> services_workloads() {
 }
 
 std::vector<Choice> services_checkers() {
-  return {
+  std::vector<Choice> all{
       {"tasks-keep-order",
        "S-INV-1, S-INV-2, S-INV-12: a task has one owner per generation and commits after "
        "processing, and its stream time never decreases"},
@@ -251,6 +256,13 @@ std::vector<Choice> services_checkers() {
         {"says", "a text", "the query", "a description of the invariant, for reports"},
         {"clause", "a rule id", "",
          "the rule that this checks, if any: S-INV-42, S-INV-44, S-INV-50, S-INV-51 or S-INV-53"}}},
+      {"sql",
+       "once the system is idle, a query returns the given rows, or none",
+       {{"database", "a database", "required", "the database to query"},
+        {"query", "SQL", "required", "a SELECT"},
+        {"equals", "a value, or a list of rows", "",
+         "the expected rows in any order, with spaces between the values of a row"},
+        {"is_empty", "true", "", "instead of `equals`: no row is expected"}}},
       {"events-follow-commits",
        "S-INV-54: a topic has an event for each committed row, and no other events",
        {{"database", "a database", "required", "the database to query"},
@@ -259,6 +271,9 @@ std::vector<Choice> services_checkers() {
         {"field", "a text", "required", "the event field that holds the id"},
         {"ordered", "true or false", "false", "whether ids must increase for each key"}}},
   };
+  for (const auto& more : {program_checkers(), program_traffic_checkers()})
+    all.insert(all.end(), more.begin(), more.end());
+  return all;
 }
 
 }  // namespace logquake::scenario

@@ -20,10 +20,14 @@
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/services_keys.h"
 #include "scenarios/platform/services_setup.h"
+#include "scenarios/program_traffic/excuses.h"
+#include "scenarios/program_traffic/program_traffic.h"
 #include "scenarios/queue/excuses.h"
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "scenarios/streams/excuses.h"
+#include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/plan/program_reader.h"
 
 namespace logquake::scenario {
 namespace {
@@ -79,6 +83,7 @@ class ServicesKit : public Kit {
   }
   void import_configuration(Value& document, Problems& problems) const override {
     kafka_->import_configuration(document, problems);
+    resolve_program_directories(document, problems.file());
   }
   std::vector<Choice> workloads() const override {
     return followed_by(kafka_->workloads(), services_workloads());
@@ -93,6 +98,7 @@ class ServicesKit : public Kit {
     all.insert(all.end(), excuses::of_services.begin(), excuses::of_services.end());
     all.insert(all.end(), excuses::of_queue.begin(), excuses::of_queue.end());
     all.insert(all.end(), excuses::of_streams.begin(), excuses::of_streams.end());
+    all.insert(all.end(), excuses::of_programs.begin(), excuses::of_programs.end());
     return all;
   }
   std::vector<sim::Defect> defects() const override {
@@ -111,6 +117,7 @@ class ServicesKit : public Kit {
                                               {.path = "service.*.instances", .least = 1},
                                               {.path = "streams.*", .way = Way::absent},
                                               {.path = "streams.*.instances", .least = 1},
+                                              {.path = "program.*.copies", .least = 1},
                                               {.path = "queue.*", .way = Way::absent},
                                               {.path = "rabbitmq.nodes", .least = 1}});
   }
@@ -130,6 +137,9 @@ class ServicesKit : public Kit {
          {"upgrade-streams",
           "argument: an application; restarts all its instances gracefully with the topology "
           "`upgraded`"},
+         {"stop-program",
+          "argument: a [[program]] or one copy, \"billing-1\"; sends SIGTERM, then SIGKILL after "
+          "stop_grace, and restarts it"},
          {"rewind-listeners",
           "argument: a service; its listeners read their topics again from the beginning"}});
   }
@@ -162,7 +172,8 @@ std::unique_ptr<Kit> services_kit(OwnCode code) {
 
 std::vector<sim::FactShape> services_facts() {
   return sim::shapes_of<streams::StreamsFacts, queue::QueueFacts, scheduling::SchedulingFacts,
-                        services::ServiceFacts, ServiceLoadFacts>();
+                        services::ServiceFacts, ServiceLoadFacts, ProgramFacts,
+                        ProgramTrafficFacts>();
 }
 
 }  // namespace logquake::scenario

@@ -10,91 +10,47 @@
 #include <utility>
 #include <vector>
 
-#include "harness/scenario/composite_world.h"
-#include "models/protocol/internal_topics.h"
-#include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/kafka_setup.h"
 #include "scenarios/platform/services_keys.h"
-#include "scenarios/platform/world/dead_ends.h"
+#include "scenarios/platform/world/services_world.h"
+#include "scenarios/program_traffic/program_traffic.h"
 #include "scenarios/queue/queue_subsystem.h"
 #include "scenarios/services/services_subsystem.h"
 #include "scenarios/streams/streams_subsystem.h"
+#include "scenarios/user_programs/plan/program_reader.h"
+#include "scenarios/user_programs/programs_subsystem.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
 
-/// Whether a hanging transaction in `partition` blocks the reading, restoring or OffsetFetch that is pending.
-bool waits_behind(const std::string& partition, const Pending& waiting) {
-  const bool is_streams = waiting.clause == "S-INV-1" || waiting.clause == "S-INV-2";
-  const auto topic = topic_part(partition);
-  return waiting.line.find(format(" in {} ", partition)) != std::string::npos ||
-         (is_streams && topic.ends_with("-changelog")) ||
-         ((is_streams || waiting.clause == "S-INV-52") && topic == kafka::offsets_topic);
-}
-
-class ServicesWorld : public CompositeWorld {
- public:
-  ServicesWorld(sim::Simulation& simulation, const Setup& kafka,
-                const std::vector<std::unique_ptr<Family>>& families)
-      : kafka_(kafka.build(simulation)), platform_(simulation, *kafka_) {
-    add(*kafka_);
-    for (const auto& family : families) {
-      if (auto world = family->build(platform_)) add(*own_.emplace_back(std::move(world)));
-    }
-  }
-
-  // What stands on a platform that can never go on cannot either.
-  std::vector<Hopeless> hopeless() const override {
-    auto all = CompositeWorld::hopeless();
-    const auto below = kafka_->hopeless();
-    const auto cause = std::ranges::find_if(below, holds_up_applications);
-    for (std::size_t at = 0; cause != below.end() && at < own_.size(); ++at) {
-      for (const auto& waiting : own_[at]->pending()) {
-        if (waiting.clause == "S-INV-30") continue;  // RabbitMQ does not need Kafka
-        all.push_back(*cause);
-        all.back().pending = waiting.line;
-        all.back().scopes.clear();
-      }
-    }
-    for (const auto& open : kafka_->pending()) {
-      const auto hangs = std::ranges::find(below, open.line, &Hopeless::pending);
-      if (open.clause != "K-INV-91" || hangs == below.end() || cause != below.end()) continue;
-      for (const auto& world : own_) {
-        for (const auto& waiting : world->pending()) {
-          if (waits_behind(open.subject, waiting)) all.emplace_back(*hangs).pending = waiting.line;
-        }
-      }
-    }
-    return all;
-  }
-
-  Sight sight() const override { return kafka_->sight(); }
-
- private:
-  std::unique_ptr<World> kafka_;
-  Platform platform_;
-  std::vector<std::unique_ptr<World>> own_;
-};
-
 class ServicesSetup : public Setup {
  public:
   ServicesSetup(TableReader& root, const OwnCode& code) : kafka_(root) {
-    families_.push_back(streams_family(root, kafka_.plan(), code.topologies));
-    families_.push_back(queue_family(root));
-    families_.push_back(apps_family(root, kafka_.plan(), code.handlers));
+    families_.all.push_back(streams_family(root, kafka_.plan(), code.topologies));
+    families_.all.push_back(queue_family(root));
+    families_.all.push_back(apps_family(root, kafka_.plan(), code.handlers));
+    const auto programs =
+        read_programs(root, root.has("program") ? kafka_.doors() : std::vector<Door>());
+    families_.programs = families_.all
+                             .emplace_back(programs_family(
+                                 programs, [this] { return observed_doors(kafka_.doors()); }))
+                             .get();
+    families_.program_traffic =
+        families_.all.emplace_back(program_traffic_family(root, programs, kafka_.plan())).get();
     refuse_equal_names(root);
   }
 
   void add_workload(const std::string& type, TableReader& parameters) override {
-    if (std::ranges::none_of(
-            families_, [&](const auto& family) { return family->add_workload(type, parameters); }))
+    if (std::ranges::none_of(families_.all, [&](const auto& family) {
+          return family->add_workload(type, parameters);
+        }))
       kafka_.add_workload(type, parameters);
   }
 
   std::optional<CheckerFactory> checker(const std::string& name, TableReader& parameters) override {
     std::optional<CheckerFactory> made;
-    for (const auto& family : families_) {
+    for (const auto& family : families_.all) {
       if (family->add_checker(name, parameters, made)) return made;
       for (auto& standing : family->checkers()) {
         if (standing.name == name) return standing;
@@ -114,13 +70,13 @@ class ServicesSetup : public Setup {
 
   Duration further_settle() const override {
     Duration most{};
-    for (const auto& family : families_) most = std::max(most, family->further_settle());
+    for (const auto& family : families_.all) most = std::max(most, family->further_settle());
     return kafka_.further_settle() + most;
   }
 
   std::vector<CheckerFactory> checkers() const override {
     auto all = kafka_.checkers();
-    for (const auto& family : families_) {
+    for (const auto& family : families_.all) {
       for (auto& factory : family->checkers()) all.push_back(std::move(factory));
     }
     return all;
@@ -128,7 +84,7 @@ class ServicesSetup : public Setup {
 
   FaultTargets targets() const override {
     auto targets = kafka_.targets();
-    for (const auto& family : families_) family->add_targets(targets);
+    for (const auto& family : families_.all) family->add_targets(targets);
     return targets;
   }
 
@@ -137,7 +93,7 @@ class ServicesSetup : public Setup {
   std::vector<Door> doors() const override { return kafka_.doors(); }
 
   std::unique_ptr<World> build(sim::Simulation& simulation) const override {
-    return std::make_unique<ServicesWorld>(simulation, kafka_, families_);
+    return services_world(simulation, kafka_, families_);
   }
 
  private:
@@ -147,8 +103,9 @@ class ServicesSetup : public Setup {
                                 "discovery", "feeder", "producer", "publisher",
                                 "push",      "rabbit", "receiver", "terminal"};
     for (const auto& target : kafka_.targets().nodes) taken.emplace(topic_part(target.node));
+    if (root.has("program")) taken.insert({"http", "kafka", "localhost", "outside"});
     for (const auto& type : workload_types()) taken.insert(type.client);
-    for (const auto* key : {"streams", "service"}) {
+    for (const auto* key : {"streams", "service", "program"}) {
       const auto* list = root.table_value().find(key);
       for (const auto& table : list == nullptr ? std::vector<Value>() : list->elements()) {
         const auto* name = table.find("name");
@@ -161,7 +118,7 @@ class ServicesSetup : public Setup {
   }
 
   KafkaSetup kafka_;
-  std::vector<std::unique_ptr<Family>> families_;
+  Families families_;
 };
 
 }  // namespace

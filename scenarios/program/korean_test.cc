@@ -40,9 +40,11 @@ Json json_of(const std::string& path) {
 /// Keys are "KIND" or "KIND FIELD=VALUE".
 Json sentences_of_facts() {
   Json all;
-  for (const auto* path : {"reports/page/src/machines.ko.json", "harness/korean.json",
-                           "scenarios/gossip/korean.json", "scenarios/kafka/korean.json",
-                           "scenarios/services/korean.json", "scenarios/zookeeper/korean.json"}) {
+  for (const auto* path :
+       {"reports/page/src/machines.ko.json", "harness/korean.json", "scenarios/gossip/korean.json",
+        "scenarios/kafka/korean.json", "scenarios/services/korean.json",
+        "scenarios/user_programs/korean.json", "scenarios/program_traffic/korean.json",
+        "scenarios/zookeeper/korean.json"}) {
     all.update(json_of(path));
   }
   return all;

@@ -21,6 +21,23 @@
 namespace logquake::scenario {
 namespace {
 
+std::vector<std::string> read_expected_rows(TableReader& table) {
+  const auto* equals = table.value("equals");
+  if (table.boolean("is_empty", false) == (equals != nullptr))
+    table.fail("checker", "expected either `equals` or `is_empty = true`");
+  if (equals == nullptr) return {};
+  std::vector<std::string> rows;
+  for (const auto& row :
+       equals->is(Value::Kind::list) ? equals->elements() : std::vector{*equals}) {
+    const bool is_number = row.is(Value::Kind::integer);
+    if (!is_number && !row.is(Value::Kind::text))
+      table.fail_expected("equals",
+                          R"(a whole number, a text, or rows such as ["1 9.50", "2 4.00"])");
+    rows.push_back(is_number ? std::to_string(row.integer()) : row.text());
+  }
+  return rows;
+}
+
 class AppsFamily : public Family {
  public:
   AppsFamily(TableReader& root, const ClusterPlan& kafka, const NamedHandlers& handlers)
@@ -63,6 +80,10 @@ class AppsFamily : public Family {
           promise.topics.insert(listener.topics.begin(), listener.topics.end());
       }
       made = query_holds(std::move(promise));
+    } else if (name == "sql") {
+      made = query_holds(
+          {read_query(parameters, "database", "query").name(), read_expected_rows(parameters)});
+      made->name = name;
     } else if (name == "events-follow-commits") {
       const auto rows = read_query(parameters, "database", "query").name();
       AuditSource events{.topic = parameters.required_text("topic"),

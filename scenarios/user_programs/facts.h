@@ -1,11 +1,13 @@
 // Trace events of users' programs.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
 #include "sim/base/format.h"
 #include "sim/trace/fact.h"
+#include "sim/trace/fact_list.h"
 
 namespace logquake::scenario {
 
@@ -19,7 +21,7 @@ struct ProgramStarted {
 
 struct ProgramOutput {
   static constexpr std::string_view kind = "program.output";
-  static constexpr sim::Level level = sim::Level::debug;
+  static constexpr sim::Level level = sim::Level::info;
   std::string program{};
   std::string stream{};  //"stdout" or "stderr"
   std::string line{};
@@ -42,8 +44,85 @@ struct ProgramExited {
   std::string program{};
   std::int64_t code = 0;
   bool was_stopped = false;
-  LOGQUAKE_FIELDS(program, code, was_stopped);
+  std::string last_line{};
+  LOGQUAKE_FIELDS(program, code, was_stopped, last_line);
   std::string sentence() const { return format("{} exits with code {}", program, code); }
 };
+
+struct ProgramEvent {
+  static constexpr std::string_view kind = "program.event";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string program{};
+  std::string name{};
+  LOGQUAKE_FIELDS(program, name);
+  std::string sentence() const { return format("prints a line that matches the event {}", name); }
+};
+
+/// Puts every byte that a program sends into the run's fingerprint.
+struct ProgramBytesSent {
+  static constexpr std::string_view kind = "program.bytes-sent";
+  static constexpr sim::Level level = sim::Level::trace;
+  std::string to{};
+  std::int64_t bytes = 0;
+  std::uint64_t digest = 0;
+  LOGQUAKE_FIELDS(to, bytes, digest);
+  std::string sentence() const { return format("sends {} bytes to {}", bytes, to); }
+};
+
+struct ProgramUnsupported {
+  static constexpr std::string_view kind = "program.unsupported";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string program{};
+  std::string what{};
+  LOGQUAKE_FIELDS(program, what);
+  std::string sentence() const {
+    return format("{} uses something that is not simulated: {}", program, what);
+  }
+};
+
+struct ProgramRejected {
+  static constexpr std::string_view kind = "program.request-rejected";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string server{};
+  std::string what{};
+  LOGQUAKE_FIELDS(server, what);
+  std::string sentence() const { return format("{} {}", server, what); }
+};
+
+struct ProgramFailed {
+  static constexpr std::string_view kind = "program.failed";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string why{};
+  LOGQUAKE_FIELDS(why);
+  std::string sentence() const { return format("cannot run its program: {}", why); }
+};
+
+/// One that began after faults, and goes on although they are healed.
+struct ProgramCrashLoop {
+  static constexpr std::string_view kind = "program.crash-loop";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string program{};
+  std::string why{};
+  LOGQUAKE_FIELDS(program, why);
+  std::string sentence() const { return why; }
+};
+
+struct HttpAnswered {
+  static constexpr std::string_view kind = "workload.http-answered";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string program{};
+  std::string request{};    //"POST /orders"
+  std::string body{};       //of the request
+  std::int64_t status = 0;  //0 without a response
+  std::string error{};
+  LOGQUAKE_FIELDS(program, request, body, status, error);
+  std::string sentence() const {
+    return format("{} {}: {}", request, body, status == 0 ? error : format("HTTP {}", status));
+  }
+};
+
+using ProgramFacts = sim::FactList<ProgramStarted, ProgramOutput, ProgramStopping, ProgramExited,
+                                   ProgramEvent, ProgramBytesSent, ProgramUnsupported,
+                                   ProgramRejected, ProgramFailed, ProgramCrashLoop, HttpAnswered>;
 
 }  // namespace logquake::scenario

@@ -1,15 +1,23 @@
 // The [[program]] tables of a scenario.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "sim/base/regex.h"
 #include "sim/base/time.h"
 
 namespace logquake::scenario {
+
+/// A regular expression that is searched for in lines of output.
+struct LinePattern {
+  std::string text;
+  Regex regex;
+};
 
 struct ProgramPlan {
   enum class Restart : std::uint8_t { always, on_failure, never };
@@ -24,6 +32,13 @@ struct ProgramPlan {
   Duration restart_delay = 1s;
   Duration stop_grace = 30s;                    // between SIGTERM and SIGKILL
   std::optional<std::set<std::int64_t>> exits;  // the allowed exit codes
+  std::multimap<std::string, LinePattern> events;
+  std::vector<std::string> tolerate;  // unsupported calls that only fail, and do not end the run
+
+  bool restarts_after(std::int64_t code, bool was_stopped) const {
+    return restart == Restart::always ||
+           (restart == Restart::on_failure && (code != 0 || was_stopped));
+  }
 };
 
 }  // namespace logquake::scenario

@@ -6,13 +6,24 @@
 import engine from "../../../../harness/korean.json";
 import gossip from "../../../../scenarios/gossip/korean.json";
 import kafka from "../../../../scenarios/kafka/korean.json";
+import traffic from "../../../../scenarios/program_traffic/korean.json";
 import services from "../../../../scenarios/services/korean.json";
+import programs from "../../../../scenarios/user_programs/korean.json";
 import zookeeper from "../../../../scenarios/zookeeper/korean.json";
 import machines from "../machines.ko.json";
 import { filled } from "./phrases";
 import { type Run, hexadecimal, printed } from "./run";
 
-const sentences: Record<string, string> = { ...machines, ...engine, ...gossip, ...kafka, ...services, ...zookeeper };
+const sentences: Record<string, string> = {
+  ...machines,
+  ...engine,
+  ...gossip,
+  ...kafka,
+  ...programs,
+  ...services,
+  ...traffic,
+  ...zookeeper,
+};
 const special = Object.keys(sentences)
   .filter((key) => key.includes(" "))
   .map((key) => {

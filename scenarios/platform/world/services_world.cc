@@ -1,0 +1,120 @@
+#include "scenarios/platform/world/services_world.h"
+
+#include <algorithm>
+#include <string>
+
+#include "harness/scenario/composite_world.h"
+#include "models/protocol/internal_topics.h"
+#include "scenarios/common/nodes.h"
+#include "scenarios/platform/world/dead_ends.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+/// Whether a hanging transaction in `partition` blocks the reading, restoring or OffsetFetch that is pending.
+bool waits_behind(const std::string& partition, const Pending& waiting) {
+  const bool is_streams = waiting.clause == "S-INV-1" || waiting.clause == "S-INV-2";
+  const auto topic = topic_part(partition);
+  return waiting.line.find(format(" in {} ", partition)) != std::string::npos ||
+         (is_streams && topic.ends_with("-changelog")) ||
+         ((is_streams || waiting.clause == "S-INV-52") && topic == kafka::offsets_topic);
+}
+
+/// What simulated applications and their final checks wait for.
+class KafkaAndPrograms : public CompositeWorld, public HasReaders {
+ public:
+  explicit KafkaAndPrograms(World& kafka) : kafka_(kafka) { add(kafka); }
+  using CompositeWorld::add;
+  ledger::Readers& readers() const override { return dynamic_cast<HasReaders&>(kafka_).readers(); }
+
+ private:
+  World& kafka_;
+};
+
+class ServicesWorld : public CompositeWorld {
+ public:
+  ServicesWorld(sim::Simulation& simulation, const Setup& kafka, const Families& families)
+      : kafka_(kafka.build(simulation)), with_programs_(*kafka_), platform_(simulation, *kafka_) {
+    add(*kafka_);
+    programs_ = build(*families.programs, platform_);
+    if (programs_ != nullptr) {
+      with_programs_.add(*programs_);
+      if (auto* traffic = build(*families.program_traffic, platform_)) with_programs_.add(*traffic);
+      above_programs_.emplace(simulation, with_programs_);
+    }
+    for (const auto& family : families.all) {
+      if (family.get() != families.programs && family.get() != families.program_traffic)
+        build(*family, above_programs_ ? *above_programs_ : platform_);
+    }
+  }
+
+  // Data that waits for a program which cannot be simulated is not lost.
+  std::vector<Pending> pending() const override {
+    return has_failed_program() ? programs_->pending() : CompositeWorld::pending();
+  }
+  bool is_settled() const override {
+    return has_failed_program() ? kafka_->is_settled() : CompositeWorld::is_settled();
+  }
+  std::vector<std::string> idle() const override {
+    return has_failed_program() ? std::vector<std::string>() : CompositeWorld::idle();
+  }
+  std::vector<report::Flow> flows(bool has_settled) const override {
+    return CompositeWorld::flows(has_settled && !has_failed_program());
+  }
+
+  // What stands on a platform that can never go on cannot either.
+  std::vector<Hopeless> hopeless() const override {
+    if (has_failed_program()) return programs_->hopeless();
+    auto all = CompositeWorld::hopeless();
+    const auto below = kafka_->hopeless();
+    const auto cause = std::ranges::find_if(below, holds_up_applications);
+    for (std::size_t at = 0; cause != below.end() && at < own_.size(); ++at) {
+      for (const auto& waiting : own_[at]->pending()) {
+        if (waiting.clause == "S-INV-30") continue;  // RabbitMQ does not need Kafka
+        all.push_back(*cause);
+        all.back().pending = waiting.line;
+        all.back().scopes.clear();
+      }
+    }
+    for (const auto& open : kafka_->pending()) {
+      const auto hangs = std::ranges::find(below, open.line, &Hopeless::pending);
+      if (open.clause != "K-INV-91" || hangs == below.end() || cause != below.end()) continue;
+      for (const auto& world : own_) {
+        for (const auto& waiting : world->pending()) {
+          if (waits_behind(open.subject, waiting)) all.emplace_back(*hangs).pending = waiting.line;
+        }
+      }
+    }
+    return all;
+  }
+
+  Sight sight() const override { return kafka_->sight(); }
+
+ private:
+  World* build(const Family& family, Platform& platform) {
+    auto world = family.build(platform);
+    if (!world) return nullptr;
+    add(*world);
+    return own_.emplace_back(std::move(world)).get();
+  }
+
+  bool has_failed_program() const { return programs_ != nullptr && !programs_->hopeless().empty(); }
+
+  std::unique_ptr<World> kafka_;
+  KafkaAndPrograms with_programs_;
+  Platform platform_;
+  std::optional<Platform> above_programs_;
+  World* programs_ = nullptr;
+  std::vector<std::unique_ptr<World>> own_;
+};
+
+}  // namespace
+
+std::unique_ptr<World> services_world(sim::Simulation& simulation, const Setup& kafka,
+                                      const Families& families) {
+  return std::make_unique<ServicesWorld>(simulation, kafka, families);
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,73 @@
+// The checker `program-exits`: allowed exit codes, and no crash loop after healing.
+#include <algorithm>
+#include <csignal>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/common/checker_factory.h"
+#include "scenarios/user_programs/checkers/program_checkers.h"
+#include "scenarios/user_programs/facts.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+constexpr std::int64_t by_signal = 128;
+
+/// Empty if the exit is allowed.
+std::string objection_to(const ProgramExited& exit, const ProgramPlan& program) {
+  const auto signal = exit.code - by_signal;
+  if (exit.was_stopped && (exit.code == 0 || signal == SIGTERM || signal == SIGKILL)) return {};
+  if (program.exits) return program.exits->contains(exit.code) ? "" : "`exits` does not list it";
+  const std::map<std::int64_t, std::string> crashes{{SIGSEGV, "SIGSEGV"},
+                                                    {SIGABRT, "SIGABRT"},
+                                                    {SIGBUS, "SIGBUS"},
+                                                    {SIGILL, "SIGILL"},
+                                                    {SIGFPE, "SIGFPE"}};
+  if (crashes.contains(signal)) return crashes.at(signal);
+  // To exit on an error and rely on the restart is a valid design.
+  return exit.code == 0 || program.restarts_after(exit.code, exit.was_stopped)
+             ? ""
+             : "it is not restarted";
+}
+
+class ExitChecker : public SelectiveChecker {
+ public:
+  explicit ExitChecker(std::vector<ProgramPlan> programs) : programs_(std::move(programs)) {}
+
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    if (const auto* loop = event.as<ProgramCrashLoop>()) findings.violation("S-PRG-2", loop->why);
+    if (const auto* call = event.as<ProgramUnsupported>())
+      ++notes_[format("{} was refused {}", call->program, call->what)];
+    const auto* exit = event.as<ProgramExited>();
+    if (exit == nullptr) return;
+    ++notes_[format("{} exited with code {}", exit->program, exit->code)];
+    const auto why =
+        objection_to(*exit, *std::ranges::find(programs_, exit->program, &ProgramPlan::name));
+    if (why.empty()) return;
+    findings.violation("S-PRG-1",
+                       format("{} exited with code {} ({}){}{}", event.node_name, exit->code, why,
+                              exit->last_line.empty() ? "" : "; it printed: ", exit->last_line));
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    if (!ending.pending.empty()) return;
+    std::string summary = "no crash loop or forbidden exit code";
+    for (const auto& [note, count] : notes_)
+      summary += format("; {}{}", note, count > 1 ? format(" ({} times)", count) : "");
+    findings.promise("", summary);
+  }
+
+ private:
+  std::vector<ProgramPlan> programs_;
+  std::map<std::string, std::int64_t> notes_;
+};
+
+}  // namespace
+
+CheckerFactory program_exits_checker(const std::vector<ProgramPlan>& programs) {
+  return factory_of<ExitChecker>("program-exits", programs);
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,147 @@
+#include "scenarios/user_programs/plan/program_reader.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <set>
+
+#include "scenarios/common/nodes.h"
+#include "sim/base/format.h"
+#include "sim/base/suggestion.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+std::optional<std::string> scalar_text(const Value& value) {
+  if (value.is(Value::Kind::integer)) return std::to_string(value.integer());
+  if (value.is(Value::Kind::boolean)) return value.boolean() ? "true" : "false";
+  if (!value.is(Value::Kind::text) || value.text().find('\0') != std::string::npos)
+    return std::nullopt;
+  return value.text();
+}
+
+std::vector<Value> one_or_many(const Value* value) {
+  if (value == nullptr) return {};
+  return value->is(Value::Kind::list) ? value->elements() : std::vector{*value};
+}
+
+std::vector<std::string> read_command(TableReader& table) {
+  std::vector<std::string> words;
+  const auto* list = table.value("command");
+  for (const auto& element : one_or_many(list)) {
+    if (auto word = scalar_text(element)) words.push_back(*std::move(word));
+  }
+  if (words.empty() || words.front().empty() || words.size() != list->elements().size())
+    table.fail("command", R"(expected a list of texts, such as ["python3", "billing.py"])");
+  return words;
+}
+
+std::optional<std::set<std::int64_t>> read_exit_codes(TableReader& table) {
+  const auto* list = table.value("exits");
+  if (list == nullptr) return std::nullopt;
+  std::set<std::int64_t> codes;
+  for (const auto& code : one_or_many(list)) {
+    if (!code.is(Value::Kind::integer) || code.integer() < 0 || code.integer() > 255)
+      table.fail_expected("exits", "exit codes from 0 to 255, such as [0, 1]");
+    codes.insert(code.integer());
+  }
+  return codes;
+}
+
+ProgramPlan read_program(TableReader& table) {
+  ProgramPlan program;
+  program.name = machine_name(table, "name");
+  const auto copies = table.integer("copies", 1, 1, 20);
+  for (int copy = 1; copy <= copies; ++copy)
+    program.machines.push_back(format("{}-{}", program.name, copy));
+  program.command = read_command(table);
+  const auto directory = table.text("directory");
+  program.directory = std::filesystem::absolute(directory.empty() ? "." : directory);
+  program.environment = read_text_table(table, "env");
+  program.hosts = read_text_table(table, "hosts");
+  const auto restart = table.choice("restart", {"on-failure", "always", "never"}, "on-failure");
+  if (restart == "always") program.restart = ProgramPlan::Restart::always;
+  if (restart == "never") program.restart = ProgramPlan::Restart::never;
+  program.restart_delay = table.duration("restart_delay", program.restart_delay, 10ms);
+  program.stop_grace = table.duration("stop_grace", program.stop_grace);
+  program.exits = read_exit_codes(table);
+  program.tolerate = table.texts("tolerate");
+  if (auto events = table.table("events")) {
+    for (const auto& name : events->keys()) {
+      for (auto& pattern : read_line_patterns(*events, name))
+        program.events.emplace(name, std::move(pattern));
+    }
+  }
+  return program;
+}
+
+}  // namespace
+
+std::vector<ProgramPlan> read_programs(TableReader& root, const std::vector<Door>& doors) {
+  std::vector<ProgramPlan> programs;
+  std::vector<std::string> machines;
+  for (const auto& door : doors) machines.push_back(door.inside.host);
+  auto tables = root.tables("program");
+  for (auto& table : tables) {
+    const auto& own = programs.emplace_back(read_program(table)).machines;
+    machines.insert(machines.end(), own.begin(), own.end());
+  }
+  for (std::size_t at = 0; at < programs.size(); ++at) {
+    for (const auto& [name, machine] : programs[at].hosts) {
+      if (name.find(':') != std::string::npos)
+        tables[at].fail("hosts", format("expected a host name without a port, found \"{}\"", name));
+      if (std::ranges::find(machines, machine) == machines.end())
+        tables[at].fail("hosts",
+                        format("no node \"{}\"{}", machine, suggestion(machine, machines)));
+    }
+  }
+  return programs;
+}
+
+void resolve_program_directories(Value& document, const std::string& scenario_file) {
+  auto* programs = document.find("program");
+  if (programs == nullptr) return;
+  const auto folder = (std::filesystem::current_path() / scenario_file).parent_path();
+  for (auto& program : programs->elements()) {
+    const auto* given = program.find("directory");
+    if (!program.is(Value::Kind::table) || (given != nullptr && !given->is(Value::Kind::text)))
+      continue;
+    const auto path = folder / (given == nullptr ? "" : given->text()) / "";
+    auto resolved = Value::of_text(path.lexically_normal().parent_path());
+    resolved.place = given == nullptr ? program.place : given->place;
+    program.set("directory", std::move(resolved));
+  }
+}
+
+std::vector<LinePattern> read_line_patterns(TableReader& table, std::string_view key) {
+  std::vector<LinePattern> patterns;
+  for (const auto& each : one_or_many(table.value(key))) {
+    if (!each.is(Value::Kind::text)) {
+      table.fail_expected(key, "a regular expression, or a list of them");
+    } else if (auto regex = Regex::parse(each.text())) {
+      patterns.push_back({each.text(), *std::move(regex)});
+    } else {
+      table.fail(key, "expected a regular expression: " + regex.error().message);
+    }
+  }
+  return patterns;
+}
+
+std::map<std::string, std::string> read_text_table(TableReader& table, std::string_view key) {
+  std::map<std::string, std::string> texts;
+  auto inner = table.table(key);
+  if (!inner) return texts;
+  for (const auto& name : inner->keys()) {
+    if (name.empty() || name.find_first_of("= \t\r\n") != std::string::npos)
+      inner->fail(name, "expected a name without spaces and '='");
+    if (auto text = scalar_text(*inner->value(name))) {
+      texts[name] = *std::move(text);
+    } else {
+      inner->fail(name, "expected a text in quotes; a name with dots needs quotes too");
+    }
+  }
+  return texts;
+}
+
+}  // namespace logquake::scenario

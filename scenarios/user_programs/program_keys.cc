@@ -1,0 +1,65 @@
+// The descriptions of the scenario keys for programs.
+#include <vector>
+
+#include "scenarios/user_programs/programs_subsystem.h"
+
+namespace logquake::scenario {
+
+Choice program_keys() {
+  return {
+      "program",
+      "[[program]]: your own unmodified program, in simulated time; needs --allow-programs",
+      {{"name", "a name", "required", "its nodes are named NAME-1 and so on"},
+       {"command", "a list of texts", "required",
+        "the program and its arguments; {copy} and {machine} are replaced"},
+       {"copies", "a whole number from 1 to 20", "1", "number of processes, each on its own node"},
+       {"directory", "a path", ".", "the working directory, relative to the scenario file"},
+       {"env", "a table", "", "environment variables; {copy} and {machine} are replaced"},
+       {"hosts", "a table", "",
+        "further host names or IPv4 addresses, each with the node that it means"},
+       {"restart", "a word", "on-failure",
+        "whether it is restarted after it exits by itself: on-failure, always or never"},
+       {"restart_delay", "a duration", "1s",
+        "time until that restart; doubles up to three times while the program keeps failing"},
+       {"stop_grace", "a duration", "30s",
+        "time between SIGTERM and SIGKILL of the action stop-program"},
+       {"exits", "a list of whole numbers", "",
+        "the allowed exit codes; by default 0, and any that is followed by a restart, except a "
+        "crash such as SIGSEGV"},
+       {"events", "a table", "",
+        "regular expressions by name; a matching line of output is the trace event program.event, "
+        "at which faults aim"},
+       {"tolerate", "a list of texts", "",
+        "unsupported calls and addresses that only fail, instead of ending the run as unknown"}}};
+}
+
+Choice http_workload_keys() {
+  return {
+      "http",
+      "sends HTTP requests to a [[program]], one at a time; its nodes are named http-1 and so on",
+      {{"after", "a duration", "0s", "delay before the first request"},
+       {"every", "a duration", "100ms", "time between a response and the next request"},
+       {"count", "a whole number", "0", "how many to send; 0: until the workload phase ends"},
+       {"to", "PROGRAM:PORT", "required", "the copies whose port is open get the requests in turn"},
+       {"path", "a text", "/", "with the query; {n} is the request's number"},
+       {"method", "a word", "GET", "POST by default if there is a body"},
+       {"body", "a text", "", "{n} is the request's number"},
+       {"headers", "a table", "", "Content-Type is application/json or text/plain unless given"},
+       {"timeout", "a duration", "10s", "time to wait for a response"},
+       {"retries", "a whole number from 0 to 100", "0",
+        "further attempts after a 5xx status or no response"}}};
+}
+
+std::vector<Choice> program_checkers() {
+  return {{"output",
+           "lines that a [[program]] must, or must not, print",
+           {{"program", "a name", "", "by default all programs"},
+            {"never", "regular expressions", "", "no line may match"},
+            {"sometimes", "regular expressions", "", "each must match a line of every run"},
+            {"at_end", "regular expressions", "",
+             "each must match the last line of every copy's standard output"}}},
+          {"program-exits",
+           "a [[program]] exits only with allowed codes, and is in no crash loop after healing"}};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,31 @@
+// The workload `http`: requests to a program's port.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/common/rhythm.h"
+#include "scenarios/user_programs/plan/program_plan.h"
+
+namespace logquake::scenario {
+
+struct HttpWorkload {
+  Rhythm rhythm;
+  std::string program{};
+  std::vector<std::string> machines{};
+  std::uint16_t port = 0;
+  std::string method{};
+  std::string path{};
+  std::string body{};
+  std::map<std::string, std::string> headers{};
+  Duration timeout = 10s;
+  std::int64_t retries = 0;
+};
+
+HttpWorkload read_http_workload(TableReader& table, const std::vector<ProgramPlan>& programs);
+
+/// Blocks until the workload is done. One request at a time, each on a new connection.
+void send_http_requests(sim::Node& node, const HttpWorkload& load, Progress& progress);
+
+}  // namespace logquake::scenario

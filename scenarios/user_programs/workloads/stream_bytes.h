@@ -1,0 +1,17 @@
+// The message of connections that end at a program, whose protocol is not known.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "sim/base/fields.h"
+
+namespace logquake::scenario {
+
+struct StreamBytes {
+  std::string content;  // not a field, so reports do not show it: it may hold credentials
+  std::int64_t bytes = std::ssize(content);
+  LOGQUAKE_FIELDS(bytes);
+};
+
+}  // namespace logquake::scenario

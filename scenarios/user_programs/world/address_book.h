@@ -1,0 +1,35 @@
+// The host names and IPv4 addresses that programs see.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "harness/serve/endpoint/door.h"
+#include "scenarios/user_programs/plan/program_plan.h"
+
+namespace logquake::scenario {
+
+class AddressBook {
+ public:
+  struct Destination {
+    sim::Address address;
+    const Door* door = nullptr;  // null for another program
+  };
+
+  AddressBook(std::vector<Door> doors, const std::vector<ProgramPlan>& programs);
+
+  std::map<std::string, std::uint32_t> hosts_of(const ProgramPlan& program) const;
+  /// Errors: not_found, with the address as text.
+  Result<Destination> find(const ProgramPlan& caller, std::uint32_t address,
+                           std::uint16_t port) const;
+
+ private:
+  void add(const std::string& machine, const std::string& alias);
+
+  std::vector<Door> doors_;
+  std::map<std::string, std::uint32_t> addresses_;
+  std::map<std::uint32_t, std::string> machines_;
+};
+
+}  // namespace logquake::scenario

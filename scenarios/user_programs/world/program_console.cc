@@ -1,0 +1,62 @@
+#include "scenarios/user_programs/world/program_console.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/views/assertion_line.h"
+#include "sim/base/ascii.h"
+
+namespace logquake::scenario {
+
+Status ProgramConsole::write(bool is_stderr, std::string_view bytes) {
+  constexpr std::size_t longest = 1 << 20;  // chosen; a longer line becomes several
+  auto& line = unfinished_[is_stderr];
+  for (const char byte : bytes) {
+    if (byte != '\n') line += byte;
+    if (byte != '\n' && line.size() < longest) continue;
+    if (auto status = end_line(is_stderr); !status) return status;
+  }
+  return {};
+}
+
+Status ProgramConsole::flush() {
+  const auto status = end_line(false);
+  return status ? end_line(true) : status;
+}
+
+Status ProgramConsole::end_line(bool is_stderr) {
+  auto line = std::exchange(unfinished_[is_stderr], {});
+  if (line.ends_with('\r')) line.pop_back();
+  if (line.empty()) return {};
+  node_.record(ProgramOutput{program_.name, is_stderr ? "stderr" : "stdout", line});
+  for (const auto& [name, pattern] : program_.events) {
+    if (pattern.regex.find_in(line)) node_.record(ProgramEvent{program_.name, name});
+  }
+
+  // An exception's message is often followed by a stack trace, or by lines about the shutdown.
+  if (line.front() != ' ' && line.front() != '\t') {
+    const auto lower = lower_case(line);
+    const bool is_error = std::ranges::any_of(
+        std::array{"error", "exception", "panic:", "fatal"},
+        [&lower](const char* word) { return lower.find(word) != std::string::npos; });
+    if (is_error) error_printed_ = node_.now();
+    if (is_error || !error_printed_ || node_.now() > *error_printed_ + 1s) last_line_ = line;
+  }
+
+  const auto assertion = parse_assertion(line);
+  if (assertion.is(ErrorCode::not_found)) return {};
+  if (!assertion)
+    return Error{ErrorCode::invalid_argument, format("malformed assertion: expected {}, found: {}",
+                                                     assertion.error().message, line)};
+  const auto name = format("{}.{}", program_.name, assertion->name);
+  if (assertion->must_always_hold) {
+    node_.always({name, format("{} printed that it failed", node_.name()), sim::ProbeKind::always},
+                 assertion->holds);
+  } else {
+    node_.sometimes({name, {}, sim::ProbeKind::sometimes}, assertion->holds);
+  }
+  return {};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,163 @@
+#include "scenarios/user_programs/world/program_sockets.h"
+
+#include <cerrno>
+#include <deque>
+#include <utility>
+
+#include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/workloads/stream_bytes.h"
+#include "sim/base/hash.h"
+#include "sim/schedule/sync.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+class RawStream : public Interpreter {
+ public:
+  std::size_t on_bytes(ByteView bytes, Passage& passage) override {
+    passage.inward.emplace_back(StreamBytes{std::string(logquake::text_of(bytes))});
+    return bytes.size();
+  }
+  void on_message(const sim::Payload& message, Passage& passage) override {
+    if (const auto* stream = message.as<StreamBytes>()) passage.tell(view_of(stream->content));
+  }
+  bool awaits_answer() const override { return false; }
+};
+
+}  // namespace
+
+struct ProgramSockets::Link {
+  std::int32_t id = 0;
+  std::string peer;
+  std::unique_ptr<Interpreter> interpreter;
+  sim::Connection connection;
+  std::string unread;  // by the interpreter
+  std::deque<sim::Payload> outbox;
+  bool is_closed = false;  // by the program; what it sent before is still passed on
+  bool is_over = false;
+};
+
+std::shared_ptr<ProgramSockets::Link> ProgramSockets::add_link(std::int32_t id, std::string peer,
+                                                               const Door* door) {
+  auto link = links_[id] = std::make_shared<Link>();
+  link->id = id;
+  link->peer = std::move(peer);
+  link->interpreter = door == nullptr
+                          ? std::make_unique<RawStream>()
+                          : door->interpreter([](const sim::Address& inside) { return inside; });
+  return link;
+}
+
+void ProgramSockets::connect(std::int32_t id, const AddressBook::Destination& to) {
+  node_.spawn("connection", [this, to, link = add_link(id, to.address.host, to.door)] {
+    constexpr Duration timeout = 127s;  // Linux: six retransmissions of a SYN
+    auto connection = node_.connect(to.address, timeout);
+    if (link->is_over) return;
+    if (!connection)
+      return end(*link, connection.is(ErrorCode::timed_out) ? ETIMEDOUT : ECONNREFUSED);
+    link->connection = std::move(*connection);
+    callbacks_.deliver({loader::FrameKind::connected, link->id});
+    receive(*link);
+  });
+}
+
+void ProgramSockets::listen(std::uint16_t port) {
+  auto opened = node_.listen(port);
+  if (!opened) return;  // a second socket of the process on that port
+  listeners_[port] = std::make_shared<sim::Listener>(std::move(*opened));
+  node_.spawn("listener", [this, port, listener = listeners_[port]] {
+    while (auto connection = listener->accept()) {
+      const auto link = add_link(--last_incoming_, connection->peer().host, nullptr);
+      link->connection = std::move(*connection);
+      callbacks_.deliver({.kind = loader::FrameKind::incoming, .id = link->id, .value = port});
+      node_.spawn("connection", [this, link] { receive(*link); });
+    }
+  });
+}
+
+void ProgramSockets::unlisten(std::uint16_t port) {
+  if (const auto listener = listeners_.extract(port)) listener.mapped()->close();
+}
+
+void ProgramSockets::send(std::int32_t id, std::string_view bytes) {
+  if (!links_.contains(id)) return;
+  const auto link = links_.at(id);
+  node_.record(ProgramBytesSent{link->peer, std::ssize(bytes), hash64(bytes)});
+  link->unread += bytes;
+  interpret(*link);
+}
+
+void ProgramSockets::close(std::int32_t id) {
+  if (const auto link = links_.extract(id)) {
+    link.mapped()->is_closed = true;
+    interpret(*link.mapped());
+  }
+}
+
+void ProgramSockets::close_all() {
+  while (!listeners_.empty()) unlisten(listeners_.begin()->first);
+  while (!links_.empty()) close(links_.begin()->first);
+}
+
+void ProgramSockets::receive(Link& link) {
+  Passage greeting;
+  link.interpreter->on_connected(greeting);
+  pass(link, std::move(greeting));
+  while (!link.is_over) {
+    const auto message = link.connection.receive(sim::forever);
+    if (link.is_over) return;
+    if (!message) return end(link, message.is(ErrorCode::closed) ? 0 : ECONNRESET);
+    Passage passage;
+    link.interpreter->on_message(*message, passage);
+    pass(link, std::move(passage));
+    interpret(link);
+  }
+}
+
+void ProgramSockets::interpret(Link& link) {
+  while (!link.is_over && !link.unread.empty()) {
+    Passage passage;
+    const auto taken = link.interpreter->on_bytes(view_of(link.unread), passage);
+    link.unread.erase(0, taken);
+    pass(link, std::move(passage));
+    if (taken == 0) break;
+  }
+  if (link.is_closed && (link.unread.empty() || !link.interpreter->awaits_answer())) end(link, 0);
+}
+
+void ProgramSockets::pass(Link& link, Passage passage) {
+  for (const auto& record : passage.facts) record(node_);
+  for (const auto& [kind, example] : passage.refusals) {
+    node_.record(ProgramRejected{link.peer, format("{}: {}", kind, example)});
+    // Unknown syntax, variable, feature or function: a real server may accept the statement.
+    for (const auto* error : {"ERROR 1064", "ERROR 1193", "ERROR 1235", "ERROR 1305"}) {
+      if (kind.ends_with(error)) callbacks_.unsupported(format("{} ({})", error, example));
+    }
+  }
+  if (!passage.outward.empty() && !link.is_closed)
+    callbacks_.deliver({.kind = loader::FrameKind::data,
+                        .id = link.id,
+                        .bytes = std::string(logquake::text_of(passage.outward))});
+  // The queue keeps the order when send() blocks and the link's other task comes here.
+  for (auto& message : passage.inward) link.outbox.push_back(std::move(message));
+  while (!link.outbox.empty() && !link.is_over) {
+    auto message = std::move(link.outbox.front());
+    link.outbox.pop_front();
+    (void)link.connection.send(std::move(message));  // receive() reports a broken connection
+  }
+  if (!passage.hang_up) return;
+  if (!passage.hang_up->empty())
+    callbacks_.unsupported(format("protocol error ({}: {})", link.peer, *passage.hang_up));
+  end(link, 0);
+}
+
+void ProgramSockets::end(Link& link, int error) {
+  if (std::exchange(link.is_over, true)) return;
+  link.connection.close();
+  if (!link.is_closed)
+    callbacks_.deliver({.kind = loader::FrameKind::end, .id = link.id, .value = error});
+  links_.erase(link.id);
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,133 @@
+#include "scenarios/user_programs/world/programs_world.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "harness/run/run_programs.h"
+#include "scenarios/common/client_nodes.h"
+#include "scenarios/user_programs/world/supervisor.h"
+#include "sim/injector.h"
+
+namespace logquake::scenario {
+
+namespace {
+
+class ProgramsWorld : public World {
+ public:
+  ProgramsWorld(const std::vector<ProgramPlan>& programs, const std::vector<HttpWorkload>& requests,
+                std::vector<Door> doors, Platform& platform)
+      : programs_(programs),
+        requests_(requests),
+        platform_(platform),
+        context_(std::make_shared<ProgramContext>(
+            ProgramContext{program_host_of(platform.simulation), {std::move(doors), programs}})) {
+    platform.simulation.injector().add_action(
+        "stop-program", [this](std::string_view name) -> Status {
+          bool has_stopped = false;
+          for (const auto& [machine, supervisor] : supervisors_) {
+            if (machine == name || machine.substr(0, machine.rfind('-')) == name)
+              has_stopped |= supervisor->stop();
+          }
+          if (has_stopped) return {};
+          return Error{ErrorCode::not_found, format("{} is not running", name)};
+        });
+  }
+
+  void start_load() override {
+    for (const auto& program : programs_) {
+      for (const auto& machine : program.machines) {
+        const auto supervisor = supervisors_[machine] =
+            std::make_shared<Supervisor>(program, platform_, context_);
+        platform_.simulation.add_node(machine,
+                                      [supervisor](sim::Node& node) { supervisor->run(node); },
+                                      {.restart_delay = program.restart_delay});
+      }
+    }
+    for (const auto& load : requests_)
+      clients_.push_back(platform_.add_client("http", [&load](sim::Node& node, Progress& progress) {
+        send_http_requests(node, load, progress);
+      }));
+  }
+
+  // A program may be the workload itself, so it gets the scenario's whole length.
+  bool load_done() const override {
+    const auto is_finished = [](const auto& each) { return each.second->is_finished(); };
+    return !context_->failure.empty() ||
+           (are_finished(clients_) &&
+            (is_stopped_ || std::ranges::all_of(supervisors_, is_finished)));
+  }
+
+  void stop_load() override {
+    is_stopped_ = true;
+    stop(clients_);
+  }
+
+  void healed(const std::set<std::string>& gone) override {
+    for (const auto& machine : gone) supervisors_.erase(machine);
+    for (const auto& [machine, supervisor] : supervisors_) supervisor->healed();
+  }
+
+  std::vector<Pending> pending() const override {
+    if (!context_->failure.empty()) return {{hopeless().front().pending, {}}};
+    std::vector<Pending> all;
+    for (const auto& [machine, supervisor] : supervisors_) {
+      if (!supervisor->is_stable())
+        all.push_back({machine + " is restarting", {}, supervisor->last_failure()});
+    }
+    return all;
+  }
+
+  std::vector<Hopeless> hopeless() const override {
+    if (context_->failure.empty()) return {};
+    return {{.pending = "a program cannot run", .why = context_->failure, .is_only_late = true}};
+  }
+
+  std::vector<std::string> idle() const override {
+    std::vector<std::string> lines;
+    for (std::size_t at = 0; at < clients_.size(); ++at) {
+      if (clients_[at]->done_so_far == 0)
+        lines.push_back(format("no HTTP request to {} succeeded: {}", requests_[at].program,
+                               clients_[at]->trouble));
+    }
+    return lines;
+  }
+
+  std::map<std::string, std::int64_t> counts() const override {
+    std::map<std::string, std::int64_t> counts;
+    for (const auto& client : clients_) {
+      counts["HTTP requests succeeded"] += client->done_so_far;
+      counts["HTTP requests failed"] += client->failed;
+    }
+    return counts;
+  }
+
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& /*flows*/) const override {
+    std::vector<report::Timing> all;
+    for (std::size_t at = 0; at < clients_.size(); ++at)
+      all.push_back(
+          clients_[at]->writes.timing("HTTP clients", "program " + requests_[at].program));
+    return all;
+  }
+
+ private:
+  const std::vector<ProgramPlan>& programs_;
+  const std::vector<HttpWorkload>& requests_;
+  Platform& platform_;
+  std::shared_ptr<ProgramContext> context_;
+  std::map<std::string, std::shared_ptr<Supervisor>> supervisors_;
+  Loads clients_;
+  bool is_stopped_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<World> programs_world(const std::vector<ProgramPlan>& programs,
+                                      const std::vector<HttpWorkload>& requests,
+                                      std::vector<Door> doors, Platform& platform) {
+  return std::make_unique<ProgramsWorld>(programs, requests, std::move(doors), platform);
+}
+
+}  // namespace logquake::scenario

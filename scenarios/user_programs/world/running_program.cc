@@ -1,0 +1,155 @@
+#include "scenarios/user_programs/world/running_program.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <map>
+#include <utility>
+
+#include "sim/simulation.h"
+
+namespace logquake::scenario {
+
+using loader::FrameKind;
+
+void ProgramContext::fail(sim::Node& node, const std::string& why) {
+  if (!failure.empty()) return;
+  failure = format("{}: {}", node.name(), why);
+  node.record(ProgramFailed{why});
+}
+
+RunningProgram::RunningProgram(sim::Node& node, const ProgramPlan& program, ProgramContext& context)
+    : node_(node),
+      program_(program),
+      context_(context),
+      input_arrived_(node, "input for a program"),
+      sockets_(node, {std::bind_front(&RunningProgram::deliver, this),
+                      std::bind_front(&RunningProgram::unsupported, this)}),
+      console_(node, program) {}
+
+std::optional<ProgramExited> RunningProgram::run() {
+  node_.record(ProgramStarted{program_.name});
+  const auto process = context_.host->start(launch());
+  const auto goes_on = [this] { return !exit_code_ && context_.failure.empty(); };
+  while (goes_on()) {
+    for (const auto& frame : process->turn(next_input())) {
+      // The process has run ahead. A fault may fall between any two of its frames.
+      if (frame.at > monotonic()) node_.sleep_for(Duration(frame.at - monotonic()));
+      if (goes_on()) perform(frame);
+    }
+  }
+  if (const auto status = console_.flush(); !status) context_.fail(node_, status.error().message);
+  sockets_.close_all();
+  if (!context_.failure.empty()) return std::nullopt;
+  return ProgramExited{program_.name, *exit_code_, is_stopping_, console_.last_line()};
+}
+
+void RunningProgram::stop() {
+  if (std::exchange(is_stopping_, true)) return;
+  node_.spawn("stop", [this] {
+    node_.record(ProgramStopping{program_.name});
+    deliver({FrameKind::signal, SIGTERM});
+    node_.sleep_for(program_.stop_grace);
+    exit_code_ = exit_code_.value_or(128 + SIGKILL);
+    input_arrived_.notify_all();
+  });
+}
+
+ProgramLaunch RunningProgram::launch() const {
+  ProgramLaunch launch{node_.name(),
+                       program_.command,
+                       program_.directory,
+                       program_.environment,
+                       context_.addresses.hosts_of(program_),
+                       node_.random().next()};
+  const std::map<std::string, std::string> values{
+      {"{machine}", node_.name()}, {"{copy}", node_.name().substr(program_.name.size() + 1)}};
+  const auto fill = [&values](std::string& text) {
+    for (const auto& [mark, value] : values) {
+      for (auto at = text.find(mark); at != std::string::npos; at = text.find(mark, at))
+        text.replace(at, mark.size(), value);
+    }
+  };
+  for (auto& word : launch.command) fill(word);
+  for (auto& [name, value] : launch.environment) fill(value);
+  return launch;
+}
+
+std::int64_t RunningProgram::monotonic() const {
+  constexpr Duration uptime = 1000s;  // some runtimes take a time near zero for "never"
+  return (uptime + node_.now().time_since_epoch()).count();
+}
+
+std::vector<ProgramFrame> RunningProgram::next_input() {
+  if (!input_.empty()) node_.set_cause(input_cause_);
+  const auto& simulation = node_.simulation();
+  const auto now = monotonic();
+  // Until the next event the process may follow its own timers without another turn.
+  if (const auto next = simulation.next_event())
+    input_.push_back(
+        {FrameKind::quiet, 0, now, now + std::min<Duration>(*next - simulation.now(), 1s).count()});
+  input_.push_back({FrameKind::go, 0, now, node_.wall_clock().time_since_epoch().count() - now});
+  return std::exchange(input_, {});
+}
+
+void RunningProgram::deliver(ProgramFrame frame) {
+  frame.at = monotonic();
+  input_.push_back(std::move(frame));
+  input_cause_ = node_.cause();
+  input_arrived_.notify_all();
+}
+
+void RunningProgram::perform(const ProgramFrame& frame) {
+  switch (frame.kind) {
+    case FrameKind::connect:
+      return connect(frame);
+    case FrameKind::send:
+      has_used_network_ = true;
+      return sockets_.send(frame.id, frame.bytes);
+    case FrameKind::close:
+      return sockets_.close(frame.id);
+    case FrameKind::listen:
+      return sockets_.listen(static_cast<std::uint16_t>(frame.value));
+    case FrameKind::unlisten:
+      return sockets_.unlisten(static_cast<std::uint16_t>(frame.value));
+    case FrameKind::print:
+      if (const auto status = console_.write(frame.id == 2, frame.bytes); !status)
+        context_.fail(node_, status.error().message);
+      return;
+    case FrameKind::unsupported:
+      return unsupported(frame.bytes);
+    case FrameKind::wait:
+      input_arrived_.wait_until(
+          [this] { return !input_.empty() || exit_code_; },
+          frame.value == loader::never ? sim::forever : Duration(frame.value - monotonic()));
+      return;
+    case FrameKind::exit:
+      exit_code_ = frame.id;
+      return;
+    default:
+      return context_.fail(node_, frame.bytes);
+  }
+}
+
+void RunningProgram::connect(const ProgramFrame& frame) {
+  has_used_network_ = true;
+  const auto to = context_.addresses.find(program_, static_cast<std::uint32_t>(frame.value >> 16),
+                                          static_cast<std::uint16_t>(frame.value));
+  if (to) return sockets_.connect(frame.id, *to);
+  unsupported(to.error().message + " (no simulated server has that address)");
+  deliver({.kind = FrameKind::end, .id = frame.id, .value = ECONNREFUSED});
+}
+
+// A program that catches the error may drop a record, and would be blamed for our limit.
+void RunningProgram::unsupported(const std::string& what) {
+  if (!reported_.insert(what).second) return;
+  node_.record(ProgramUnsupported{program_.name, what});
+  if (std::ranges::none_of(program_.tolerate, [&what](const auto& part) {
+        return what.find(part) != std::string::npos;
+      }))
+    context_.fail(
+        node_, format("unsupported: {}; if the program works without it, add tolerate = [\"{}\"]",
+                      what, what.substr(0, what.find(" ("))));
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,60 @@
+// One process of a program on its node: performs each of its frames at the frame's time.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/world/program_console.h"
+#include "scenarios/user_programs/world/program_sockets.h"
+#include "sim/schedule/sync.h"
+
+namespace logquake::scenario {
+
+/// What the programs of a run share. Their tasks own it, because they outlive the world.
+struct ProgramContext {
+  std::shared_ptr<ProgramHost> host;
+  AddressBook addresses;
+  std::string failure{};  // why the run cannot be judged; all programs end then
+
+  void fail(sim::Node& node, const std::string& why);
+};
+
+/// Must live as long as the node's tasks.
+class RunningProgram {
+ public:
+  RunningProgram(sim::Node& node, const ProgramPlan& program, ProgramContext& context);
+
+  /// Blocks until the process exits. Returns nothing after a failure of any program.
+  std::optional<ProgramExited> run();
+  /// SIGTERM now, and SIGKILL after the grace period.
+  void stop();
+  bool has_used_network() const { return has_used_network_; }
+
+ private:
+  ProgramLaunch launch() const;
+  std::int64_t monotonic() const;
+  std::vector<ProgramFrame> next_input();
+  void deliver(ProgramFrame frame);
+  void perform(const ProgramFrame& frame);
+  void connect(const ProgramFrame& frame);
+  void unsupported(const std::string& what);
+
+  sim::Node& node_;
+  const ProgramPlan& program_;
+  ProgramContext& context_;
+  sim::Signal input_arrived_;
+  ProgramSockets sockets_;
+  ProgramConsole console_;
+  std::vector<ProgramFrame> input_;
+  sim::EventId input_cause_;
+  std::set<std::string> reported_;
+  std::optional<std::int64_t> exit_code_;
+  bool is_stopping_ = false;
+  bool has_used_network_ = false;
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,69 @@
+#include "scenarios/user_programs/world/supervisor.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace logquake::scenario {
+
+void Supervisor::run(sim::Node& node) {
+  std::shared_ptr<RunningProgram> running;
+  if (!is_finished_ && context_->failure.empty()) {
+    if (back_off_ > program_.restart_delay) node.sleep_for(back_off_ - program_.restart_delay);
+    running_ = running = std::make_shared<RunningProgram>(node, program_, *context_);
+    started_ = node.simulation().now();
+    const auto exit = running->run();
+    running_.reset();
+    if (exit) {
+      node.record(*exit);
+      judge_exit(node, *exit, running->has_used_network());
+      if (program_.restarts_after(exit->code, exit->was_stopped))
+        node.exit(format("exit code {}", exit->code));
+    }
+  }
+  // The node stays up, because healing would start it again.
+  is_finished_ = true;
+  for (;;) node.sleep_for(1h);
+}
+
+bool Supervisor::stop() {
+  const auto running = running_.lock();
+  if (running) running->stop();
+  return running != nullptr;
+}
+
+bool Supervisor::is_stable() const {
+  return is_finished_ || last_failure_.empty() ||
+         (!running_.expired() && platform_.simulation.now() > started_ + probation_);
+}
+
+void Supervisor::judge_exit(sim::Node& node, const ProgramExited& exit, bool has_used_network) {
+  constexpr int loop_length = 3;
+  constexpr Duration recovery = 30s;  // chosen: servers have restarted and elected their leaders
+  const auto lifetime = node.simulation().now() - started_;
+  const bool is_first = !std::exchange(has_exited_, true);
+  const bool has_failed = exit.code != 0 && !exit.was_stopped;
+  if (!has_failed || lifetime > 10s) back_off_ = {};
+  // A consumer that fails on one record first waits for its predecessor's session to expire.
+  if (!has_failed || lifetime > 2min) unexplained_failures_ = 0;
+  if (!has_failed) return last_failure_.clear();
+
+  back_off_ = std::clamp(2 * back_off_, program_.restart_delay, 8 * program_.restart_delay);
+  probation_ = std::min<Duration>(lifetime, 10s) + 1s;
+  last_failure_ = format("exit code {}{}{}", exit.code,
+                         exit.last_line.empty() ? "" : "; it printed: ", exit.last_line);
+  if (!platform_.has_had_faults() || (is_first && !has_used_network)) fails_without_faults_ = true;
+  const bool has_recovered = healed_ && started_ > *healed_ + recovery && platform_.is_at_rest();
+  const bool is_unexplained =
+      has_recovered || !platform_.has_had_faults() || (fails_without_faults_ && !has_used_network);
+  unexplained_failures_ = is_unexplained ? unexplained_failures_ + 1 : 0;
+  if (unexplained_failures_ < loop_length) return;
+  if (fails_without_faults_) {
+    context_->fail(node, "crash loop: " + last_failure_);
+  } else {
+    node.record(ProgramCrashLoop{program_.name,
+                                 format("{} stays in a crash loop after the faults have healed: {}",
+                                        node.name(), last_failure_)});
+  }
+}
+
+}  // namespace logquake::scenario
