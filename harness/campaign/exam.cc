@@ -78,7 +78,7 @@ ExaminedRun understand(const Scenario& scenario, std::uint64_t seed, const WorkR
 
 /// In the parent: a seed of a guided search, with its branches.
 ExaminedRun understand_guided(const WorkResult& result) {
-  const auto line = from_json_line<HuntedRun>(result.payload);
+  const auto line = parse_hunted_run(result.payload).value();
   ExaminedRun run{
       .failed = line.verdict != report::Verdict::passed && line.verdict != report::Verdict::unknown,
       .cpu = result.cpu};
