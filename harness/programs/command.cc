@@ -1,0 +1,174 @@
+#include "harness/programs/command.h"
+
+#include <elf.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "harness/programs/version_shims.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr auto standard_path = "/usr/local/bin:/usr/bin:/bin";
+
+struct Launcher {
+  std::string_view names;  // with a space on both sides of each
+  std::string_view instead;
+};
+
+constexpr auto launchers = std::to_array<Launcher>({
+    {" npm npx yarn pnpm nodemon ", R"(["node", "index.js"])"},
+    {" mvn mvnw gradle gradlew sbt ", R"(["java", "-jar", "app.jar"], after building the jar)"},
+    {" go cargo make ", R"(["./app"], after building it)"},
+    {" uv poetry pipenv conda gunicorn ", R"([".venv/bin/python", "app.py"])"},
+    {" docker podman sudo ", R"(["python3", "app.py"])"},
+});
+
+Error bad_command(std::string message) { return {ErrorCode::invalid_argument, std::move(message)}; }
+
+bool is_named_in(std::string_view names, const fs::path& file) {
+  return names.find(" " + file.filename().string() + " ") != std::string_view::npos;
+}
+
+bool is_executable_file(const fs::path& file) {
+  std::error_code ignored;
+  return fs::is_regular_file(file, ignored) && ::access(file.c_str(), R_OK | X_OK) == 0;
+}
+
+std::vector<fs::path> search_directories(const ProgramLaunch& launch) {
+  const char* path = launch.environment.contains("PATH") ? launch.environment.at("PATH").c_str()
+                                                         : std::getenv("PATH");
+  std::istringstream entries(path ? path : standard_path);
+  std::vector<fs::path> directories;
+  for (std::string entry; std::getline(entries, entry, ':');) {
+    const auto directory = fs::path(launch.directory) / entry;
+    const auto real = is_shim_directory(directory) ? directories_behind(directory, launch.directory)
+                                                   : std::vector{directory};
+    directories.insert(directories.end(), real.begin(), real.end());
+  }
+  return directories;
+}
+
+Result<fs::path> find_in(const std::vector<fs::path>& directories, const std::string& name,
+                         const ProgramLaunch& launch) {
+  for (const auto& directory : directories) {
+    if (is_executable_file(directory / name)) return directory / name;
+  }
+  std::error_code ignored;
+  std::string advice = "install it, or give its path";
+  if (name.find(' ') != std::string::npos) advice = "write each argument as a string of its own";
+  if (fs::is_regular_file(fs::path(launch.directory) / name, ignored))
+    advice = format("write \"./{}\", or put its interpreter first", name);
+  return bad_command(format("\"{}\" is not in PATH: {}", name, advice));
+}
+
+Result<fs::path> find_executable(const std::string& name, const ProgramLaunch& launch) {
+  if (name.ends_with(".jar"))
+    return bad_command(format(R"(a jar needs the JVM: write ["java", "-jar", "{}"])", name));
+  if (name.find('/') == std::string::npos) return find_in(search_directories(launch), name, launch);
+  // Links stay unresolved, because Python finds its venv by this path.
+  const auto file = fs::path(launch.directory) / (name.starts_with("./") ? name.substr(2) : name);
+  std::error_code ignored;
+  if (!fs::exists(file, ignored))
+    return bad_command(
+        format("{} does not exist: build it first, or correct the path", file.string()));
+  if (!is_executable_file(file))
+    return bad_command(format(
+        "{} is not executable: run chmod +x on it, or put its interpreter first", file.string()));
+  if (is_shim_directory(file.parent_path()))
+    return find_in(directories_behind(file.parent_path(), launch.directory), file.filename(),
+                   launch);
+  return file;
+}
+
+// The words that go before a script's path. Empty for an executable.
+Result<std::vector<std::string>> interpreter_words(const fs::path& file) {
+  std::string head(256, '\0');
+  std::ifstream(file).read(head.data(), std::ssize(head));
+  if (head.starts_with("\177ELF")) {
+    if (head[EI_CLASS] == ELFCLASS64 && head[offsetof(Elf64_Ehdr, e_machine)] == EM_X86_64)
+      return std::vector<std::string>();
+    return bad_command(format("{} is not built for x86-64", file.string()));
+  }
+  std::istringstream line(head.substr(2, std::min(head.find('\n'), head.find('\0')) - 2));
+  std::vector<std::string> words;
+  for (std::string word; line >> word;) words.push_back(word);
+  if (!head.starts_with("#!") || words.empty())
+    return bad_command(format(
+        "{} is neither a Linux executable nor a script with a #! line: put its interpreter first",
+        file.string()));
+  return words;
+}
+
+// Drops an `env` that only searches PATH.
+void drop_plain_env(std::vector<std::string>& words) {
+  if (fs::path(words.front()).filename() != "env") return;
+  auto next = words.begin() + 1;
+  if (next != words.end() && *next == "-S") ++next;
+  if (next != words.end() && !next->starts_with('-') && next->find('=') == std::string::npos)
+    words.erase(words.begin(), next);
+}
+
+// Only what goes on to search for another command gets this computer's PATH.
+std::string search_path_for(const fs::path& executable, const ProgramLaunch& launch) {
+  std::string path;
+  if (is_named_in(" sh ash bash dash ksh zsh env nice nohup stdbuf ", executable)) {
+    for (const auto& directory : search_directories(launch)) path += directory.string() + ":";
+  }
+  return path + standard_path;
+}
+
+}  // namespace
+
+Result<ResolvedCommand> resolve_command(const ProgramLaunch& launch) {
+  constexpr int max_nested_scripts = 5;  // as on Linux
+  std::error_code ignored;
+  if (launch.command.empty() || launch.command.front().empty())
+    return bad_command("the command is empty");
+  if (!fs::is_directory(launch.directory, ignored))
+    return bad_command(format("the directory {} does not exist", launch.directory));
+  auto words = launch.command;
+  for (int depth = 0; depth < max_nested_scripts; ++depth) {
+    drop_plain_env(words);
+    for (const auto& [names, instead] : launchers) {
+      if (is_named_in(names, words.front()))
+        return bad_command(
+            format("{} starts the program as a child process, which cannot be simulated: start it "
+                   "directly, as in {}",
+                   words.front(), instead));
+    }
+    const auto file = find_executable(words.front(), launch);
+    if (!file)
+      return bad_command(
+          (depth > 0 ? format("the interpreter of {}: ", launch.command.front()) : "") +
+          file.error().message);
+    if (is_shim_directory(file->parent_path()))
+      return bad_command(
+          format("{} is a version manager's shim, which needs child processes: write the path that "
+                 "the manager's `which` command prints",
+                 file->string()));
+    words.front() = *file;
+    const auto interpreter = interpreter_words(*file);
+    if (!interpreter) return interpreter.error();
+    if (interpreter->empty())
+      return ResolvedCommand{std::move(words), search_path_for(*file, launch)};
+    words.insert(words.begin(), interpreter->begin(), interpreter->end());
+  }
+  return bad_command(format("the #! line of {} leads to no executable", launch.command.front()));
+}
+
+}  // namespace logquake::scenario

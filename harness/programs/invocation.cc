@@ -1,0 +1,133 @@
+#include "harness/programs/invocation.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <sstream>
+#include <string>
+#include <string_view>
+
+#include "loader/launch.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::map<std::string, std::string> environment_for(const ProgramLaunch& launch,
+                                                   const ResolvedCommand& command) {
+  auto environment = launch.environment;
+  environment.insert({
+      {"ANTITHESIS_SDK_LOCAL_OUTPUT", "/dev/stdout"},
+      {"HOME", "/data"},
+      {"HOSTNAME", launch.machine},
+      {"LANG", "C.UTF-8"},
+      {"NO_COLOR", "1"},
+      {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},  // without RDRAND and RDSEED
+      {"PATH", command.search_path},
+      {"PYTHONDONTWRITEBYTECODE", "1"},
+      {"PYTHONUNBUFFERED", "1"},
+      {"TMPDIR", "/tmp"},
+      {"TZ", "UTC"},
+      {"USER", "user"},
+  });
+  // Python would look for the packages of `pip install --user` under the new HOME.
+  std::error_code ignored;
+  if (const char* home = std::getenv("HOME");
+      home && fs::exists(fs::path(home) / ".local/lib", ignored))
+    environment.emplace("PYTHONUSERBASE", fs::path(home) / ".local");
+  return environment;
+}
+
+// The machine's /tmp and /data cover this computer's. These entries stay readable, because the program's own files are in them.
+class ExposedPaths {
+ public:
+  void add(const fs::path& path) {
+    std::error_code missing;
+    const auto real = fs::canonical(path, missing);
+    if (missing) return;
+    add_top_entry(path.lexically_normal());
+    add_top_entry(real);
+  }
+
+  /// Finds paths in texts like "-Dconfig=/tmp/app.conf" and "/tmp/a.jar:/tmp/lib/*". A path in /data means the machine's.
+  void add_named_in(std::string text, const fs::path& directory) {
+    std::ranges::replace_if(
+        text, [](char c) { return c == ':' || c == '=' || c == ',' || c == '*'; }, ' ');
+    std::istringstream words(text);
+    for (std::string word; words >> word;) {
+      if (word.starts_with("/tmp/") || word.starts_with("../")) add(directory / word);
+    }
+  }
+
+  /// For a program that lies directly in /tmp or /data: its modules, without what other processes keep there.
+  void add_modules_in(const fs::path& directory) {
+    std::error_code ignored;
+    for (const auto& entry : fs::directory_iterator(directory, ignored)) {
+      const auto extension = entry.path().extension();
+      if (extension == ".py" || extension == ".js" || extension == ".class" ||
+          entry.path().filename() == "node_modules")
+        add(entry);
+    }
+  }
+
+  std::string lines() const {
+    std::string text;
+    for (const auto& path : paths_) text += path + "\n";
+    return text;
+  }
+
+ private:
+  void add_top_entry(const std::string& path) {
+    for (const std::string_view root : {"/tmp/", "/data/"}) {
+      if (path.starts_with(root) && path != root)
+        paths_.insert(path.substr(0, path.find('/', root.size())));
+    }
+  }
+
+  std::set<std::string> paths_;
+};
+
+std::string hosts_lines(std::map<std::string, std::uint32_t> hosts) {
+  constexpr std::uint32_t loopback = 0x7f000001;
+  hosts.emplace("localhost", loopback);
+  std::string lines;
+  for (const auto& [name, address] : hosts) lines += format("{} {}\n", address, name);
+  return lines;
+}
+
+}  // namespace
+
+LoaderInvocation invocation_for(const ProgramLaunch& launch, const ResolvedCommand& command) {
+  std::error_code ignored;
+  const auto directory = fs::canonical(launch.directory, ignored);
+  LoaderInvocation invocation;
+  ExposedPaths exposed;
+  exposed.add(launch.directory);
+  exposed.add(command.words.front());
+  if (directory == "/tmp" || directory == "/data") exposed.add_modules_in(directory);
+  for (const auto& word : command.words) {
+    if (!word.starts_with("/data/")) exposed.add(directory / word);
+    exposed.add_named_in(word, directory);
+  }
+  for (const auto& [name, value] : environment_for(launch, command)) {
+    invocation.environment.push_back(format("{}={}", name, value));
+    exposed.add_named_in(value, directory);
+  }
+
+  auto& arguments = invocation.arguments;
+  arguments.resize(loader::command_argument);
+  arguments[loader::seed_argument] = std::to_string(launch.seed);
+  arguments[loader::machine_argument] = launch.machine;
+  arguments[loader::directory_argument] = directory;
+  arguments[loader::hosts_argument] = hosts_lines(launch.hosts);
+  arguments[loader::exposed_argument] = exposed.lines();
+  arguments.insert(arguments.end(), command.words.begin(), command.words.end());
+  return invocation;
+}
+
+}  // namespace logquake::scenario

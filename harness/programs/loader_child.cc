@@ -1,0 +1,122 @@
+#include "harness/programs/loader_child.h"
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "harness/programs/loader_image.h"
+#include "loader/launch.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+Error start_error(std::string_view step, int number = errno) {
+  return {ErrorCode::io_error,
+          format("cannot start the program loader: {}: {}", step, std::strerror(number))};
+}
+
+Result<LoaderFd> loader_executable() {
+  constexpr unsigned executable = 0x10;  // MFD_EXEC, which kernels before 6.3 reject
+  const auto image = loader_image();
+  int fd = ::memfd_create("logquake-loader", MFD_CLOEXEC | executable);
+  if (fd < 0 && errno == EINVAL) fd = ::memfd_create("logquake-loader", MFD_CLOEXEC);
+  LoaderFd file(fd);
+  if (file.get() < 0 || ::write(file.get(), image.data(), image.size()) != std::ssize(image))
+    return start_error("creating an executable memfd");
+  return file;
+}
+
+std::vector<char*> null_terminated(const std::vector<std::string>& words) {
+  std::vector<char*> pointers;
+  for (const auto& word : words) pointers.push_back(const_cast<char*>(word.c_str()));
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+}  // namespace
+
+LoaderFd::LoaderFd(int fd) : fd_(fd) {
+  if (fd < 0 || fd > loader::volume_fd) return;
+  fd_ = ::fcntl(fd, F_DUPFD_CLOEXEC, loader::volume_fd + 1);
+  ::close(fd);
+}
+
+LoaderFd::~LoaderFd() {
+  if (fd_ >= 0) ::close(fd_);
+}
+
+Result<LoaderFd> create_volume() {
+  rlimit limit{};
+  ::getrlimit(RLIMIT_FSIZE, &limit);
+  if (std::cmp_less(limit.rlim_cur, loader::volume_bytes))
+    return Error{ErrorCode::no_space,
+                 "programs keep their files in a large sparse file in memory: lift the limit on "
+                 "file sizes with `ulimit -f unlimited`"};
+  LoaderFd volume(::memfd_create("logquake-volume", MFD_CLOEXEC));
+  if (volume.get() < 0 || ::ftruncate64(volume.get(), loader::volume_bytes) != 0)
+    return start_error("creating a memfd for /data");
+  return volume;
+}
+
+Result<LoaderChild> LoaderChild::start(const LoaderInvocation& invocation, const LoaderFd& volume) {
+  const auto executable = loader_executable();
+  if (!executable) return executable.error();
+  std::array<int, 2> ends{};
+  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+    return start_error("socketpair");
+  LoaderFd ours(ends[0]);
+  const LoaderFd theirs(ends[1]);
+
+  posix_spawn_file_actions_t actions;
+  ::posix_spawn_file_actions_init(&actions);
+  ::posix_spawn_file_actions_adddup2(&actions, theirs.get(), loader::channel_fd);
+  ::posix_spawn_file_actions_adddup2(&actions, volume.get(), loader::volume_fd);
+  // In a process group of its own, so that Ctrl-C does not look like a failure of the program.
+  posix_spawnattr_t attributes;
+  ::posix_spawnattr_init(&attributes);
+  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
+  pid_t id = 0;
+  const int error = ::posix_spawn(
+      &id, format("/proc/self/fd/{}", executable->get()).c_str(), &actions, &attributes,
+      null_terminated(invocation.arguments).data(), null_terminated(invocation.environment).data());
+  ::posix_spawnattr_destroy(&attributes);
+  ::posix_spawn_file_actions_destroy(&actions);
+  if (error != 0) return start_error("executing a memfd through /proc", error);
+  return LoaderChild(id, std::move(ours));
+}
+
+LoaderChild::LoaderChild(pid_t id, LoaderFd channel) : id_(id), channel_(std::move(channel)) {}
+
+LoaderChild::LoaderChild(LoaderChild&& other) noexcept
+    : id_(std::exchange(other.id_, 0)), channel_(std::move(other.channel_)) {}
+
+LoaderChild::~LoaderChild() {
+  // waitpid() fails in a fork of the parent, which must leave the process alone.
+  if (id_ == 0 || ::waitpid(id_, nullptr, WNOHANG) != 0) return;
+  ::kill(id_, SIGKILL);
+  wait();
+}
+
+int LoaderChild::wait() {
+  int status = 0;
+  while (id_ != 0 && ::waitpid(id_, &status, 0) < 0 && errno == EINTR) {
+  }
+  id_ = 0;
+  return status;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,50 @@
+// The loader as a child process, and the descriptors that it is given.
+#pragma once
+
+#include <sys/types.h>
+
+#include <utility>
+
+#include "harness/programs/invocation.h"
+#include "sim/base/result.h"
+
+namespace logquake::scenario {
+
+/// Owns a descriptor, whose number is above those that the loader expects.
+class LoaderFd {
+ public:
+  /// Takes over `fd`, which is negative after a failed call.
+  explicit LoaderFd(int fd);
+  LoaderFd(LoaderFd&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
+  ~LoaderFd();
+
+  int get() const { return fd_; }
+
+ private:
+  int fd_;
+};
+
+/// An empty volume for one machine. It is only in memory, so a killed worker leaves nothing behind.
+Result<LoaderFd> create_volume();
+
+/// The process is killed when this is destroyed, and when its parent dies.
+class LoaderChild {
+ public:
+  static Result<LoaderChild> start(const LoaderInvocation& invocation, const LoaderFd& volume);
+
+  LoaderChild(LoaderChild&& other) noexcept;
+  ~LoaderChild();
+
+  int channel() const { return channel_.get(); }
+
+  /// Blocks until the process has ended, and returns its status as waitpid() does.
+  int wait();
+
+ private:
+  LoaderChild(pid_t id, LoaderFd channel);
+
+  pid_t id_;
+  LoaderFd channel_;
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,155 @@
+#include "harness/programs/real_host.h"
+
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "harness/programs/loader_child.h"
+#include "harness/programs/loader_image.h"
+#include "loader/launch.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+using loader::FrameKind;
+
+constexpr auto wrong_platform =
+    "programs can be simulated only on Linux on x86-64; the rest of logquake works here";
+
+class LoaderProcess final : public ProgramProcess {
+ public:
+  explicit LoaderProcess(Result<LoaderChild> child) : child_(std::move(child)) {}
+
+  std::vector<ProgramFrame> turn(const std::vector<ProgramFrame>& input) override {
+    const auto now = input.empty() ? 0 : input.back().at;
+    if (!child_) return {{.kind = FrameKind::failure, .at = now, .bytes = child_.error().message}};
+    send(input);
+    std::vector<ProgramFrame> output;
+    for (;;) {
+      auto& frame = output.emplace_back();
+      if (!receive(frame))
+        return {{.kind = FrameKind::failure, .at = now, .bytes = cause_of_death()}};
+      if (frame.kind == FrameKind::wait || frame.kind == FrameKind::exit ||
+          frame.kind == FrameKind::failure)
+        return output;
+    }
+  }
+
+ private:
+  void send(const std::vector<ProgramFrame>& frames) {
+    outgoing_.clear();
+    for (const auto& frame : frames) {
+      const loader::FrameHeader header{frame.kind, frame.id, frame.at, frame.value,
+                                       std::ssize(frame.bytes)};
+      outgoing_.append(reinterpret_cast<const char*>(&header), sizeof header).append(frame.bytes);
+    }
+    for (std::string_view rest = outgoing_; !rest.empty();) {
+      const auto count = ::send(child_->channel(), rest.data(), rest.size(), MSG_NOSIGNAL);
+      if (count < 0 && errno != EINTR) return;  // receive() finds out why
+      if (count > 0) rest.remove_prefix(static_cast<std::size_t>(count));
+    }
+  }
+
+  bool receive(ProgramFrame& frame) {
+    constexpr std::int64_t max_frame_bytes = 1 << 28;
+    loader::FrameHeader header{};
+    if (!read(reinterpret_cast<char*>(&header), sizeof header)) return false;
+    is_garbled_ = header.kind < FrameKind::connect || header.kind > FrameKind::failure ||
+                  header.size < 0 || header.size > max_frame_bytes;
+    if (is_garbled_) return false;
+    frame = {header.kind, header.id, header.at, header.value};
+    frame.bytes.resize(static_cast<std::size_t>(header.size));
+    return read(frame.bytes.data(), frame.bytes.size());
+  }
+
+  bool read(char* to, std::size_t size) {
+    for (std::size_t done = 0; done < size;) {
+      if (unread_.empty()) {
+        const auto count = ::read(child_->channel(), incoming_.data(), incoming_.size());
+        if (count < 0 && errno == EINTR) continue;
+        if (count <= 0) return false;
+        unread_ = {incoming_.data(), static_cast<std::size_t>(count)};
+      }
+      const auto copied = unread_.copy(to + done, size - done);
+      unread_.remove_prefix(copied);
+      done += copied;
+    }
+    return true;
+  }
+
+  std::string cause_of_death() {
+    if (is_garbled_) return "the program overwrote the loader's memory";
+    const int status = child_->wait();
+    if (!WIFSIGNALED(status)) return "the program's process ended unexpectedly";
+    return format("the program's process was ended by signal {} from outside the simulation{}",
+                  WTERMSIG(status),
+                  WTERMSIG(status) == SIGKILL ? "; this computer may be out of memory" : "");
+  }
+
+  Result<LoaderChild> child_;
+  std::string outgoing_;
+  std::array<char, 1 << 16> incoming_{};
+  std::string_view unread_;  // of incoming_
+  bool is_garbled_ = false;
+};
+
+class RealHost final : public ProgramHost {
+ public:
+  std::unique_ptr<ProgramProcess> start(const ProgramLaunch& launch) override {
+    return std::make_unique<LoaderProcess>(start_child(launch));
+  }
+
+ private:
+  Result<LoaderChild> start_child(const ProgramLaunch& launch) {
+    if (loader_image().empty()) return Error{ErrorCode::invalid_argument, wrong_platform};
+    const auto command = resolve_command(launch);
+    if (!command) return command.error();
+    if (!volumes_.contains(launch.machine)) volumes_.emplace(launch.machine, create_volume());
+    const auto& volume = volumes_.at(launch.machine);
+    if (!volume) return volume.error();
+    return LoaderChild::start(invocation_for(launch, *command), *volume);
+  }
+
+  std::map<std::string, Result<LoaderFd>> volumes_;
+};
+
+std::string platform_problem() {
+  if (loader_image().empty()) return wrong_platform;
+  const auto volume = create_volume();
+  if (!volume) return volume.error().message;
+  auto probe = LoaderChild::start({}, *volume);
+  if (!probe) return probe.error().message;
+  const int status = probe->wait();
+  if (status == 0) return {};
+  const bool lacks_tsc_trap =
+      WIFEXITED(status) && WEXITSTATUS(status) == static_cast<int>(loader::Support::no_tsc_trap);
+  return format(
+      "simulating programs needs {}, which this kernel, emulator or container refuses; the rest of "
+      "logquake works here",
+      lacks_tsc_trap ? "prctl(PR_SET_TSC)" : "a seccomp filter");
+}
+
+}  // namespace
+
+std::unique_ptr<ProgramHost> real_program_host() { return std::make_unique<RealHost>(); }
+
+std::string launch_problem(const ProgramLaunch& launch) {
+  if (auto problem = platform_problem(); !problem.empty()) return problem;
+  const auto command = resolve_command(launch);
+  return command ? "" : command.error().message;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,35 @@
+// The loader's end of the connection to the simulator.
+#pragma once
+
+#include <string_view>
+
+#include "loader/protocol.h"
+
+namespace logquake::loader {
+
+using FrameReceiver = void (*)(const FrameHeader& header, std::string_view bytes);
+
+/// Waits for the first turn. The receiver gets all frames but `quiet`; `go` before the wall clock changes.
+void open_channel(FrameReceiver receiver);
+
+void emit(FrameKind kind, int id, long value = 0, std::string_view bytes = {});
+
+/// Lets simulated time pass until the deadline, or until frames arrive.
+void wait_for_simulator(long deadline);
+
+/// Ends the turn if it has frames. A kill can fall between any two frames, so an effect that outlives the process must wait until the earlier frames have been applied.
+void settle_frames();
+
+/// From now on every frame is settled at once: stores to a mapped file cannot be intercepted.
+void settle_every_frame();
+
+/// Ends a turn that has grown long, so that a busy program still receives its input.
+void limit_turn();
+
+/// Reports each text once, and returns -error.
+long refuse(std::string_view what, int error);
+
+[[noreturn]] void exit_program(int code);
+[[noreturn]] void fail(std::string_view why);
+
+}  // namespace logquake::loader

@@ -1,0 +1,156 @@
+// What the compiler and the standard containers need from a runtime. The loader cannot link the C library, because the thread pointer belongs to the program.
+#include <sys/mman.h>
+#include <sys/syscall.h>
+
+#include <array>
+#include <bit>
+#include <cstddef>
+
+#include "loader/base/channel.h"
+#include "loader/base/host.h"
+
+asm(R"(
+  .text
+  .globl _start, host_system_call, after_host_system_call, return_from_host_signal
+_start:
+  call run_constructors
+  mov (%rsp), %rdi
+  lea 8(%rsp), %rsi
+  call loader_main
+
+return_from_host_signal:
+  mov $15, %edi  # rt_sigreturn
+host_system_call:
+  mov %rdi, %rax
+  mov %rsi, %rdi
+  mov %rdx, %rsi
+  mov %rcx, %rdx
+  mov %r8, %r10
+  mov %r9, %r8
+  mov 8(%rsp), %r9
+  syscall
+after_host_system_call:
+  ret
+)");
+
+namespace logquake::loader {
+namespace {
+
+// Blocks have sizes that are powers of two, and each size has a free list.
+struct alignas(16) BlockHeader {
+  BlockHeader* next_free;
+  std::size_t size_class;
+};
+
+std::array<BlockHeader*, 65> free_blocks;
+long heap_used = loader_heap_base;
+long heap_mapped = loader_heap_base;
+
+BlockHeader* grow_heap(long size) {
+  if (heap_used + size > heap_mapped) {
+    const long more = page_ceiling(size) + (1 << 20);
+    if (host(SYS_mmap, heap_mapped, more, PROT_READ | PROT_WRITE,
+             MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0) < 0)
+      fail("the loader is out of memory");
+    heap_mapped += more;
+  }
+  heap_used += size;
+  return word_cast<BlockHeader*>(heap_used - size);
+}
+
+void* allocate_block(std::size_t size) {
+  const std::size_t size_class = std::bit_width(size + sizeof(BlockHeader) - 1);
+  auto* block = free_blocks[size_class] ? free_blocks[size_class] : grow_heap(1L << size_class);
+  free_blocks[size_class] = block->next_free;
+  block->size_class = size_class;
+  return block + 1;
+}
+
+void free_block(void* memory) {
+  if (!memory) return;
+  auto* block = static_cast<BlockHeader*>(memory) - 1;
+  block->next_free = free_blocks[block->size_class];
+  free_blocks[block->size_class] = block;
+}
+
+}  // namespace
+}  // namespace logquake::loader
+
+void* operator new(std::size_t size) { return logquake::loader::allocate_block(size); }
+void operator delete(void* memory) noexcept { logquake::loader::free_block(memory); }
+void operator delete(void* memory, std::size_t /*size*/) noexcept {
+  logquake::loader::free_block(memory);
+}
+
+// The trap handler reports these as a crash of the loader.
+namespace std {
+void __throw_bad_alloc() { __builtin_trap(); }
+void __throw_bad_array_new_length() { __builtin_trap(); }
+void __throw_length_error(const char* /*what*/) { __builtin_trap(); }
+void __throw_logic_error(const char* /*what*/) { __builtin_trap(); }
+void __throw_out_of_range_fmt(const char* /*format*/, ...) { __builtin_trap(); }
+}  // namespace std
+
+extern "C" {
+
+using Constructor = void (*)();
+extern const Constructor __init_array_start[];
+extern const Constructor __init_array_end[];
+
+void run_constructors() {
+  for (const auto* constructor = __init_array_start; constructor != __init_array_end; ++constructor)
+    (*constructor)();
+}
+
+// Static objects are never destroyed.
+void* __dso_handle = nullptr;
+int __cxa_atexit(void (*)(void*), void*, void*) { return 0; }
+void __cxa_pure_virtual() { __builtin_trap(); }
+
+void* memcpy(void* to, const void* from, std::size_t size) {
+  void* cursor = to;
+  asm volatile("rep movsb" : "+D"(cursor), "+S"(from), "+c"(size) : : "memory");
+  return to;
+}
+
+void* memmove(void* to, const void* from, std::size_t size) {
+  auto* target = static_cast<char*>(to);
+  const auto* source = static_cast<const char*>(from);
+  if (target <= source || target >= source + size) return memcpy(to, from, size);
+  while (size-- > 0) target[size] = source[size];
+  return to;
+}
+
+void* memset(void* to, int byte, std::size_t size) {
+  void* cursor = to;
+  asm volatile("rep stosb" : "+D"(cursor), "+c"(size) : "a"(byte) : "memory");
+  return to;
+}
+
+int memcmp(const void* left, const void* right, std::size_t size) {
+  for (std::size_t at = 0; at < size; ++at) {
+    if (const int difference = static_cast<const unsigned char*>(left)[at] -
+                               static_cast<const unsigned char*>(right)[at])
+      return difference;
+  }
+  return 0;
+}
+
+int bcmp(const void* left, const void* right, std::size_t size) {
+  return memcmp(left, right, size);
+}
+
+void* memchr(const void* bytes, int byte, std::size_t size) {
+  for (const auto* at = static_cast<const char*>(bytes); size > 0; ++at, --size) {
+    if (*at == static_cast<char>(byte)) return const_cast<char*>(at);
+  }
+  return nullptr;
+}
+
+std::size_t strlen(const char* text) {
+  std::size_t size = 0;
+  while (text[size] != '\0') ++size;
+  return size;
+}
+
+}  // extern "C"

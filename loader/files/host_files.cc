@@ -1,0 +1,91 @@
+#include "loader/files/host_files.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <ctime>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "loader/base/host.h"
+#include "loader/base/machine.h"
+
+namespace logquake::loader {
+namespace {
+
+bool host_file_exists(const std::string& path) {
+  struct stat ignored {};
+  return host_status(path, ignored) == 0;
+}
+
+// A package of the program may have the name `store` too.
+bool is_run_store(const std::string& path) {
+  const long fd = host(SYS_open, (path + "/").c_str(), O_RDONLY);
+  if (fd < 0) return false;
+  const auto files = list_host_directory(fd, path);
+  host(SYS_close, fd);
+  return files.empty() ||
+         (host_file_exists(path + "/latest") &&
+          std::ranges::none_of(files, [](const auto& file) { return file.name.ends_with(".py"); }));
+}
+
+bool is_generated(const std::string& directory, const dirent64& entry) {
+  if (entry.d_type != DT_DIR && entry.d_type != DT_UNKNOWN) return false;
+  const std::string_view name = entry.d_name;
+  const auto path = directory + "/" + entry.d_name;
+  if (name == "__pycache__" || name == ".pytest_cache") return true;
+  if (name == "store") return is_run_store(path);
+  // The output of a run or a hunt.
+  return std::ranges::any_of(std::array{"/hunt.jsonl", "/trace.jsonl", "/.logquake-work"},
+                             [&](const char* marker) { return host_file_exists(path + marker); });
+}
+
+}  // namespace
+
+long host_status(const std::string& path, struct stat& status) {
+  struct stat real {};
+  if (const long error = host(SYS_lstat, path.c_str(), &real)) return error;
+  std::uint64_t hash = 0xcbf29ce484222325;  // FNV-1a
+  for (const char letter : path) hash = (hash ^ static_cast<unsigned char>(letter)) * 0x100000001b3;
+  // Files keep their time, because Python checks its bytecode caches against it.
+  const timespec time{S_ISDIR(real.st_mode) ? 1'700'000'000 : real.st_mtim.tv_sec, 0};
+  const long size = S_ISDIR(real.st_mode) ? page_bytes : real.st_size;
+  status = {.st_dev = 1,
+            .st_ino = hash >> 12,
+            .st_nlink = 1,
+            .st_mode = real.st_mode,
+            .st_uid = user_id,
+            .st_gid = user_id,
+            .st_size = size,
+            .st_blksize = page_bytes,
+            .st_blocks = page_ceiling(size) / 512,
+            .st_atim = time,
+            .st_mtim = time,
+            .st_ctim = time};
+  return 0;
+}
+
+std::vector<ListedFile> list_host_directory(long host_fd, const std::string& path) {
+  std::vector<ListedFile> files;
+  std::vector<char> buffer(1 << 15);
+  host(SYS_lseek, host_fd, 0, SEEK_SET);
+  for (long size = 0; (size = host(SYS_getdents64, host_fd, buffer.data(), buffer.size())) > 0;) {
+    for (long at = 0; at < size;) {
+      const auto& entry = *word_cast<const dirent64*>(&buffer[at]);
+      const std::string_view name = entry.d_name;
+      if (name != "." && name != ".." && !is_generated(path, entry))
+        files.push_back({entry.d_name, entry.d_type});
+      at += entry.d_reclen;
+    }
+  }
+  return files;
+}
+
+}  // namespace logquake::loader

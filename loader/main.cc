@@ -1,0 +1,119 @@
+// The loader runs an unmodified Linux x86-64 program in its own process and acts as its kernel. See docs/adr/0010-a-loader-for-users-programs.md.
+#include <fcntl.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "loader/base/calls.h"
+#include "loader/base/channel.h"
+#include "loader/base/text.h"
+#include "loader/files/host_files.h"
+#include "loader/files/paths.h"
+#include "loader/files/system_files.h"
+#include "loader/launch.h"
+#include "loader/net/tcp.h"
+#include "loader/process/exec.h"
+#include "loader/process/filter.h"
+#include "loader/process/traps.h"
+#include "loader/process/watchdog.h"
+#include "loader/threads/signals.h"
+
+namespace logquake::loader {
+namespace {
+
+void receive_frame(const FrameHeader& header, std::string_view bytes) {
+  switch (header.kind) {
+    case FrameKind::go:
+      follow_wall_clock_step(header.value - machine.wall_offset);
+      break;
+    case FrameKind::signal:
+      send_signal(header.id);
+      break;
+    default:
+      receive_tcp_frame(header, bytes);
+  }
+}
+
+void detach_from_simulator() {
+  host(SYS_prctl, PR_SET_PDEATHSIG, SIGKILL);
+  host(SYS_prctl, PR_SET_NAME, "logquake-loader");
+  host(SYS_close_range, volume_fd + 1, ~0U, 0);
+  for (int fd = 0; fd < channel_fd; ++fd) host(SYS_close, fd);
+  // A hunt's workers limit their address space, of which runtimes reserve far more than they use.
+  for (const int resource : {RLIMIT_AS, RLIMIT_NOFILE}) {
+    rlimit limit{};
+    host(SYS_getrlimit, resource, &limit);
+    limit.rlim_cur = limit.rlim_max;
+    host(SYS_setrlimit, resource, &limit);
+  }
+  const rlimit none{};
+  host(SYS_setrlimit, RLIMIT_CORE, &none);
+}
+
+void read_arguments(const char* const* arguments) {
+  RandomStream seeds{parse_number(arguments[seed_argument])};
+  machine.entropy.state = seeds.next();
+  start_scheduler(seeds.next());
+  machine.name = arguments[machine_argument];
+  working_directory = arguments[directory_argument];
+  for (std::string_view lines = arguments[hosts_argument]; !lines.empty();) {
+    const auto address = static_cast<std::uint32_t>(parse_number(take_until(lines, ' ')));
+    machine.hosts.push_back({take_until(lines, '\n'), address});
+  }
+  for (std::string_view lines = arguments[exposed_argument]; !lines.empty();)
+    exposed_paths.emplace_back(take_until(lines, '\n'));
+}
+
+long number_in_environment(const char* const* environment, std::string_view name) {
+  for (; *environment; ++environment) {
+    std::string_view setting = *environment;
+    if (take_until(setting, '=') == name) return parse_number(setting);
+  }
+  return 0;
+}
+
+void read_auxiliary_vector(const char* const* environment) {
+  while (*environment) ++environment;
+  for (const auto* entry = word_cast<const long*>(environment + 1); entry[0] != 0; entry += 2) {
+    if (entry[0] < std::ssize(host_auxiliary)) host_auxiliary[entry[0]] = entry[1];
+  }
+}
+
+}  // namespace
+
+extern "C" void loader_main(long argument_count, const char* const* arguments) {
+  if (argument_count <= command_argument) exit_loader(static_cast<int>(install_filter()));
+  const auto* environment = arguments + argument_count + 1;
+  const auto* command = arguments + command_argument;
+  detach_from_simulator();
+  read_arguments(arguments);
+  read_auxiliary_vector(environment);
+  open_channel(receive_frame);
+  mount_volume();
+  create_system_files();
+  for (const auto device : {Device::null, Device::standard_output, Device::standard_error})
+    open_device(device, O_RDWR);
+  for (const auto install :
+       {install_clock_calls, install_descriptor_calls, install_epoll_calls, install_event_calls,
+        install_exec_calls, install_file_calls, install_futex_calls, install_identity_calls,
+        install_memory_calls, install_path_calls, install_poll_calls, install_signal_calls,
+        install_socket_calls, install_thread_calls, install_transfer_calls, install_tree_calls})
+    install();
+  install_trap_handler();
+  start_watchdog(number_in_environment(environment, "LOGQUAKE_BUSY_SECONDS"));
+  if (install_filter() != Support::complete)
+    fail("this computer refuses seccomp filters or PR_SET_TSC");
+
+  const long error = trapped_call(SYS_execve, word_cast<long>(*command), word_cast<long>(command),
+                                  word_cast<long>(environment));
+  fail("cannot execute " + std::string(*command) + ": errno " + std::to_string(-error));
+}
+
+}  // namespace logquake::loader

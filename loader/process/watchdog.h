@@ -1,0 +1,13 @@
+// Ends a program that computes without end. Real CPU time decides only this, never a schedule.
+#pragma once
+
+#include <csignal>
+
+namespace logquake::loader {
+
+/// Has SIGPROF raised for each second of CPU time. Zero seconds: the default.
+void start_watchdog(long busy_seconds);
+void on_watchdog_tick();
+void note_trap();
+
+}  // namespace logquake::loader
