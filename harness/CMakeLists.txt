@@ -78,6 +78,14 @@ add_library(logquake_engine
   inspect/directory_claim.cc
   inspect/stored_files.cc
   process/usable_processors.cc
+  inspect/stored_journal.cc
+  run/allow_programs.cc
+  run/program_difference.cc
+  run/program_journal.cc
+  run/program_preflight.cc
+  run/run_options.cc
+  run/run_programs.cc
+  scenario/program_tables.cc
   run/report_secrets.cc)
 logquake_embed(logquake_engine scenario/reworded_abouts.tsv reworded_abouts_tsv)
 add_library(logquake::engine ALIAS logquake_engine)
@@ -86,7 +94,7 @@ logquake_public_headers(logquake_engine)
 target_compile_definitions(logquake_engine PRIVATE LOGQUAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(logquake_engine
   PUBLIC logquake::reports logquake::sim
-  PRIVATE logquake::warnings tomlplusplus::tomlplusplus nlohmann_json::nlohmann_json)
+  PRIVATE logquake::programs logquake::warnings ZLIB::ZLIB tomlplusplus::tomlplusplus nlohmann_json::nlohmann_json)
 
 logquake_test(engine
   SOURCES
@@ -113,8 +121,9 @@ logquake_test(engine
     run/regression_test.cc
     run/robustness_test.cc
     run/run_name_test.cc
-        run/checker_dispatch_test.cc
-run/runner_test.cc
+    run/run_programs_test.cc
+    run/checker_dispatch_test.cc
+    run/runner_test.cc
     scenario/common_checkers_test.cc
     scenario/content_hash_test.cc
     scenario/fact_kinds_test.cc

@@ -5,6 +5,7 @@
 #include "harness/cli/command_line.h"
 #include "harness/document/document.h"
 #include "harness/document/table_reader.h"
+#include "harness/run/allow_programs.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/catalog.h"
 #include "harness/scenario/checker.h"

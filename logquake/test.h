@@ -7,6 +7,7 @@
 #include "harness/serve/served_platform.h"
 #include "harness/testing/drawn_case.h"
 #include "harness/testing/fault_plans.h"
+#include "harness/testing/hunt_passes.h"
 #include "harness/testing/property_size.h"
 #include "harness/testing/run_passes.h"
 #include "sim/testing/determinism.h"

@@ -10,6 +10,7 @@
 #include "harness/advise/fix_search.h"
 #include "harness/advise/symptoms.h"
 #include "harness/document/document_secrets.h"
+#include "harness/scenario/program_tables.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 
@@ -129,6 +130,7 @@ class Adviser {
     advice_.verify = format("{} hunt {} --seeds {}..{}", shell_quoted(scenario_.catalog->program()),
                             shell_quoted(scenario_.asked_for), fresh_.front()->run.seed,
                             fresh_.back()->run.seed);
+    advice_.verify += programs_flag(scenario_.document);
     for (const auto& set : experiments_.configuration(fixed_.sets)->sets)
       advice_.verify += " --set " + shell_quoted(set);
   }

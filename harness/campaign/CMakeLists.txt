@@ -16,6 +16,7 @@ add_library(logquake_campaign
   hunt_text.cc
   hunted_run.cc
   merge.cc
+  program_runs.cc
   run_pages.cc
   run_summary.cc
   seed_explorer.cc
@@ -39,6 +40,7 @@ logquake_test(campaign
     hunt_log_test.cc
     hunt_test.cc
     merge_test.cc
+    program_runs_test.cc
     shard_test.cc
     ../scenario/trial_kit.cc
   LIBRARIES logquake::campaign nlohmann_json::nlohmann_json)

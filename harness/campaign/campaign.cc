@@ -5,9 +5,11 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/document/document_secrets.h"
+#include "harness/document/table_reader.h"
 #include "harness/document/whole_json.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/fact_kinds.h"
+#include "harness/scenario/program_tables.h"
 #include "reports/run_report.h"
 #include "sim/base/checksum.h"
 #include "sim/base/format.h"
@@ -31,6 +33,10 @@ Json json_of(const CampaignScenario& scenario) {
               {"checkers", scenario.checkers},
               {"probes", probes},
               {"fact_kinds", scenario.fact_kinds}};
+  if (!scenario.programs.empty()) {
+    out["programs"] = scenario.programs;
+    out["optional_probes"] = scenario.optional_probes;
+  }
   if (!scenario.varied.empty()) out["varied"] = scenario.varied;
   if (scenario.required_probes) out["required_probes"] = *scenario.required_probes;
   return out;
@@ -47,6 +53,10 @@ CampaignScenario scenario_of(const Json& json) {
     scenario.probes.push_back({name, kind.get<std::string>()});
   }
   json.at("fact_kinds").get_to(scenario.fact_kinds);
+  if (json.contains("programs")) {
+    json.at("programs").get_to(scenario.programs);
+    json.at("optional_probes").get_to(scenario.optional_probes);
+  }
   if (json.contains("varied")) json.at("varied").get_to(scenario.varied);
   if (json.contains("required_probes")) {
     scenario.required_probes = json.at("required_probes").get<std::vector<std::string>>();
@@ -112,6 +122,22 @@ std::string seeds_text(const Campaign& campaign) {
                 campaign.until_fail ? " until one fails" : "");
 }
 
+std::vector<std::string> optional_program_probes(const Value& document,
+                                                 const std::vector<std::string>& programs) {
+  std::vector<std::string> names;
+  const auto* table = document.find("probes");
+  if (table == nullptr) return names;
+  Problems none("");  // the scenario is valid
+  TableReader probes(*table, "probes", none);
+  if (probes.has("require")) {
+    for (const auto& program : programs) names.push_back(program + ".*");
+  }
+  for (auto& name : probes.texts("except")) {
+    if (is_program_probe(name, programs)) names.push_back(std::move(name));
+  }
+  return names;
+}
+
 std::string names_of(const Campaign& campaign) {
   std::vector<std::string> names;
   for (const auto& scenario : campaign.scenarios) names.push_back(scenario.asked_for);
@@ -160,6 +186,8 @@ CampaignScenario campaign_scenario_of(const Scenario& scenario) {
   for (const auto& probe : scenario.kit->probes()) {
     known.probes.push_back({std::string(probe.name), std::string(name_of(probe.kind))});
   }
+  known.programs = program_names(scenario.document);
+  known.optional_probes = optional_program_probes(scenario.document, known.programs);
   return known;
 }
 

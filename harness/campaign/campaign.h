@@ -35,6 +35,9 @@ struct CampaignScenario {
   std::vector<std::string> fact_kinds;  // that its models may state
   /// Its values of --vary, "cluster.brokers=5", with passwords hidden.
   std::vector<std::string> varied{};
+  std::vector<std::string> programs{};
+  /// The probes of its programs that a hunt need not reach; "billing.*" stands for all of one.
+  std::vector<std::string> optional_probes{};
   bool operator==(const CampaignScenario&) const = default;
 };
 

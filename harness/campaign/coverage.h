@@ -51,15 +51,19 @@ class Coverage {
   /// The required probes that nothing reached, sorted, each once. `names` are required of the
   /// campaign as a whole; where there are none, of each scenario what its [probes] asks for, and of
   /// those without that table together the reachable and the sometimes that their models list.
+  /// A probe that a program declares counts as listed.
   std::vector<std::string> missing(const Campaign& campaign,
                                    std::span<const std::string> names) const;
 
  private:
   bool is_reached(std::string_view probe) const;
+  /// The names, with "billing.*" replaced by the probes that this program declared, if it did.
+  std::vector<std::string> expanded(std::span<const std::string> names) const;
   std::map<std::string, CoveredProbe> probes_;
   std::map<std::string, CoveredFault> faults_;
   std::map<std::string, std::int64_t> facts_;
   std::vector<std::map<std::string, std::int64_t>> hits_;  // of each scenario
+  std::vector<std::string> programs_;
 };
 
 /// The names in "a,b" of --require-probes. Errors: invalid_argument: a name that no scenario's

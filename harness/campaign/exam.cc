@@ -10,9 +10,12 @@
 #include "harness/document/json_fields.h"
 #include "harness/process/first_in_order.h"
 #include "harness/process/worker_pool.h"
+#include "harness/run/allow_programs.h"
 #include "harness/run/branch.h"
 #include "harness/run/failure.h"
+#include "harness/run/program_preflight.h"
 #include "harness/run/runner.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/shrink/shrink.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -220,6 +223,13 @@ std::optional<Scenario> load_for(const ExamScenario& where, const std::vector<st
   Problems own(where.path);
   auto scenario = load_scenario(where.path, catalog, {where.sets, defects}, own);
   for (const auto& problem : own.sorted()) problems.add({}, to_string(problem));
+  if (scenario && has_programs(scenario->document)) {
+    const auto why = AllowPrograms::is_active() ? launch_problems(*scenario)
+                                                : programs_refusal(*scenario, "--allow-programs");
+    if (why.empty()) return scenario;
+    problems.add({}, why);
+    return std::nullopt;
+  }
   return scenario;
 }
 

@@ -79,7 +79,9 @@ class Guide {
                          .check_determinism = search_.check_determinism,
                          .baseline = is_baseline(place) ? nullptr : &baselines_[place.scenario],
                          .spare_stacks = &spare_stacks_,
-                         .isolate = isolate});
+                         .isolate = isolate,
+                         .first_seed = search_.first_seed,
+                         .directory = search_.directory});
   }
 
   /// Leaves the seed's line in `result`. False if the search was stopped before it was known.

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "harness/campaign/campaign.h"
@@ -24,6 +25,7 @@ struct GuidedSearch {
   WorkerPool::Options workers;
   /// What a candidate's number means. Greater numbers do not have smaller seeds.
   std::function<RunPlace(std::uint64_t)> place_of;
+  std::string directory{};  // of the hunt, for program journals; may be empty
 };
 
 /// As first_in_order(). Each result is delivered, also if a run killed its process: it is the line

@@ -7,12 +7,12 @@
 
 #include "harness/campaign/guided_search.h"
 #include "harness/campaign/hunt_directory.h"
+#include "harness/campaign/program_runs.h"
 #include "harness/campaign/run_pages.h"
 #include "harness/campaign/stories.h"
 #include "harness/inspect/directory_owner.h"
 #include "harness/process/first_in_order.h"
 #include "harness/process/worker_pool.h"
-#include "harness/run/determinism.h"
 #include "harness/run/runner.h"
 #include "sim/base/format.h"
 #include "sim/schedule/spare_stacks.h"
@@ -34,14 +34,16 @@ std::optional<sim::Strategy> strategy_of(const Campaign& campaign) {
 
 /// In a worker: one run; its line.
 std::string run_place(const Campaign& campaign, const Scenario& scenario, std::uint64_t seed,
-                      sim::SpareStacks& spare_stacks) {
+                      const std::string& directory, sim::SpareStacks& spare_stacks) {
   RunRequest request{.seed = seed};
   request.spare_stacks = &spare_stacks;
   request.strategy = strategy_of(campaign);
   request.count_facts = true;
-  const auto result =
-      campaign.check_determinism ? run_twice(scenario, request) : run(scenario, request);
-  return to_line(hunted_run_of(result));
+  ProgramJournal journal;
+  auto hunted = hunted_run_of(
+      run_in_hunt(scenario, request, {campaign.first, campaign.check_determinism}, journal));
+  keep_journal(scenario, journal, directory, hunted);
+  return to_line(hunted);
 }
 
 std::string news_of(const HuntedRun& run) {
@@ -94,7 +96,7 @@ class Hunter {
       }
       if (auto begun = begin_hunt_directory(directory, campaign_, files); !begun) return begun;
     }
-    for (const auto* name : {"hunt.jsonl", "timings.jsonl", "stories"}) {
+    for (const auto* name : {"hunt.jsonl", "timings.jsonl", "stories", "journals"}) {
       std::error_code ignored;
       const auto path = format("{}/{}", directory, name);
       const auto status = std::filesystem::symlink_status(path, ignored);
@@ -141,6 +143,7 @@ class Hunter {
     ++state_.runs;
     for (const auto* each : runs_of_line(run)) coverage_.add(scenario, *each);
     if (run.verdict != report::Verdict::passed && !run.is_idle) ++state_.failures;
+    if (has_broken_program(run)) ++broken_runs_;
   }
 
   /// The next number whose run is not done, or nothing.
@@ -162,6 +165,7 @@ class Hunter {
                         .check_determinism = campaign_.check_determinism,
                         .workers = {request_.jobs, campaign_.patience, campaign_.memory_bytes}};
     for (const auto& scenario : scenarios_) search.scenarios.push_back(&scenario);
+    search.directory = request_.directory;
     search.place_of = [this](std::uint64_t number) { return place_of(campaign_, number).value(); };
     guided_search(
         search, {.next = [this] { return next(); }, .together = scenarios_.size()},
@@ -177,7 +181,7 @@ class Hunter {
                     [this](std::uint64_t number) {
                       const auto place = place_of(campaign_, number).value();
                       return run_place(campaign_, scenarios_[place.scenario], place.seed,
-                                       spare_stacks_);
+                                       request_.directory, spare_stacks_);
                     });
     // A seed that has begun is run with every scenario.
     first_in_order(
@@ -199,7 +203,19 @@ class Hunter {
     for (const auto* each : runs_of_line(run)) state_.simulated += each->simulated;
     count(run, place.scenario);
     if (const auto news = news_of(run); !news.empty()) tell(news);
+    give_up_on_broken_programs();
     return campaign_.until_fail && is_failure(run.verdict);
+  }
+
+  /// A resumed hunt is past that number of runs, and so continues.
+  void give_up_on_broken_programs() {
+    const auto enough = 3 * std::ssize(scenarios_);  // chosen: a JVM's crash loop takes a minute
+    if (state_.runs != enough || broken_runs_ != enough || state_.total == enough) return;
+    is_interrupted_ = true;
+    gave_up_ = format(
+        "the hunt stopped early: a program could not run in any of the first {} runs, so nothing "
+        "was tested",
+        enough);
   }
 
   /// What came back, or a run that tells how its process died.
@@ -224,6 +240,7 @@ class Hunter {
     told_ = since(start_);
     writer_->sync_into(trouble_);
     state_.elapsed = told_;
+    state_.probes_to_reach = coverage_.probes_to_reach();
     state_.probes_reached = coverage_.probes_reached();
     state_.fault_kinds = coverage_.fault_kinds_struck();
     state_.news = news;
@@ -242,6 +259,8 @@ class Hunter {
     if (!is_interrupted_) runs = runs_that_count(campaign_, std::move(runs));
     auto report = report_of(campaign_, runs, *text);
     report.interrupted = is_interrupted_;
+    report.directory = directory;
+    report.gave_up = gave_up_;
     report.probes_are_required = request_.require_probes;
     if (request_.require_probes) {
       report.missing_probes = report.coverage.missing(campaign_, request_.required_probes);
@@ -284,6 +303,8 @@ class Hunter {
   HuntProgress state_;
   Duration told_{};
   bool is_interrupted_ = false;
+  std::int64_t broken_runs_ = 0;
+  std::string gave_up_;
   std::optional<Error> trouble_;
 };
 

@@ -89,6 +89,8 @@ struct HuntReport {
   /// The report pages of example runs, by their path in the hunt's directory.
   std::map<std::string, std::string> run_pages;
   std::int64_t branches = 0;  // of the runs, those that a guided hunt added
+  std::string directory;      // while the hunt runs: where its program journals are
+  std::string gave_up;        // why it interrupted itself; otherwise empty
 };
 
 /// Adds runs to a report. They must come by scenario, then by seed.

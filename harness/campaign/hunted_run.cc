@@ -6,15 +6,6 @@
 
 namespace logquake::scenario {
 
-/// Only what is not zero: most probes are only reached.
-template <class Io>
-static void fields_of(sim::ProbeTally& tally, Io& io) {
-  io.unless_zero("held", tally.held);
-  io.unless_zero("failed", tally.failed);
-  io.unless_zero("least", tally.least);
-  io.unless_zero("most", tally.most);
-}
-
 namespace {
 
 template <class T>
@@ -55,7 +46,9 @@ HuntedRun hunted_run_of(const RunResult& result) {
     run.flows.push_back({flow.kind, flow.from, flow.to, flow.unit, flow.total, flow.delivered,
                          flow.duplicated, flow.lost, flow.stale, flow.pending, flow.removed});
   }
-  if (!run.outcome.empty()) run.command = report.replay_command;
+  // `replay NAME` alone would be refused.
+  const bool needs_flag = report.replay_command.find(" --allow-programs") != std::string::npos;
+  if (!run.outcome.empty() || needs_flag) run.command = report.replay_command;
   if (report.verdict != report::Verdict::passed) {
     run.command = report.replay_command;
     // Verdicts come with a reason; a run without one would not come back from its line.

@@ -18,6 +18,15 @@
 
 namespace logquake::scenario {
 
+/// Only what is not zero: most probes are only reached.
+template <class Io>
+void fields_of(sim::ProbeTally& tally, Io& io) {
+  io.unless_zero("held", tally.held);
+  io.unless_zero("failed", tally.failed);
+  io.unless_zero("least", tally.least);
+  io.unless_zero("most", tally.most);
+}
+
 /// How often an anomaly of one clause was excused in the run.
 struct CountedAnomaly {
   std::string checker;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "harness/campaign/hunt_directory.h"
+#include "harness/campaign/program_runs.h"
 #include "harness/campaign/run_pages.h"
 #include "harness/campaign/stories.h"
 #include "harness/document/document.h"
@@ -218,6 +219,12 @@ Result<HuntReport> merge_hunts(const MergeRequest& request) {
       files.emplace_back(other, std::move(*added));
     }
   }
+  // Guided shards all run the baseline seeds, so they may have the same journal.
+  std::map<std::string, std::string> journals;
+  for (const auto& shard : shards) {
+    for (auto& file : journals_of_hunt(shard.directory)) journals.insert(std::move(file));
+  }
+  files.insert(files.end(), journals.begin(), journals.end());
   files.emplace_back("timings.jsonl", sorted_timings(timings, campaign, runs, report.cpu));
   files.emplace_back("hunt.jsonl", sorted_log(campaign, std::move(runs), text));
   for (auto& file : files_of_report(report)) files.push_back(std::move(file));

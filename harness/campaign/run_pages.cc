@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/campaign/comparison.h"
+#include "harness/campaign/program_runs.h"
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/stored_files.h"
 #include "harness/process/worker_pool.h"
@@ -34,12 +35,14 @@ std::vector<PagedRun> runs_with_pages(const HuntReport& report) {
 }
 
 /// Empty where this build does not repeat the run, as after resuming another build's hunt.
-std::string page_of_example(const Scenario& scenario, const ExampleRun& example) {
+std::string page_of_example(const Scenario& scenario, const ExampleRun& example,
+                            const std::string& directory) {
   const auto name = parse_run_name(example.name);
   if (!name) return {};
   RunRequest request{.seed = name->seed, .strategy = name->strategy, .record = true};
   const auto branch = branch_named(scenario, example.name);
-  auto repeated = run(branch ? *branch : scenario, request).report;
+  auto repeated =
+      rerun_of_hunt(branch ? *branch : scenario, request, directory, example.name).report;
   if (repeated.fingerprint != example.fingerprint) return {};
   repeated.wall = {};  // the same page whichever shard writes it
   return report::html_page(repeated, cited_clauses(repeated, scenario.catalog), {},
@@ -62,7 +65,8 @@ void make_run_pages(HuntReport& report, std::span<const Scenario> scenarios, int
                    .patience = report.campaign.patience,
                    .memory_bytes = report.campaign.memory_bytes * 4},
                   [&](std::uint64_t number) {
-                    return page_of_example(scenarios[runs[number].scenario], runs[number].run);
+                    return page_of_example(scenarios[runs[number].scenario], runs[number].run,
+                                           report.directory);
                   });
   std::uint64_t next = 0;
   pool.run([&] { return next < runs.size() ? std::optional(next++) : std::nullopt; },

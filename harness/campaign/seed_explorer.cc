@@ -6,10 +6,10 @@
 
 #include "harness/campaign/branch_faults.h"
 #include "harness/campaign/hunted_run.h"
+#include "harness/campaign/program_runs.h"
 #include "harness/campaign/state_tracker.h"
 #include "harness/document/json_fields.h"
 #include "harness/run/branch.h"
-#include "harness/run/determinism.h"
 #include "harness/scenario/content_hash.h"
 #include "sim/base/format.h"
 
@@ -107,9 +107,11 @@ class SeedExplorer {
     RunRequest request{.seed = request_.seed, .strategy = strategy_, .count_facts = true};
     request.spare_stacks = request_.spare_stacks;
     request.watch = [&tracker](sim::Simulation& simulation) { tracker.watch(simulation); };
+    ProgramJournal journal;
     auto result =
-        request_.check_determinism ? run_twice(scenario, request) : run(scenario, request);
+        run_in_hunt(scenario, request, {request_.first_seed, request_.check_determinism}, journal);
     ObservedRun observed{named_run(result, branch), {}, {}};
+    keep_journal(scenario, journal, request_.directory, observed.run);
     // Up to its last added fault a branch has only states that were seen, so new ones come later.
     std::vector<ReachedState> fresh;
     for (const auto& reached : tracker.states()) {
@@ -152,6 +154,8 @@ class SeedExplorer {
       }
       name.content_hash = content_hash_of(document);
     }
+    if (report.verdict == report::Verdict::nondeterministic)
+      report.replay_command += " --check-determinism";
     report.name = to_string(name);
     auto hunted = hunted_run_of(result);
     hunted.added_steps = std::ssize(branch.assignments);

@@ -22,7 +22,9 @@ struct SeedExploration {
   /// The states that are not new. Null for a seed of the baseline, which is not branched.
   const std::set<std::uint64_t>* baseline = nullptr;
   sim::SpareStacks* spare_stacks = nullptr;
-  RunIsolator isolate;  // empty: all runs are made in this process
+  RunIsolator isolate;           // empty: all runs are made in this process
+  std::uint64_t first_seed = 1;  // these two as in GuidedSearch
+  std::string directory{};
 };
 
 /// Blocks for all runs, and stops at the first that fails. Returns the seed's line of hunt.jsonl;

@@ -3,11 +3,13 @@
 #include <map>
 #include <vector>
 
+#include "harness/campaign/program_runs.h"
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/branch.h"
 #include "harness/run/runner.h"
+#include "harness/scenario/program_tables.h"
 #include "reports/plain_text.h"
 #include "reports/text/text_report.h"
 #include "sim/base/format.h"
@@ -27,6 +29,10 @@ void tell_stories(HuntReport& report, std::span<const Scenario> scenarios, int j
   for (auto& failure : report.failures) {
     if (told.size() == most_stories) break;
     if (failure.cheapest.events == 0) continue;
+    // Its message has the first difference, which one run alone does not show.
+    if (failure.verdict == report::Verdict::nondeterministic &&
+        has_programs(scenarios[failure.scenario].document))
+      continue;
     if (first_of_run.emplace(failure.cheapest.name, told.size()).second) told.push_back(&failure);
   }
   // What is recorded takes room of its own: a failure is told even where hunting it was a squeeze.
@@ -42,7 +48,8 @@ void tell_stories(HuntReport& report, std::span<const Scenario> scenarios, int j
                     request.record = true;
                     const auto& hunted = scenarios[failure.scenario];
                     const auto branch = branch_named(hunted, failure.cheapest.name);
-                    auto result = run(branch ? *branch : hunted, request);
+                    auto result = rerun_of_hunt(branch ? *branch : hunted, request,
+                                                report.directory, failure.cheapest.name);
                     result.report.wall = {};  // the same story whoever tells it
                     const auto* catalog = scenarios[failure.scenario].catalog;
                     return report::text_report(result.report,

@@ -131,6 +131,23 @@ Result<std::vector<VariedValues>> configurations_of(const std::vector<std::strin
   return all;
 }
 
+void notice_swarm_overrides(const Scenario& scenario, const std::vector<std::string>& assignments,
+                            Problems& problems) {
+  for (const auto& assignment : assignments) {
+    const auto key = varied_key(assignment);
+    const auto replaces = [&key](const SwarmSetting& drawn) {
+      return drawn.chance.numerator != 0 &&
+             (is_key_within(drawn.key, key) || is_key_within(key, drawn.key));
+    };
+    const auto drawn = std::ranges::find_if(scenario.swarm.settings, replaces);
+    if (drawn == scenario.swarm.settings.end()) continue;
+    problems.notice(
+        drawn->place,
+        format("[swarm] overrides --set {} in some seeds; to keep your value, add --set {}", key,
+               joined(swarm_pins(scenario.swarm, {assignment}), " --set ")));
+  }
+}
+
 std::vector<std::string> swarm_pins(const Swarm& swarm,
                                     const std::vector<std::string>& assignments) {
   std::vector<std::string> pins;

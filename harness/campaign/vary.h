@@ -38,4 +38,8 @@ std::string configuration_label(const Campaign& campaign, std::size_t scenario);
 /// "orders [acks=1]"; only the name where nothing is varied.
 std::string name_with_values(const CampaignScenario& scenario);
 
+/// Adds a notice for each of the assignments whose value [swarm] replaces in some seeds.
+void notice_swarm_overrides(const Scenario& scenario, const std::vector<std::string>& assignments,
+                            Problems& problems);
+
 }  // namespace logquake::scenario

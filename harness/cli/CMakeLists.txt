@@ -24,6 +24,7 @@ add_library(logquake_cli
   manual_command.cc
   merge_command.cc
   named_run.cc
+  program_gate.cc
   regressions_command.cc
   replay_command.cc
   run_command.cc

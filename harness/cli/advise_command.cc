@@ -6,6 +6,7 @@
 #include "harness/cli/commands.h"
 #include "harness/cli/destination.h"
 #include "harness/cli/interruption.h"
+#include "harness/cli/program_gate.h"
 #include "harness/cli/status_line.h"
 #include "harness/document/document_secrets.h"
 #include "reports/plain_text.h"
@@ -62,7 +63,7 @@ int advise_command(const Settings& settings, const Catalog& catalog) {
   const auto request = advice_request(*arguments);
   if (!request) return bad_input(request.error().message);
   auto scenario = load(settings, catalog);
-  if (!scenario) return exit_bad_input;
+  if (!scenario || !can_start_programs(*scenario)) return exit_bad_input;
   if (scenario->journal)
     return bad_input("advise: expected a scenario with workloads, found a served session");
   const auto* faults = scenario->document.find("faults");

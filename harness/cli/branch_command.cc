@@ -8,6 +8,7 @@
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/named_run.h"
+#include "harness/cli/program_gate.h"
 #include "harness/document/document_secrets.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/branch.h"
@@ -122,7 +123,8 @@ int branch_command(const Settings& settings, const Catalog& catalog) {
   if (settings.at.empty() || settings.faults.empty())
     return bad_input("branch: --at and --fault are required (see `logquake branch --help`)");
   const auto named = find_named_run("branch", settings.subject, catalog);
-  if (!named) return exit_bad_input;
+  if (!named || !can_start_programs(named->scenario, named->files.scenario_path()))
+    return exit_bad_input;
   const auto secrets = secrets_of(named->scenario.document, settings.faults);
   const auto refuse = [&secrets](const std::string& why) {
     return bad_input("branch: " + secrets.hide(why));

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <optional>
 #include <utility>
 
 #include "harness/cli/commands.h"
@@ -14,6 +15,7 @@
 #include "harness/cli/flags.h"
 #include "harness/cli/help.h"
 #include "harness/document/suggestion.h"
+#include "harness/run/allow_programs.h"
 #include "harness/run/runner.h"
 #include "reports/secrets/hidden_passwords.h"
 #include "sim/base/format.h"
@@ -166,6 +168,8 @@ int parse_and_run(int argc, char** argv, const Catalog& catalog, std::string_vie
   for (const auto& command : commands) {
     if (!app.got_subcommand(std::string(command.name))) continue;
     settings.command = command.name;
+    std::optional<AllowPrograms> permission;
+    if (settings.allow_programs) permission.emplace();
     return told(command.run(settings, catalog));
   }
   return exit_harness_trouble;

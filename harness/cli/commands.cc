@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "harness/campaign/vary.h"
 #include "reports/text/text_report.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -53,6 +54,7 @@ std::optional<Scenario> load(const Settings& settings, const Catalog& catalog) {
                                  .defects = settings.defects,
                                  .is_checked = settings.command == "check"},
                                 problems);
+  if (scenario) notice_swarm_overrides(*scenario, settings.sets, problems);
   for (auto notice : problems.notices()) {
     notice.message = "notice: " + notice.message;
     print_error(to_string(notice) + "\n");

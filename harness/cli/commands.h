@@ -83,7 +83,8 @@ struct KeptRun {
   std::optional<sim::Strategy> strategy;
   std::optional<std::uint64_t> expected_fingerprint;  // of the run that is replayed
   std::optional<report::Verdict> expected_verdict{};
-  bool has_other_scenario = false;  // than that run had
+  bool has_other_scenario = false;                  // than that run had
+  const ProgramJournal* program_journal = nullptr;  // of that run
 };
 int run_and_keep(const Scenario& scenario, const KeptRun& kept, const Settings& settings);
 

@@ -7,6 +7,7 @@
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/named_run.h"
+#include "harness/cli/program_gate.h"
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/page_views.h"
 #include "harness/inspect/run_comparison.h"
@@ -161,9 +162,12 @@ int diff_command(const Settings& settings, const Catalog& catalog) {
   const auto arguments = read_arguments(settings);
   if (!arguments) return exit_bad_input;
   const auto patience = arguments->patience.value_or(1h);
-  const auto one = find_named_run("diff", settings.subject, catalog);
-  const auto other = one ? find_named_run("diff", settings.other, catalog) : std::nullopt;
+  auto one = find_named_run("diff", settings.subject, catalog);
+  auto other = one ? find_named_run("diff", settings.other, catalog) : std::nullopt;
   if (!one || !other) return exit_bad_input;
+  for (auto* named : {&*one, &*other}) {
+    if (!named->has_trace() && !can_replay_programs(*named)) return exit_bad_input;
+  }
   auto first = recorded(*one, patience);
   auto second = recorded(*other, patience);
   for (const auto* report : {&first, &second}) {

@@ -9,6 +9,7 @@
 #include "harness/campaign/hunt.h"
 #include "harness/campaign/hunt_directory.h"
 #include "harness/campaign/merge.h"
+#include "harness/campaign/program_runs.h"
 #include "harness/campaign/vary.h"
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
@@ -16,10 +17,12 @@
 #include "harness/cli/hunt_output.h"
 #include "harness/cli/hunt_progress.h"
 #include "harness/cli/interruption.h"
+#include "harness/cli/program_gate.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/inspect/stored_files.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/default_mix.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/shrink/document_path.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -57,7 +60,8 @@ class HuntArguments {
   /// False after telling what is wrong.
   bool read(AskedHunt& asked) {
     return read_directory(asked) && read_request(asked) && read_shard(asked) &&
-           read_scenarios(asked) && read_gate(asked) && read_guidance(asked);
+           read_scenarios(asked) && read_gate(asked) && read_guidance(asked) &&
+           read_programs(asked);
   }
 
  private:
@@ -195,6 +199,7 @@ class HuntArguments {
           std::ranges::transform(values, values.begin(), report::without_secrets);
           return fail(format("--vary: cannot run {} with {}", name, joined(values)));
         }
+        notice_swarm_overrides(*scenario, settings_.sets, problems);
         for (auto notice : problems.notices()) {
           notice.message = "notice: " + notice.message;
           if (printed.insert(name + notice.message).second) print_error(to_string(notice) + "\n");
@@ -283,6 +288,19 @@ class HuntArguments {
           format("--guided: {} has no random faults to aim: expected [faults] with a mix such as "
                  "\"crash, network\"",
                  scenario.asked_for));
+    }
+    return true;
+  }
+
+  bool read_programs(AskedHunt& asked) const {
+    const auto files = scenario_file_names(asked.scenarios.size());
+    for (std::size_t at = 0; at < files.size(); ++at) {
+      if (!has_programs(asked.scenarios[at].document)) continue;
+      const auto stored =
+          settings_.subjects.empty() ? format("{}/{}", asked.request.directory, files[at]) : "";
+      if (!can_start_programs(asked.scenarios[at], stored)) return false;
+      if (settings_.patience.empty() && !asked.request.resume)
+        asked.campaign.patience = patience_with_programs;
     }
     return true;
   }

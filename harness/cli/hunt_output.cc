@@ -34,8 +34,10 @@ int tell_hunt(const HuntReport& report, const std::string& directory, const Sett
                 : format("{0}/hunt.json\n{0}/hunt.html\n", directory) +
                       to_text(report, settings.coverage));
   if (settings.annotations == "github") annotate_for_github(report, is_json);
+  if (!report.gave_up.empty()) print_error(format("logquake: {}\n", report.gave_up));
   if (report.interrupted) {
-    print_error(format("logquake: continue with `logquake hunt --resume {}`\n", directory));
+    print_error(format("logquake: continue with `logquake hunt --resume {}{}`\n", directory,
+                       settings.allow_programs ? " --allow-programs" : ""));
   }
   const int code = exit_code_of(report);
   // A hunt keeps no run whole: whoever wants to see what broke has to be told how.

@@ -9,6 +9,7 @@
 
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/program_gate.h"
 #include "harness/document/document.h"
 #include "harness/document/suggestion.h"
 #include "harness/lesson/class_report.h"
@@ -17,6 +18,7 @@
 #include "harness/lesson/lesson_text.h"
 #include "harness/lesson/new_lesson.h"
 #include "harness/lesson/repair.h"
+#include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -141,6 +143,7 @@ class Lecture {
     Problems problems(lesson.name);
     const auto scenario = scenario_of(lesson, {}, catalog_, problems);
     if (!scenario) return bad_file(problems);
+    if (!can_start_programs(*scenario)) return exit_bad_input;
     const auto shown = run_into({&*scenario, lesson.lesson.seed, &lesson.lesson.stations},
                                 places.start, page_of(lesson, std::string(1, *answer)));
     if (!shown) return harness_trouble(shown.error().message);
@@ -188,6 +191,7 @@ class Lecture {
   /// `start` is how the learner found the scenario.
   int judge(const ShelvedLesson& lesson, const LessonPlaces& places, const Scenario& scenario,
             const Scenario& start) {
+    if (!can_start_programs(scenario)) return exit_bad_input;
     std::vector<LessonRun> runs;
     for (std::uint64_t more = 0; more < seeds_of_a_check; ++more)
       runs.push_back({&scenario, lesson.lesson.seed + more});
@@ -282,6 +286,12 @@ int test_lessons(const std::vector<std::string>& files, const Settings& settings
     auto lesson = read_lesson_file(path, name, problems);
     if (!lesson) return bad_file(problems);
     lessons.push_back(std::move(*lesson));
+  }
+  for (const auto& lesson : lessons) {
+    if (!has_programs(lesson.document)) continue;
+    Problems ignored(lesson.name);  // prove_lessons() reports them
+    const auto scenario = scenario_of(lesson, {}, catalog, ignored);
+    if (scenario && !can_start_programs(*scenario)) return exit_bad_input;
   }
   constexpr std::uint64_t usual_seeds = 3;  // chosen: all lessons within a minute on two cores
   const auto seeds =

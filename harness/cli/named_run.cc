@@ -6,12 +6,14 @@
 
 #include "harness/campaign/hunt_directory.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/program_gate.h"
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
 #include "harness/document/text_files.h"
 #include "harness/inspect/report_reader.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/inspect/stored_files.h"
+#include "harness/inspect/stored_journal.h"
 #include "harness/lesson/lesson_shelf.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/branch.h"
@@ -91,6 +93,40 @@ std::string session_in(const std::string& text) {
              : "";
 }
 
+RunFiles run_files_in(const std::string& directory) {
+  return {directory, "scenario.toml", std::string(program_journal_file)};
+}
+
+bool is_program_journal(const std::filesystem::path& path) {
+  std::error_code ignored;
+  return (path.filename() == program_journal_file ||
+          is_hunt_journal_name(path.filename().string())) &&
+         std::filesystem::is_regular_file(path, ignored);
+}
+
+std::optional<NamedRun> run_of_journal(std::string_view command, const std::filesystem::path& path,
+                                       const Catalog& catalog) {
+  const bool is_of_hunt = path.filename() != program_journal_file;
+  std::error_code ignored;
+  const auto folder = std::filesystem::absolute(path, ignored).parent_path();
+  const auto directory =
+      std::filesystem::proximate(is_of_hunt ? folder / ".." : folder, ignored).string();
+  if (!is_of_hunt) return find_named_run(command, directory, catalog);
+  std::string token;
+  if (const auto text = read_hunt_file(directory, "hunt.jsonl")) {
+    // run_of_hunt() reports a damaged log.
+    static_cast<void>(parse_hunt_log(*text, [&](const HuntedRun& logged) {
+      if (hunt_journal_file(logged.name).ends_with("/" + path.filename().string()))
+        token = logged.name;
+    }));
+  }
+  if (!token.empty()) return run_of_hunt(directory, token, catalog);
+  bad_input(
+      format("{}: {}: {}/hunt.jsonl has no such run; a journal needs the directory of its hunt",
+             command, path.string(), directory));
+  return std::nullopt;
+}
+
 std::optional<NamedRun> served_run(const std::string& session, const Catalog& catalog) {
   // Its true name: store/latest is about to mean the replay.
   std::error_code ignored;
@@ -108,6 +144,7 @@ std::optional<NamedRun> served_run(const std::string& session, const Catalog& ca
     warn("the journal is incomplete: only the recorded part of the session is replayed");
   auto name = name_for(*scenario, seed, strategy_for(*scenario, seed));
   NamedRun run{std::move(name), std::move(*scenario), std::nullopt};
+  run.files = run_files_in(folder);
   run.served_fingerprint = run.scenario.journal->fingerprint;
   run.recording.fingerprint = run.served_fingerprint;
   // A journal that ends early replays less than was judged.
@@ -125,12 +162,14 @@ std::optional<std::uint64_t> NamedRun::expected_fingerprint() const {
 }
 
 bool names_a_run(const std::string& text) {
-  return looks_like_run_name(text) || is_directory(text) || !session_in(text).empty();
+  return looks_like_run_name(text) || is_directory(text) || !session_in(text).empty() ||
+         is_program_journal(text);
 }
 
 std::optional<NamedRun> find_named_run(std::string_view command, const std::string& text,
                                        const Catalog& catalog) {
   if (const auto session = session_in(text); !session.empty()) return served_run(session, catalog);
+  if (is_program_journal(text)) return run_of_journal(command, text, catalog);
   std::string token = text;
   std::optional<StoredRun> stored;
   if (is_directory(text) && is_hunt(text)) {
@@ -188,6 +227,7 @@ std::optional<NamedRun> find_named_run(std::string_view command, const std::stri
   if (!scenario) return std::nullopt;
   NamedRun found{*name, std::move(*scenario), std::nullopt};
   if (stored) {
+    found.files = run_files_in(text);
     found.recording = recording_of(stored->report.verdict, stored->report.fingerprint);
     found.stored = std::move(stored->report);
     found.stored->threads = found.scenario.kit->threads();
@@ -197,13 +237,14 @@ std::optional<NamedRun> find_named_run(std::string_view command, const std::stri
 }
 
 Result<report::RunReport> recorded(const NamedRun& named, Duration patience) {
-  if (named.stored && !named.stored->facts.empty()) return *named.stored;
+  if (named.has_trace()) return *named.stored;
   const auto work = [&named] {
     RunRequest request;
     request.seed = named.name.seed;
     request.strategy = named.name.strategy;
     request.record = true;
-    auto report = run(named.scenario, request).report;
+    auto report =
+        run(named.scenario, request, replay_unless_allowed(named.program_journal.get())).report;
     note_change(named.recording, report);
     std::string trace;
     for (const auto& fact : report.facts) trace += report::trace_line(fact) + "\n";
@@ -267,6 +308,7 @@ std::optional<NamedRun> run_of_hunt(const std::string& directory, const std::str
   if (auto branch = branch_named(*scenario, token)) scenario = std::move(branch);
   name->sets = scenario->sets;
   NamedRun named{std::move(*name), std::move(*scenario), std::nullopt, std::nullopt, recording};
+  named.files = {directory, files[*place], hunt_journal_file(token)};
   note_changed_scenario(named);
   return named;
 }

@@ -1,6 +1,7 @@
 // A run that is there already, by its name (lq1:...) or by its directory.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,15 +13,30 @@
 
 namespace logquake::scenario {
 
+class ProgramJournal;
+
+/// Where a run is stored. All empty for a run that is known only by its name.
+struct RunFiles {
+  std::string directory{};
+  std::string scenario{};
+  std::string program_journal{};
+
+  std::string scenario_path() const { return directory.empty() ? "" : directory + "/" + scenario; }
+};
+
 struct NamedRun {
   RunName name;
   Scenario scenario;
   std::optional<report::RunReport> stored;  // of a run directory, with the facts that were kept
   std::optional<std::uint64_t> served_fingerprint{};  // of the session whose journal this is
   report::Recording recording{};                      // of any kind of directory
+  RunFiles files{};
+  std::shared_ptr<const ProgramJournal> program_journal{};  // see can_replay_programs()
 
   /// The fingerprint that a replay must have, where one was recorded: the process may have died.
   std::optional<std::uint64_t> expected_fingerprint() const;
+  /// Whether recorded() can do without a run.
+  bool has_trace() const { return stored && !stored->facts.empty(); }
 };
 
 /// Whether the text can only be meant as a run: a directory, or a token.

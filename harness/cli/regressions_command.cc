@@ -4,6 +4,7 @@
 
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/program_gate.h"
 #include "harness/inspect/report_reader.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/regression.h"
@@ -51,7 +52,7 @@ std::optional<std::vector<Kept>> load_all(const std::string& folder, const Catal
     effective.sets = regression.sets;
     effective.defects = regression.defects;
     auto scenario = load(effective, catalog);
-    if (!scenario) {
+    if (!scenario || !can_start_programs(*scenario)) {
       print_error(format("logquake: regression \"{}\" of {}/{} cannot be run\n", regression.name,
                          folder, regressions_file));
       good = false;

@@ -7,6 +7,7 @@
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/named_run.h"
+#include "harness/cli/program_gate.h"
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
 #include "harness/inspect/cited_clauses.h"
@@ -43,7 +44,8 @@ int tell_around(const NamedRun& named, const Arguments& arguments, const Setting
     request.record = true;
     request.keep = sim::Level::trace;
     request.watch = [&witness](sim::Simulation& simulation) { witness.watch(simulation); };
-    auto replayed = run(named.scenario, request);
+    auto replayed =
+        run(named.scenario, request, replay_unless_allowed(named.program_journal.get()));
     note_change(named.recording, replayed.report);
     const auto story = witness.story(replayed);
     if (!story) return "?" + format("replay --around: {}", story.error().message);
@@ -68,13 +70,13 @@ int break_at(const NamedRun& named, sim::EventId event, const Settings& settings
     if (is_debugged()) return;
     print_error(
         format("logquake: no debugger is attached, so the run continues; to stop here:\n  gdb -ex "
-               "run --args logquake replay '{}' --break-at {}\n(`up` leads to the program's own "
+               "run --args logquake replay '{}' --break-at {}{}\n(`up` leads to the program's own "
                "code; `break logquake_break_at` stops here too)\n",
-               settings.subject, event));
+               settings.subject, event, settings.allow_programs ? " --allow-programs" : ""));
   });
   auto request = request_for(named);
   request.watch = [&point](sim::Simulation& simulation) { point.watch(simulation); };
-  auto result = run(named.scenario, request);
+  auto result = run(named.scenario, request, replay_unless_allowed(named.program_journal.get()));
   note_change(named.recording, result.report);
   if (!point.was_hit()) {
     return bad_input(
@@ -108,6 +110,11 @@ int replay_command(const Settings& settings, const Catalog& catalog) {
     return bad_input("replay: expected one of --trace, --around and --break-at at a time");
   auto named = find_named_run("replay", settings.subject, catalog);
   if (!named) return exit_bad_input;
+  // A journal always agrees with itself.
+  if (settings.check_determinism &&
+      !can_start_programs(named->scenario, named->files.scenario_path()))
+    return exit_bad_input;
+  if (!can_replay_programs(*named)) return exit_bad_input;
   if (arguments->around) return tell_around(*named, *arguments, settings);
   if (arguments->break_at) return break_at(*named, *arguments->break_at, settings);
   KeptRun kept;
@@ -116,6 +123,7 @@ int replay_command(const Settings& settings, const Catalog& catalog) {
   kept.expected_fingerprint = named->expected_fingerprint();
   kept.expected_verdict = named->recording.verdict;
   kept.has_other_scenario = named->recording.has_other_scenario;
+  kept.program_journal = named->program_journal.get();
   return run_and_keep(named->scenario, kept, settings);
 }
 

@@ -10,6 +10,7 @@
 #include "harness/cli/commands.h"
 #include "harness/cli/destination.h"
 #include "harness/cli/interruption.h"
+#include "harness/cli/program_gate.h"
 #include "harness/document/document_secrets.h"
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/missing_facts.h"
@@ -21,7 +22,9 @@
 #include "harness/process/worker_pool.h"
 #include "harness/run/determinism.h"
 #include "harness/run/failure.h"
+#include "harness/run/program_difference.h"
 #include "harness/scenario/fault_reader.h"
+#include "harness/scenario/program_tables.h"
 #include "reports/machine/json_report.h"
 #include "reports/plain_text.h"
 #include "reports/text/text_report.h"
@@ -80,6 +83,56 @@ void compare(const KeptRun& kept, const Scenario& scenario, const RunRequest& re
                        found, report::hex(again.report.fingerprint));
 }
 
+/// Runs or replays the programs, and explains a result other than the recorded one.
+RunResult run_with_programs(const Scenario& scenario, const RunRequest& request,
+                            const KeptRun& kept, bool check_determinism, ProgramJournal& journal) {
+  auto journals = replay_unless_allowed(kept.program_journal);
+  if (journals.replay == nullptr) journals.record = &journal;
+  auto result = run(scenario, request, journals);
+  auto& report = result.report;
+  const bool has_changed =
+      kept.expected_fingerprint.value_or(report.fingerprint) != report.fingerprint;
+  const bool was_nondeterministic = kept.expected_verdict == report::Verdict::nondeterministic;
+  if (journals.replay != nullptr) {
+    if (was_nondeterministic && !has_changed) {
+      report.stop = format(
+          "the journal holds the first of two runs that differed; by itself its verdict is {}",
+          name_of(report.verdict));
+      report.verdict = report::Verdict::nondeterministic;
+      report.replay_command += " --check-determinism";
+    }
+    return result;
+  }
+  if (check_determinism || has_changed || was_nondeterministic)
+    verify_by_repeating(scenario, request, journal, report);
+  if (kept.program_journal == nullptr || report.verdict == report::Verdict::nondeterministic)
+    return result;
+  if (const auto difference =
+          first_difference(*kept.program_journal, journal, secrets_of(scenario.document))) {
+    print_error(
+        format("logquake: a program, a file that it reads, or the computer has changed since the "
+               "recording; {}\n",
+               difference->text("recorded", "now")));
+  }
+  return result;
+}
+
+/// Performs the run. `files` gets what it leaves besides its trace and report.
+RunResult perform_kept_run(const Scenario& scenario, const RunRequest& request, const KeptRun& kept,
+                           bool check_determinism, std::vector<NamedFile>& files) {
+  if (has_programs(scenario.document)) {
+    ProgramJournal journal;
+    auto result = run_with_programs(scenario, request, kept, check_determinism, journal);
+    // All of a replayed journal is kept, also what a diverging replay did not reach.
+    const auto* replayed = replay_unless_allowed(kept.program_journal).replay;
+    files.emplace_back(program_journal_file, (replayed != nullptr ? *replayed : journal).encode());
+    return result;
+  }
+  auto result = check_determinism ? run_twice(scenario, request) : run(scenario, request);
+  compare(kept, scenario, request, result.report);
+  return result;
+}
+
 /// What is left of a run whose process did not come to its end.
 RunResult dead_run(const Scenario& scenario, const KeptRun& kept, const sim::Strategy& strategy,
                    const std::string& last_words, bool is_interrupted) {
@@ -128,9 +181,8 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
       request.on_fact = [&trace](const sim::RecordedFact& fact) { (*trace)->add(fact); };
     }
     request.on_message = [&messages](const auto& message) { (*messages)->add(message); };
-    auto result =
-        settings.check_determinism ? run_twice(scenario, request) : run(scenario, request);
-    compare(kept, scenario, request, result.report);
+    std::vector<NamedFile> others;
+    auto result = perform_kept_run(scenario, request, kept, settings.check_determinism, others);
     note_change(recording, result.report);
     if (const auto closed = (*trace)->close(); !closed) return trouble_of(closed.error());
     if (const auto closed = (*messages)->close(); !closed) return trouble_of(closed.error());
@@ -138,8 +190,8 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
     if (const auto read = read_missing_facts(files.trace(), request.keep, result.report, needed);
         !read)
       return trouble_of(read.error());
-    if (const auto written = files.keep_with(files_beside_trace(scenario, result, page)); !written)
-      return trouble_of(written.error());
+    for (auto& file : files_beside_trace(scenario, result, page)) others.push_back(std::move(file));
+    if (const auto written = files.keep_with(others); !written) return trouble_of(written.error());
     return static_cast<char>(exit_code_of(result.report.verdict)) +
            told_run(settings, result.report, destination.path(), scenario.catalog);
   };
@@ -255,7 +307,8 @@ int run_command(const Settings& settings, const Catalog& catalog) {
   kept.seed = arguments->seed.value_or(kept.seed);
   kept.strategy = arguments->strategy;
   const auto scenario = load(settings, catalog);
-  return scenario ? run_and_keep(*scenario, kept, settings) : exit_bad_input;
+  if (!scenario || !can_start_programs(*scenario)) return exit_bad_input;
+  return run_and_keep(*scenario, kept, settings);
 }
 
 }  // namespace logquake::scenario

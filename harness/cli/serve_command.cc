@@ -7,6 +7,7 @@
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/destination.h"
+#include "harness/cli/program_gate.h"
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
 #include "harness/inspect/cited_clauses.h"
@@ -77,7 +78,7 @@ int serve_command(const Settings& settings, const Catalog& catalog) {
     fit_replication(named.sets);
   }
   const auto platform = load(named, catalog);
-  if (!platform) return exit_bad_input;
+  if (!platform || !can_start_programs(*platform)) return exit_bad_input;
 
   Destination destination;
   if (const int code = destination.claim(settings.out, platform->name); code != 0) return code;

@@ -73,6 +73,7 @@ struct Settings {
   std::vector<std::string> faults{};  // that `branch` adds
   bool guided = false;
   std::vector<std::string> varied;  // each --vary
+  bool allow_programs = false;
 };
 
 /// Seeds A to B, both included; without an end a hunt counts up.

@@ -2,16 +2,19 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "harness/campaign/program_runs.h"
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/destination.h"
 #include "harness/cli/interruption.h"
 #include "harness/cli/named_run.h"
+#include "harness/cli/program_gate.h"
 #include "harness/cli/status_line.h"
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/process/worker_pool.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/shrink/shrink.h"
 #include "harness/shrink/shrunk_story.h"
 #include "sim/base/format.h"
@@ -72,8 +75,14 @@ std::string to_json(const Shrunk& shrunk, const std::string& directory) {
   return out.dump(2, ' ', false, OrderedJson::error_handler_t::replace) + "\n";
 }
 
-ShrinkRequest request_for(const Arguments& arguments) {
+ShrinkRequest request_for(const Arguments& arguments, const Scenario& scenario) {
   ShrinkRequest request;
+  if (has_programs(scenario.document)) {
+    // Chosen: 30 runs of a JVM, which are enough to find the faults that matter.
+    request.most_cpu = 300s;
+    request.time = patience_with_programs;
+    request.patience = patience_with_programs;
+  }
   request.jobs = arguments.jobs_or_all();
   request.time = arguments.time.value_or(request.time);
   request.most_cpu = arguments.cpu.value_or(request.most_cpu);
@@ -84,7 +93,8 @@ ShrinkRequest request_for(const Arguments& arguments) {
 /// The whole of it, told and written in a child: the failure may be the death of its process.
 Status keep(const Shrunk& shrunk, const Catalog& catalog, const std::string& path,
             report::PageSize size, std::string& story) {
-  constexpr Duration patience = 300s;  // chosen: a dozen runs, recorded
+  // Chosen: a dozen runs, recorded.
+  const Duration patience = has_programs(shrunk.scenario.document) ? patience_with_programs : 300s;
   const auto told = run_in_child(
       [&] {
         const auto files = files_of_shrunk(shrunk, catalog, size);
@@ -106,7 +116,8 @@ Status keep(const Shrunk& shrunk, const Catalog& catalog, const std::string& pat
 int shrink_run(const std::string& subject, const std::string& path, const Settings& settings,
                const Catalog& catalog, std::string& told) {
   const auto named = find_named_run("shrink", subject, catalog);
-  if (!named) return exit_bad_input;
+  if (!named || !can_start_programs(named->scenario, named->files.scenario_path()))
+    return exit_bad_input;
   Destination destination;
   if (const int code = destination.claim(path, named->scenario.name + "-shrunk"); code != 0)
     return code;
@@ -119,7 +130,7 @@ int shrink_into(const NamedRun& named, const std::string& path, const Settings& 
                 const Catalog& catalog, std::string& told) {
   const auto arguments = read_arguments(settings);
   if (!arguments) return exit_bad_input;
-  auto request = request_for(*arguments);
+  auto request = request_for(*arguments, named.scenario);
   const auto secrets = secrets_of(named.scenario.document);
   request.asked_for = path + "/scenario.toml";
 

@@ -7,6 +7,7 @@
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/named_run.h"
+#include "harness/cli/program_gate.h"
 #include "harness/run/seed_choices.h"
 #include "reports/plain_text.h"
 #include "reports/story/way_story.h"
@@ -104,6 +105,7 @@ int why_command(const Settings& settings, const Catalog& catalog) {
   auto named = asked_run(settings, *arguments, catalog);
   if (!named) return exit_bad_input;
   if (named->stored && lacks_ways(*named->stored)) named->stored.reset();
+  if (!named->has_trace() && !can_replay_programs(*named)) return exit_bad_input;
   const auto report = recorded(*named, arguments->patience.value_or(1h));
   if (!report) return harness_trouble(format("why: {}", report.error().message));
   if (report->facts.empty())

@@ -16,6 +16,7 @@ struct DocumentTexts {
 
   void add(std::string_view key, const Value& value) {
     for (const auto& element : value.elements()) add(key, element);
+    if (key == "command") add_options(value.elements());
     for (const auto& entry : value.entries()) {
       // A session must read the same live and replayed, and live its journal is still empty.
       if (entry.key != journal_key) add(entry.key, entry.value);
@@ -25,6 +26,16 @@ struct DocumentTexts {
       texts.push_back(assignments.emplace_back(format("{} = {}", key, canonical_text(value))));
     } else {
       texts.push_back(value.text());
+    }
+  }
+
+  /// ["--password", "x"]: the option and its value are separate words.
+  void add_options(const std::vector<Value>& words) {
+    for (std::size_t at = 1; at < words.size(); ++at) {
+      const auto& option = words[at - 1].text();
+      const bool is_secret = option.starts_with('-') && option.find('=') == std::string::npos &&
+                             report::is_secret_name(option);
+      if (is_secret && !words[at].text().starts_with('-')) add("password", words[at]);
     }
   }
 };

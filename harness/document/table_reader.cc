@@ -172,6 +172,11 @@ std::string TableReader::choice(std::string_view key, const std::vector<std::str
           std::strtod(each.c_str(), nullptr) == std::strtod(number->text().c_str(), nullptr))
         return each;
     }
+    // The parser spells 4.2 with 17 digits.
+    auto shortest = format("{}", std::strtod(number->text().c_str(), nullptr));
+    if (number->text() == shortest + ".0") shortest = number->text();
+    fail(key, format("unknown value {}; expected one of {}", shortest, quoted_list(choices)));
+    return std::string(otherwise);
   }
   const auto found = optional_text(key);
   if (!found) return std::string(otherwise);

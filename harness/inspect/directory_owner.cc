@@ -10,6 +10,7 @@
 #include "harness/document/problems.h"
 #include "harness/document/text_files.h"
 #include "harness/inspect/directory_claim.h"
+#include "harness/inspect/stored_journal.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -59,8 +60,10 @@ std::set<std::string> own_names_in(const fs::path& directory) {
   const std::string journal(journal_file);
   if (is_stamped(json_in(directory / "result.json"))) {
     names = {"result.json", "plan.toml", "report.html", "trace.jsonl", "messages.jsonl"};
+    names.emplace(program_journal_file);
     const auto title = first_line_in(directory / "story.md");  // of `shrink`
-    if (title.starts_with("# ") && title.find(" breaks ") != std::string::npos)
+    if (title.starts_with("# ") && (title.find(" violates ") != std::string::npos ||
+                                    title.find(" breaks ") != std::string::npos))
       names.insert("story.md");
   } else if (is_stamped(
                  nlohmann::json::parse(first_line_in(directory / "hunt.jsonl"), nullptr, false))) {
@@ -75,7 +78,7 @@ std::set<std::string> own_names_in(const fs::path& directory) {
     while (add_scenario_files(directory, format("example-{}.toml", number), names)) ++number;
     return names;
   } else if (first_line_in(directory / journal).starts_with("logquake journal")) {
-    names = {journal, "verdict.json"};
+    names = {journal, "verdict.json", std::string(program_journal_file)};
   } else {
     const auto exam = json_in(directory / "exam.json");
     const bool is_exam = exam.is_array() && !exam.empty() && exam[0].contains("as_expected");
@@ -91,10 +94,11 @@ std::vector<fs::path> sorted_entries_of(const fs::path& directory, std::error_co
   return entries;
 }
 
-std::optional<std::string> foreign_story_in(const fs::path& stories) {
+std::optional<std::string> foreign_file_in(const fs::path& folder,
+                                           bool (*is_own)(const std::string&)) {
   std::error_code trouble;
-  for (const auto& path : sorted_entries_of(stories, trouble)) {
-    if (!is_story_name(path.filename().string())) return path.filename().string();
+  for (const auto& path : sorted_entries_of(folder, trouble)) {
+    if (!is_own(path.filename().string())) return path.filename().string();
   }
   return std::nullopt;
 }
@@ -111,8 +115,10 @@ std::optional<std::string> foreign_entry_in(const fs::path& directory) {
     if (name == work_folder && fs::is_directory(status)) continue;
     if (own.empty() || !fs::is_directory(status) || fs::is_empty(path, trouble)) return name;
     if (is_claimed(path.string())) return name + " (another logquake process is writing there)";
-    // A hunt keeps its stories and its shrunk runs in folders.
-    const auto within = name == "stories" ? foreign_story_in(path) : foreign_entry_in(path);
+    // A hunt keeps its stories, journals and shrunk runs in folders.
+    const auto within = name == "stories"              ? foreign_file_in(path, is_story_name)
+                        : name == hunt_journals_folder ? foreign_file_in(path, is_hunt_journal_name)
+                                                       : foreign_entry_in(path);
     if (within) return format("{}/{}", name, *within);
   }
   return trouble ? std::optional(trouble.message()) : std::nullopt;

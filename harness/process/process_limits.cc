@@ -112,7 +112,10 @@ void bound_memory(std::int64_t bytes) {
   if (!memory_can_be_bounded()) return;
   memory_of_this_process = bytes;
   std::set_new_handler(tell_exhaustion);
-  const rlimit bound{static_cast<rlim_t>(bytes), static_cast<rlim_t>(bytes)};
+  // Only the soft limit, so that a user's program can lift it: a JVM reserves many gigabytes.
+  rlimit bound{};
+  ::getrlimit(RLIMIT_AS, &bound);
+  bound.rlim_cur = std::min(static_cast<rlim_t>(bytes), bound.rlim_max);
   ::setrlimit(RLIMIT_AS, &bound);
 }
 

@@ -1,5 +1,6 @@
 #include "harness/process/worker_pool.h"
 
+#include <fcntl.h>
 #include <poll.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -61,6 +62,13 @@ Duration cpu_time(const rusage& usage) {
   return of(usage.ru_utime) + of(usage.ru_stime);
 }
 
+/// Of this process, and of the users' programs that it has run.
+Duration cpu_time_with_children() {
+  rusage children{};
+  ::getrusage(RUSAGE_CHILDREN, &children);
+  return processor_time() + cpu_time(children);
+}
+
 void close_file(int& file) {
   if (file >= 0) ::close(file);
   file = -1;
@@ -97,8 +105,9 @@ WorkerPool::~WorkerPool() {
 void WorkerPool::start(Worker& worker) {
   std::array<int, 2> numbers{};
   std::array<int, 2> payloads{};
-  LOGQUAKE_CHECK(::pipe(numbers.data()) == 0 && ::pipe(payloads.data()) == 0,
-                 "no pipes left for a worker");
+  LOGQUAKE_CHECK(
+      ::pipe2(numbers.data(), O_CLOEXEC) == 0 && ::pipe2(payloads.data(), O_CLOEXEC) == 0,
+      "no pipes left for a worker");
   worker.message.clear();
   worker.cpu = {};
   std::fflush(nullptr);  // or the child prints it once more
@@ -127,7 +136,7 @@ void WorkerPool::start(Worker& worker) {
         const RealTimeLimit limit(options_.patience);
         return work_(number);
       }();
-      const Worker::Head head{payload.size(), processor_time().count()};
+      const Worker::Head head{payload.size(), cpu_time_with_children().count()};
       if (!write_fully(payloads[1], &head, sizeof head) ||
           !write_fully(payloads[1], payload.data(), head.size))
         break;

@@ -112,6 +112,18 @@ TEST(WorkerPool, TellsTheCpuTimeOfEachPieceOfWorkAlsoWhereItDies) {
   EXPECT_LT(results.at(2).cpu, results.at(0).cpu * 2);
 }
 
+TEST(WorkerPool, CountsTheTimeOfAWorkersChildren) {
+  const auto spin = [] {
+    while (std::clock() < CLOCKS_PER_SEC / 10) {
+    }
+    return std::string();
+  };
+
+  const auto result = run_in_child([&] { return run_in_child(spin, 60s).payload; }, 60s);
+
+  EXPECT_GE(result.cpu, 95ms);
+}
+
 TEST(WorkerPool, StopsWhenToldTo) {
   WorkerPool pool({.jobs = 2}, [](std::uint64_t) -> std::string {
     while (true) ::usleep(1000);

@@ -7,6 +7,9 @@
 #include <memory>
 #include <utility>
 
+#include "harness/run/journaled_run.h"
+#include "harness/run/program_difference.h"
+#include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 
@@ -184,6 +187,12 @@ std::optional<EventParting> find_parting(const sim::EventLog& first, const sim::
 }
 
 RunResult run_twice(const Scenario& scenario, const RunRequest& request) {
+  if (has_programs(scenario.document)) {
+    ProgramJournal journal;
+    auto result = run(scenario, request, {.record = &journal});
+    verify_by_repeating(scenario, request, journal, result.report);
+    return result;
+  }
   auto [first, second] = run_both(scenario, request);
   if (first.report.fingerprint == second.report.fingerprint) return std::move(first);
   const auto prints = format("fingerprints {} and {}", report::hex(first.report.fingerprint),

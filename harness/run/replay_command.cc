@@ -5,6 +5,7 @@
 
 #include "harness/run/seed_choices.h"
 #include "harness/scenario/default_mix.h"
+#include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -57,6 +58,7 @@ std::string command_for(const Scenario& scenario, std::uint64_t seed,
   const auto program = scenario.catalog == nullptr ? "logquake" : scenario.catalog->program();
   auto command =
       format("{} run {} --seed {}", shell_quoted(program), one_line_word(scenario.asked_for), seed);
+  command += programs_flag(scenario.document);
   const auto usual = strategy_for(scenario, seed);
   if (sim::to_string(usual) != sim::to_string(strategy)) {
     command += format(" --strategy {}", sim::to_string(strategy));

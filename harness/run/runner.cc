@@ -12,9 +12,11 @@
 #include "harness/run/fact_counter.h"
 #include "harness/run/failure.h"
 #include "harness/run/flow_verdict.h"
+#include "harness/run/journaled_run.h"
 #include "harness/run/missed_steps.h"
 #include "harness/run/patience.h"
 #include "harness/run/report_secrets.h"
+#include "harness/run/run_options.h"
 #include "harness/run/stage.h"
 #include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/grants.h"
@@ -43,46 +45,6 @@ constexpr Duration glance = 100ms;
 // less.
 constexpr Duration preparation = 120s;
 
-sim::Options options_for(const Scenario& scenario, const RunRequest& request,
-                         const sim::Strategy& strategy) {
-  sim::Options options;
-  options.seed = request.seed;
-  options.strategy = strategy;
-  options.stack_fill = request.stack_fill;
-  options.spare_stacks = request.spare_stacks;
-  options.buggify = scenario.buggify;
-  options.buggify_off.insert(scenario.buggify_off.begin(), scenario.buggify_off.end());
-  options.max_events = scenario.max_events.value_or(options.max_events);
-  if (scenario.journal) {
-    // A session lasts as long as people like.
-    options.max_events = scenario.max_events.value_or(std::numeric_limits<std::int64_t>::max());
-    options.start = scenario.journal->clock;
-  }
-  options.unrestricted = scenario.unrestricted;
-  options.network = scenario.network;
-  options.defects.insert(scenario.defects.begin(), scenario.defects.end());
-  return options;
-}
-
-/// When the last step in play that is bound to an instant, or follows such a step, has struck.
-Duration last_strike(const sim::FaultPlan& plan, std::uint64_t seed) {
-  Duration last{};
-  std::map<int, Duration> when;  // by the steps' numbers
-  const auto numbers = sim::numbers_of(plan);
-  for (std::size_t at = 0; at < plan.steps.size(); ++at) {
-    const auto& step = plan.steps[at];
-    if (!sim::is_in_play(step, numbers[at], seed)) continue;
-    if (const auto* instant = std::get_if<sim::AtInstant>(&step.when))
-      when[numbers[at]] = instant->since_start;
-    if (const auto* after = std::get_if<sim::AfterStep>(&step.when)) {
-      const auto before = when.find(after->step);
-      if (before != when.end()) when[numbers[at]] = before->second + after->delay;
-    }
-  }
-  for (const auto& [number, strikes] : when) last = std::max(last, strikes);
-  return last;
-}
-
 /// One run, from an empty simulation to its judgement.
 class OneRun {
  public:
@@ -91,7 +53,7 @@ class OneRun {
         host_(request.host),
         secrets_(secrets_of(scenario.document)),
         plan_(plan_for(scenario, request.seed)),
-        simulation_(options_for(scenario, request, strategy)) {
+        simulation_(simulation_options(scenario, request, strategy)) {
     if (request.events != nullptr) simulation_.trace().keep_events(*request.events);
     if (request.watch) request.watch(simulation_);
     if (request.log) log_from(*request.log);
@@ -555,6 +517,12 @@ report::RunReport head_of(const Scenario& scenario, std::uint64_t seed,
 }  // namespace
 
 RunResult run(const Scenario& scenario, const RunRequest& request) {
+  return run(scenario, request, {});
+}
+
+RunResult run(const Scenario& scenario, const RunRequest& request,
+              const ProgramJournals& journals) {
+  RunPrograms programs(journals);
   const auto start = RealClock::now();
   const auto strategy = request.strategy.value_or(strategy_for(scenario, request.seed));
   RunResult result;
@@ -568,6 +536,7 @@ RunResult run(const Scenario& scenario, const RunRequest& request) {
     result.report.stop =
         format("the settings picked for this seed conflict: {}", own.error().message);
   }
+  programs.correct(result.report);
   result.report.wall = std::chrono::duration_cast<Duration>(RealClock::now() - start);
   return result;
 }

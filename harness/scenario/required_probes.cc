@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/document/suggestion.h"
+#include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -15,7 +16,8 @@ bool is_to_be_reached(const sim::Probe& probe) {
 
 }  // namespace
 
-std::vector<std::string> read_required_probes(TableReader& table, const Kit& kit) {
+std::vector<std::string> read_required_probes(TableReader& table, const Kit& kit,
+                                              const std::vector<std::string>& programs) {
   const auto contains = [](const std::vector<std::string>& names, const std::string& name) {
     return std::find(names.begin(), names.end(), name) != names.end();
   };
@@ -28,7 +30,7 @@ std::vector<std::string> read_required_probes(TableReader& table, const Kit& kit
   const auto names_in = [&](const std::string& key) {
     auto names = table.texts(key);
     for (const auto& name : names) {
-      if (!contains(known, name))
+      if (!contains(known, name) && !is_program_probe(name, programs))
         table.fail(key, format("unknown probe \"{}\"{}", name, suggestion(name, known)));
     }
     return names;

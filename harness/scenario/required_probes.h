@@ -10,6 +10,8 @@
 namespace logquake::scenario {
 
 /// Reads [probes]: those that it requires, or all that are to be reached but for its exceptions.
-std::vector<std::string> read_required_probes(TableReader& table, const Kit& kit);
+/// Any name "PROGRAM.NAME" is accepted for one of `programs`.
+std::vector<std::string> read_required_probes(TableReader& table, const Kit& kit,
+                                              const std::vector<std::string>& programs = {});
 
 }  // namespace logquake::scenario

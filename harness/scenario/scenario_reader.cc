@@ -11,6 +11,7 @@
 #include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/fault_words.h"
 #include "harness/scenario/kit_choice.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/scenario/required_probes.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -55,7 +56,8 @@ class Reader {
     read_healing();
     read_swarm();
     if (auto table = root_.table("probes"))
-      scenario_.required_probes = read_required_probes(*table, *scenario_.kit);
+      scenario_.required_probes =
+          read_required_probes(*table, *scenario_.kit, program_names(scenario_.document));
     scenario_.has_own_settle = root_.has("settle");
     root_.finish();
     if (problems_.empty()) scenario_.setup->finish(problems_);

@@ -12,8 +12,10 @@
 #include "harness/document/text_files.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/run/failure.h"
+#include "harness/run/journaled_run.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/fault_words.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/serve/client_sockets.h"
 #include "harness/serve/control.h"
 #include "harness/serve/control_server.h"
@@ -302,12 +304,19 @@ Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& re
                                      shell_quoted(request.directory));
   const StopSignals signals(farewell_of(*session, request, replay_command));
   Status hosted;
-  auto report =
-      run(*session, {.seed = request.seed,
-                     .host = [&](Stage& stage) { hosted = gateway.host(stage, journal); }})
-          .report;
+  ProgramJournal programs;
+  auto report = run(*session,
+                    {.seed = request.seed,
+                     .host = [&](Stage& stage) { hosted = gateway.host(stage, journal); }},
+                    {.record = &programs})
+                    .report;
   if (!hosted) return hosted.error();
   journal.end_with(report.fingerprint);
+  if (has_programs(session->document)) {
+    const auto path = format("{}/{}", request.directory, program_journal_file);
+    if (!(std::ofstream(path, std::ios::binary) << programs.encode() << std::flush))
+      request.say(format("warning: {}: cannot be written", path));
+  }
   report.replay_command = replay_command;
   std::ofstream(request.directory + "/verdict.json") << report::json_report(report);
   gateway.tell_verdict(report);

@@ -9,6 +9,7 @@
 
 #include "harness/run/concrete.h"
 #include "harness/scenario/content_hash.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/shrink/fewer_steps.h"
 #include "harness/shrink/reduction.h"
 #include "harness/shrink/setting_reductions.h"
@@ -63,6 +64,8 @@ class Search {
   /// Until nothing is left that could be smaller, or a bound is reached.
   void run() {
     cut();
+    // Programs are slow to run, so the budget goes to what matters most first.
+    if (has_programs(best_.document) && exhaust(Aspect::faults)) cut();
     for (bool any = true; any && !trials_.is_stopped();) {
       any = false;
       for (const auto aspect : every_aspect) {
@@ -144,12 +147,21 @@ class Search {
                               logquake::to_text(shorter));
     }
     if (both.sentence.empty()) return;
-    cuts.push_back(std::move(both));
+    cuts.push_back(both);
+    if (has_programs(best_.document) && both.plan && !both.changes.empty()) {
+      both.changes.clear();
+      both.sentence.resize(both.sentence.find(','));
+      cuts.push_back(both);
+    }
+
     static_cast<void>(take_first(cuts));
   }
 
   /// Takes reductions of one aspect until none is left that keeps the failure.
   bool exhaust(Aspect aspect) {
+    // Without faults, nothing tells this failure from a program that misses its topic or table.
+    if (aspect == Aspect::nodes && has_programs(best_.document) && best_.plan.steps.empty())
+      return false;
     bool any = false;
     std::map<std::string, std::int64_t> refused;  // the least ambitious rank that was, by subject
     while (!trials_.is_stopped()) {
@@ -171,6 +183,33 @@ class Search {
     return any;
   }
 
+  /// Users' expectations often depend on the workload: with fewer orders "200 rows" fails too, in a
+  /// correct program. So a candidate must not fail alike without its faults or, if it has none,
+  /// without its workloads.
+  bool fails_trivially(const Value& candidate) {
+    if (!has_programs(candidate)) return false;
+    auto control = candidate;
+    control.remove("fault");
+    auto unchanged = best_.document;
+    unchanged.remove("fault");
+    if (control == unchanged) return false;  // only the faults differ
+    if (candidate.find("fault") == nullptr) control.remove("workload");
+    const auto trial = trials_.run(control, {.under_load = limits().under_load});
+    return trial ? fails_alike(trial->report, failure_) : trials_.is_stopped();
+  }
+
+  std::optional<Trials::Found> first_with_same_cause(const std::vector<Value>& documents) {
+    auto found = trials_.first_that_fails(documents, failure_, limits());
+    while (found && fails_trivially(documents[found->index])) {
+      const auto skipped = found->index + 1;
+      const std::vector rest(documents.begin() + static_cast<std::ptrdiff_t>(skipped),
+                             documents.end());
+      found = trials_.first_that_fails(rest, failure_, limits());
+      if (found) found->index += skipped;
+    }
+    return found;
+  }
+
   /// Takes the first that keeps the failure; its position, or nothing.
   std::optional<std::size_t> take_first(const std::vector<Reduction>& candidates) {
     std::vector<Value> documents;
@@ -183,7 +222,7 @@ class Search {
       positions.push_back(at);
     }
     if (documents.empty()) return std::nullopt;
-    const auto found = trials_.first_that_fails(documents, failure_, limits());
+    const auto found = first_with_same_cause(documents);
     if (!found && trials_.is_stopped()) return std::nullopt;
     const auto rejected = found ? found->index : documents.size();
     for (std::size_t at = 0; at < rejected; ++at) refused_.insert(content_hash_of(documents[at]));

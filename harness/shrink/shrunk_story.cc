@@ -8,7 +8,10 @@
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/page_views.h"
 #include "harness/inspect/run_difference.h"
+#include "harness/run/journaled_run.h"
+#include "harness/run/program_difference.h"
 #include "harness/scenario/fault_reader.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/shrink/reduction.h"
 #include "reports/machine/json_report.h"
 #include "reports/machine/markdown_summary.h"
@@ -220,8 +223,11 @@ std::string story_of(const Shrunk& shrunk, const report::RunReport& failing,
   auto text =
       format("# {} violates {}\n\n", safe(shrunk.scenario.name), safe(name_of(shrunk.failure)));
   if (shrunk.end != ShrinkEnd::minimal) text += unfinished_text(shrunk) + "\n\n";
+  if (failing.verdict == report::Verdict::nondeterministic)
+    text += "The result is unreliable:\n\n" + code_block(failing.stop + "\n") + "\n";
   if (!shrunk.scenario.about.empty()) text += safe(shrunk.scenario.about) + "\n\n";
-  text += format("    logquake replay {}\n\n", failing.name);
+  text +=
+      format("    logquake replay {}{}\n\n", failing.name, programs_flag(shrunk.scenario.document));
   text += left_section(shrunk, safe);
   text += break_section(shrunk, failing, safe);
   text += "\nTimeline:\n\n";
@@ -251,7 +257,11 @@ std::string plain_story(std::string_view markdown) {
 
 std::vector<NamedFile> files_of_shrunk(const Shrunk& shrunk, const Catalog& catalog,
                                        report::PageSize size) {
-  const auto result = run(shrunk.scenario, {.seed = shrunk.seed, .record = true});
+  const bool runs_programs = has_programs(shrunk.scenario.document);
+  const RunRequest request{.seed = shrunk.seed, .record = true};
+  ProgramJournal journal;
+  auto result = run(shrunk.scenario, request, {.record = &journal});
+  if (runs_programs) verify_by_repeating(shrunk.scenario, request, journal, result.report);
   const auto passing = nearest_passing_run(shrunk, catalog);
   report::PageOptions page{.size = size};
   if (passing) page.other = beside(shrunk, result.report, *passing);
@@ -261,6 +271,7 @@ std::vector<NamedFile> files_of_shrunk(const Shrunk& shrunk, const Catalog& cata
       content =
           annotated_toml(shrunk.scenario, failure_in(result.report, shrunk), result.report.name);
   }
+  if (runs_programs) files.emplace_back(program_journal_file, journal.encode());
   files.emplace_back("story.md", story_of(shrunk, result.report, passing));
   return files;
 }

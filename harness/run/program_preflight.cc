@@ -1,0 +1,83 @@
+#include "harness/run/program_preflight.h"
+
+#include <map>
+#include <set>
+
+#include "harness/document/document_secrets.h"
+#include "harness/programs/real_host.h"
+#include "harness/run/replay_command.h"
+#include "harness/scenario/program_tables.h"
+#include "reports/plain_text.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+std::string word_of_value(const Value& value) {
+  return value.is(Value::Kind::text) ? value.text() : canonical_text(value);
+}
+
+/// The machine has the program's name.
+ProgramLaunch launch_of_table(const Value& table) {
+  ProgramLaunch launch;
+  if (const auto* name = table.find("name")) launch.machine = name->text();
+  if (const auto* directory = table.find("directory")) launch.directory = directory->text();
+  if (const auto* command = table.find("command")) {
+    for (const auto& word : command->elements()) launch.command.push_back(word_of_value(word));
+  }
+  if (const auto* environment = table.find("env")) {
+    for (const auto& [name, place, value] : environment->entries())
+      launch.environment[name] = word_of_value(value);
+  }
+  return launch;
+}
+
+ProgramLaunch of_first_copy(ProgramLaunch launch) {
+  launch.machine += "-1";
+  const std::map<std::string, std::string> values{{"{machine}", launch.machine}, {"{copy}", "1"}};
+  for (auto& word : launch.command) {
+    for (const auto& [mark, value] : values) {
+      for (auto at = word.find(mark); at != std::string::npos;
+           at = word.find(mark, at + value.size()))
+        word.replace(at, mark.size(), value);
+    }
+  }
+  return launch;
+}
+
+}  // namespace
+
+std::string programs_refusal(const Scenario& scenario, std::string_view opt_in) {
+  const auto secrets = secrets_of(scenario.document);
+  auto text = format("{} runs programs on this computer, which needs {}:\n",
+                     report::readable(scenario.asked_for), opt_in);
+  for (const auto& table : program_tables(scenario.document)) {
+    const auto launch = launch_of_table(table);
+    auto line = format("  {}:", launch.machine);
+    // Variables such as LD_PRELOAD decide what runs, too.
+    for (const auto& [name, value] : launch.environment)
+      line += format(" {}={}", name, shell_quoted(secrets.hide(value)));
+    for (const auto& word : launch.command) line += " " + shell_quoted(secrets.hide(word));
+    if (!launch.directory.empty()) line += format("  (in {})", launch.directory);
+    text += report::readable(secrets.hide(line)) + "\n";
+  }
+  return text +
+         "Allow only commands that you trust: the simulation is no sandbox against hostile code.";
+}
+
+std::string launch_problems(const Scenario& scenario, const std::string& file) {
+  const auto secrets = secrets_of(scenario.document);
+  Problems problems(file.empty() ? scenario.asked_for : file);
+  std::set<std::string> seen;  // what the computer lacks, it lacks for every program
+  for (const auto& table : program_tables(scenario.document)) {
+    const auto launch = launch_of_table(table);
+    const auto problem = launch_problem(of_first_copy(launch));
+    if (problem.empty() || !seen.insert(problem).second) continue;
+    const auto* command = table.find("command");
+    problems.add(command != nullptr ? command->place : table.place,
+                 secrets.hide(format("program {}: {}", launch.machine, problem)));
+  }
+  return problems.to_text();
+}
+
+}  // namespace logquake::scenario
