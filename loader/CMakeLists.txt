@@ -65,3 +65,11 @@ target_link_options(logquake_loader PRIVATE
   -static -nostdlib -fuse-ld=bfd LINKER:-Ttext-segment=0x500000000000,--no-relax)
 logquake_apart(base/runtime.cc)
 set_source_files_properties(base/runtime.cc PROPERTIES COMPILE_OPTIONS -fno-builtin)
+
+if(LOGQUAKE_BUILD_TESTS)
+  add_executable(logquake_test_guest
+    test_guest/file_cases.cc test_guest/io_cases.cc test_guest/main.cc test_guest/process_cases.cc)
+  target_include_directories(logquake_test_guest PRIVATE ${PROJECT_SOURCE_DIR})
+  target_compile_options(logquake_test_guest PRIVATE ${warnings})
+  target_link_options(logquake_test_guest PRIVATE -pthread)
+endif()

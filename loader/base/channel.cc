@@ -80,6 +80,10 @@ void receive_turn() {
   machine.wall_offset = header.value;
 }
 
+void settle_frames() {
+  if (!channel.output.empty()) wait_for_simulator(machine.now);
+}
+
 // Does not allocate, because it also reports that memory has run out.
 [[noreturn]] void end_with(FrameKind kind, int id, std::string_view bytes) {
   write_to_simulator(channel.output);
@@ -111,10 +115,6 @@ void wait_for_simulator(long deadline) {
   channel.output.clear();
   channel.quiet_until = 0;
   receive_turn();
-}
-
-void settle_frames() {
-  if (!channel.output.empty()) wait_for_simulator(machine.now);
 }
 
 void settle_every_frame() {

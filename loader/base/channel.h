@@ -17,10 +17,7 @@ void emit(FrameKind kind, int id, long value = 0, std::string_view bytes = {});
 /// Lets simulated time pass until the deadline, or until frames arrive.
 void wait_for_simulator(long deadline);
 
-/// Ends the turn if it has frames. A kill can fall between any two frames, so an effect that outlives the process must wait until the earlier frames have been applied.
-void settle_frames();
-
-/// From now on every frame is settled at once: stores to a mapped file cannot be intercepted.
+/// From now on the turn ends after every frame: stores to a mapped file cannot be intercepted.
 void settle_every_frame();
 
 /// Ends a turn that has grown long, so that a busy program still receives its input.

@@ -26,6 +26,7 @@ class File final : public Description {
 
   long open_error() const { return std::min(host_fd_, 0L); }
   const std::string& path() const { return location_.path; }
+  std::string& path() { return location_.path; }
   Inode* inode() const { return location_.inode; }
   bool is_open_for_writing() const { return (open_flags & O_ACCMODE) != O_RDONLY; }
 

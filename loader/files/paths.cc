@@ -163,10 +163,20 @@ long create_at(Location& location, unsigned mode) {
   return location.error = location.parent->link(base_name(location.path), *location.inode);
 }
 
+void follow_rename(const std::string& from, const std::string& to) {
+  const auto update = [&](std::string& path) {
+    if (is_within(path, from)) path.replace(0, from.size(), to);
+  };
+  update(working_directory);
+  for (int fd = 0; fd < max_descriptors; ++fd) {
+    if (auto* file = description_as<File>(fd)) update(file->path());
+  }
+}
+
 long refuse_write(const Location& location) {
   const std::string_view path = location.path;
   const bool is_optional = path.empty() || is_within(path, "/proc") || is_within(path, "/sys") ||
-                           is_within(path, "/dev") ||
+                           is_within(path, "/dev") || is_within(path, "/var/lib/libuuid") ||
                            path.find("/__pycache__") != std::string_view::npos;
   if (is_optional) return -EROFS;
   return refuse("write to " + location.path +

@@ -36,6 +36,9 @@ Location locate(int directory_fd, std::string_view path, int flags = 0);
 /// Creates an inode at a vacant location, and updates the location.
 long create_at(Location& location, unsigned mode);
 
+/// Keeps the working directory and open directories valid after a directory was renamed.
+void follow_rename(const std::string& from, const std::string& to);
+
 /// Reports an attempt to write outside /data and /tmp, and returns -EROFS.
 long refuse_write(const Location& location);
 

@@ -36,6 +36,7 @@ constexpr auto fixed_files = std::to_array<SystemFile>({
     {"/proc/cpuinfo", "processor\t: 0\nmodel name\t: simulated\ncpu MHz\t\t: 1000.000\n\n"},
     {"/proc/loadavg", "0.00 0.00 0.00 1/1 2\n"},
     {"/proc/meminfo", "MemTotal: 2097152 kB\nMemFree: 1048576 kB\nMemAvailable: 1048576 kB\n"},
+    {"/proc/mounts", "root / ext4 ro 0 0\ndata /data ext4 rw 0 0\ntmp /tmp ext4 rw 0 0\n"},
     {"/proc/self/limits",
      "Max open files            4096                 4096                 files\n"},
     {"/proc/self/maps", "4fffbf800000-4fffc0000000 rw-p 00000000 00:00 0 [stack]\n"},
@@ -59,6 +60,7 @@ constexpr auto fixed_links = std::to_array<SystemFile>({
     {"/proc/self/fd/0", "/dev/stdin"},
     {"/proc/self/fd/1", "/dev/stdout"},
     {"/proc/self/fd/2", "/dev/stderr"},
+    {"/proc/self/mounts", "/proc/mounts"},
     {"/var/tmp", "/tmp"},
 });
 

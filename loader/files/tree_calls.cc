@@ -78,6 +78,7 @@ long sys_renameat(int from_directory, const char* from_path, int to_directory, c
   if (const long error = to.inode ? remove_entry(to, from.is_directory()) : 0) return error;
   if (const long error = to.parent->link(base_name(to.path), *from.inode)) return error;
   from.parent->unlink(base_name(from.path));
+  if (from.is_directory()) follow_rename(from.path, to.path);
   return 0;
 }
 

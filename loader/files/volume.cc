@@ -158,7 +158,7 @@ Inode* new_inode(unsigned mode) {
 
 void begin_file_change() {
   call_cost = Cost::normal;
-  settle_frames();
+  wait_for_simulator(machine.now);
 }
 
 long volume_full() {

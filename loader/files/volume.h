@@ -55,7 +55,7 @@ Inode& mount_points();
 /// Null if the volume is full.
 Inode* new_inode(unsigned mode);
 
-/// Call it before the program changes the volume.
+/// Call it before the program changes the volume. A kill can fall between any two frames, so the simulator must first catch up: the change would outlive the sends before it.
 void begin_file_change();
 
 long volume_full();

@@ -91,8 +91,8 @@ long sys_connect(Socket& socket, const sockaddr_in* address, socklen_t size) {
   std::string_view name(word_cast<const sockaddr_un*>(address)->sun_path,
                         size - sizeof(sa_family_t));
   const std::string path(take_until(name, '\0'));
-  if (path.ends_with("/nscd/socket") || path == "/dev/log")
-    return -ENOENT;  // the C library's probes
+  if (path.ends_with("/nscd/socket") || path.ends_with("/uuidd/request") || path == "/dev/log")
+    return -ENOENT;  // optional daemons
   return refuse("connect to " + path + " (Unix domain sockets: use TCP)", ENOENT);
 }
 

@@ -1,0 +1,11 @@
+// Runs the case that the argument names.
+#include "loader/test_guest/guest.h"
+
+int main(int count, char** arguments) {
+  using namespace logquake::guest;
+  require(count == 2);
+  auto cases = file_cases();
+  cases.merge(io_cases());
+  cases.merge(process_cases());
+  cases.at(arguments[1])();
+}
