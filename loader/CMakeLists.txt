@@ -59,7 +59,7 @@ add_executable(logquake_loader
 target_include_directories(logquake_loader PRIVATE ${PROJECT_SOURCE_DIR})
 target_compile_options(logquake_loader PRIVATE ${warnings}
   -O1 -fPIE -fno-exceptions -fno-rtti -fno-stack-protector -fno-strict-aliasing -fcf-protection=none
-  -fno-asynchronous-unwind-tables -U_FORTIFY_SOURCE -U_GLIBCXX_ASSERTIONS)
+  -fno-asynchronous-unwind-tables -fno-threadsafe-statics -U_FORTIFY_SOURCE -U_GLIBCXX_ASSERTIONS)
 # The address is loader_base in base/host.h.
 target_link_options(logquake_loader PRIVATE
   -static -nostdlib -fuse-ld=bfd LINKER:-Ttext-segment=0x500000000000,--no-relax)

@@ -5,6 +5,7 @@
 #include <array>
 #include <bit>
 #include <cstddef>
+#include <string>
 
 #include "loader/base/channel.h"
 #include "loader/base/host.h"
@@ -81,6 +82,9 @@ void operator delete(void* memory) noexcept { logquake::loader::free_block(memor
 void operator delete(void* memory, std::size_t /*size*/) noexcept {
   logquake::loader::free_block(memory);
 }
+
+// Since GCC 13, the headers expect some members in the shared library.
+template class std::basic_string<char>;
 
 // The trap handler reports these as a crash of the loader.
 namespace std {
