@@ -9,6 +9,7 @@ logquake_library(kafka_scenarios
     kafka_setup.cc
     kafka_workloads.cc
     ledger/leads_to_flow.cc
+    ledger/leads_to_items.cc
     ledger/ledger.cc
     plan/leads_to.cc
     swarm_targets.cc
@@ -26,7 +27,7 @@ logquake_library(kafka_scenarios
     world/dead_ends.cc
     world/idle_load.cc
     world/kafka_world.cc
-  PUBLIC logquake::connect_system
+  PUBLIC logquake::connect_system logquake::program_traffic
   PRIVATE logquake::config logquake::interpreters logquake::remedies logquake::zookeeper_scenarios)
 logquake_embed(logquake_kafka_scenarios threads.toml kafka_threads_toml)
 logquake_embed(logquake_kafka_scenarios views.toml kafka_views_toml)

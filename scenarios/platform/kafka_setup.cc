@@ -74,7 +74,8 @@ KafkaSetup::KafkaSetup(TableReader& root) {
   subsystems_.push_back(connect_subsystem(*plan_, *users_));
   // Each reader relies on those before it.
   read_cluster(root, *plan_);
-  plan_->is_served = root.has(journal_key);
+  // Programs are real clients too: they may create topics, change settings and commit any offset.
+  plan_->is_served = root.has(journal_key) || root.has("program");
   read_brokers(root, *plan_);
   read_databases(root, *plan_, *users_, *trial_);
   read_replicas(root, *plan_);

@@ -7,6 +7,7 @@ logquake_library(program_traffic
     checkers/open_transactions.cc
     checkers/rebalance_storms.cc
     checkers/zombie_writes.cc
+    ledger/program_records.cc
     program_attacks.cc
     program_traffic.cc
     views/activity.cc

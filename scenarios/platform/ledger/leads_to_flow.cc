@@ -3,40 +3,15 @@
 #include <algorithm>
 #include <set>
 
-#include "models/connect/data/json.h"
-#include "models/protocol/wire/record_batch.h"
 #include "reports/plain_text.h"
-#include "scenarios/connect/views/row_images.h"
-#include "sim/base/contains.h"
+#include "scenarios/platform/ledger/leads_to_items.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::ledger {
 namespace {
 
-/// A record or a row at one end.
-struct Item {
-  std::optional<std::string> text;  // nothing: it lacks what `match` names
-  sim::EventId fact{};
-  Instant at{};
-  bool is_promised = true;  // acknowledged, or committed
-  const RecordFates* fates = nullptr;
-  RecordNumber record = no_record;
-};
-
-std::optional<std::string> part_of(const kafka::Record& record, std::string_view match) {
-  const auto& bytes = match.starts_with("key") ? record.key : record.value;
-  if (!bytes) return std::nullopt;
-  if (match.find('.') == std::string_view::npos) return std::string(logquake::text_of(*bytes));
-  const auto json = connect::parse_json(logquake::text_of(*bytes));
-  const connect::Json* node = json ? &*json : nullptr;
-  for (auto dot = match.find('.'); node != nullptr && dot != std::string_view::npos;
-       dot = match.find('.')) {
-    match.remove_prefix(dot + 1);
-    node = node->find(match.substr(0, match.find('.')));
-  }
-  if (node == nullptr || node->is_null()) return std::nullopt;
-  return node->text() != nullptr ? *node->text() : connect::to_json_text(*node);
-}
+using Item = LeadsToItems::Item;
+using Cause = ProgramRecords::Cause;
 
 class Matching {
  public:
@@ -49,23 +24,29 @@ class Matching {
                     .to = leads.to.text(),
                     .unit = leads.from.is_table ? "row" : "acknowledged record",
                     .scopes = {scope(leads.from), scope(leads.to)}};
+    if (leads.from.is_http) {
+      result_.flow.unit = "successful request";
+      result_.flow.scopes = {scope(leads.to)};
+    }
   }
 
   LeadsToResult judge() && {
     auto& flow = result_.flow;
-    inputs_ = items_of(leads_.from, true);
-    outputs_ = items_of(leads_.to, false);
+    inputs_ = items_of(leads_.from, true, sources_);
+    outputs_ = items_of(leads_.to, false, sources_);
+    due_until_ = end_of_due_inputs();
+    flow.not_checked = outputs_.not_checked.empty() ? inputs_.not_checked : outputs_.not_checked;
     const auto has_text = [](const Item& item) { return item.is_promised && item.text; };
-    if (flow.not_checked.empty() && std::ranges::none_of(inputs_, has_text)) {
-      flow.not_checked = std::ranges::any_of(inputs_, &Item::is_promised)
+    if (flow.not_checked.empty() && std::ranges::none_of(inputs_.items, has_text)) {
+      flow.not_checked = std::ranges::any_of(inputs_.items, &Item::is_promised)
                              ? format("no input of {} has \"{}\"", flow.from, leads_.from.match)
                              : format("{} got no input", flow.from);
     }
     if (!flow.not_checked.empty()) return std::move(result_);
-    for (const auto& output : outputs_) {
+    for (const auto& output : outputs_.items) {
       if (output.text) by_text_[*output.text].outputs.push_back(&output);
     }
-    for (const auto& input : inputs_) {
+    for (const auto& input : inputs_.items) {
       if (input.text) by_text_[*input.text].inputs.push_back(&input);
       if (!input.is_promised) continue;
       ++flow.total;
@@ -94,68 +75,18 @@ class Matching {
     }
   };
 
-  std::vector<Item> items_of(const LeadsTo::End& end, bool is_input) {
-    auto items = end.is_table ? rows_of(end) : records_of(end, is_input);
-    std::ranges::stable_sort(items, {}, &Item::fact);
-    return items;
-  }
-
-  std::vector<Item> records_of(const LeadsTo::End& end, bool is_input) {
-    std::vector<Item> items;
-    bool exists = false;
-    for (const auto& fates : sources_.fates) {
-      const auto& records = fates.records();
-      if (records.topic != end.name) continue;
-      exists = true;
-      kafka::wire::RecordBatch batch;
-      const Bytes* decoded = nullptr;
-      for (auto number = records.begin(); number < records.end(); ++number) {
-        const auto& record = records[number];
-        if (!is_input && fates[number] == Fate::lost) continue;
-        if (decoded != record.batch.get()) batch = kafka::wire::decode(*record.batch).value();
-        decoded = record.batch.get();
-        const auto at = static_cast<std::size_t>(record.offset - batch.header.base_offset.value());
-        items.push_back({part_of(batch.records.at(at).record, end.match), record.fact, record.at,
-                         record.is_acknowledged, &fates, number});
-      }
-    }
-    if (!exists && is_input) result_.flow.not_checked = "there is no topic " + end.name;
-    if (!exists) absent_ = "there is no topic " + end.name;
-    return items;
-  }
-
-  std::vector<Item> rows_of(const LeadsTo::End& end) {
-    std::vector<Item> items;
-    for (const auto& [name, server] : sources_.databases.servers()) {
-      const auto table = server.is_replica() ? std::nullopt : server.contents(end.name);
-      if (!server.engine() && contains(server.table_names(), end.name))
-        result_.flow.not_checked = name + " is down";
-      if (!table) continue;
-      const auto& columns = table->schema.columns;
-      const bool is_keyed = table->schema.primary_key() != nullptr;
-      const auto match =
-          end.match.empty() && !is_keyed && columns.size() == 1 ? columns[0].name : end.match;
-      const auto is_it = [&](const auto& each) { return database::same_name(each.name, match); };
-      if (match.empty() ? !is_keyed : std::ranges::none_of(columns, is_it)) {
-        result_.flow.not_checked =
-            match.empty() ? format("{} has no primary key: name a column in `match`", end.name)
-                          : format("{} has no column {}", end.name, match);
-        return items;
-      }
-      const auto& keys = server.history(end.name).keys;
-      for (const auto& [key, row] : table->rows) {
-        Item item{match.empty() ? key : find_column(row, match)->value};
-        if (const auto own = keys.find(key); own != keys.end() && !own->second.changes.empty()) {
-          item.fact = own->second.changes.front().fact;
-          item.at = own->second.changes.front().at;
-        }
-        items.push_back(std::move(item));
-      }
-      result_.flow.not_checked.clear();
-      return items;
-    }
-    absent_ = "there is no table " + end.name;
-    return items;
+  // A source that never stops always has inputs in flight, which cannot be judged.
+  Instant end_of_due_inputs() const {
+    if (!sources_.has_programs()) return Instant::max();
+    const auto due = sources_.programs.processes().due_until(sources_.now);
+    const auto& inputs = inputs_.items;
+    const auto first = std::ranges::upper_bound(inputs, due, {}, &Item::at);
+    if (first == inputs.end() || 2 * (inputs.back().at - first->at) < sources_.now - due)
+      return Instant::max();
+    Duration longest_gap{};
+    for (auto each = first + 1; each != inputs.end(); ++each)
+      longest_gap = std::max(longest_gap, each->at - (each - 1)->at);
+    return sources_.now - inputs.back().at <= 2 * longest_gap ? due : Instant::max();
   }
 
   // Several inputs may have one text, as the updates of one order have its id. One output then
@@ -163,9 +94,7 @@ class Matching {
   void account(const std::string& text, const Both& both) {
     const auto shown = format("\"{}\"", report::clipped(report::readable(text), 60));
     if (both.inputs.empty()) {
-      // What a table had before the first input is its own.
-      if (both.outputs.front()->fact > inputs_.front().fact)
-        invented_.add(shown, {both.outputs.front()->fact});
+      account_invented(text, shown, *both.outputs.front());
       return;
     }
     const auto promised = std::ranges::count_if(both.inputs, &Item::is_promised);
@@ -176,13 +105,20 @@ class Matching {
     for (const auto* input : both.inputs) {
       if (!input->is_promised) continue;
       Outcome outcome;
+      std::vector<sim::EventId> proof{input->fact};
       if (left-- <= 0 && !is_shared) {
-        outcome = why_missing(*input);
-        missing_.add(format("{}: {}", shown, outcome.why), {input->fact});
+        ++result_.missing.all;
+        if (input->at > due_until_) {
+          --result_.flow.total;
+          continue;
+        }
+        ++result_.missing.due;
+        outcome = why_missing(text, *input, proof);
+        missing_.add(format("{}: {}", shown, outcome.why), proof);
       } else if (surplus-- > 0) {
-        outcome = why_repeated(*input);
-        repeated_.add(format("{}: {}", shown, outcome.why),
-                      {input->fact, both.outputs.back()->fact});
+        outcome = why_repeated(*input, both, proof);
+        proof.push_back(both.outputs.back()->fact);
+        repeated_.add(format("{}: {}", shown, outcome.why), proof);
       }
       count(result_.flow, outcome);
     }
@@ -195,9 +131,35 @@ class Matching {
     firsts_.emplace(input, std::pair(output, shown));
   }
 
+  void account_invented(const std::string& text, std::string shown, const Item& output) {
+    const auto aborted = inputs_.discarded.find(text);
+    // What the target had before the first input is its own, unless a program wrote it.
+    const auto end = sources_.programs.end_after_write(output.fact);
+    const bool is_initial = output.fact <= inputs_.items.front().fact && !end;
+    if ((is_initial && aborted == inputs_.discarded.end()) || output.at > due_until_) return;
+    std::vector<sim::EventId> proof{output.fact};
+    if (aborted != inputs_.discarded.end()) {
+      shown += ": its input is in an aborted transaction; read with isolation.level=read_committed";
+    } else if (inputs_.lost_commits) {
+      shown += format(": the database lost commits ({})", inputs_.lost_commits->allowed_by);
+    } else if (end && leads_.from.is_table) {
+      shown += format(": {} after it wrote the output, and had not committed the row",
+                      cite(*end, proof));
+    }
+    invented_.add(std::move(shown), proof);
+  }
+
+  static std::string cite(const Cause& cause, std::vector<sim::EventId>& proof) {
+    proof.insert(proof.end(), cause.facts.begin(), cause.facts.end());
+    return cause.why;
+  }
+
+  std::string target_topic() const { return leads_.to.is_table ? "" : leads_.to.name; }
+
   void count_unstored() {
     for (const auto& fates : sources_.fates) {
-      if (leads_.from.is_table || fates.records().topic != leads_.from.name) continue;
+      if (leads_.from.is_table || leads_.from.is_http || fates.records().topic != leads_.from.name)
+        continue;
       for (const auto& [content, send] : fates.records().unstored) {
         const auto outcome = fates.outcome(send, sources_.now).upstream();
         ++result_.flow.total;
@@ -217,13 +179,39 @@ class Matching {
     return std::nullopt;
   }
 
-  Outcome why_missing(const Item& input) const {
+  /// Of a row or a request.
+  std::string why_unsent(const Item& input, std::vector<sim::EventId>& proof) const {
+    const auto end = leads_.from.is_http ? sources_.programs.end_after(leads_.from.name, input.at)
+                                         : sources_.programs.end_after_write(input.fact);
+    if (!end) return "nothing was written for them";
+    return format("{} after it {} them, and nothing was written for them", cite(*end, proof),
+                  leads_.from.is_http ? "answered" : "committed");
+  }
+
+  Outcome why_missing(const std::string& text, const Item& input,
+                      std::vector<sim::EventId>& proof) const {
     if (!sources_.has_settled) return pending("they have not arrived yet");
     const auto lost = [&](std::string why) {
       return Outcome{Column::lost, "the application", std::move(why), input.fact};
     };
-    if (!absent_.empty()) return lost(absent_);
-    if (input.fates == nullptr) return lost("nothing was written for them");
+    if (!outputs_.absent.empty()) return lost(outputs_.absent);
+    if (!outputs_.items.empty() && std::ranges::none_of(outputs_.items, [](const Item& each) {
+          return each.text.has_value();
+        }))
+      return lost(format("no output has \"{}\"", leads_.to.match));
+    if (const auto found = outputs_.discarded.find(text); found != outputs_.discarded.end()) {
+      auto gone = found->second;
+      proof.push_back(gone.fact);
+      if (gone.column != Column::lost || gone.allowed_by.empty())
+        return lost("they were sent, but " + gone.why);
+      gone.why = format("{} lost them ({}): {}", leads_.to.text(), gone.allowed_by, gone.why);
+      return gone.upstream();
+    }
+    if (auto gone = outputs_.lost_commits; gone && input.fact < gone->fact) {
+      gone->why = format("the database lost commits ({}): {}", gone->allowed_by, gone->why);
+      return gone->upstream();
+    }
+    if (input.fates == nullptr) return lost(why_unsent(input, proof));
     auto stored = input.fates->outcome(input.record);
     if (stored.column == Column::lost) {
       stored.why =
@@ -232,6 +220,8 @@ class Matching {
     }
     if (auto unread = at_readers(input, Column::lost)) return *unread;
     const auto& records = input.fates->records();
+    if (const auto cause = sources_.programs.why_unwritten(records, input.record, target_topic()))
+      return lost(cite(*cause, proof));
     for (const auto& [group, offsets] : sources_.readers.other_commits()) {
       const auto committed = offsets.find(records.id);
       if (committed != offsets.end() && committed->second > records[input.record].offset)
@@ -242,7 +232,15 @@ class Matching {
                     : "they are in the topic, and no group has committed their offsets");
   }
 
-  Outcome why_repeated(const Item& input) const {
+  Outcome why_repeated(const Item& input, const Both& both,
+                       std::vector<sim::EventId>& proof) const {
+    for (const auto* output : both.outputs) {
+      if (output->fates == nullptr || !output->is_promised) continue;
+      auto stored = output->fates->outcome(output->record);
+      stored.why =
+          format("{} has them twice ({}): {}", leads_.to.text(), stored.allowed_by, stored.why);
+      if (stored.column == Column::duplicated) return stored.upstream();
+    }
     if (input.fates != nullptr) {
       auto stored = input.fates->outcome(input.record);
       stored.why =
@@ -257,6 +255,13 @@ class Matching {
                   input.fact};
         }
       }
+      if (const auto cause = sources_.programs.why_fetched_again(input.fates->records(),
+                                                                 input.record, target_topic()))
+        return {Column::duplicated, "at-least-once offset commits", cite(*cause, proof),
+                input.fact};
+    } else if (const auto end = sources_.programs.end_after_write(both.outputs.front()->fact)) {
+      return {Column::duplicated, "the application",
+              cite(*end, proof) + " after it wrote them, and wrote them again", input.fact};
     }
     return {Column::duplicated, "the application", "they were written more than once", input.fact};
   }
@@ -285,7 +290,7 @@ class Matching {
     Offence overtaken;
     // Outputs are in order only within one partition of theirs, or within a table.
     std::map<std::pair<const RecordFates*, const RecordFates*>, const Item*> last;
-    for (const auto& input : inputs_) {
+    for (const auto& input : inputs_.items) {
       const auto first = firsts_.find(&input);
       if (first == firsts_.end()) continue;
       const auto& [output, shown] = first->second;
@@ -299,11 +304,11 @@ class Matching {
   const LeadsTo& leads_;
   const LeadsToSources& sources_;
   LeadsToResult result_;
-  std::vector<Item> inputs_;
-  std::vector<Item> outputs_;
+  LeadsToItems inputs_;
+  LeadsToItems outputs_;
   std::map<std::string, Both> by_text_;
   std::map<const Item*, std::pair<const Item*, std::string>> firsts_;  // output and text, by input
-  std::string absent_;
+  Instant due_until_;
   Offence missing_;
   Offence repeated_;
   Offence invented_;

@@ -8,6 +8,8 @@
 #include "scenarios/database/ledger/databases.h"
 #include "scenarios/kafka/ledger/readers.h"
 #include "scenarios/platform/plan/leads_to.h"
+#include "scenarios/program_traffic/ledger/program_records.h"
+#include "scenarios/program_traffic/views/awaited_outputs.h"
 
 namespace logquake::scenario::ledger {
 
@@ -18,14 +20,18 @@ struct LeadsToResult {
     std::vector<sim::EventId> facts{};
   };
   std::vector<Failure> failures{};
+  traffic::MissingOutputs missing{};
 };
 
 struct LeadsToSources {
   const std::vector<RecordFates>& fates;
   const Databases& databases;
   Readers& readers;
+  const ProgramRecords& programs;
   Instant now;
   bool has_settled = false;
+
+  bool has_programs() const { return !programs.processes().all().empty(); }
 };
 
 LeadsToResult judge(const LeadsTo& leads, const LeadsToSources& sources);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/common/served_facts.h"
 #include "scenarios/connect/ledger/copy_flow.h"
 #include "scenarios/connect/ledger/row_times.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
@@ -29,7 +30,7 @@ class LeadsToChecker : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     const auto ledger = link_->ledger.lock();
     if (!ledger || !is_first_) return;
-    for (const auto& [flow, failures] : ledger->judge_leads_to(ending.pending.empty())) {
+    for (const auto& [flow, failures, missing] : ledger->judge_leads_to(ending.pending.empty())) {
       if (!flow.not_checked.empty()) {
         findings.unknown(flow.not_checked);
       } else if (!ending.pending.empty()) {
@@ -48,6 +49,12 @@ class LeadsToChecker : public Checker {
   sim::SharedView<LedgerLink> link_;
 };
 
+bool may_change_contents(const sim::TraceEvent& event) {
+  return event.type->level >= sim::Level::info ||
+         event.as<kafka::HighWatermarkAdvanced>() != nullptr ||
+         event.as<BatchAcknowledgedOutside>() != nullptr;
+}
+
 bool may_have_leads_to(const KafkaPlan& plan) { return plan.is_served || !plan.leads_to.empty(); }
 
 }  // namespace
@@ -61,6 +68,10 @@ std::shared_ptr<Ledger> Ledger::open(sim::Simulation& simulation, const KafkaPla
   });
   if (may_have_leads_to(plan))
     (void)sim::SharedView<LedgerLink>("", {alive}).fed_by(simulation.trace());
+  if (plan.is_served) {
+    const auto count = [&self = *ledger] { return self.missing_outputs(); };
+    (void)sim::SharedView<traffic::AwaitedOutputs>("", {count}).fed_by(simulation.trace());
+  }
   simulation.injector().add_action(
       std::string(leads_to_name), [&self = *ledger](std::string_view words) -> Status {
         if (!self.plan_.is_served)
@@ -109,6 +120,8 @@ void Ledger::on_fact(const sim::TraceEvent& event) {
   if (!plan_.cluster.databases.empty()) databases_.on_fact(event);
   if (plan_.cluster.connect_workers > 0) connectors_.on_fact(event);
   if (plan_.has_replicas) replicas_.on_fact(event);
+  if (plan_.is_served) programs_.on_fact(event);
+  if (missing_outputs_ && may_change_contents(event)) missing_outputs_.reset();
   if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     if (auto* records = topics_.partition(moved->partition)) retire_old_records(*records);
   } else if (const auto* acted = event.as<OperatorActed>()) {
@@ -158,6 +171,17 @@ bool Ledger::is_in_flight() {
   return true;
 }
 
+traffic::MissingOutputs Ledger::missing_outputs() {
+  if (missing_outputs_ && missing_outputs_->due == missing_outputs_->all) return *missing_outputs_;
+  traffic::MissingOutputs sum;
+  for (const auto& result : judge_leads_to(false)) {
+    sum.all += result.missing.all;
+    sum.due += result.missing.due;
+  }
+  missing_outputs_ = sum;
+  return sum;
+}
+
 std::vector<RecordFates> Ledger::fates_now() const {
   std::vector<RecordFates> fates;
   for (const auto& records : topics_.partitions())
@@ -174,7 +198,9 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
     std::ranges::move(more, std::back_inserter(all));
   };
   for (const auto& leads : leads_to_)
-    all.push_back(judge(leads, {fates, databases_, readers_, simulation_.now(), has_settled}).flow);
+    all.push_back(
+        judge(leads, {fates, databases_, readers_, programs_, simulation_.now(), has_settled})
+            .flow);
   std::set<std::string> absorbed;
   add(connector_flows(end, absorbed));
   add(idle_connectors());
@@ -188,6 +214,7 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
   }
   add(replicas_.flows(has_settled));
   add(produce_flows(fates, absorbed));
+  add(programs_.flows(fates));
   if (plan_.is_served) add(real_group_flows(fates));
   for (const auto& [name, server] : databases_.servers()) {
     // What a dead primary had, the flow to its promoted replica accounts for.
@@ -221,7 +248,8 @@ std::vector<LeadsToResult> Ledger::judge_leads_to(bool has_settled) {
   if (leads_to_.empty()) return results;
   const auto fates = fates_now();
   for (const auto& leads : leads_to_)
-    results.push_back(judge(leads, {fates, databases_, readers_, simulation_.now(), has_settled}));
+    results.push_back(
+        judge(leads, {fates, databases_, readers_, programs_, simulation_.now(), has_settled}));
   return results;
 }
 

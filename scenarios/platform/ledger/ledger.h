@@ -33,9 +33,11 @@ class Ledger {
   /// Sources without a table and sinks without a record, as flows that are not checked.
   std::vector<report::Flow> idle_connectors() const;
   std::vector<LeadsToResult> judge_leads_to(bool has_settled);
+  bool has_programs() const { return !programs_.processes().all().empty(); }
 
  private:
   void on_fact(const sim::TraceEvent& event);
+  traffic::MissingOutputs missing_outputs();
   void retire_old_records(PartitionRecords& records);
   std::vector<RecordFates> fates_now() const;
   std::vector<report::Flow> connector_flows(const EndState& end, std::set<std::string>& absorbed);
@@ -52,6 +54,8 @@ class Ledger {
   Databases databases_;
   Connectors connectors_{plan_.cluster, topics_, readers_, databases_};
   ReplicaFlows replicas_{databases_};
+  ProgramRecords programs_;
+  std::optional<traffic::MissingOutputs> missing_outputs_;  // until a log or a table changes
   std::shared_ptr<const Obstacles> obstacles_;
   std::vector<LeadsTo> leads_to_;
   std::map<std::string, report::Flow> retired_;  // by topic

@@ -12,6 +12,7 @@ namespace logquake::scenario::ledger {
 namespace {
 
 LeadsTo::End end_named(std::string name, const std::vector<std::string>& databases) {
+  if (name.starts_with("http=")) return {.name = name.substr(name.find('=') + 1), .is_http = true};
   if (name.starts_with("topic=") || name.starts_with("table="))
     return {name.substr(name.find('=') + 1), name.starts_with("table=")};
   // "cdc.shop.users" has two dots, and is a topic even where a database is called "cdc".
@@ -29,7 +30,9 @@ bool is_record_part(std::string_view match) {
 
 std::vector<KeyChoice> leads_to_keys() {
   return {
-      text_key("from", needed_key, "the input: a topic, or `database.table`"),
+      text_key("from", needed_key,
+               "the input: a topic, `database.table`, or `http=PROGRAM` for the requests that a "
+               "program answered with 2xx, whose bodies are the `value`"),
       text_key("to", needed_key, "the output: a topic, or `database.table`"),
       text_key("match", "value",
                "what identifies an item, as `INPUT:OUTPUT` or one word for both: `key`, `value`, "
@@ -60,7 +63,9 @@ LeadsTo read_leads_to(TableReader& parameters, const std::vector<std::string>& d
                              end->name, end->match));
     }
   }
-  if (leads.from.text() == leads.to.text() && parameters.has("to"))
+  if (leads.to.is_http)
+    parameters.fail("to", "expected a topic or table: HTTP requests can only be the input");
+  else if (leads.from.text() == leads.to.text() && parameters.has("to"))
     parameters.fail("to", "expected a topic or table different from `from`");
   const auto times =
       parameters.choice("times", {"at-least-once", "once", "at-most-once"}, "at-least-once");

@@ -23,8 +23,12 @@ struct LeadsTo {
     /// Of a table a column, or empty for its primary key. Of a topic "key", "value", or a path into
     /// their JSON: "value.order.id".
     std::string match{};
+    bool is_http = false;  // the requests of `http` workloads to the program `name`
 
-    std::string text() const { return (is_table ? "table " : "topic ") + name; }
+    std::string text() const {
+      if (is_http) return "HTTP clients of " + name;
+      return (is_table ? "table " : "topic ") + name;
+    }
   };
   enum class Times : std::uint8_t { at_least_once, once, at_most_once };
 

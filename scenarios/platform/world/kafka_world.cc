@@ -163,7 +163,7 @@ std::vector<std::string> KafkaWorld::idle() const {
                            .consumers = cluster_.consumers(),
                            .terminals = connect_.terminals()});
   for (auto& flow : ledger_->idle_connectors()) {
-    if (flow.kind == "capture" && lines.empty() && !plan_.is_served)
+    if (flow.kind == "capture" && lines.empty() && (!plan_.is_served || ledger_->has_programs()))
       lines.push_back(std::move(flow.not_checked));
   }
   return lines;

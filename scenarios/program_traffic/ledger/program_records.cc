@@ -1,0 +1,209 @@
+#include "scenarios/program_traffic/ledger/program_records.h"
+
+#include <algorithm>
+
+#include "models/broker/storage_facts.h"
+#include "models/database/facts.h"
+#include "scenarios/kafka/views/topic_identity.h"
+#include "scenarios/program_traffic/facts.h"
+#include "scenarios/user_programs/facts.h"
+
+namespace logquake::scenario::ledger {
+namespace {
+
+std::optional<ProgramRecords::Cause> end_soon_after(const traffic::Process& process, Instant at) {
+  constexpr Duration soon = 10s;  // chosen: two automatic commits
+  if (process.is_running() || process.ended_at > at + soon) return std::nullopt;
+  return ProgramRecords::Cause{format("program {} {}", process.program, process.ending),
+                               {process.end_fact}};
+}
+
+}  // namespace
+
+void ProgramRecords::on_fact(const sim::TraceEvent& event) {
+  processes_.on_fact(event);
+  if (processes_->all().empty()) return;
+  if (const auto* answer = event.as<HttpAnswered>()) {
+    requests_.push_back(
+        {answer->program, answer->body, answer->status / 100 == 2, event.id, event.at});
+  } else if (const auto* writer = processes_->writer_of(event)) {
+    writes_[event.id] = Step{writer->number, event.id, event.at};
+  } else if (const auto* batch = event.as<kafka::BatchAppended>();
+             (batch != nullptr && batch->as_leader) ||
+             event.as<database::TransactionCommitted>() != nullptr) {
+    writes_[event.id] = std::nullopt;
+  } else if (const auto* process = processes_->on(event.node_name)) {
+    on_traffic(*process, event);
+  }
+}
+
+void ProgramRecords::on_traffic(const traffic::Process& process, const sim::TraceEvent& event) {
+  const Step step{process.number, event.id, event.at};
+  if (const auto* fetched = event.as<traffic::Fetched>()) {
+    auto& fetches = readings_[fetched->partition][process.program].fetches;
+    for (auto offset = fetched->offset; offset <= fetched->last_offset; ++offset)
+      fetches.emplace(offset, step);
+  } else if (const auto* started = event.as<traffic::FetchStarted>()) {
+    auto& reading = readings_[started->partition][process.program];
+    reading.starts[started->offset] = step;
+    if (!reading.has_offset) reading.resets.insert(started->offset);
+  } else if (const auto* found = event.as<traffic::OffsetFetched>()) {
+    readings_[found->partition][process.program].has_offset = found->offset >= 0;
+  } else if (const auto* commit = event.as<traffic::CommitSent>()) {
+    readings_[commit->partition][process.program].commits.emplace_back(commit->offset, step);
+  } else if (const auto* failed = event.as<traffic::CommitFailed>()) {
+    auto& commits = readings_[failed->partition][process.program].commits;
+    if (!commits.empty() && commits.back().first == failed->offset) commits.pop_back();
+  } else if (const auto* sent = event.as<traffic::ProduceSent>()) {
+    targets_.emplace(process.program, topic_of(sent->partition));
+  } else if (event.as<traffic::SqlWritten>() != nullptr) {
+    targets_.emplace(process.program, "");
+  }
+}
+
+std::vector<ProgramRecords::Step> ProgramRecords::Reading::fetches_of(
+    const StoredRecord& record) const {
+  std::vector<Step> steps;
+  for (auto [each, end] = fetches.equal_range(record.offset); each != end; ++each) {
+    // An earlier fetch got the record that had this offset before a truncation.
+    if (each->second.fact > record.fact) steps.push_back(each->second);
+  }
+  return steps;
+}
+
+std::optional<Outcome> ProgramRecords::Reading::why_skipped(const StoredRecord& record) const {
+  if (fetches.contains(record.offset))
+    return Outcome{Column::lost, "a truncated log",
+                   "it had already read their offsets before the log was truncated", record.fact};
+  const auto start = starts.upper_bound(record.offset);
+  if (start == starts.end()) return std::nullopt;
+  if (record.has_expired)
+    return Outcome{Column::lost, "retention", "retention deleted them before it read them",
+                   start->second.fact};
+  if (resets.contains(start->first))
+    return Outcome{Column::lost, "auto.offset.reset=latest",
+                   "it had no committed offset, and started after them", start->second.fact};
+  return Outcome{Column::lost, "the application", "it went on from a later offset",
+                 start->second.fact};
+}
+
+std::vector<report::Flow> ProgramRecords::flows(const std::vector<RecordFates>& fates) const {
+  std::set<std::pair<std::string, std::string>> ends;  // topic and program
+  for (const auto& [partition, readers] : readings_) {
+    for (const auto& [program, reading] : readers) {
+      if (!reading.starts.empty()) ends.emplace(topic_of(partition), program);
+    }
+  }
+  std::vector<report::Flow> all;
+  for (const auto& [topic, program] : ends) {
+    report::Flow flow{.kind = "outside",
+                      .from = "topic " + topic,
+                      .to = "program " + program,
+                      .unit = "acknowledged record",
+                      .scopes = {report::topic_scope(topic)}};
+    for (const auto& each : fates) {
+      const auto& records = each.records();
+      const auto readers = readings_.find(records.name);
+      if (records.topic != topic || readers == readings_.end() ||
+          !readers->second.contains(program))
+        continue;
+      for (auto number = records.begin(); number < records.end(); ++number) {
+        if (!records[number].is_acknowledged) continue;
+        ++flow.total;
+        count(flow, readers->second.at(program).outcome(each, number));
+      }
+    }
+    all.push_back(std::move(flow));
+  }
+  return all;
+}
+
+// A second fetch is no duplicate: clients prefetch, and drop what they hold in a rebalance.
+Outcome ProgramRecords::Reading::outcome(const RecordFates& fates, RecordNumber number) const {
+  const auto& record = fates.records()[number];
+  const auto stored = fates.outcome(number);
+  const bool was_fetched = !fetches_of(record).empty();
+  if (stored.column == Column::lost || fates.why_invisible(number) ||
+      (!stored.has_arrived() && !was_fetched))
+    return stored.upstream();
+  return was_fetched ? Outcome{} : why_skipped(record).value_or(pending("it has not fetched them"));
+}
+
+const std::pair<const std::string, ProgramRecords::Reading>* ProgramRecords::reader_of(
+    const std::string& partition, const std::string& target) const {
+  const auto found = readings_.find(partition);
+  if (found == readings_.end()) return nullptr;
+  const auto& readers = found->second;
+  const auto fits = [&](const auto& each) {
+    return readers.size() == 1 || targets_.contains({each.first, target});
+  };
+  return std::ranges::count_if(readers, fits) == 1 ? &*std::ranges::find_if(readers, fits)
+                                                   : nullptr;
+}
+
+std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(
+    const PartitionRecords& records, RecordNumber number, const std::string& target) const {
+  const auto* reader = reader_of(records.name, target);
+  if (reader == nullptr) return std::nullopt;
+  const auto& [program, reading] = *reader;
+  const auto& record = records[number];
+  const auto fetches = reading.fetches_of(record);
+  if (fetches.empty()) {
+    const auto skipped = reading.why_skipped(record);
+    if (!skipped) return Cause{format("program {} never fetched them", program)};
+    return Cause{
+        format("program {} skipped them ({}): {}", program, skipped->allowed_by, skipped->why),
+        {skipped->fact}};
+  }
+  const auto& fetch = fetches.back();
+  const auto commit = std::ranges::find_if(reading.commits, [&](const auto& each) {
+    return each.first > record.offset && each.second.fact > fetch.fact;
+  });
+  if (commit == reading.commits.end())
+    return Cause{
+        format("program {} fetched them, but neither wrote them nor committed their offsets",
+               program),
+        {fetch.fact}};
+  const auto& step = commit->second;
+  if (const auto end = end_soon_after(processes_->all()[step.process], step.at))
+    return Cause{end->why + " after it committed their offsets, and had not written them",
+                 {fetch.fact, step.fact, end->facts.front()}};
+  return Cause{format("program {} committed their offsets without writing them", program),
+               {fetch.fact, step.fact}};
+}
+
+std::optional<ProgramRecords::Cause> ProgramRecords::why_fetched_again(
+    const PartitionRecords& records, RecordNumber number, const std::string& target) const {
+  const auto* reader = reader_of(records.name, target);
+  const auto fetches =
+      reader == nullptr ? std::vector<Step>{} : reader->second.fetches_of(records[number]);
+  if (fetches.size() < 2) return std::nullopt;
+  const auto& before = fetches[fetches.size() - 2];
+  const auto& first = processes_->all()[before.process];
+  if (first.is_running() || first.end_fact > fetches.back().fact)
+    return Cause{format("program {} fetched them again after a rebalance or a seek", first.program),
+                 {before.fact, fetches.back().fact}};
+  return Cause{format("program {} {} before their offsets were committed, and processed them again",
+                      first.program, first.ending),
+               {before.fact, first.end_fact, fetches.back().fact}};
+}
+
+std::optional<ProgramRecords::Cause> ProgramRecords::end_after_write(sim::EventId write) const {
+  const auto found =
+      writes_.lower_bound(write);  // the events of rows come just before their commit
+  if (write == sim::EventId() || found == writes_.end()) return std::nullopt;
+  const auto& step = found->second;
+  return step ? end_soon_after(processes_->all()[step->process], step->at) : std::nullopt;
+}
+
+std::optional<ProgramRecords::Cause> ProgramRecords::end_after(const std::string& program,
+                                                               Instant at) const {
+  constexpr Duration in_flight = 100ms;  // chosen: a response may outlive its sender
+  for (const auto& process : processes_->all()) {
+    if (process.program != program || process.ended_at + in_flight < at) continue;
+    if (auto end = end_soon_after(process, at)) return end;
+  }
+  return std::nullopt;
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,86 @@
+// What users' programs did with each record and row: their flows, and the causes for `leads-to`.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/kafka/ledger/record_fates.h"
+#include "scenarios/program_traffic/views/processes.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario::ledger {
+
+class ProgramRecords {
+ public:
+  /// A request of an `http` workload.
+  struct Request {
+    std::string program;
+    std::string body;
+    bool has_succeeded = false;
+    sim::EventId fact{};
+    Instant at{};
+  };
+  /// In words that fit a flow, "... them", and the events of one example.
+  struct Cause {
+    std::string why;
+    std::vector<sim::EventId> facts{};
+  };
+
+  void on_fact(const sim::TraceEvent& event);
+
+  const traffic::Processes& processes() const { return *processes_; }
+  const std::vector<Request>& requests() const { return requests_; }
+  /// From each topic to each program that reads it: whether the records were fetched.
+  std::vector<report::Flow> flows(const std::vector<RecordFates>& fates) const;
+
+  /// `target` is the topic that the output belongs in, or empty for a table.
+  std::optional<Cause> why_unwritten(const PartitionRecords& records, RecordNumber number,
+                                     const std::string& target) const;
+  std::optional<Cause> why_fetched_again(const PartitionRecords& records, RecordNumber number,
+                                         const std::string& target) const;
+  /// If a program made the append or row change `write`, and its process ended soon afterwards:
+  /// "program shop was killed".
+  std::optional<Cause> end_after_write(sim::EventId write) const;
+  /// The same after an instant, for any process of the program.
+  std::optional<Cause> end_after(const std::string& program, Instant at) const;
+
+ private:
+  struct Step {
+    std::size_t process = 0;
+    sim::EventId fact{};
+    Instant at{};
+  };
+  /// Of one partition by one program.
+  struct Reading {
+    std::multimap<std::int64_t, Step> fetches;           // by offset
+    std::vector<std::pair<std::int64_t, Step>> commits;  // in the order of their requests
+    std::map<std::int64_t, Step> starts;
+    std::set<std::int64_t> resets;  // the starts that no committed offset explains
+    bool has_offset = false;
+
+    std::vector<Step> fetches_of(const StoredRecord& record) const;
+    Outcome outcome(const RecordFates& fates, RecordNumber number) const;
+    /// Of a record that was never fetched.
+    std::optional<Outcome> why_skipped(const StoredRecord& record) const;
+  };
+
+  void on_traffic(const traffic::Process& process, const sim::TraceEvent& event);
+  /// Null where no program fits, or several do.
+  const std::pair<const std::string, Reading>* reader_of(const std::string& partition,
+                                                         const std::string& target) const;
+
+  sim::SharedView<traffic::Processes> processes_;
+  std::map<std::string, std::map<std::string, Reading>> readings_;  // by partition and program
+  std::set<std::pair<std::string, std::string>> targets_;           // program and what it writes to
+  std::map<sim::EventId, std::optional<Step>>
+      writes_;  // all appends and commits; nothing: of others
+  std::vector<Request> requests_;
+};
+
+}  // namespace logquake::scenario::ledger
