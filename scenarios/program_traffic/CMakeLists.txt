@@ -18,3 +18,9 @@ logquake_library(program_traffic
     world/catch_up.cc
     world/traffic_world.cc
   PUBLIC logquake::database_system logquake::kafka_system)
+
+logquake_test(systems
+  SOURCES
+    checkers/checkers_test.cc
+    world/catch_up_test.cc
+  LIBRARIES logquake::program_traffic logquake::sim_testing)
