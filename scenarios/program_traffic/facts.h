@@ -11,6 +11,7 @@
 #include "models/protocol/record.h"
 #include "sim/base/format.h"
 #include "sim/trace/fact.h"
+#include "sim/trace/fact_list.h"
 
 namespace logquake::scenario::traffic {
 

@@ -18,7 +18,7 @@ using ProgramTrafficFacts = traffic::Facts;
 std::vector<Door> observed_doors(std::vector<Door> doors);
 
 /// Does nothing without programs. Of `root` it reads `settle` and which checkers are expected. Its
-/// world must be the last one, so that it starts to wait when the others have settled.
+/// world must come after the platform and the programs: it starts to wait when they have settled.
 std::unique_ptr<Family> program_traffic_family(const TableReader& root,
                                                const std::vector<ProgramPlan>& programs,
                                                const ClusterPlan& plan);

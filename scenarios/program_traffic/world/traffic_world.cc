@@ -27,7 +27,7 @@ class TrafficWorld : public World {
 
   bool is_settled() const override {
     const auto now = simulation_.now();
-    if (now < next_sample_) return is_over_;
+    if (now < next_sample_ || !processes_->healed_at()) return is_over_;
     next_sample_ = now + 1s;
     is_over_ = catch_up_.is_over({.now = now,
                                   .last_activity = activity_->latest(),
