@@ -8,6 +8,7 @@
 #include <array>
 #include <csignal>
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <utility>
 
@@ -27,12 +28,49 @@ namespace {
 alignas(64) std::array<char, 1 << 19> trap_stack;
 long installed_thread_pointer = 0;
 
-std::span<char> vector_registers_of(const ucontext_t& context) {
-  constexpr std::size_t legacy_bytes = 512;  // its end says how large the whole area is
-  auto* area = word_cast<char*>(context.uc_mcontext.fpregs);
-  const auto& layout =
-      *word_cast<const _fpx_sw_bytes*>(area + legacy_bytes - sizeof(_fpx_sw_bytes));
-  return {area, layout.magic1 == FP_XSTATE_MAGIC1 ? layout.extended_size : legacy_bytes};
+constexpr std::size_t fxsave_bytes = 512;
+
+// Null on a processor without XSAVE.
+const _fpx_sw_bytes* xsave_layout_of(const ucontext_t& context) {
+  const auto* layout =
+      word_cast<const _fpx_sw_bytes*>(word_cast<char*>(context.uc_mcontext.fpregs) + fxsave_bytes) -
+      1;
+  return layout->magic1 == FP_XSTATE_MAGIC1 ? layout : nullptr;
+}
+
+// Does what rt_sigreturn would, without entering the kernel: the handler blocks no signals, so only registers need restoring.
+[[noreturn]] void resume(const greg_t* registers, const void* xsave_area, std::uint64_t features) {
+  static_assert(REG_RDI == 8 && REG_RSP == 15 && REG_RIP == 16 && REG_EFL == 17);
+  asm volatile(R"(
+    xrstor64 (%%rsi)
+    mov %%ss, %%eax
+    push %%rax
+    pushq 15*8(%%rdi)
+    pushq 17*8(%%rdi)
+    mov %%cs, %%eax
+    push %%rax
+    pushq 16*8(%%rdi)
+    mov 0*8(%%rdi), %%r8
+    mov 1*8(%%rdi), %%r9
+    mov 2*8(%%rdi), %%r10
+    mov 3*8(%%rdi), %%r11
+    mov 4*8(%%rdi), %%r12
+    mov 5*8(%%rdi), %%r13
+    mov 6*8(%%rdi), %%r14
+    mov 7*8(%%rdi), %%r15
+    mov 9*8(%%rdi), %%rsi
+    mov 10*8(%%rdi), %%rbp
+    mov 11*8(%%rdi), %%rbx
+    mov 12*8(%%rdi), %%rdx
+    mov 13*8(%%rdi), %%rax
+    mov 14*8(%%rdi), %%rcx
+    mov 8*8(%%rdi), %%rdi
+    iretq
+  )"
+               :
+               : "D"(registers), "S"(xsave_area), "a"(features), "d"(features >> 32)
+               : "memory");
+  __builtin_unreachable();
 }
 
 void install_thread_pointer(long pointer) {
@@ -65,7 +103,9 @@ void on_trap(int number, siginfo_t* info, ucontext_t* context) {
   }
   if (is_in_loader) on_fault_in_loader(number, *info);
   note_trap();
-  live_vector_registers = vector_registers_of(*context);
+  const auto* xsave = xsave_layout_of(*context);
+  live_vector_registers = {word_cast<char*>(context->uc_mcontext.fpregs),
+                           xsave ? xsave->extended_size : fxsave_bytes};
   std::ranges::copy(registers, current->registers.begin());
 
   call_cost = Cost::normal;
@@ -78,6 +118,7 @@ void on_trap(int number, siginfo_t* info, ucontext_t* context) {
   deliver_signals();
 
   install_thread_pointer(current->thread_pointer);
+  if (xsave) resume(current->registers.data(), live_vector_registers.data(), xsave->xstate_bv);
   std::ranges::copy_n(current->registers.begin(), REG_CSGSFS, registers);  // all but the segments
 }
 
