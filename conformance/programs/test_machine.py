@@ -46,7 +46,7 @@ def run(cli: Cli, tmp_path: Path) -> Run:
     def run_program(code: str, more: str) -> str:
         (tmp_path / "app.py").write_text(PREAMBLE + textwrap.dedent(code))
         (tmp_path / "s.toml").write_text(SCENARIO + more)
-        done = cli("run", "s.toml", "--allow-programs", "--json")
+        done = cli("run", "s.toml", "--allow-programs", "--format", "json")
         assert done.stdout, done.stderr
         result = json.loads(done.stdout)
         return f"{result['verdict']}: {result['stop']} {[each['message'] for each in result['violations']]}"

@@ -66,6 +66,16 @@ class ServicesSetup : public Setup {
   void finish(Problems& problems) override { kafka_.finish(problems); }
   void rehearse(const Value& document, Problems& problems) const override {
     kafka_.rehearse(document, problems);
+    const auto* faults = document.find("fault");
+    for (const auto& fault : faults == nullptr ? std::vector<Value>() : faults->elements()) {
+      const auto* invoke = fault.find("invoke");
+      const auto* action = invoke == nullptr ? nullptr : invoke->find("action");
+      if (action == nullptr || action->text() != "stop-program") continue;
+      const auto* argument = invoke->find("argument");
+      const auto why =
+          targets().argument_problem(action->text(), argument == nullptr ? "" : argument->text());
+      if (!why.empty()) problems.add(invoke->place, "stop-program: " + why);
+    }
   }
 
   Duration further_settle() const override {

@@ -42,7 +42,7 @@ class ExitChecker : public SelectiveChecker {
       ++notes_[format("{} was refused {}", call->program, call->what)];
     const auto* exit = event.as<ProgramExited>();
     if (exit == nullptr) return;
-    ++notes_[format("{} exited with code {}", exit->program, exit->code)];
+    if (!exit->was_stopped) ++notes_[format("{} exited with code {}", exit->program, exit->code)];
     const auto why =
         objection_to(*exit, *std::ranges::find(programs_, exit->program, &ProgramPlan::name));
     if (why.empty()) return;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "reports/plain_text.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/views/assertion_line.h"
 #include "sim/base/ascii.h"
@@ -29,6 +30,9 @@ Status ProgramConsole::end_line(bool is_stderr) {
   auto line = std::exchange(unfinished_[is_stderr], {});
   if (line.ends_with('\r')) line.pop_back();
   if (line.empty()) return {};
+  // No regular expression matches a text that is not UTF-8, such as a log line in EUC-KR.
+  if (std::ranges::any_of(line, [](char byte) { return (byte & 0x80) != 0; }))
+    line = report::readable(line);
   node_.record(ProgramOutput{program_.name, is_stderr ? "stderr" : "stdout", line});
   for (const auto& [name, pattern] : program_.events) {
     if (pattern.regex.find_in(line)) node_.record(ProgramEvent{program_.name, name});
