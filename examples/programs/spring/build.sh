@@ -4,4 +4,4 @@ set -eu
 cd "$(dirname "$0")"
 mvn --batch-mode --quiet package
 java -Djarmode=tools -jar target/shop.jar extract --force --destination target/app
-java -XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit=target/shop.jsa -Xlog:disable -Dspring.context.exit=onRefresh -jar target/app/shop.jar
+java @quick-start.options -XX:ArchiveClassesAtExit=target/shop.jsa -Xlog:disable -Dspring.context.exit=onRefresh -jar target/app/shop.jar

@@ -17,7 +17,11 @@
   <build>
     <finalName>shop</finalName>
     <plugins>
-      <plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <executions><execution><id>process-aot</id><goals><goal>process-aot</goal></goals></execution></executions>
+      </plugin>
     </plugins>
   </build>
 </project>
