@@ -41,7 +41,7 @@ def after(event: str, fault: str = 'process_crash = { node = "app-1" }') -> str:
 
 KILL_AFTER_COMMIT = after("traffic.commit-acknowledged")
 KILL_AFTER_SEND = after("traffic.produce-acknowledged")
-PAUSE = after("traffic.fetched", 'pause = { node = "teller", for = "12s" }')
+PAUSE = after("program.output", 'pause = { node = "teller", for = "12s" }')
 LOSE_REPLY = after("traffic.produce-sent", 'lose_reply = { from = "leader-of:out-0", to = "app-1", for = "1s" }')
 
 
@@ -91,7 +91,7 @@ FURTHER = {
     "exit": Case(program("copy exit") + RECORDS + leads_to(), "never reached"),
     "hang": Case(program("copy hang") + RECORDS + leads_to(), "never reached"),
     "delete first": Case(program("relay delete-first") + ROWS + after("traffic.sql-committed") + leads_to("shop.items"),
-                         "never reached"),
+                         "they were deleted"),
     "late response": Case(program("serve") + REQUESTS + after("workload.http-answered") + leads_to("http=app")),
     "loss from an endless source": Case(program("copy too-large") + program("generate", name="source") + leads_to(),
                                         "never reached"),

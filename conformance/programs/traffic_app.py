@@ -33,6 +33,7 @@ def messages(consumer: Consumer, in_group: bool = True) -> Iterator[Message]:
     while True:
         message = consumer.poll(1.0)
         if message is not None and not message.error():
+            print("received", message.value(), flush=True)
             yield message
 
 
@@ -45,7 +46,7 @@ def commit(consumer: Consumer, message: Message) -> None:
 
 def send(producer: Producer, value: bytes | str, topic: str = "out") -> None:
     """Ignores errors."""
-    producer.produce(topic, value)
+    producer.produce(topic, value, key="counter")
     producer.flush()
 
 

@@ -42,7 +42,7 @@ Duration outlast_session(AttackScript& script, const ProgramPlan& program) {
   // Plans are drawn before the program runs. The usual session timeouts are 6 to 10 s, and 45 s.
   const Duration lasting = script.random.chance({1, 2}) ? 18s : 53s;
   const auto fetch = event_of(program, Fetched::kind);
-  if (script.random.chance({2, 3})) {
+  if (script.random.chance({1, 2})) {
     script.on(fetch, 0s, sim::Pause{"teller", lasting});
   } else {
     script.on(fetch, 0s, sim::Isolate{"teller", lasting});

@@ -47,7 +47,7 @@ traffic::CatchUp::Options catch_up_options(const Value& root) {
   }
   const auto is_leads_to = [](const Value& table) {
     const auto* checker = table.find("checker");
-    return checker != nullptr && checker->text() == "leads-to";
+    return checker == nullptr || checker->text() == "leads-to";  // `forbid` has no checker
   };
   const auto* expected = root.find("expect");
   options.expects_only_leads_to =

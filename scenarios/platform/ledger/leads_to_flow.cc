@@ -181,6 +181,17 @@ class Matching {
 
   /// Of a row or a request.
   std::string why_unsent(const Item& input, std::vector<sim::EventId>& proof) const {
+    for (const auto& [name, server] : sources_.databases.servers()) {
+      for (const auto& [key, row] : server.history(leads_.from.name).keys) {
+        if (row.changes.empty() || row.changes.front().fact != input.fact ||
+            !row.changes.back().removes())
+          continue;
+        proof.push_back(row.changes.back().fact);
+        const auto deleter = sources_.programs.end_after_write(proof.back());
+        return deleter ? cite(*deleter, proof) + " after they were deleted, and had not sent them"
+                       : "they were deleted, and nothing was written for them";
+      }
+    }
     const auto end = leads_.from.is_http ? sources_.programs.end_after(leads_.from.name, input.at)
                                          : sources_.programs.end_after_write(input.fact);
     if (!end) return "nothing was written for them";

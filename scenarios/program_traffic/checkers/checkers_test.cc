@@ -23,6 +23,13 @@
 namespace logquake::scenario::traffic {
 namespace {
 
+kafka::RecordData batch_with(const std::string& value) {
+  return kafka::RecordData(
+      kafka::wire::encode(
+          kafka::wire::make_batch({{.key = to_bytes("key"), .value = to_bytes(value)}}))
+          .value());
+}
+
 /// One checker, and the events of two copies of the program "app", which reads in-0 as group "g".
 class Script {
  public:
@@ -68,6 +75,10 @@ class Script {
     advanced.offset = kafka::Offset(1);
     return add(appended, "broker-1").add(advanced, "broker-1");
   }
+  Script& write(const std::string& value) {
+    batch_ = batch_with(value);
+    return send().store("out-0");
+  }
   Script& kill() { return add(sim::NodeCrashed{"app-1"}); }
   Script& evict() {
     return add(Assigned{"app", "g", "m", 1}).add(kafka::GroupMemberRemoved{"g", {}, "m", ""});
@@ -99,8 +110,7 @@ class Script {
  private:
   std::unique_ptr<Checker> checker_;
   Findings findings_{"checker"};
-  kafka::RecordData batch_{
-      kafka::wire::encode(kafka::wire::make_batch({{.value = to_bytes("v")}})).value()};
+  kafka::RecordData batch_ = batch_with("first");
   Instant now_{};
   std::int64_t last_ = 0;
 };
@@ -134,9 +144,13 @@ TEST(ProgramSends, IgnoresSendsThatAreStoredOrRedone) {
 }
 
 TEST(ProgramZombies, ReportsAWriteAfterATakeover) {
-  EXPECT_EQ(
-      Script(zombie_writes()).fetch(0).evict().commit(1, "app-2").send().store("out-0").found(),
-      "program.zombie-write");
+  for (const std::string value : {"same", "other"}) {
+    Script script(zombie_writes());
+
+    script.write("same").fetch(0).evict().commit(1, "app-2").write(value);
+
+    EXPECT_EQ(script.found(), value == "same" ? "" : "program.zombie-write");
+  }
 }
 
 TEST(ProgramZombies, IgnoresMembersThatHoldNothingOrHaveRejoined) {
@@ -146,8 +160,8 @@ TEST(ProgramZombies, IgnoresMembersThatHoldNothingOrHaveRejoined) {
   idle.fetch(0).commit(1).evict().commit(2, "app-2");
   back.fetch(0).evict().commit(1, "app-2").add(Assigned{"app", "g", "new", 1});
 
-  EXPECT_EQ(idle.send().store("out-0").found(), "");
-  EXPECT_EQ(back.send().store("out-0").found(), "");
+  EXPECT_EQ(idle.write("1").write("2").found(), "");
+  EXPECT_EQ(back.write("1").write("2").found(), "");
 }
 
 TEST(ProgramZombies, ReportsOnlyCommitsThatChangeRows) {

@@ -1,6 +1,7 @@
 // Writes of a consumer whose records another member has taken over (S-PRG-13).
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
@@ -10,6 +11,8 @@
 #include "models/broker/consumer_group_facts.h"
 #include "models/broker/group_facts.h"
 #include "models/broker/storage_facts.h"
+#include "models/client/facts.h"
+#include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/program_traffic/checkers/checkers.h"
 #include "scenarios/program_traffic/excuses.h"
@@ -40,7 +43,8 @@ class ZombieWrites : public Checker {
     } else if (const auto* commit = event.as<CommitAcknowledged>()) {
       take_over(*commit, event);
     } else if (const auto* writer = processes_->writer_of(event)) {
-      judge(*writer, event, findings);
+      const auto* batch = event.as<kafka::BatchAppended>();
+      if (batch == nullptr || replaces_a_value(*batch)) judge(*writer, event, findings);
     }
   }
 
@@ -53,6 +57,23 @@ class ZombieWrites : public Checker {
     std::string lost_partition{};  // another member has committed records that this one holds
     sim::EventId takeover{};
   };
+
+  // Any at-least-once program may send a record twice. The harm is an old value after a newer one.
+  bool replaces_a_value(const kafka::BatchAppended& appended) {
+    const auto batch = kafka::wire::decode(appended.bytes);
+    if (!batch) return false;
+    bool replaces = false;
+    for (const auto& each : batch->records) {
+      if (!each.record.key) continue;
+      const auto value = kafka::client::digest_of(each.record.value);
+      const auto latest =
+          values_
+              .try_emplace({appended.partition, kafka::client::digest_of(each.record.key)}, value)
+              .first;
+      replaces |= std::exchange(latest->second, value) != value;
+    }
+    return replaces;
+  }
 
   void take_over(const CommitAcknowledged& commit, const sim::TraceEvent& event) {
     for (auto& [key, member] : members_) {
@@ -91,7 +112,8 @@ class ZombieWrites : public Checker {
   }
 
   sim::SharedView<Processes> processes_;
-  std::map<std::pair<std::size_t, std::string>, Member> members_;  // by process and group
+  std::map<std::pair<std::size_t, std::string>, Member> members_;        // by process and group
+  std::map<std::pair<std::string, std::int64_t>, std::int64_t> values_;  // by partition and key
 };
 
 }  // namespace

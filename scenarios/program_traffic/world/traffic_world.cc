@@ -28,7 +28,8 @@ class TrafficWorld : public World {
   bool is_settled() const override {
     const auto now = simulation_.now();
     if (now < next_sample_ || !processes_->healed_at()) return is_over_;
-    next_sample_ = now + 1s;
+    // A sample may compare every input with its output, so long waits take fewer.
+    next_sample_ = now + (now - processes_->due_until(now) < 1min ? 1s : 5s);
     is_over_ = catch_up_.is_over({.now = now,
                                   .last_activity = activity_->latest(),
                                   .poll_interval = activity_->poll_interval(),
