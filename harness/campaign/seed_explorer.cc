@@ -11,6 +11,7 @@
 #include "harness/document/json_fields.h"
 #include "harness/run/branch.h"
 #include "harness/scenario/content_hash.h"
+#include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -154,7 +155,7 @@ class SeedExplorer {
       }
       name.content_hash = content_hash_of(document);
     }
-    if (report.verdict == report::Verdict::nondeterministic)
+    if (report.verdict == report::Verdict::nondeterministic && has_programs(scenario_.document))
       report.replay_command += " --check-determinism";
     report.name = to_string(name);
     auto hunted = hunted_run_of(result);

@@ -129,6 +129,17 @@ TEST_F(VariedHunt, RefusesBadInputBeforeAnyRun) {
   }
 }
 
+TEST_F(VariedHunt, HasASwarmThatSaysWhenItOverridesASet) {
+  Words words{"check", "./t.toml", "--set", "workload.0.every=1s"};
+  EXPECT_TRUE(has(ask(words).err,
+                  "[swarm] overrides --set workload.0.every in some seeds; to keep your value, add "
+                  "--set swarm.settings.0.chance=0\n"));
+
+  words.insert(words.end(), {"--set", "swarm.settings.0.chance=0"});
+
+  EXPECT_EQ(ask(words).err, "");
+}
+
 TEST_F(VariedHunt, HasAPageThatStaysRedForAMissingProbe) {
   ASSERT_EQ(
       ask({"hunt", "./t.toml", "--seeds", "1..2", "--out", "h", "--require-probes", "trial.never"})

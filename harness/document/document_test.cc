@@ -221,5 +221,15 @@ TEST(Document, SurvivesAnyMixtureOfItsOwnPieces) {
   }
 }
 
+TEST(TableReader, NamesTheChoicesForAnUnquotedVersion) {
+  Problems problems("x.toml");
+  const auto document = parse_document("version = 4.2", problems).value();
+
+  TableReader(document, "", problems).choice("version", {"3.7", "4.3"}, "3.7");
+
+  EXPECT_EQ(problems.sorted().at(0).message,
+            R"(version: unknown value 4.2; expected one of "3.7", "4.3")");
+}
+
 }  // namespace
 }  // namespace logquake::scenario::document_test

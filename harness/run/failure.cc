@@ -11,7 +11,14 @@ namespace logquake::scenario {
 namespace {
 
 std::string first_line_signature(std::string_view message) {
-  return signature_of(message.substr(0, message.find('\n')));
+  std::string line(message.substr(0, message.find('\n')));
+  // The example is some record's key, which need not be a number: programs often use UUIDs.
+  constexpr std::string_view example = "; for example \"";
+  if (const auto at = line.find(example); at != std::string::npos) {
+    const auto begin = at + example.size();
+    if (const auto end = line.rfind('"'); end >= begin) line.replace(begin, end - begin, "#");
+  }
+  return signature_of(line);
 }
 
 /// Past a number at `at` and the unit of time behind it, if there is one.

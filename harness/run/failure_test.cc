@@ -121,5 +121,13 @@ TEST(Failure, APassedRunHasNone) {
   EXPECT_FALSE(failure_of(unknown).has_value());
 }
 
+TEST(FailureSignature, LeavesOutTheExampleKey) {
+  report::RunReport failed;
+  failed.verdict = report::Verdict::violated;
+  failed.violations.emplace_back().message = R"(2 rows are missing; for example "f3a-c9": killed)";
+
+  EXPECT_EQ(failure_of(failed).value().signature, R"(# rows are missing; for example "#": killed)");
+}
+
 }  // namespace
 }  // namespace logquake::scenario::failure_test

@@ -69,7 +69,7 @@ std::string_view likely_cause_of(const ProgramFrame& one, const ProgramFrame& ot
   if (one.kind == loader::FrameKind::failure || other.kind == loader::FrameKind::failure)
     return "this computer ran short of memory, disk space or CPU time in one of the runs";
   if (one.kind == other.kind && one.at == other.at)
-    return "random numbers from the processor (RDRAND or RDSEED, as in std::random_device), which "
+    return "random numbers from the processor (RDRAND or RDSEED), which "
            "cannot be intercepted: use getrandom() or /dev/urandom. Otherwise a file that the "
            "program reads has changed";
   return "the program, or a file or directory that it reads, changed between the runs. Otherwise "
@@ -114,18 +114,18 @@ void verify_by_repeating(const Scenario& scenario, const RunRequest& request,
   // Hunts group failures by the first line.
   if (difference) {
     report.stop =
-        format("a program behaved differently in two runs of one seed\n{}\nlikely cause: {}",
+        format("a program behaved differently in two runs of one seed;\n{}\nlikely cause: {}",
                difference->text("one run", "the other"), difference->likely_cause);
   } else {
     report.stop =
-        format("two runs of one seed differ\nfingerprints {} and {}\n{}",
+        format("two runs of one seed differ:\nfingerprints {} and {};\n{}",
                report::hex(report.fingerprint), report::hex(second.fingerprint),
                journal.is_full() ? "the program journal is too large to show where"
                                  : "likely cause: a bug in logquake or in a plugin, as the "
                                    "simulation differed before any program did");
   }
   report.stop +=
-      format("\nthe verdicts were {} and {}", name_of(report.verdict), name_of(second.verdict));
+      format("\n(the verdicts were {} and {})", name_of(report.verdict), name_of(second.verdict));
   report.verdict = report::Verdict::nondeterministic;
   report.is_idle = false;
   report.doubts.clear();

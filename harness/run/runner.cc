@@ -21,6 +21,7 @@
 #include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/grants.h"
 #include "harness/scenario/healing.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/scenario/run_facts.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
@@ -404,6 +405,10 @@ class OneRun {
       for (const auto& why : found->unknowns())
         doubts_.push_back(format("{}: {}", found->checker(), why));
     }
+    // A program that cannot run is a doubt of liveness, and the cause of all others.
+    if (has_programs(scenario_.document))
+      std::stable_partition(doubts_.begin(), doubts_.end(),
+                            [](const auto& why) { return why.starts_with(liveness_checker); });
     if (stop_.is_crash()) {
       report.verdict = report::Verdict::crashed;
       report.stop = format("{}: {}", name_of(stop_.reason), stop_.message);

@@ -64,11 +64,13 @@ class Search {
   /// Until nothing is left that could be smaller, or a bound is reached.
   void run() {
     cut();
-    // Programs are slow to run, so the budget goes to what matters most first.
-    if (has_programs(best_.document) && exhaust(Aspect::faults)) cut();
+    auto aspects = every_aspect;
+    // Programs are slow to run, so the budget goes to the faults first and to the schedule last.
+    if (has_programs(best_.document))
+      std::rotate(aspects.begin(), std::ranges::find(aspects, Aspect::faults), aspects.end());
     for (bool any = true; any && !trials_.is_stopped();) {
       any = false;
-      for (const auto aspect : every_aspect) {
+      for (const auto aspect : aspects) {
         if (!exhaust(aspect)) continue;
         any = true;
         cut();
@@ -184,7 +186,7 @@ class Search {
   }
 
   /// Users' expectations often depend on the workload: with fewer orders "200 rows" fails too, in a
-  /// correct program. So a candidate must not fail alike without its faults or, if it has none,
+  /// correct program. So a candidate must not fail that checker without its faults or, if it has none,
   /// without its workloads.
   bool fails_trivially(const Value& candidate) {
     if (!has_programs(candidate)) return false;
@@ -195,7 +197,9 @@ class Search {
     if (control == unchanged) return false;  // only the faults differ
     if (candidate.find("fault") == nullptr) control.remove("workload");
     const auto trial = trials_.run(control, {.under_load = limits().under_load});
-    return trial ? fails_alike(trial->report, failure_) : trials_.is_stopped();
+    if (!trial) return trials_.is_stopped();
+    // Not fails_alike(): the message may name the fault.
+    return std::ranges::count(failures_of(trial->report), failure_.checker, &Failure::checker) > 0;
   }
 
   std::optional<Trials::Found> first_with_same_cause(const std::vector<Value>& documents) {
