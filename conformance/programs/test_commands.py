@@ -201,7 +201,7 @@ def test_shrinking_keeps_a_fault_that_an_event_triggers(cli: Cli, tmp_path: path
     cli("run", "app/s.toml", ALLOW, "--out", "run", code=1)
     cli("shrink", "run", ALLOW, "--out", "shrunk", code=0)
     shrunk = (tmp_path / "shrunk/scenario.toml").read_text()
-    assert shrunk.count("[[fault]]") == 1 and "program.event" in shrunk
+    assert shrunk.count("[[fault]]") == 1 and "program.event" in shrunk and "[[topic]]" in shrunk
 
 
 def test_shrinking_does_not_make_a_failure_trivial(cli: Cli, app: pathlib.Path) -> None:

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "harness/scenario/kit.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/shrink/document_path.h"
 #include "harness/shrink/journal_reductions.h"
 #include "harness/shrink/smaller_values.h"
@@ -124,6 +125,9 @@ bool is_of_load(const Shrinkable& what) { return what.path.starts_with("workload
 void shrink_values(const Scenario& scenario, Aspect aspect, std::vector<Reduction>& found) {
   for (const auto& what : scenario.kit->shrinkable()) {
     if (is_of_load(what) != (aspect == Aspect::load)) continue;
+    // The scenario does not say which topics, tables and servers a program needs.
+    if (aspect == Aspect::nodes && what.way == Way::absent && has_programs(scenario.document))
+      continue;
     for (const auto& path : paths_like(scenario.document, what.path))
       shrink_value(scenario, what, path, aspect, found);
   }

@@ -161,7 +161,7 @@ class Search {
 
   /// Takes reductions of one aspect until none is left that keeps the failure.
   bool exhaust(Aspect aspect) {
-    // Without faults, nothing tells this failure from a program that misses its topic or table.
+    // Without faults, nothing tells this failure from that of a platform too small for the program.
     if (aspect == Aspect::nodes && has_programs(best_.document) && best_.plan.steps.empty())
       return false;
     bool any = false;
