@@ -18,6 +18,9 @@ std::string first_line_signature(std::string_view message) {
     const auto begin = at + example.size();
     if (const auto end = line.rfind('"'); end >= begin) line.replace(begin, end - begin, "#");
   }
+  // Likewise the rows that a query returns: fewer faults leave fewer of them.
+  constexpr std::string_view rows = "does not hold: the query returns extra rows";
+  if (const auto at = line.find(rows); at != std::string::npos) line.resize(at + rows.size());
   return signature_of(line);
 }
 

@@ -121,12 +121,14 @@ TEST(Failure, APassedRunHasNone) {
   EXPECT_FALSE(failure_of(unknown).has_value());
 }
 
-TEST(FailureSignature, LeavesOutTheExampleKey) {
+TEST(FailureSignature, LeavesOutExampleKeysAndRows) {
   report::RunReport failed;
   failed.verdict = report::Verdict::violated;
   failed.violations.emplace_back().message = R"(2 rows are missing; for example "f3a-c9": killed)";
 
   EXPECT_EQ(failure_of(failed).value().signature, R"(# rows are missing; for example "#": killed)");
+  failed.violations[0].message = "q does not hold: the query returns extra rows: (1 a), (2 b)";
+  EXPECT_EQ(failure_of(failed).value().signature, "q does not hold: the query returns extra rows");
 }
 
 }  // namespace
