@@ -118,3 +118,11 @@ def test_a_program_without_data_proves_nothing(cli: Cli, tmp_path: Path) -> None
     (tmp_path / "case.toml").write_text(CLUSTER + program("copy") + ROWS)
 
     assert "read and wrote no record" in cli("run", "case.toml", "--allow-programs", code=3).stdout
+
+
+@pytest.mark.release
+def test_aimed_faults_lose_nothing_on_a_durable_cluster_while_a_program_is_down(cli: Cli, tmp_path: Path) -> None:
+    down = '[[fault]]\nat = "1s"\nprocess_crash = { node = "app-1" }\n[faults]\nmix = "aimed"\n'
+    (tmp_path / "case.toml").write_text(CLUSTER + program("copy") + RECORDS + leads_to() + down)
+
+    cli("hunt", "case.toml", "--allow-programs", "--seeds", "1..30", "--set", "length=60s", code=0)

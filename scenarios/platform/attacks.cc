@@ -67,6 +67,13 @@ TellingMoment leader_appends() {
   return {"broker.batch-appended", "broker", {{"as_leader", "true"}}};
 }
 
+/// A user's program may be down at any time, and the target "crashed" would then mean its node.
+/// The next append, too, might come only during a later attack.
+bool must_name_victims(const FaultTargets& targets) {
+  return std::ranges::any_of(
+      targets.moments, [](const TellingMoment& each) { return each.where.contains("program"); });
+}
+
 class BrokerAttacks {
  public:
   explicit BrokerAttacks(const KafkaPlan& plan)
@@ -114,11 +121,18 @@ class BrokerAttacks {
   /// A leader gets no fetch requests for a moment, and crashes.
   Duration kill_leader_before_replication(AttackScript& script) const {
     const auto ahead = script.span(1s, 3s);
-    script.on(leader_appends(), 0s, sim::SilentDrop{"all broker", "teller", ahead + 100ms});
-    script.then(ahead, sim::ProcessCrash{"teller"});
+    const bool is_named = must_name_victims(script.targets);
+    const std::string victim = is_named ? script.random.pick(brokers_) : "teller";
+    const sim::SilentDrop drop{"all broker", victim, ahead + 100ms};
+    if (is_named) {
+      script.at(0s, drop);
+    } else {
+      script.on(leader_appends(), 0s, drop);
+    }
+    script.then(ahead, sim::ProcessCrash{victim});
     const bool waits = picks_waiting(script, ahead + detection_);
-    const auto back = detect(script, ahead + 1ms, "crashed", waits) + 1s;
-    script.then(back, sim::Restart{"teller"});
+    const auto back = detect(script, ahead + 1ms, is_named ? victim : "crashed", waits) + 1s;
+    script.then(back, sim::Restart{victim});
     return back + catch_up;
   }
 
@@ -130,10 +144,13 @@ class BrokerAttacks {
     });
     if (victims.empty()) victims.emplace_back("any broker");
     const auto committed = script.span(7s, 12s);  // after a rebalance and an auto-commit
-    script.at(committed, sim::PowerLoss{script.random.pick(victims), {}, sim::PowerFate::lost});
+    const bool is_named = must_name_victims(script.targets);
+    const std::string victim = script.random.pick(is_named ? brokers_ : victims);
+    const std::string down = is_named ? victim : "crashed";
+    script.at(committed, sim::PowerLoss{victim, {}, sim::PowerFate::lost});
     const bool waits = picks_waiting(script, committed + detection_ + catch_up);
-    const auto back = detect(script, 0s, "crashed", waits) + 2s;
-    script.then(back, sim::Restart{"crashed"});
+    const auto back = detect(script, 0s, down, waits) + 2s;
+    script.then(back, sim::Restart{down});
     for (const auto& group : node_groups(script.targets)) {
       if (group == "consumer" || group == "connect")
         script.then(back, sim::Restart{"all " + group});
