@@ -117,7 +117,7 @@ def test_verdict(cli: Cli, tmp_path: Path, name: str) -> None:
 def test_a_program_without_data_proves_nothing(cli: Cli, tmp_path: Path) -> None:
     (tmp_path / "case.toml").write_text(CLUSTER + program("copy") + ROWS)
 
-    assert "read and wrote no record" in cli("run", "case.toml", "--allow-programs", code=3).stdout
+    assert "read and wrote no record" in cli("run", "case.toml", "--allow-programs", code=2).stdout
 
 
 @pytest.mark.release
