@@ -1,5 +1,6 @@
 #include "loader/files/volume.h"
 
+#include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>

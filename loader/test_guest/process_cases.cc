@@ -1,5 +1,6 @@
 // Time, threads, signals, memory and randomness.
 #include <fcntl.h>
+#include <poll.h>
 #include <semaphore.h>
 #include <sys/inotify.h>
 #include <sys/mman.h>
