@@ -33,11 +33,16 @@ class GroupsGoForward : public SelectiveChecker {
     } else if (const auto* set = event.as<client::PositionSet>()) {
       auto& reading = reads_[{event.node, set->partition, set->client}];
       // Where the log was cut below it, commits of what it was given before may be under way.
-      const auto under_way =
-          set->why == "committed" ? kafka::Offset{} : std::max(reading.end, reading.under_way);
-      reading = {set->offset, set->offset, under_way, {}};
+      const auto under_way = set->why == "committed"
+                                 ? kafka::Offset{}
+                                 : std::max({reading.end, reading.under_way, reading.skipped});
+      reading = {set->offset, set->offset, under_way, {}, {}};
     } else if (const auto* committed = event.as<client::OffsetCommitted>()) {
       commit(*committed, event, findings);
+    } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
+      note_skipped(elected->partition);
+    } else if (const auto* recovered = event.as<kafka::LogLoaded>()) {
+      note_skipped(recovered->partition);
     } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
       compacted_.add(*cleaned);
     } else if (const auto* stored = event.as<kafka::OffsetCommitted>()) {
@@ -67,7 +72,18 @@ class GroupsGoForward : public SelectiveChecker {
     kafka::Offset end;        // the next that it will be given
     kafka::Offset under_way;  // commits up to here may yet come, from before
     kafka::Offset committed;  // since then
+    kafka::Offset skipped;    // the end of the markers and aborted records after `end`
   };
+
+  // The next leader may lack the markers that a consumer's position has passed.
+  void note_skipped(const std::string& partition) {
+    if (!transactions_->is_used()) return;
+    for (auto& [reader, reading] : reads_) {
+      if (to_string(std::get<1>(reader)) == partition)
+        reading.skipped =
+            std::max(reading.skipped, transactions_->next_visible(partition, reading.end));
+    }
+  }
 
   void deliver(const client::RecordDelivered& fact, const sim::TraceEvent& event,
                Findings& findings) {
@@ -86,7 +102,7 @@ class GroupsGoForward : public SelectiveChecker {
     const auto found = reads_.find({event.node, fact.partition, fact.client});
     if (found == reads_.end()) return;  // an operator's tool
     auto& reading = found->second;
-    if (fact.offset > reading.end &&
+    if (fact.offset > std::max(reading.end, reading.skipped) &&
         fact.offset >
             compacted_.next_readable(to_string(fact.partition), reading.end, *transactions_)) {
       if (fact.offset <= reading.under_way) return;

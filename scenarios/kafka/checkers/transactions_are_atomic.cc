@@ -1,5 +1,6 @@
 #include "scenarios/kafka/checkers/transactions_are_atomic.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
@@ -8,6 +9,7 @@
 
 #include "models/broker/request_faults.h"
 #include "models/client/facts.h"
+#include "models/protocol/internal_topics.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/clean_history.h"
@@ -18,6 +20,52 @@ namespace logquake::scenario {
 
 namespace {
 
+/// Brokers that still lead a partition of the transaction log after another has taken it over.
+class DeposedCoordinators {
+ public:
+  void on_fact(const sim::TraceEvent& event) {
+    if (const auto* leads = event.as<kafka::BecameLeader>()) {
+      if (is_partition_of(leads->partition, kafka::transactions_topic))
+        leaders_[leads->partition][std::string(event.node_name)] = leads->epoch;
+    } else if (const auto* follows = event.as<kafka::BecameFollower>()) {
+      step_down(std::string(event.node_name), follows->partition, event.id);
+    } else if (const auto* crashed = event.as<sim::NodeCrashed>()) {
+      step_down(crashed->node, {}, event.id);
+    } else if (const auto* powerless = event.as<sim::NodeLostPower>()) {
+      step_down(powerless->node, {}, event.id);
+    } else if (const auto* exited = event.as<sim::NodeExited>()) {
+      step_down(exited->node, {}, event.id);
+    }
+  }
+
+  bool has_served_since(const std::string& node, sim::EventId since) const {
+    return (served_until_.contains(node) && served_until_.at(node) > since) ||
+           std::ranges::any_of(leaders_,
+                               [&](const auto& each) { return is_deposed(node, each.second); });
+  }
+
+ private:
+  using Leaders = std::map<std::string, kafka::LeaderEpoch>;  // by their own belief
+
+  static bool is_deposed(const std::string& node, const Leaders& leaders) {
+    return leaders.contains(node) && std::ranges::any_of(leaders, [&](const auto& other) {
+             return other.second > leaders.at(node);
+           });
+  }
+
+  /// An empty partition means all.
+  void step_down(const std::string& node, const std::string& partition, sim::EventId id) {
+    for (auto& [name, leaders] : leaders_) {
+      if (!partition.empty() && name != partition) continue;
+      if (is_deposed(node, leaders)) served_until_[node] = id;
+      leaders.erase(node);
+    }
+  }
+
+  std::map<std::string, Leaders> leaders_;
+  std::map<std::string, sim::EventId> served_until_;
+};
+
 class TransactionsAreAtomic : public Checker {
  public:
   explicit TransactionsAreAtomic(bool verifies_partitions)
@@ -25,6 +73,7 @@ class TransactionsAreAtomic : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);
+    deposed_.on_fact(event);
     if (const auto* reads = event.as<kafka::client::ReadsCommitted>()) {
       committed_readers_.emplace(event.node, reads->client);
     } else if (const auto* starts = event.as<kafka::client::TransactionsInitializing>()) {
@@ -47,6 +96,7 @@ class TransactionsAreAtomic : public Checker {
       auto& claims = claims_[state->transactional_id];
       if (std::exchange(claims.coordinator, event.node).value_or(event.node) != event.node)
         claims.moved = event.id;
+      claims.coordinators.emplace(event.node_name);
     } else if (const auto* began = event.as<kafka::client::TransactionBegan>()) {
       auto& producer = producers_[began->session];
       producer.previous_began = std::exchange(producer.began, event.id);
@@ -86,8 +136,9 @@ class TransactionsAreAtomic : public Checker {
     std::int64_t latest = 0;  // session
     sim::EventId timed_out;
     std::optional<sim::NodeId> coordinator;
-    sim::EventId moved;           // to another coordinator
-    bool has_stray_init = false;  // an InitProducerId may arrive at any later time
+    std::set<std::string> coordinators;  // past and present
+    sim::EventId moved;                  // to another coordinator
+    bool has_stray_init = false;         // an InitProducerId may arrive at any later time
   };
 
   const TransactionLog& log() const { return history_->transactions(); }
@@ -186,7 +237,12 @@ class TransactionsAreAtomic : public Checker {
       return;
     auto grant = history_->grant_for(*own);
     // Ending the previous transaction was its last contact with a coordinator.
-    if (!grant && claims.moved > producer.previous_began)
+    const auto is_stale = [&](const std::string& node) {
+      return deposed_.has_served_since(node, producer.began);
+    };
+    if (!grant &&
+        (claims.moved > producer.previous_began ||
+         (claims.coordinators.size() > 1 && std::ranges::any_of(claims.coordinators, is_stale))))
       grant = {&excuses::stale_transaction_coordinator,
                "its transaction coordinator has moved, and the old one may have answered from "
                "another state",
@@ -199,6 +255,7 @@ class TransactionsAreAtomic : public Checker {
 
   bool verifies_partitions_;
   sim::SharedView<CleanHistory> history_;
+  DeposedCoordinators deposed_;
   std::set<std::pair<sim::NodeId, std::string>> committed_readers_;
   std::map<std::int64_t, Producer> producers_;  // by session
   std::map<std::string, Claims> claims_;

@@ -1,14 +1,37 @@
 #include "scenarios/kafka/views/transaction_log.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <utility>
 
+#include "models/broker/topic_facts.h"
+#include "models/protocol/internal_topics.h"
 #include "models/protocol/wire/transaction_marker.h"
 #include "scenarios/kafka/views/topic_identity.h"
 
 namespace logquake::scenario {
 
+namespace {
+
+// A partition of the transaction log has lost records. Its coordinator reports again what it loads.
+void forget_ongoing(std::map<std::string, kafka::TransactionStateChanged>& states,
+                    const std::string& partition, std::ptrdiff_t partitions) {
+  std::erase_if(states, [&](const auto& each) {
+    const auto home = kafka::partition_of_group(each.first, static_cast<std::int32_t>(partitions));
+    return each.second.to == "Ongoing" &&
+           partition == format("{}-{}", kafka::transactions_topic, home);
+  });
+}
+
+}  // namespace
+
 void TransactionLog::on_fact(const sim::TraceEvent& event) {
+  if (const auto* created = event.as<kafka::TopicCreated>();
+      created != nullptr && created->topic == kafka::transactions_topic) {
+    for (std::int32_t index = 0; index < created->partitions; ++index)
+      partitions_.try_emplace(format("{}-{}", created->topic, index));
+  }
   if (!is_used_ && event.as<kafka::TransactionStateChanged>() == nullptr) return;
   is_used_ = true;
   decided_.clear();
@@ -22,6 +45,11 @@ void TransactionLog::on_fact(const sim::TraceEvent& event) {
     const auto found = partitions_.find(leads->partition);
     if (found == partitions_.end() || leads->epoch < found->second.led_in) return;
     found->second.led_in = leads->epoch;
+    const auto holds_states = [](const auto& each) {
+      return is_partition_of(each.first, kafka::transactions_topic);
+    };
+    if (holds_states(*found) && leads->epoch_start < found->second.end)
+      forget_ongoing(states_, found->first, std::ranges::count_if(partitions_, holds_states));
     rewind(found->second, leads->epoch_start);
     advance(found->second, leads->leader, leads->high_watermark);
   } else if (const auto* changed = event.as<kafka::TransactionStateChanged>()) {
