@@ -4,6 +4,9 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstdint>
+#include <string>
+#include <vector>
 
 #include "models/broker/facts.h"
 #include "models/cluster.h"
@@ -11,7 +14,10 @@
 #include "models/protocol/api_versions.h"
 #include "models/protocol/channel.h"
 #include "models/protocol/config_source.h"
+#include "models/protocol/consumer_group_messages.h"
 #include "models/protocol/describe_cluster.h"
+#include "models/protocol/group_membership.h"
+#include "models/protocol/group_offsets.h"
 #include "models/protocol/metadata.h"
 #include "models/protocol/wire/api.h"
 #include "sim/testing/run_program.h"
@@ -45,6 +51,33 @@ TEST(Releases, HaveEveryVersionThatIsImplemented) {
     EXPECT_EQ(newest.handled_versions(key)->max, implemented.max) << name_of(key);
     EXPECT_EQ(newest.api(key)->newest, wire::api_of(key)->newest) << name_of(key);
   }
+}
+
+TEST_F(ClusterRelease, ChecksTheMemberEpochOfAnOffsetFetch) {  // K-GRP-52
+  settings_.release = kafka_4_3();
+  settings_.broker_properties =
+      "offsets.topic.replication.factor=1\noffsets.topic.num.partitions=1";
+
+  run([](sim::Node& node, Channel& broker) {
+    ASSERT_TRUE(broker.call(FindCoordinatorRequest{.key = "g"}, 5s));
+    node.sleep_for(5s);
+    const ConsumerGroupHeartbeatRequest join{
+        .group_id = "g",
+        .member_id = "m",
+        .rebalance_timeout_ms = 1000,
+        .subscribed_topic_names = std::vector<std::string>{"t"},
+        .topic_partitions = std::vector<HeartbeatTopic>{}};
+    const auto joined = broker.call(join, 5s).value().member_epoch;
+    const auto fetch = [&](const std::string& member, std::int32_t epoch) {
+      const OffsetFetchRequest request{.group_id = "g", .groups = {{"g", member, epoch}}};
+      return broker.call(request, 5s).value().error_code;
+    };
+
+    EXPECT_EQ(fetch("m", joined), ErrorCode::none);
+    EXPECT_EQ(fetch("m", joined - 1), ErrorCode::stale_member_epoch);
+    EXPECT_EQ(fetch("other", joined), ErrorCode::unknown_member_id);
+    EXPECT_EQ(broker.call(OffsetFetchRequest{"g"}, 5s).value().error_code, ErrorCode::none);
+  });
 }
 
 TEST_F(ClusterRelease, DecidesWhichRequestsAreAdvertisedAndAnswered) {

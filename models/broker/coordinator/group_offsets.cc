@@ -252,11 +252,28 @@ void GroupOffsets::state_commit(const Place& place, const Commit& commit) {
 
 // ---- fetching ----
 
+namespace {
+
+// K-GRP-52. `groups` has an entry only if the request names a member.
+ErrorCode check_fetching_member(const GroupEntry* entry, const OffsetFetchRequest& request) {
+  if (entry == nullptr || !entry->consumers || request.groups.empty()) return ErrorCode::none;
+  const auto& members = entry->consumers->data().members;
+  const auto member = members.find(request.groups.front().member_id.value_or(""));
+  if (member == members.end()) return ErrorCode::unknown_member_id;
+  if (member->second.epoch == request.groups.front().member_epoch) return ErrorCode::none;
+  return member->second.metadata.classic ? ErrorCode::illegal_generation
+                                         : ErrorCode::stale_member_epoch;
+}
+
+}  // namespace
+
 OffsetFetchResponse GroupOffsets::fetch(const OffsetFetchRequest& request) const {
   OffsetFetchResponse response;
   response.error_code = groups_.check(request.group_id, true);
   if (response.error_code != ErrorCode::none) return response;
   const GroupEntry* entry = groups_.find(request.group_id);
+  response.error_code = check_fetching_member(entry, request);
+  if (response.error_code != ErrorCode::none) return response;
   if (request.topics) {
     for (const auto& topic : *request.topics) {
       auto& result = response.topics.emplace_back(OffsetFetchTopicResult{.name = topic.name});

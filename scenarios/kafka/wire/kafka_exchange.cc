@@ -226,8 +226,10 @@ KafkaExchange offsets_of_groups(OffsetFetchRequest request, bool by_id, TopicIds
   KafkaExchange exchange;
   for (auto& group : request.groups) {
     if (by_id && group.topics) resolve_ids(*group.topics, ids);
-    exchange.questions.emplace_back(
-        OffsetFetchRequest{group.group_id, group.topics, request.require_stable});
+    OffsetFetchRequest question{group.group_id, group.topics, request.require_stable};
+    if (group.member_id || group.member_epoch >= 0)
+      question.groups = {{group.group_id, group.member_id, group.member_epoch}};
+    exchange.questions.emplace_back(std::move(question));
   }
   exchange.answer = [groups = request.groups, by_id, &ids](const Answers& answers) {
     OffsetFetchResponse all;
