@@ -91,6 +91,10 @@ std::vector<ToolRemark> remarks_on(const TypedCommand& command) {
   }
   std::vector<ToolRemark> remarks;
   for (const auto& word : command.words) {
+    if (tool->name == "kafka-metadata-quorum" &&
+        (word.text == "add-controller" || word.text == "remove-controller"))
+      return {{word.offset,
+               format("{0} {1} is not modelled: use the action {1}", tool->name, word.text), true}};
     if (has_web_sign(word.text)) {
       remarks.push_back(
           {word.offset,

@@ -29,6 +29,7 @@ struct Terminal {
   std::function<std::string(const std::string&)> servers;
   /// Whether somebody presses Ctrl-C, asked again and again by tools that would go on for ever.
   std::function<bool()> is_interrupted;
+  bool is_kafka_4 = false;  // the release that the tools come from
 };
 
 /// One tool at work.

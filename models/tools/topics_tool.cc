@@ -1,11 +1,14 @@
 // kafka-topics. Source: org.apache.kafka.tools.TopicCommand of Kafka 3.7.0.
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
 
+#include "models/client/admin_core.h"
 #include "models/client/topic_pattern.h"
 #include "models/protocol/admin.h"
 #include "models/protocol/config_source.h"
+#include "models/protocol/describe_topic_partitions.h"
 #include "models/protocol/metadata.h"
 #include "models/protocol/uuid_text.h"
 #include "models/tools/complaints.h"
@@ -269,6 +272,8 @@ class TopicsTool {
     const auto described = admin_.metadata_of(*names);
     const auto moving = admin_.list_reassignments();
     if (!described) return fail(described.error(), "describeTopics");
+    if (const auto read = read_eligible_replicas(*names); !read)
+      return fail(read.error(), "describeTopics");
     for (const auto& name : in_map_order(*names)) {
       const auto topic = std::find_if(described->begin(), described->end(),
                                       [&name](const auto& each) { return each.name == name; });
@@ -277,6 +282,31 @@ class TopicsTool {
       if (!configs) return fail(configs.error(), "describeConfigs");
       if (moving) moving_ = *moving;
       describe(*topic, *configs);
+    }
+  }
+
+  // K-API-75.
+  Outcome<> read_eligible_replicas(const std::vector<std::string>& names) {
+    if (!run_.terminal.is_kafka_4) return {};
+    const auto config = parse_admin_config(run_.client("adminclient-1"));
+    if (!config) return config.error();
+    AdminCore client(run_.terminal.node, *config);
+    DescribeTopicPartitionsRequest request;
+    for (const auto& name : names) request.topics.push_back({name});
+    const std::vector<BrokerId> none;
+    while (true) {
+      const auto page =
+          client.persist("describe topics", [&] { return client.cluster().call_any(request); });
+      if (!page) return page.error();
+      for (const auto& topic : page->topics) {
+        for (const auto& each : topic.partitions)
+          elr_columns_[{topic.name.value_or(""), each.partition_index}] =
+              format("\tElr: {}\tLastKnownElr: {}",
+                     joined_ids(each.eligible_leader_replicas.value_or(none)),
+                     joined_ids(each.last_known_elr.value_or(none)));
+      }
+      if (!page->next_cursor) return {};
+      request.cursor = page->next_cursor;
     }
   }
 
@@ -335,13 +365,14 @@ class TopicsTool {
                        joined_ids(move.removing));
       }
     }
-    run_.print(line);
+    run_.print(line + elr_columns_[{topic, partition.partition_index}]);
   }
 
   ToolRun& run_;
   const ToolArguments& arguments_;
   Admin admin_;
   std::vector<MovingPartition> moving_;
+  std::map<TopicPartition, std::string> elr_columns_;
 };
 
 }  // namespace

@@ -39,7 +39,8 @@ void run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
             return servers_named(at.cluster, named).value_or(addresses_text(all));
           },
       .is_interrupted = [&node, ends_at,
-                         progress] { return progress->is_stopped || node.now() >= ends_at; }};
+                         progress] { return progress->is_stopped || node.now() >= ends_at; },
+      .is_kafka_4 = at.cluster.release.is_kafka_4()};
   const bool is_curl = command.tool == "curl";
   const CurlAnswer answer = is_curl ? run_curl(node, read_curl(command), at.cluster)
                                     : CurlAnswer{kafka::tools::run_tool(command, terminal)};

@@ -37,6 +37,24 @@ TEST(KafkaReleases, AControllerWithANewDiskDoesNotVoteUntilItIsAdded) {
   EXPECT_LT(manual.facts("kraft.role-changed", "Leader").back().at, Instant{} + 20s);
 }
 
+TEST(KafkaReleases, KafkaTopicsPrintsTheElrOnlyOn43) {  // K-API-75
+  const std::string scenario = R"(length = "20s"
+cluster.version = "4.3"
+topic = [{ name = "t", partitions = 1, replicas = 3, properties = "min.insync.replicas=3" }]
+fault = [{ at = "1s", process_crash.node = "broker-3" }]
+[[workload]]
+type = "commands"
+after = "18s"
+run = "kafka-topics --bootstrap-server localhost:9092 --describe")";
+  const std::string add =
+      "workload.0.run=kafka-metadata-quorum --bootstrap-server localhost:9092 add-controller";
+
+  EXPECT_EQ(Played(scenario).count("workload.command-ran", "Elr: 3"), 1U);
+  EXPECT_EQ(
+      Played(scenario, {.sets = {"cluster.version=3.7"}}).count("workload.command-ran", "Elr"), 0U);
+  EXPECT_PRED2(has, Played(scenario, {.sets = {add}}).refusal, "add-controller is not modelled");
+}
+
 TEST(KafkaReleases, Kafka4RejectsZooKeeper) {
   EXPECT_PRED2(has, Played("[cluster]\nversion = \"4.3\"\nquorum = \"zookeeper\"\n").refusal,
                "ZooKeeper");
