@@ -75,7 +75,8 @@ inline constexpr Excuse stale_offset_read{
     .when =
         "Debezium reconnected during an open transaction, or a task started while a deposed leader "
         "served its offsets",
-    .covers = "repeated records of that exactly-once source",
+    .covers =
+        "the records of that open transaction, or those committed since the leader was deposed",
     .harms = {Harm::duplicates}};
 inline constexpr Excuse zombie_sink{
     .name = "connect.zombie-sink",

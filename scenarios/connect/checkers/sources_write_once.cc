@@ -30,21 +30,26 @@ class SourcesWriteOnce : public Checker {
             format("{} commits records of {} without their offset {}: a restart would repeat them",
                    record.connector, record.source_partition, record.source_offset),
             {record.read});
-      for (const auto& record : commit.records) note(record, *commit.transaction);
+      for (const auto& record : commit.records) note(record, *commit.transaction, event.id);
     }
   }
 
   // Only now: a transaction may turn out to be torn after its records were repeated.
   void at_end(const Ending&, Findings& findings) override {
-    for (const auto& [where, repeats] : repeats_)
-      findings.breach({"C-INV-70",
-                       report::Harm::duplicates,
-                       format("the exactly-once source {} committed records to {} twice",
-                              where.first, where.second),
-                       {report::topic_scope(where.second)},
-                       repeats.count,
-                       repeats.reads},
-                      sources_->why_repeated(where.first));
+    for (const auto& [where, repeats] : repeats_) {
+      for (const auto& repeat : repeats) {
+        const auto grant = sources_->why_repeated(where.first, repeat);
+        findings.breach({"C-INV-70",
+                         report::Harm::duplicates,
+                         format("the exactly-once source {} committed records to {} twice",
+                                where.first, where.second),
+                         {report::topic_scope(where.second)},
+                         1,
+                         {repeat.read, repeat.read_again}},
+                        grant);
+        if (!grant) break;
+      }
+    }
     if (commits_ > 0)
       findings.promise("C-INV-70",
                        format("{} source transactions and {} source offsets checked for repeats",
@@ -57,10 +62,7 @@ class SourcesWriteOnce : public Checker {
     std::int64_t session = 0;
     std::ptrdiff_t stream = 0;
     sim::EventId read;
-  };
-  struct Repeats {
-    std::int64_t count = 0;
-    std::vector<sim::EventId> reads;
+    sim::EventId committed;
   };
 
   /// Empty if a task that resumes from this offset may read its record again.
@@ -74,24 +76,27 @@ class SourcesWriteOnce : public Checker {
                   offset.event, offset.row);
   }
 
-  void note(const connect::RecordProduced& record, const TransactionLog::Transaction& transaction) {
+  void note(const connect::RecordProduced& record, const TransactionLog::Transaction& transaction,
+            sim::EventId committed) {
     const auto position = position_of(record.source_offset);
     if (position.empty() || sources_->was_rewound(record.connector)) return;
     const auto& streams = streams_[{record.connector, transaction.node}];
     const Pass pass{transaction.session,
-                    std::ranges::lower_bound(streams, record.read) - streams.begin(), record.read};
+                    std::ranges::lower_bound(streams, record.read) - streams.begin(), record.read,
+                    committed};
     const Pass& first =
         first_.try_emplace(record.connector + record.source_partition + position, pass)
             .first->second;
     if (first.session == pass.session && first.stream == pass.stream) return;
-    auto& repeats = repeats_[{record.connector, topic_of(record.partition)}];
-    if (repeats.count++ == 0) repeats.reads = {first.read, record.read};
+    repeats_[{record.connector, topic_of(record.partition)}].push_back(
+        {first.read, first.committed, record.read});
   }
 
   sim::SharedView<SourceTransactions> sources_;
   std::map<std::pair<std::string, sim::NodeId>, std::vector<sim::EventId>> streams_;
   std::map<std::string, Pass> first_;
-  std::map<std::pair<std::string, std::string>, Repeats> repeats_;  // by connector and topic
+  std::map<std::pair<std::string, std::string>, std::vector<SourceTransactions::Repeat>>
+      repeats_;  // by connector and topic
   std::int64_t commits_ = 0;
 };
 

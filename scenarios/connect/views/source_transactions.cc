@@ -28,11 +28,13 @@ void SourceTransactions::on_fact(const sim::TraceEvent& event) {
 // These may come before the first transaction.
 void SourceTransactions::on_rare_fact(const sim::TraceEvent& event) {
   if (const auto* leads = event.as<kafka::BecameLeader>()) {
-    leaders_[leads->partition].emplace(event.node_name);
+    auto& nodes = leaders_[leads->partition];
+    if (nodes.emplace(event.node_name).second && nodes.size() == 2)
+      contested_since_[leads->partition] = event.id;
   } else if (const auto* follows = event.as<kafka::BecameFollower>()) {
     leaders_[follows->partition].erase(std::string(event.node_name));
   } else if (const auto* crashed = event.as<sim::NodeCrashed>()) {
-    for (auto& [partition, nodes] : leaders_) nodes.erase(crashed->node);
+    for (auto& [partition, believers] : leaders_) believers.erase(crashed->node);
   } else if (const auto* reads = event.as<kafka::client::ReadsCommitted>()) {
     committed_clients_.insert(reads->client);
   } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
@@ -65,12 +67,14 @@ void SourceTransactions::on_task_fact(const sim::TraceEvent& event) {
   } else if (const auto* interrupted = event.as<connect::CaptureInterrupted>()) {
     note_deposed_leaders(event.id);
     if (auto& source = sources_[interrupted->connector]; source.uncommitted.contains(event.node))
-      source.stale_read = {
-          &excuses::stale_offset_read,
-          "Debezium reconnected from its stored offset while its transaction was open",
-          {event.id}};
+      source.stale_reads.push_back(
+          {event.id,
+           event.id,
+           {&excuses::stale_offset_read,
+            "Debezium reconnected from its stored offset while its transaction was open",
+            {event.id}}});
   } else if (event.as<kafka::client::ProducerIdentified>() != nullptr) {
-    note_deposed_leaders(event.id);
+    if (event.node_name.starts_with("connect-")) note_deposed_leaders(event.id);
   }
 }
 
@@ -78,9 +82,12 @@ void SourceTransactions::note_deposed_leaders(sim::EventId fact) {
   for (auto& [name, source] : sources_) {
     for (const auto& partition : source.offset_partitions) {
       if (leaders_[partition].size() > 1)
-        source.stale_read = {&excuses::stale_offset_read,
-                             format("a deposed leader still served an older end of {}", partition),
-                             {fact}};
+        source.stale_reads.push_back(
+            {fact,
+             contested_since_[partition],
+             {&excuses::stale_offset_read,
+              format("a deposed leader still served an older end of {}", partition),
+              {fact}}});
     }
   }
 }
@@ -154,11 +161,17 @@ Grant SourceTransactions::why_torn(const std::string& connector) const {
   return {};
 }
 
-Grant SourceTransactions::why_repeated(const std::string& connector) const {
+Grant SourceTransactions::why_repeated(const std::string& connector,
+                                       const std::optional<Repeat>& repeat) const {
   if (auto torn = why_torn(connector); torn || !is_transactional(connector)) return torn;
   const auto& source = sources_.at(connector);
-  auto lost = history_->loss_under({.partitions = source.offset_partitions});
-  return lost ? lost : source.stale_read;
+  if (auto lost = history_->loss_under({.partitions = source.offset_partitions})) return lost;
+  for (const auto& stale : source.stale_reads) {
+    if (!repeat || (repeat->read < stale.at && stale.as_of < repeat->committed &&
+                    stale.at < repeat->read_again))
+      return stale.grant;
+  }
+  return {};
 }
 
 }  // namespace logquake::scenario

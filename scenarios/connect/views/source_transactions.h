@@ -3,6 +3,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -23,6 +24,13 @@ class SourceTransactions {
     std::vector<connect::RecordProduced> without_offset{};  // last of their source partitions
   };
 
+  /// The events of a record that was committed twice.
+  struct Repeat {
+    sim::EventId read;
+    sim::EventId committed;
+    sim::EventId read_again;
+  };
+
   void on_fact(const sim::TraceEvent& event);
 
   /// The transaction of the record that was acknowledged last; null if it has none.
@@ -32,8 +40,9 @@ class SourceTransactions {
   bool is_transactional(const std::string& connector) const;
   /// Why a transaction of the connector was not atomic; no grant if all were.
   Grant why_torn(const std::string& connector) const;
-  /// Why a task may have resumed before the end of what its connector had committed.
-  Grant why_repeated(const std::string& connector) const;
+  /// Why a task may have resumed before the end of what its connector had committed: before
+  /// that record, or without one, at any time.
+  Grant why_repeated(const std::string& connector, const std::optional<Repeat>& repeat = {}) const;
   /// An operator has changed its offsets or what they mean.
   bool was_rewound(const std::string& connector) const;
   bool reads_committed(const std::string& group) const { return committed_groups_.contains(group); }
@@ -47,12 +56,17 @@ class SourceTransactions {
     std::map<std::pair<std::int64_t, std::int64_t>, kafka::TopicPartition>
         writes;  // by the digests of key and value
   };
+  struct StaleRead {
+    sim::EventId at;
+    sim::EventId as_of;  // it may have missed the commits after this
+    Grant grant;
+  };
   struct Source {
     std::vector<Transaction> transactions;
     std::set<std::string> offset_partitions;
     std::set<std::string> modes;
     std::set<sim::NodeId> uncommitted;  // workers that have read records since their last commit
-    Grant stale_read;
+    std::vector<StaleRead> stale_reads;
     bool was_rewound = false;
   };
 
@@ -70,6 +84,7 @@ class SourceTransactions {
   std::string offsets_topic_;
   bool was_administered_ = false;                         // that topic
   std::map<std::string, std::set<std::string>> leaders_;  // of each partition, by their own belief
+  std::map<std::string, sim::EventId> contested_since_;   // when a partition got a second one
   std::set<std::string> committed_clients_;
   std::set<std::string> committed_groups_;
   std::set<std::string> read_uncommitted_;  // topics
