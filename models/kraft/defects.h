@@ -84,10 +84,41 @@ inline constexpr sim::Defect overlapping_voter_changes{
     .breaks = "K-INV-84",
     .needs = "two voters are removed at once"};
 
-inline constexpr std::array kraft_defects{overlapping_voter_changes,     backoff_without_jitter,
-                                          resigned_announces_leader,     no_sessions_at_activation,
-                                          registration_keeps_partitions, elr_kept,
-                                          observer_stays_at_bootstrap,   shutdown_offset_moves,
-                                          reassignment_ends_early,       vote_for_any_log};
+inline constexpr sim::Defect no_check_quorum{
+    .name = "raft.no-check-quorum",
+    .about = "A leader from which no majority fetches never resigns.",
+    .source = "KAFKA-15489",
+    .breaks = "K-INV-83",
+    .needs = "the active controller is cut off from the other voters"};
+
+inline constexpr sim::Defect followers_grant_pre_votes{
+    .name = "raft.followers-grant-pre-votes",
+    .about = "A follower grants a pre-vote although it is fetching from a leader.",
+    .source = "logquake",
+    .breaks = "K-INV-101",
+    .needs = "a voter with a complete log loses contact with the leader"};
+
+inline constexpr sim::Defect unclean_shutdown_ignored{
+    .name = "elr.unclean-shutdown-ignored",
+    .about =
+        "The controller takes every shutdown for clean, so a broker that lost records stays in the "
+        "ELR.",
+    .source = "logquake",
+    .breaks = "K-INV-87",
+    .needs = "a member of the ELR loses power and is elected"};
+
+inline constexpr std::array kraft_defects{overlapping_voter_changes,
+                                          backoff_without_jitter,
+                                          resigned_announces_leader,
+                                          no_sessions_at_activation,
+                                          registration_keeps_partitions,
+                                          elr_kept,
+                                          observer_stays_at_bootstrap,
+                                          shutdown_offset_moves,
+                                          reassignment_ends_early,
+                                          vote_for_any_log,
+                                          no_check_quorum,
+                                          followers_grant_pre_votes,
+                                          unclean_shutdown_ignored};
 
 }  // namespace logquake::kafka::kraft

@@ -46,6 +46,20 @@ struct VotersChanged {
   }
 };
 
+/// At each timer of a leader from which no majority has fetched for the fetch timeout.
+struct MajoritySilent {
+  static constexpr std::string_view kind = "kraft.majority-silent";
+  static constexpr sim::Level level = sim::Level::debug;
+  BrokerId id{};
+  std::int32_t epoch = 0;
+  std::int64_t voters = 0;
+  std::int64_t silent_ms = 0;  // by its own clock
+  LOGQUAKE_FIELDS(id, epoch, voters, silent_ms);
+  std::string sentence() const {
+    return format("no majority has fetched from KRaft leader {} for {} ms", id, silent_ms);
+  }
+};
+
 struct EntryCommitted {
   static constexpr std::string_view kind = "kraft.entry-committed";
   static constexpr sim::Level level = sim::Level::trace;
@@ -109,6 +123,6 @@ struct MetadataChanged {
 };
 
 using KraftFacts = sim::FactList<RoleChanged, EntryCommitted, SnapshotLoaded, BrokerStateChanged,
-                                 ElrChanged, VotersChanged, MetadataChanged>;
+                                 ElrChanged, VotersChanged, MetadataChanged, MajoritySilent>;
 
 }  // namespace logquake::kafka::kraft

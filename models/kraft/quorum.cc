@@ -86,7 +86,9 @@ void Quorum::on_time(Instant now) {
 void Quorum::restart_check_quorum(Instant now) {
   fetched_.clear();
   if (is_voter()) fetched_.insert(rules_.self);
-  timer_ = is_majority(fetched_.size()) ? Instant::max() : now + rules_.fetch_timeout * 3 / 2;
+  timer_ = is_majority(fetched_.size()) || rules_.skips_check_quorum
+               ? Instant::max()
+               : now + rules_.fetch_timeout * 3 / 2;
 }
 
 void Quorum::start_election(Role role, Instant now) {
@@ -186,7 +188,8 @@ RaftResponse Quorum::on_request(const RaftRequest& request, Instant now) {
 // K-KR-6, K-KR-23.
 bool Quorum::grant_vote(const RaftRequest& request, Instant now) {
   if (request.position < log_.position() && !rules_.votes_for_any_log) return false;
-  if (request.api == RaftApi::pre_vote) return role_ != Role::leader && !has_fetched_;
+  if (request.api == RaftApi::pre_vote)
+    return role_ != Role::leader && (!has_fetched_ || rules_.followers_grant_pre_votes);
   if (election_.leader != no_broker) return false;
   if (election_.voted == no_broker) {
     election_.voted = request.from;

@@ -34,6 +34,8 @@ struct QuorumRules {
   bool observer_stays_at_bootstrap = false;
   bool backs_off_without_jitter = false;
   bool overlaps_voter_changes = false;
+  bool skips_check_quorum = false;
+  bool followers_grant_pre_votes = false;
 };
 
 /// What the leader knows of a node that fetches.

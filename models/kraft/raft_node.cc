@@ -5,10 +5,41 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "models/kraft/facts.h"
 
 namespace logquake::kafka::kraft {
+
+namespace {
+
+/// Records how long a leader has gone without Fetch requests from a majority (K-INV-83).
+class SilenceMonitor {
+ public:
+  void on_timer(sim::Node& node, const QuorumRules& rules, const Quorum& quorum) {
+    if (quorum.role() != Role::leader) return;
+    if (epoch_ != quorum.election().epoch) leads_since_ = node.now();
+    epoch_ = quorum.election().epoch;
+    std::vector<Instant> fetches;
+    for (const auto& voter : quorum.voters()) {
+      const auto known = quorum.progress().find(voter.id);
+      const auto last = known == quorum.progress().end()
+                            ? leads_since_
+                            : known->second.last_fetch.value_or(leads_since_);
+      fetches.push_back(voter.id == rules.self ? node.now() : last);
+    }
+    std::ranges::stable_sort(fetches);
+    const auto silence = node.now() - fetches[(fetches.size() - 1) / 2];
+    if (silence >= rules.fetch_timeout)
+      node.record(MajoritySilent{rules.self, epoch_, std::ssize(fetches), silence / 1ms});
+  }
+
+ private:
+  std::int32_t epoch_ = -1;
+  Instant leads_since_{};
+};
+
+}  // namespace
 
 RaftNode::RaftNode(sim::Node& node, Options options)
     : node_(node),
@@ -61,10 +92,14 @@ void RaftNode::step(const std::function<void(Quorum&)>& change) {
 }
 
 void RaftNode::run_timer() {
+  SilenceMonitor silence;
   while (!is_stopping_) {
     wakes_at_ = quorum_.deadline();
     if (wakes_at_ <= node_.now()) {
-      step([this](Quorum& quorum) { quorum.on_time(node_.now()); });
+      step([&](Quorum& quorum) {
+        quorum.on_time(node_.now());
+        silence.on_timer(node_, options_.rules, quorum);
+      });
     } else {
       timer_moved_.wait(wakes_at_ == Instant::max() ? sim::forever : wakes_at_ - node_.now());
     }

@@ -41,10 +41,13 @@ logquake_library(kafka_system
     validate/cluster_rehearsal.cc
     views/clean_history.cc
     views/cluster_view.cc
-  views/quorum_view.cc
-  plan/release_reader.cc
-  checkers/kraft_metadata.cc
-  views/transaction_log.cc
+    views/quorum_view.cc
+    plan/release_reader.cc
+    checkers/kraft_elections.cc
+    checkers/kraft_metadata.cc
+    checkers/processed_once.cc
+    views/late_requests.cc
+    views/transaction_log.cc
   world/open_transactions.cc
   checkers/transactions_are_atomic.cc
     views/controller_writes.cc
@@ -104,6 +107,7 @@ logquake_test(systems
     views/cluster_view_test.cc
     views/handovers_test.cc
     views/inherited_shares_test.cc
+    views/late_requests_test.cc
     views/stuck_followers_test.cc
     views/topic_identity_test.cc
     views/unheard_settings_test.cc

@@ -244,9 +244,9 @@ inline constexpr Excuse late_transaction_request{
     .clause = "N-K01",
     .allowed_by = "transaction protocol v1",
     .when =
-        "a transactional request or marker got no response, and may have been applied after its "
-        "retry",
-    .covers = "torn transactions, aborted reads and lost writes in that producer epoch",
+        "an EndTxn, TxnOffsetCommit or marker got no response, and was applied to a later "
+        "transaction",
+    .covers = "that later transaction, and the input that is read again because of it",
     .harms = {Harm::loss, Harm::duplicates, Harm::outage}};
 inline constexpr Excuse stale_transaction_coordinator{
     .name = "kafka.stale-transaction-coordinator",

@@ -75,7 +75,8 @@ ControllerReply ActiveController::handle(const BrokerRegistration& request) {
       (!known->is_fenced || config_.release.is_kafka_4()))
     return {ErrorCode::duplicate_broker_registration,
             "Another broker is registered with that broker id."};
-  broker.was_clean = known == nullptr || known->epoch == request.previous_epoch;
+  broker.was_clean = known == nullptr || known->epoch == request.previous_epoch ||
+                     mistakes_.ignores_unclean_shutdowns;
   broker.epoch = BrokerEpoch(offset_);
   sessions_.erase(broker.id);
   if (mistakes_.registration_keeps_partitions) {

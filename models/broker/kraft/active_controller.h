@@ -20,6 +20,7 @@ class ActiveController {
     bool keeps_elr = false;
     bool moves_shutdown_offset = false;
     bool ends_moves_early = false;
+    bool ignores_unclean_shutdowns = false;
   };
 
   ActiveController(const BrokerConfig& config, Mistakes mistakes, MetadataState committed,

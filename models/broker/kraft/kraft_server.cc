@@ -58,7 +58,9 @@ RaftNode::Options KraftServer::raft_options() {
                     .votes_for_any_log = node_.has(vote_for_any_log),
                     .observer_stays_at_bootstrap = node_.has(observer_stays_at_bootstrap),
                     .backs_off_without_jitter = node_.has(backoff_without_jitter),
-                    .overlaps_voter_changes = node_.has(overlapping_voter_changes)};
+                    .overlaps_voter_changes = node_.has(overlapping_voter_changes),
+                    .skips_check_quorum = node_.has(no_check_quorum),
+                    .followers_grant_pre_votes = node_.has(followers_grant_pre_votes)};
   rules.has_dynamic_voters = cluster_.has_dynamic_voters;
   if (rules.has_dynamic_voters)
     rules.directory = RaftStorage(node_).load_directory(cluster_.formats[rules.self]);
@@ -142,7 +144,8 @@ void KraftServer::follow_role() {
         .registration_keeps_partitions = node_.has(registration_keeps_partitions),
         .keeps_elr = node_.has(elr_kept),
         .moves_shutdown_offset = node_.has(shutdown_offset_moves),
-        .ends_moves_early = node_.has(reassignment_ends_early)};
+        .ends_moves_early = node_.has(reassignment_ends_early),
+        .ignores_unclean_shutdowns = node_.has(unclean_shutdown_ignored)};
     active_ = std::make_unique<ActiveController>(config_, mistakes, state_, node_.now());
     active_epoch_ = ControllerEpoch(quorum.election().epoch);
     node_.record(ControllerElected{config_.broker_id, active_epoch_});

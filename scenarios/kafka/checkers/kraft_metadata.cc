@@ -12,6 +12,7 @@
 #include "models/kraft/facts.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/common/disk_damage.h"
+#include "scenarios/kafka/checkers/kraft_elections.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -20,10 +21,15 @@ namespace {
 
 class MetadataIsConsistent : public SelectiveChecker {
  public:
-  MetadataIsConsistent(bool has_elr, std::int32_t min_isr) : has_elr_(has_elr), min_isr_(min_isr) {}
+  explicit MetadataIsConsistent(const kafka::BrokerConfig& config)
+      : has_elr_(config.release.features.eligible_leader_replicas),
+        min_isr_(config.topic_defaults.min_insync_replicas),
+        quorum_(config.release.features.pre_vote, config.kraft.fetch_timeout) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     damage_.on_fact(event);
+    quorum_.on_fact(event, findings);
+    if (has_elr_) eligible_.on_fact(event, damage_, findings);
     if (const auto* applied = event.as<kafka::kraft::EntryCommitted>()) {
       const std::pair entry(applied->epoch, applied->digest);
       if (applied->offset == std::ssize(committed_)) committed_.push_back(entry);
@@ -131,6 +137,8 @@ class MetadataIsConsistent : public SelectiveChecker {
 
   bool has_elr_;
   std::int32_t min_isr_;
+  QuorumElections quorum_;
+  EligibleElections eligible_;
   std::vector<std::pair<std::int32_t, std::uint32_t>> committed_;  // epoch and digest, by offset
   std::map<std::string, kafka::kraft::RoleChanged> voters_;
   std::set<std::int32_t> leaders_;                      // epochs
@@ -142,9 +150,7 @@ class MetadataIsConsistent : public SelectiveChecker {
 }  // namespace
 
 CheckerFactory metadata_is_consistent(const kafka::BrokerConfig& config) {
-  return factory_of<MetadataIsConsistent>("metadata-is-consistent",
-                                          config.release.features.eligible_leader_replicas,
-                                          config.topic_defaults.min_insync_replicas);
+  return factory_of<MetadataIsConsistent>("metadata-is-consistent", config);
 }
 
 }  // namespace logquake::scenario

@@ -11,6 +11,7 @@
 #include "models/client/facts.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/checker_factory.h"
+#include "scenarios/kafka/checkers/processed_once.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
@@ -83,6 +84,7 @@ class TransactionsAreAtomic : public Checker {
         claims_[producers_[lost->session].id].has_stray_init = true;
     }
     if (!log().is_used()) return;
+    inputs_.on_fact(event, log());
     for (const auto& transaction : log().just_decided()) judge_outcome(*transaction, findings);
     if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
       if (committed_readers_.contains({event.node, delivered->client}))
@@ -114,6 +116,7 @@ class TransactionsAreAtomic : public Checker {
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
+    inputs_.judge(*history_, findings);
     if (log().is_used())
       findings.promise(
           "K-INV-50",
@@ -231,7 +234,6 @@ class TransactionsAreAtomic : public Checker {
         injected_.contains(fact.error))
       return;
     // After a timeout a v2 producer can abort and go on (K-TXN-55).
-
     if (claims.timed_out > producer.started && !(own->is_v2 && is_fenced) &&
         !producer.has_fatal_send)
       return;
@@ -255,6 +257,7 @@ class TransactionsAreAtomic : public Checker {
 
   bool verifies_partitions_;
   sim::SharedView<CleanHistory> history_;
+  ProcessedOnce inputs_;
   DeposedCoordinators deposed_;
   std::set<std::pair<sim::NodeId, std::string>> committed_readers_;
   std::map<std::int64_t, Producer> producers_;  // by session

@@ -18,7 +18,9 @@ TopicReader& Readers::add(const TopicReader::Options& options) {
 void Readers::on_fact(const sim::TraceEvent& event) {
   using Records = const PartitionRecords&;
   const auto& transactions = topics_.history().transactions();
-  for (const auto& committed : transactions.just_committed()) {
+  // A late marker can tear a transaction after its producer was told of the commit.
+  for (const auto& committed : transactions.just_decided()) {
+    if (!committed->was_told_committed && !committed->has_committed_batch) continue;
     for (const auto& each : committed->offsets)
       visit(each.group, to_string(each.partition), [&](TopicReader& reader, Records records) {
         reader.commit_transaction(records, *committed);

@@ -70,7 +70,10 @@ void TopicReader::add_to_transaction(const PartitionRecords& records, std::int64
 void TopicReader::commit_transaction(const PartitionRecords& records,
                                      const TransactionLog::Transaction& transaction) {
   auto& progress = progress_of(records);
-  if (!progress.inexact) progress.inexact = topics_->history().grant_for(transaction);
+  // A late TxnOffsetCommit can carry the offsets of any partition.
+  if (const auto grant = topics_->history().grant_for(transaction)) {
+    for (auto& [id, each] : partitions_) each.inexact = grant;
+  }
   for (const auto offset : progress.committing[transaction.began]) count_processed(records, offset);
   progress.committing.erase(transaction.began);
 }

@@ -331,7 +331,7 @@ Grant CleanHistory::loss_under(const TransactionLog::Transaction& transaction) c
 
 Grant CleanHistory::grant_for(const TransactionLog::Transaction& transaction) const {
   if (auto lost = loss_under(transaction)) return lost;
-  const auto request = transactions_->unanswered(transaction);
+  const auto request = transactions_->late_request(transaction);
   if (!request) return {};
   return {
       &excuses::late_transaction_request,

@@ -76,7 +76,8 @@ class CleanHistory {
   /// What every replica holds.
   const ReplicaLogs& logs() const { return logs_; }
   const TransactionLog& transactions() const { return *transactions_; }
-  /// Why the transaction may not be atomic (K-INV-89): one of its partitions or the transaction log has lost records, or under protocol v1 a request may have arrived late.
+  /// Why the transaction may not be atomic (K-INV-89): one of its partitions or the transaction
+  /// log has lost records, or under protocol v1 a late request was applied to it.
   Grant grant_for(const TransactionLog::Transaction& transaction) const;
   Grant loss_under(const TransactionLog::Transaction& transaction) const;
 

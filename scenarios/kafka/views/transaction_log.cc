@@ -36,6 +36,7 @@ void TransactionLog::on_fact(const sim::TraceEvent& event) {
   is_used_ = true;
   decided_.clear();
   committed_.clear();
+  late_.on_fact(event);
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     append(*appended, event);
   } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
@@ -54,8 +55,6 @@ void TransactionLog::on_fact(const sim::TraceEvent& event) {
     advance(found->second, leads->leader, leads->high_watermark);
   } else if (const auto* changed = event.as<kafka::TransactionStateChanged>()) {
     note_state(*changed);
-  } else if (const auto* repeated = event.as<kafka::TransactionMarkerRepeated>()) {
-    unanswered_[{repeated->producer_id, repeated->producer_epoch}] = event.id;
   } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
     deleting->erase_from(partitions_);
   } else if (const auto ended = TopicIncarnation::ended_at(event)) {
@@ -77,10 +76,6 @@ void TransactionLog::on_client_fact(const sim::TraceEvent& event) {
     by_session_.at(ending->session)->asked_to_commit |= ending->commits;
   } else if (const auto* ended = event.as<kafka::client::TransactionEnded>()) {
     if (ended->commits) decide(by_session_.at(ended->session), &Transaction::was_told_committed);
-  } else if (const auto* lost = event.as<kafka::client::TransactionRequestLost>()) {
-    // Sequence numbers make a late Produce harmless.
-    if (const auto own = current(lost->session); own && lost->request != "Produce")
-      unanswered_[{own->producer_id, own->epoch}] = event.id;
   }
 }
 
@@ -104,10 +99,12 @@ void TransactionLog::append(const kafka::BatchAppended& fact, const sim::TraceEv
       const auto simulated = by_epoch_.find({fact.producer_id, fact.producer_epoch});
       auto& own =
           simulated != by_epoch_.end() ? simulated->second : of_real_clients_[fact.producer_id];
-      if (!own)
+      if (!own) {
         own = std::make_shared<Transaction>(Transaction{event.id, event.node,
                                                         format("producer {}", fact.producer_id), 0,
                                                         fact.producer_id, fact.producer_epoch});
+        late_.begin({fact.producer_id, fact.producer_epoch}, event.id);
+      }
       own->partitions.insert(fact.partition);
       writer = own;
     }
@@ -236,10 +233,8 @@ std::shared_ptr<const TransactionLog::Transaction> TransactionLog::current(
   return found == by_session_.end() ? nullptr : found->second;
 }
 
-std::optional<sim::EventId> TransactionLog::unanswered(const Transaction& transaction) const {
-  const auto found = unanswered_.find({transaction.producer_id, transaction.epoch});
-  if (transaction.is_v2 || found == unanswered_.end()) return std::nullopt;
-  return found->second;
+std::optional<sim::EventId> TransactionLog::late_request(const Transaction& transaction) const {
+  return late_.applied_to(transaction.began);
 }
 
 }  // namespace logquake::scenario

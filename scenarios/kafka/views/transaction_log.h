@@ -13,6 +13,7 @@
 #include "models/broker/storage_facts.h"
 #include "models/broker/transaction_facts.h"
 #include "models/client/transaction_facts.h"
+#include "scenarios/kafka/views/late_requests.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -75,8 +76,8 @@ class TransactionLog {
   std::shared_ptr<const Transaction> current(std::int64_t session) const;
   /// The transaction of the batch that was appended last; null for a plain batch or a marker.
   const std::shared_ptr<const Transaction>& last_appended() const { return last_appended_; }
-  /// Under protocol v1: a request or marker of its epoch that got no answer, and so may arrive late.
-  std::optional<sim::EventId> unanswered(const Transaction& transaction) const;
+  /// Under protocol v1: an unanswered request or marker of an earlier transaction that hit this one.
+  std::optional<sim::EventId> late_request(const Transaction& transaction) const;
 
  private:
   struct Partition {
@@ -101,7 +102,7 @@ class TransactionLog {
   std::map<std::pair<kafka::ProducerId, kafka::ProducerEpoch>, std::shared_ptr<Transaction>>
       by_epoch_;
   std::map<kafka::ProducerId, std::shared_ptr<Transaction>> of_real_clients_;
-  std::map<std::pair<kafka::ProducerId, kafka::ProducerEpoch>, sim::EventId> unanswered_;
+  LateRequests late_;
   std::map<std::string, kafka::TransactionStateChanged> states_;
   std::vector<std::shared_ptr<const Transaction>> decided_;
   std::vector<std::shared_ptr<const Transaction>> committed_;

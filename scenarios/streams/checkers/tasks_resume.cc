@@ -33,6 +33,9 @@ class TasksResumeFromCommits : public Checker {
       check_once(each, findings);
       commit(*each.transaction, event.id);
     }
+    for (const auto& each : work_->history().transactions().just_decided()) {
+      if (work_->history().grant_for(*each)) may_go_back_ = true;
+    }
     if (const auto* taken = event.as<streams::RecordTaken>()) {
       take(*taken, findings);
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
@@ -133,7 +136,6 @@ class TasksResumeFromCommits : public Checker {
 
   // The group coordinator learns of it later than the task.
   void commit(const TransactionLog::Transaction& transaction, sim::EventId id) {
-    if (work_->history().grant_for(transaction)) may_go_back_ = true;
     for (const auto& each : transaction.offsets)
       commit(
           kafka::OffsetCommitted{
