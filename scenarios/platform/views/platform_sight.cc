@@ -8,6 +8,7 @@
 #include "models/connect/group_facts.h"
 #include "models/database/facts.h"
 #include "models/database/replication_facts.h"
+#include "models/kraft/facts.h"
 #include "models/zookeeper/ensemble_facts.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -75,6 +76,14 @@ void PlatformSight::track_health(const sim::TraceEvent& event) {
     zookeeper_clients_.erase(node());
   } else if (const auto* registered = event.as<kafka::BrokerRegistered>()) {
     registrations_[registration_znode(registered->broker)] = registered->epoch.value();
+  } else if (const auto* state = event.as<kafka::kraft::BrokerStateChanged>()) {
+    // Under KRaft an unfenced broker is registered and has its session.
+    if (state->to == "unfenced") {
+      registrations_[registration_znode(state->broker)] = state->epoch.value();
+      zookeeper_clients_.insert(broker_node(state->broker));
+    } else if (state->to != "shutting down") {
+      registrations_.erase(registration_znode(state->broker));
+    }
   } else if (const auto* deleted = event.as<zookeeper::ZnodeDeleted>()) {
     // A lagging ZooKeeper server may report the deletion of an earlier registration.
     const auto found = registrations_.find(deleted->path);
