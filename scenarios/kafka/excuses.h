@@ -252,7 +252,9 @@ inline constexpr Excuse stale_transaction_coordinator{
     .name = "kafka.stale-transaction-coordinator",
     .clause = "N-K15",
     .allowed_by = "transaction coordinator failover",
-    .when = "the coordinator has moved since the producer began its previous transaction",
+    .when =
+        "the coordinator has moved, or a deposed one still served, since the producer began its "
+        "previous transaction",
     .covers = "an error that aborts the transaction or closes the producer; no data",
     .harms = {Harm::outage}};
 inline constexpr Excuse hanging_transaction{
