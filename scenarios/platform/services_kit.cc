@@ -47,6 +47,9 @@ constexpr std::string_view services_threads = R"(
 "queue.received"             = ["serial"]
 "workload.message-processed" = ["serial"]
 
+[record]
+"traffic.fetched" = ["partition", "offset..last_offset"]
+
 [run]
 "scheduler.job-due"       = ["run"]
 "scheduler.run-began"     = ["run"]

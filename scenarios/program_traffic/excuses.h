@@ -26,7 +26,7 @@ inline constexpr Excuse program_zombie_write{
     .clause = "S-PRG-13",
     .allowed_by = "writes without fencing",
     .when = "a member was removed from its group, and another committed the records that it held",
-    .covers = "its writes outside Kafka transactions, until it rejoins",
+    .covers = "its row changes, and sends that replace a key's value, until it rejoins",
     .harms = {report::Harm::duplicates}};
 inline constexpr Excuse program_rebalance_storm{
     .name = "program.rebalance-storm",
