@@ -47,9 +47,6 @@ constexpr std::string_view services_threads = R"(
 "queue.received"             = ["serial"]
 "workload.message-processed" = ["serial"]
 
-[record]
-"traffic.fetched" = ["partition", "offset..last_offset"]
-
 [run]
 "scheduler.job-due"       = ["run"]
 "scheduler.run-began"     = ["run"]
@@ -155,6 +152,10 @@ class ServicesKit : public Kit {
   report::Threads threads() const override {
     auto threads = kafka_->threads();
     add_threads(threads, threads_in(services_threads));
+    const auto fetches =
+        threads_in(R"(record."traffic.fetched" = ["partition", "offset..last_offset"])");
+    std::ranges::find(threads.threads, "record", &report::Thread::name)
+        ->named_by.push_back(fetches.threads.front().named_by.front());
     return threads;
   }
   sim::MessageTitle title_of(const sim::Payload& message) const override {
