@@ -35,7 +35,7 @@ def logquake(*arguments: object) -> Report:
 def faults_after_shrinking(hunt: pathlib.Path, *options: object) -> int:
     """Shrinks the hunt's first failure, and counts the faults that remain."""
     shrunk = hunt.with_name("shrunk")
-    logquake("shrink", hunt, "--out", shrunk, *options)
+    logquake("shrink", hunt, "--runs", 10, "--out", shrunk, *options)  # faults are removed first
     return len(json.loads((shrunk / "result.json").read_text())["faults"])
 
 

@@ -1,4 +1,4 @@
-# A service of one's own in a simulated platform, against the installed package: see docs/testing-your-service.md.
+# A service of one's own in a simulated platform, against the installed package: see docs/writing-a-model.md.
 #
 #   cmake -S . -B build -DCMAKE_PREFIX_PATH=/where/logquake/is/installed
 #   cmake --build build && ctest --test-dir build

@@ -1,5 +1,5 @@
 #!/bin/sh
-# target/shop.jar runs as it is. A hunt starts it many times, so this also unpacks it and archives its classes (CDS).
+# A hunt starts the program many times, so this also unpacks the jar and archives its classes (CDS).
 set -eu
 cd "$(dirname "$0")"
 mvn --batch-mode --quiet package
