@@ -120,6 +120,13 @@ def test_verdict(run: Run, code: str, more: str, verdict: str, reason: str) -> N
     assert result.startswith(verdict) and reason in result, result
 
 
+def test_hunt_does_not_pass_if_only_some_runs_meet_an_unsupported_call(cli: Cli, tmp_path: Path) -> None:
+    (tmp_path / "app.py").write_text(PREAMBLE + "time.sleep(9); os.urandom(1)[0] < 128 and os.fork()")
+    (tmp_path / "s.toml").write_text(SCENARIO + "[faults]")
+    done = cli("hunt", "s.toml", "--allow-programs", "--seeds", "1..12")
+    assert done.returncode != 0 and "unsupported: fork" in done.stdout and "idle" not in done.stdout, done.stdout
+
+
 @pytest.mark.parametrize(
     ("more", "problem"),
     [

@@ -324,7 +324,9 @@ class OneRun {
     const auto& struck = simulation_.injector().struck();
     is_idle_ = std::any_of(struck.begin(), struck.end(),
                            [first_drawn](const auto& fault) { return fault.step >= first_drawn; });
-    is_idle_ = is_idle_ && doubts_.empty();
+    // A hunt passes with some idle runs, but must not when a program could not be simulated.
+    is_idle_ = is_idle_ && doubts_.empty() &&
+               std::ranges::find(pending_, "program failure", &Pending::kind) == pending_.end();
     for (auto& why : world_->idle()) doubts_.push_back(std::move(why));
     if (!world_->has_load() && !was_visited_ && struck.empty()) {
       doubts_.push_back(

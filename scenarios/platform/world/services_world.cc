@@ -54,6 +54,7 @@ class ServicesWorld : public CompositeWorld {
   std::vector<Pending> pending() const override {
     return has_failed_program() ? programs_->pending() : CompositeWorld::pending();
   }
+  bool load_done() const override { return has_failed_program() || CompositeWorld::load_done(); }
   bool is_settled() const override {
     return has_failed_program() ? kafka_->is_settled() : CompositeWorld::is_settled();
   }

@@ -96,6 +96,10 @@ std::vector<ProgramPlan> read_programs(TableReader& root, const std::vector<Door
                         format("no node \"{}\"{}", machine, suggestion(machine, machines)));
     }
   }
+  if (!tables.empty() && !root.has("faults") && !root.has("fault"))
+    root.problems().notice(
+        tables.front().place(),
+        "no faults are injected: add the line [faults] to kill, pause and partition the program");
   return programs;
 }
 

@@ -42,7 +42,10 @@ Result<AddressBook::Destination> AddressBook::find(const ProgramPlan& caller, st
     if (address >> 24 == 127 && port == door.usual_port + earlier[door.protocol]++)
       return Destination{door.inside, &door};
   }
-  return Error{ErrorCode::not_found, format("{}:{}", text, port)};
+  const char* why = "no simulated server has that address";
+  if (port == 9092 && !addresses_.contains("kafka")) why = "the scenario has no [cluster]";
+  if (port == 3306 && !addresses_.contains("database")) why = "the scenario has no [[database]]";
+  return Error{ErrorCode::not_found, format("{}:{} ({})", text, port, why)};
 }
 
 }  // namespace logquake::scenario

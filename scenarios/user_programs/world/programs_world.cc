@@ -71,7 +71,8 @@ class ProgramsWorld : public World {
   }
 
   std::vector<Pending> pending() const override {
-    if (!context_->failure.empty()) return {{hopeless().front().pending, {}}};
+    if (!context_->failure.empty())
+      return {{.line = hopeless().front().pending, .kind = "program failure"}};
     std::vector<Pending> all;
     for (const auto& [machine, supervisor] : supervisors_) {
       if (!supervisor->is_stable())

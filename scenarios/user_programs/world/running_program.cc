@@ -136,7 +136,7 @@ void RunningProgram::connect(const ProgramFrame& frame) {
   const auto to = context_.addresses.find(program_, static_cast<std::uint32_t>(frame.value >> 16),
                                           static_cast<std::uint16_t>(frame.value));
   if (to) return sockets_.connect(frame.id, *to);
-  unsupported(to.error().message + " (no simulated server has that address)");
+  unsupported(to.error().message);
   deliver({.kind = FrameKind::end, .id = frame.id, .value = ECONNREFUSED});
 }
 
