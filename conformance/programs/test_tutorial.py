@@ -22,7 +22,9 @@ def test_commands_print_what_the_page_shows(cli: Cli, tmp_path: pathlib.Path) ->
 
     for command, shown in sessions:
         command, _, code = command.partition("# exit code ")
-        printed = cli(*shlex.split(command), code=int(code or 0)).stdout
+        words = shlex.split(command)
+        jobs = ["--jobs", 1] if words[0] in ("hunt", "shrink") else []
+        printed = cli(*words, *jobs, code=int(code or 0)).stdout
         for line in shown.replace("…", "").splitlines():
             assert without_numbers(line) in without_numbers(printed), printed
 

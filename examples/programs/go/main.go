@@ -85,7 +85,8 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	kafka, err := kgo.NewClient(kgo.SeedBrokers("kafka:9092"))
+	// If a partition has no leader when franz-go 1.16 first loads it, sends fail until the next periodic refresh.
+	kafka, err := kgo.NewClient(kgo.SeedBrokers("kafka:9092"), kgo.MetadataMaxAge(30*time.Second))
 	if err != nil {
 		log.Fatal(err)
 	}
