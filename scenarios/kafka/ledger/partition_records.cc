@@ -101,6 +101,7 @@ void PartitionRecords::acknowledge_predecessors(RecordNumber number, std::int16_
     auto& record = (*this)[first];
     if (record.producer != producer || record.is_acknowledged || latest_at(record.offset) != first)
       continue;
+    if (record.offset >= (*this)[number].offset) continue;  // of a former leader, and truncated
     ++acknowledged;
     mark_acknowledged(record, acks);
   }

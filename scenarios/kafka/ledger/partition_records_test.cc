@@ -8,9 +8,11 @@ namespace logquake::scenario::ledger {
 namespace {
 
 /// Three batches of one record each, of which only the last is answered.
-std::int64_t acknowledged_by_the_last_answer_to(kafka::ProducerId producer) {
+std::int64_t acknowledged_by_the_last_answer_to(kafka::ProducerId producer,
+                                                const std::vector<std::int32_t>& offsets = {0, 1,
+                                                                                            2}) {
   PartitionRecords records(0, "orders-0");
-  for (std::int32_t offset = 0; offset < 3; ++offset) {
+  for (const auto offset : offsets) {
     kafka::wire::RecordBatch batch;
     batch.header.producer_id = producer;
     batch.header.record_count = 1;
@@ -24,13 +26,17 @@ std::int64_t acknowledged_by_the_last_answer_to(kafka::ProducerId producer) {
     appended.bytes = bytes;
     records.append(appended, {}, false);
   }
-  records.acknowledge_batch(2, -1);
+  records.acknowledge_batch(offsets.back(), -1);
   return records.acknowledged;
 }
 
 TEST(PartitionRecords, TakeAnAnswerToAnIdempotentProducerForItsEarlierBatchesToo) {
   EXPECT_EQ(acknowledged_by_the_last_answer_to(kafka::ProducerId(7)), 3);
   EXPECT_EQ(acknowledged_by_the_last_answer_to(kafka::no_producer_id), 1);
+}
+
+TEST(PartitionRecords, DoNotAcknowledgeTheTruncatedTailOfAFormerLeader) {
+  EXPECT_EQ(acknowledged_by_the_last_answer_to(kafka::ProducerId(7), {0, 1, 0}), 1);
 }
 
 }  // namespace
