@@ -44,7 +44,9 @@ Duration CatchUp::patience(const Sample& sample) const {
   if (options_.settle) return *options_.settle * 9 / 10;
   const bool has_all_outputs =
       options_.expects_only_leads_to && sample.missing.due == 0 && sample.due_lags.empty();
-  const bool may_be_blocked = sample.has_had_faults && sample.has_unfinished_work;
+  // A missing output may wait unseen in a producer's buffer, as long as metadata.max.age.ms.
+  const bool may_be_blocked =
+      sample.has_had_faults && (sample.has_unfinished_work || sample.missing.due > 0);
   const bool is_working = sample.now - sample.last_activity < long_silence;
   if (!has_all_outputs && !sample.have_all_exited && (may_be_blocked || is_working))
     return longest_client_timeout;

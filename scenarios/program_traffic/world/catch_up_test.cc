@@ -37,7 +37,8 @@ TEST(ProgramCatchUp, WaitsForTheNextPoll) {
 }
 
 TEST(ProgramCatchUp, GivesUpOnLostOutputs) {
-  EXPECT_EQ(seconds_waited(only_leads_to, {.missing = {1, 1}, .has_had_faults = true}), 75);
+  EXPECT_EQ(seconds_waited(only_leads_to, {.missing = {1, 1}}), 75);
+  EXPECT_EQ(seconds_waited(only_leads_to, {.missing = {1, 1}, .has_had_faults = true}), 330);
 }
 
 TEST(ProgramCatchUp, WaitsWhileOutputsKeepArriving) {
