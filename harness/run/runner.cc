@@ -312,6 +312,13 @@ class OneRun {
       auto findings = findings_of(std::string(ledger_checker));
       findings.judge(simulation_.now(), sim::EventId());
       judge_flows(flows, scenario_.bans, findings);
+      // A hunt passes with some idle runs; unexplained data loss must fail it.
+      for (const auto& flow : flows) {
+        for (const auto& cause : flow.causes) {
+          if (cause.harm == report::Harm::loss && cause.allowed_by.empty() && !cause.is_upstream)
+            is_idle_ = false;
+        }
+      }
       violated_ = !findings.violations().empty();
       own_findings_.push_back(std::move(findings));
     }
