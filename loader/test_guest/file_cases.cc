@@ -34,11 +34,12 @@ void file_contents() {
           content("/data/a") == std::string("J\0", 2));
   map_shared(fd, PROT_WRITE)[1] = 'o';
   off_t offset = 0;
-  require(sendfile(create("/tmp/b"), fd, &offset, 10) == 2 && content("/tmp/b") == "Jo");
+  require(sendfile(create("/tmp/guest-copy"), fd, &offset, 10) == 2 &&
+          content("/tmp/guest-copy") == "Jo");
   require(unlink("/data/a") == 0 && put(create("/data/c"), "other"));
   require(lseek(fd, -2, SEEK_END) == 0 && take(fd) == "Jo");
-  require(fails_with(EBADF, write(open("/tmp/b", O_RDONLY), "x", 1)));
-  require(fails_with(EEXIST, open("/tmp/b", O_CREAT | O_EXCL, 0600)));
+  require(fails_with(EBADF, write(open("/tmp/guest-copy", O_RDONLY), "x", 1)));
+  require(fails_with(EEXIST, open("/tmp/guest-copy", O_CREAT | O_EXCL, 0600)));
   require(put(open("/tmp", O_TMPFILE | O_RDWR, 0600), "x"));
 }
 

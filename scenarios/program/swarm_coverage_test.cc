@@ -38,6 +38,12 @@ using connect::split_list;
 /// that end so.
 std::map<std::string, std::string> exemptions() {
   return {
+      {"built-in scenarios start no commands; conformance/programs tests programs",
+       "action=stop-program, http.after, http.body, http.count, http.every, http.headers, "
+       "http.method, http.path, http.retries, http.timeout, http.to, program.command, "
+       "program.copies, program.directory, program.env, program.events, program.exits, "
+       "program.hosts, program.name, program.restart, program.restart_delay, program.stop_grace, "
+       "program.tolerate, workload=http"},
       {"an address, a name or a credential",
        "/bootstrap.servers, /client.id, /group.id, /config.storage.topic, /offset.storage.topic, "
        "/status.storage.topic, /listeners, /rest.advertised.host.name, connector.name, /server_id, "
