@@ -32,13 +32,6 @@ def logquake(*arguments: object) -> Report:
     return json.loads(result.stdout)
 
 
-def faults_after_shrinking(hunt: pathlib.Path, *options: object) -> int:
-    """Shrinks the hunt's first failure, and counts the faults that remain."""
-    shrunk = hunt.with_name("shrunk")
-    logquake("shrink", hunt, "--runs", 10, "--out", shrunk, *options)  # faults are removed first
-    return len(json.loads((shrunk / "result.json").read_text())["faults"])
-
-
 def cpu_seconds() -> float:
     """The CPU time of all child processes that have ended."""
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
@@ -73,6 +66,13 @@ class Example:
 
     def hunt_wrong(self, out: pathlib.Path, *options: object) -> Report:
         return logquake("hunt", self.scenario(), "--seeds", "1..20", "--until-fail", "--out", out, *options)
+
+    def faults_after_shrinking(self, hunt: pathlib.Path, *options: object) -> int:
+        """Faults are removed first, so a few candidates are enough. Spring's failure depends more on timing."""
+        shrunk = hunt.with_name("shrunk")
+        runs = 50 if self.runtime == "spring" else 10
+        logquake("shrink", hunt, "--runs", runs, "--cpu", "20m", "--time", "40m", "--out", shrunk, *options)
+        return len(json.loads((shrunk / "result.json").read_text())["faults"])
 
     def hunt_correct(self, seeds: str, out: pathlib.Path, *options: object) -> Report:
         return logquake("hunt", self.scenario(), "--set", self.fix, "--seeds", seeds, "--out", out, *options)

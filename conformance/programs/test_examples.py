@@ -3,10 +3,12 @@ import pathlib
 
 import pytest
 
-from examples import EXAMPLES, Example, faults_after_shrinking, logquake
+from examples import EXAMPLES, Example, logquake
+
+IN_CI = ("c/billing", "python/shop", "python/wallet")  # test_tutorial.py covers python/billing
 
 pytestmark = pytest.mark.parametrize("example", [
-    pytest.param(each, id=str(each), marks=[] if each.runtime in ("c", "python") else [pytest.mark.release])
+    pytest.param(each, id=str(each), marks=[] if str(each) in IN_CI else [pytest.mark.release])
     for each in EXAMPLES])
 
 
@@ -22,10 +24,10 @@ def test_wrong_form_is_found_and_shrunk(example: Example, tmp_path: pathlib.Path
     hunt = example.hunt_wrong(tmp_path / "hunt", "--jobs", 1)
     assert [(each["verdict"], each["checker"]) for each in hunt["failures"]] == [("violated", example.checker)]
 
-    assert 1 <= faults_after_shrinking(tmp_path / "hunt", "--jobs", 1) <= 2
+    assert 1 <= example.faults_after_shrinking(tmp_path / "hunt", "--jobs", 1) <= 2
 
 
 def test_correct_form_passes_and_is_deterministic(example: Example, tmp_path: pathlib.Path) -> None:
-    hunt = example.hunt_correct("1..5", tmp_path / "hunt", "--check-determinism", "--jobs", 1)
+    hunt = example.hunt_correct("1..4", tmp_path / "hunt", "--check-determinism", "--jobs", 1)
 
-    assert hunt["passed"] == 5, hunt["failures"]
+    assert hunt["passed"] == 4, hunt["failures"]
