@@ -7,6 +7,6 @@ if(LOGQUAKE_BUILD_TESTS AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(programs.ci programs.release PROPERTIES
     COST 1000 ENVIRONMENT LOGQUAKE=$<TARGET_FILE:logquake>)
-  set_tests_properties(programs.ci PROPERTIES LABELS "programs;slow" TIMEOUT 900)
+  set_tests_properties(programs.ci PROPERTIES LABELS "programs;slow" TIMEOUT 1800)
   set_tests_properties(programs.release PROPERTIES LABELS "programs;release" TIMEOUT 3600)
 endif()

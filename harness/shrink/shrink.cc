@@ -22,6 +22,29 @@ namespace {
 
 using RealClock = std::chrono::steady_clock;
 
+/// Each event-triggered step with only the steps that follow it, armed from the start. Without the other faults a program takes its steps earlier, and a late trigger would miss them.
+std::vector<Reduction> single_chains(const sim::FaultPlan& plan) {
+  std::vector<Reduction> found;
+  const auto numbers = sim::numbers_of(plan);
+  for (std::size_t first = 0; first < plan.steps.size(); ++first) {
+    auto early = plan;
+    auto* trigger = std::get_if<sim::OnFact>(&early.steps[first].when);
+    if (trigger == nullptr) continue;
+    trigger->since = {};
+    std::set<int> others(numbers.begin(), numbers.end());
+    for (auto at = first; at < plan.steps.size(); ++at) {
+      const auto* after = std::get_if<sim::AfterStep>(&plan.steps[at].when);
+      if (at == first || (after != nullptr && !others.contains(after->step)))
+        others.erase(numbers[at]);
+    }
+    if (others.empty()) continue;
+    const auto sentence =
+        format("keeps only fault step {} and the steps that follow it", numbers[first]);
+    found.push_back({Aspect::faults, sentence, sentence, 0, without(early, others), {}});
+  }
+  return found;
+}
+
 /// The best so far, and the way to a better one.
 class Search {
  public:
@@ -168,6 +191,10 @@ class Search {
     std::map<std::string, std::int64_t> refused;  // the least ambitious rank that was, by subject
     while (!trials_.is_stopped()) {
       auto candidates = reductions_of(best_, aspect);
+      if (aspect == Aspect::faults && has_programs(best_.document)) {
+        const auto chains = single_chains(best_.plan);
+        candidates.insert(candidates.begin(), chains.begin(), chains.end());
+      }
       std::erase_if(candidates, [&refused](const Reduction& reduction) {
         const auto found = refused.find(reduction.subject);
         return found != refused.end() && reduction.rank <= found->second;
