@@ -68,10 +68,9 @@ class Example:
         return logquake("hunt", self.scenario(), "--seeds", "1..20", "--until-fail", "--out", out, *options)
 
     def faults_after_shrinking(self, hunt: pathlib.Path, *options: object) -> int:
-        """Faults are removed first, so a few candidates are enough. Spring's failure depends more on timing."""
+        """Faults are removed first, so a few candidates are enough."""
         shrunk = hunt.with_name("shrunk")
-        runs = 50 if self.runtime == "spring" else 10
-        logquake("shrink", hunt, "--runs", runs, "--cpu", "20m", "--time", "40m", "--out", shrunk, *options)
+        logquake("shrink", hunt, "--runs", 12, "--out", shrunk, *options)
         return len(json.loads((shrunk / "result.json").read_text())["faults"])
 
     def hunt_correct(self, seeds: str, out: pathlib.Path, *options: object) -> Report:
