@@ -1,11 +1,11 @@
 // Gives each trace event to the checkers that read its kind.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "sim/trace/readers_by_kind.h"
 
 namespace logquake::scenario {
 
@@ -20,26 +20,23 @@ class CheckerDispatch {
 
   /// Whether a checker has found a violation.
   bool deliver(const sim::TraceEvent& event) {
-    const auto [known, is_new] = readers_.try_emplace(event.type->kind_hash);
     bool is_violated = false;
-    for (Watcher* watcher : known->second) is_violated |= deliver_to(*watcher, event);
-    if (!is_new) return is_violated;
-    for (auto& watcher : watchers) {
-      event.was_read = dynamic_cast<SelectiveChecker*>(watcher.checker.get()) == nullptr;
-      is_violated |= deliver_to(watcher, event);
-      if (event.was_read) known->second.push_back(&watcher);
-    }
+    readers_.deliver(watchers, event, is_selective,
+                     [&](Watcher& watcher) { is_violated |= deliver_to(watcher, event); });
     return is_violated;
   }
 
  private:
-  static bool deliver_to(Watcher& watcher, const sim::TraceEvent& event) {
+  static bool is_selective(const Watcher& watcher) {
+    return dynamic_cast<SelectiveChecker*>(watcher.checker.get()) != nullptr;
+  }
+  [[gnu::always_inline]] static bool deliver_to(Watcher& watcher, const sim::TraceEvent& event) {
     watcher.findings.judge(event.at, event.id);
     watcher.checker->on_fact(event, watcher.findings);
     return !watcher.findings.violations().empty();
   }
 
-  std::map<std::uint64_t, std::vector<Watcher*>> readers_;  // by kind
+  sim::ReadersByKind<Watcher> readers_;
 };
 
 }  // namespace logquake::scenario

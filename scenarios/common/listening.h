@@ -11,8 +11,12 @@ namespace logquake::scenario {
 template <class Listener>
 std::shared_ptr<Listener> listening(sim::Simulation& simulation,
                                     std::shared_ptr<Listener> listener) {
-  simulation.trace().subscribe(
-      [listener](const sim::TraceEvent& event) { listener->on_fact(event); });
+  const auto deliver = [listener](const sim::TraceEvent& event) { listener->on_fact(event); };
+  if constexpr (sim::Selective<Listener>) {
+    simulation.trace().subscribe_selective(deliver);
+  } else {
+    simulation.trace().subscribe(deliver);
+  }
   return listener;
 }
 

@@ -27,7 +27,8 @@ class SharedView {
 
   SharedView() = default;
   explicit SharedView(Preview preview) : preview_(std::make_shared<Preview>(std::move(preview))) {
-    common_->previews.push_back(preview_);
+    static_assert(!Selective<View>, "a preview sees every fact");
+    common_->previews.emplace_back(preview_, preview_.get());
   }
   /// `name` tells views of one type apart that begin differently.
   SharedView(std::string name, View view)
@@ -49,14 +50,17 @@ class SharedView {
   [[gnu::always_inline]] void on_fact(const TraceEvent& event) {
     // All listeners but the first get here with an event that the view has already.
     if (common_->last != event.id || event.trace == nullptr || !has_begun_) feed(event);
+    if constexpr (Selective<View>) event.was_read |= common_->was_read;
   }
 
   /// For whoever is no listener: the trace gives the view its facts from now on.
   std::shared_ptr<const View> fed_by(Trace& trace) && {
     join(trace);
     std::shared_ptr<const View> view(common_, &common_->view);
-    trace.subscribe([self = std::make_shared<SharedView>(std::move(*this))](
-                        const TraceEvent& event) { self->on_fact(event); });
+    trace.add({[self = std::make_shared<SharedView>(std::move(*this))](const TraceEvent& event) {
+                 self->on_fact(event);
+               },
+               Selective<View>});
     return view;
   }
 
@@ -67,8 +71,11 @@ class SharedView {
   struct Common {
     std::string name;
     View view;
-    EventId last{};                                  // the fact that it has taken in
-    std::vector<std::weak_ptr<Preview>> previews{};  // a listener may end before the others
+    EventId last{};         // the fact that it has taken in
+    bool was_read = false;  // that fact, by a selective view
+    // With its address, which saves a lock for each fact.
+    std::vector<std::pair<std::weak_ptr<Preview>, Preview*>>
+        previews{};  // a listener may end before the others
   };
 
   void feed(const TraceEvent& event) {
@@ -76,11 +83,17 @@ class SharedView {
       if (!has_begun_) join(*event.trace);
       if (std::exchange(common_->last, event.id) == event.id) return;
     }
-    event.was_read = true;
-    for (const auto& each : common_->previews) {
-      if (const auto preview = each.lock()) (*preview)(event);
+    for (const auto& [owner, preview] : common_->previews) {
+      if (!owner.expired()) (*preview)(event);
     }
-    common_->view.on_fact(event);
+    if constexpr (Selective<View>) {
+      const bool was_read = std::exchange(event.was_read, false);
+      common_->view.on_fact(event);
+      common_->was_read = std::exchange(event.was_read, was_read);
+    } else {
+      event.was_read = true;
+      common_->view.on_fact(event);
+    }
   }
 
   void join(Trace& trace) {
@@ -89,7 +102,7 @@ class SharedView {
       const auto* same = std::any_cast<std::shared_ptr<Common>>(&each);
       if (same == nullptr || (*same)->name != common_->name) continue;
       common_ = *same;
-      if (preview_) common_->previews.push_back(preview_);
+      if (preview_) common_->previews.emplace_back(preview_, preview_.get());
       return;
     }
     trace.views_.emplace_back(common_);

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/simulation.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::sim {
 namespace {
@@ -66,6 +67,32 @@ TEST(SharedView, ShowsEachFactToAPreviewBeforeAnyListenerHasGivenIt) {
 
   EXPECT_EQ(seen, (std::vector<std::int64_t>{3, 7}));
   EXPECT_EQ(second->sum, 12);
+}
+
+struct SelectiveBalance {
+  static constexpr bool is_selective = true;
+  std::int64_t sum = 0;
+  void on_fact(const TraceEvent& event) {
+    if (const auto* paid = event.as<Paid>()) sum += paid->amount;
+  }
+};
+
+TEST(SharedView, ASelectiveListenerGetsTheKindsThatItsViewReads) {
+  Simulation simulation;
+  const auto first = SharedView<SelectiveBalance>().fed_by(simulation.trace());
+  SharedView<SelectiveBalance> second;
+  std::vector<std::int64_t> seen;
+  simulation.trace().subscribe_selective([&](const TraceEvent& event) {
+    second.on_fact(event);
+    seen.push_back(second->sum);
+  });
+
+  for (const int amount : {3, 4, 5}) {
+    simulation.record(NodeCrashed{});
+    simulation.record(Paid{amount});
+  }
+
+  EXPECT_EQ(seen, (std::vector<std::int64_t>{0, 3, 7, 12}));
 }
 
 TEST(SharedView, LeavesACopyBehind) {

@@ -23,6 +23,11 @@ RecordedFact record_of(const TraceEvent& event) {
           .about = about};
 }
 
+void Trace::add(Subscription subscription) {
+  listeners_.push_back(std::move(subscription));
+  readers_.reset();
+}
+
 void Trace::log_event(Instant at, std::uint64_t subject_hash, std::uint64_t event_kind) {
   const EventLog::Entry entry{EventId(last_), at, subject_hash, event_kind};
   if (event_log_->listener) return event_log_->listener(entry);
@@ -37,7 +42,9 @@ EventId Trace::state(TraceEvent& event) {
   digest_.fold(static_cast<std::uint64_t>(event.at.time_since_epoch().count()));
   digest_.fold(event.node_hash);
   event.type->fold(event.fact, digest_);
-  for (const auto& listener : listeners_) listener(event);
+  readers_.deliver(
+      listeners_, event, [](const Subscription& each) { return each.is_selective; },
+      [&event](const Subscription& each) { each.listener(event); });
   return event.id;
 }
 

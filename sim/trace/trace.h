@@ -8,6 +8,7 @@
 
 #include "sim/trace/event_log.h"
 #include "sim/trace/fact.h"
+#include "sim/trace/readers_by_kind.h"
 
 namespace logquake::sim {
 
@@ -34,7 +35,9 @@ class Trace {
 
   /// Calls `listener` for every fact stated from now on, in the order of subscription. Listeners
   /// look; they never block, draw or state facts of their own.
-  void subscribe(Listener listener) { listeners_.push_back(std::move(listener)); }
+  void subscribe(Listener listener) { add({std::move(listener), false}); }
+  /// As subscribe(), but a kind for which no `event.as<T>()` matches the first time is not delivered again. So which types the listener tests must not depend on its state.
+  void subscribe_selective(Listener listener) { add({std::move(listener), true}); }
 
   /// Counts and digests a kernel event (a wake-up, a delivery).
   EventId count_event(Instant at, std::uint64_t subject_hash, std::uint64_t event_kind) {
@@ -64,12 +67,19 @@ class Trace {
   template <class View>
   friend class SharedView;
 
+  struct Subscription {
+    Listener listener;
+    bool is_selective;
+  };
+
+  void add(Subscription subscription);
   void log_event(Instant at, std::uint64_t subject_hash, std::uint64_t event_kind);
   EventLog* event_log_ = nullptr;
   Fingerprint digest_;
   std::int64_t last_ = 0;
   std::int64_t facts_ = 0;
-  std::vector<Listener> listeners_;
+  std::vector<Subscription> listeners_;
+  ReadersByKind<Subscription> readers_;
   std::vector<std::any> views_;  // that its listeners share
 };
 

@@ -15,6 +15,8 @@ namespace logquake::scenario {
 
 class CopyWork {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event);
 
   /// Rows that the sink's database has committed for it. An update that found no row is none.

@@ -22,6 +22,8 @@ struct Obstacle {
 
 class Obstacles {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event);
 
   /// Why the row, which the tracker misses, has not arrived: what it waits for, followed from table

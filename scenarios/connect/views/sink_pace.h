@@ -15,6 +15,8 @@ namespace logquake::scenario {
 
 class SinkPace {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event) {
     const auto* put = event.as<connect::SinkPutCompleted>();
     if (put == nullptr) return;

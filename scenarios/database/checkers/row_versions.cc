@@ -25,7 +25,7 @@ bool is_same(const RowImage& known, const RowImage& now) {
   });
 }
 
-class RowsFollowTheirVersions : public Checker {
+class RowsFollowTheirVersions : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* inserted = event.as<database::RowInserted>()) {

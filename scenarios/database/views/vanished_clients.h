@@ -23,6 +23,8 @@ struct VanishedClient {
 
 class VanishedClients {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event);
 
   /// Whom statements wait for in vain now, in the order of servers and connections.

@@ -12,7 +12,7 @@
 namespace logquake::scenario {
 namespace {
 
-class ControllerEpochs : public Checker {
+class ControllerEpochs : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* created = event.as<zookeeper::SessionCreated>()) {

@@ -9,7 +9,7 @@
 namespace logquake::scenario {
 namespace {
 
-class ControllersTakeTurns : public Checker {
+class ControllersTakeTurns : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     writes_.on_fact(event);

@@ -17,7 +17,7 @@
 namespace logquake::scenario {
 namespace {
 
-class PromisesHoldWhenMade : public Checker {
+class PromisesHoldWhenMade : public SelectiveChecker {
  public:
   PromisesHoldWhenMade(DurabilityProfile profile, std::map<std::string, int> own_least)
       : least_(std::min(profile.min_insync_replicas, profile.replicas)),

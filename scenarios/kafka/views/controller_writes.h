@@ -39,6 +39,8 @@ struct Untold {
 
 class ControllerWrites {
  public:
+  static constexpr bool is_selective = true;
+
   using Heard = std::variant<std::monostate, EpochRaised, ControllerWrite, Untold>;
 
   /// What the fact says of controllers. Of the accounts that the members of an ensemble give of a

@@ -14,6 +14,8 @@ namespace logquake::scenario {
 
 class InheritedShares {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event) {
     if (const auto* started = event.as<sim::NodeStarted>()) {
       if (started->life > 1) restarts_[started->node] = event.id;

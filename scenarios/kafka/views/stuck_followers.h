@@ -18,6 +18,8 @@ namespace logquake::scenario {
 
 class StuckFollowers {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event);
 
   /// What one of the partition's followers said when it gave up; empty where none has.

@@ -15,6 +15,8 @@ namespace logquake::scenario {
 
 class AilingBrokers {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event);
 
   /// A line for each that has not gone for good.

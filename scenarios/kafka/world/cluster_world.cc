@@ -40,7 +40,7 @@ ClusterWorld::ClusterWorld(sim::Simulation& simulation, const ClusterPlan& plan)
       stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())),
       inherited_assignments_(listening(simulation, std::make_shared<InheritedShares>())),
       degraded_brokers_(listening(simulation, std::make_shared<AilingBrokers>())) {
-  simulation.trace().subscribe([exit = broker_exit_](const sim::TraceEvent& event) {
+  simulation.trace().subscribe_selective([exit = broker_exit_](const sim::TraceEvent& event) {
     const auto* exited = event.as<sim::NodeExited>();
     if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
   });

@@ -401,7 +401,7 @@ std::vector<Choice> kafka_actions() {
 
 void add_kafka_actions(sim::Simulation& simulation, const KafkaPlan& plan) {
   const Operations operations{simulation, plan, std::make_shared<Sessions>()};
-  simulation.trace().subscribe(
+  simulation.trace().subscribe_selective(
       [sessions = operations.sessions](const sim::TraceEvent& event) { sessions->on_fact(event); });
   for (const auto& action : action_table) {
     if (action.begin == nullptr) continue;

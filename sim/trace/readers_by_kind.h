@@ -1,0 +1,42 @@
+// Gives each trace event only to the listeners that read its kind.
+#pragma once
+
+#include <vector>
+
+#include "sim/base/index.h"
+#include "sim/trace/fact.h"
+
+namespace logquake::sim {
+
+/// The first event of a kind goes to all readers, and later ones to those that left `was_read` set.
+template <class Reader>
+class ReadersByKind {
+ public:
+  /// Call it when the list of readers has changed.
+  void reset() { by_kind_ = {}; }
+
+  /// A reader for which `is_selective` is false gets every event.
+  template <class IsSelective, class Deliver>
+  [[gnu::always_inline]] void deliver(std::vector<Reader>& all, const TraceEvent& event,
+                                      IsSelective is_selective, Deliver deliver_to) {
+    if (const auto* known = by_kind_.find(event.type->kind_hash)) {
+      for (Reader* reader : *known) deliver_to(*reader);
+      return;
+    }
+    auto& readers = by_kind_[event.type->kind_hash];
+    for (auto& reader : all) {
+      event.was_read = false;
+      deliver_to(reader);
+      if (event.was_read || !is_selective(reader)) readers.push_back(&reader);
+    }
+  }
+
+ private:
+  Index<std::vector<Reader*>> by_kind_;
+};
+
+/// A view or listener that declares `static constexpr bool is_selective = true`. It must keep the rule of Trace::subscribe_selective().
+template <class T>
+concept Selective = T::is_selective;
+
+}  // namespace logquake::sim
