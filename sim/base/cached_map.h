@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <cstring>
 #include <map>
 #include <string_view>
 #include <tuple>
@@ -31,6 +32,34 @@ template <class Key>
   }
 }
 
+template <class Word>
+[[gnu::always_inline]] inline Word word_at(const char* bytes) {
+  Word word;
+  std::memcpy(&word, bytes, sizeof word);
+  return word;
+}
+
+template <class Word>
+[[gnu::always_inline]] inline bool have_same_ends(std::string_view left, std::string_view right) {
+  const auto last = left.size() - sizeof(Word);
+  return word_at<Word>(left.data() + last) == word_at<Word>(right.data() + last) &&
+         word_at<Word>(left.data()) == word_at<Word>(right.data());
+}
+
+/// As `==`, but without a call of memcmp for names of 4 to 16 characters.
+template <class Key, class Probe>
+[[gnu::always_inline]] inline bool is_same_key(const Key& key, const Probe& probe) {
+  if constexpr (std::is_convertible_v<Key, std::string_view>) {
+    const std::string_view left = key;
+    const std::string_view right = probe;
+    const auto size = left.size();
+    if (size != right.size()) return false;
+    if (size >= 8 && size <= 16) return have_same_ends<std::uint64_t>(left, right);
+    if (size >= 4 && size < 8) return have_same_ends<std::uint32_t>(left, right);
+  }
+  return key == probe;
+}
+
 }  // namespace detail
 
 /// Order and iterator validity are those of std::map. The base is private so that nothing can erase
@@ -40,8 +69,8 @@ class CachedMap : private std::map<Key, Value, Less> {
   using Map = std::map<Key, Value, Less>;
 
  public:
-  using Map::begin, Map::end, Map::empty, Map::size, Map::lower_bound, Map::upper_bound;
-  using Map::emplace, Map::try_emplace, Map::insert_or_assign;
+  using Map::begin, Map::end, Map::empty, Map::size;
+  using Map::emplace, Map::insert_or_assign;
   using typename Map::iterator, typename Map::const_iterator, typename Map::value_type;
 
   const Map& entries() const { return *this; }
@@ -55,10 +84,26 @@ class CachedMap : private std::map<Key, Value, Less> {
     return search(key);
   }
   bool contains(const Key& key) const { return search(key) != end(); }
-  Value& operator[](const Key& key) {
-    const auto found = search(key);
-    return found != end() ? found->second : Map::operator[](key);
+  iterator lower_bound(const Key& key) { return is_cached(key) ? cached(key) : first_from(key); }
+  const_iterator lower_bound(const Key& key) const {
+    return const_cast<CachedMap&>(*this).lower_bound(key);
   }
+  iterator upper_bound(const Key& key) {
+    const auto at = lower_bound(key);
+    return at != end() && at->first == key ? std::next(at) : at;
+  }
+  const_iterator upper_bound(const Key& key) const {
+    return const_cast<CachedMap&>(*this).upper_bound(key);
+  }
+
+  template <class... Arguments>
+  std::pair<iterator, bool> try_emplace(const Key& key, Arguments&&... arguments) {
+    if (is_cached(key)) return {cached(key), false};
+    const auto before = size();
+    const auto at = Map::try_emplace(first_from(key), key, std::forward<Arguments>(arguments)...);
+    return {remember(at), size() > before};
+  }
+  Value& operator[](const Key& key) { return try_emplace(key).first->second; }
   Value& at(const Key& key) {
     const auto found = search(key);
     return found != end() ? found->second : Map::at(key);
@@ -96,16 +141,33 @@ class CachedMap : private std::map<Key, Value, Less> {
   };
 
   template <class Probe>
+  [[gnu::always_inline]] std::size_t slot_of(const Probe& key) const {
+    return detail::cache_hint(key) % cache_.slots.size();
+  }
+  template <class Probe>
+  [[gnu::always_inline]] iterator cached(const Probe& key) const {
+    return cache_.slots[slot_of(key)];
+  }
+  template <class Probe>
+  [[gnu::always_inline]] bool is_cached(const Probe& key) const {
+    return (cache_.used >> slot_of(key) & 1U) != 0 && detail::is_same_key(cached(key)->first, key);
+  }
+  iterator remember(iterator at) const {
+    cache_.used |= 1U << slot_of(at->first);
+    return cache_.slots[slot_of(at->first)] = at;
+  }
+
+  // New offsets and row keys mostly come after all others, which one comparison shows.
+  template <class Probe>
+  iterator first_from(const Probe& key) const {
+    auto& map = const_cast<Map&>(entries());
+    return map.empty() || Less()(map.rbegin()->first, key) ? map.end() : map.lower_bound(key);
+  }
+  template <class Probe>
   iterator search(const Probe& key) const {
-    const auto slot = detail::cache_hint(key) % cache_.slots.size();
-    if ((cache_.used >> slot & 1U) != 0 && cache_.slots[slot]->first == key)
-      return cache_.slots[slot];
-    const auto found = const_cast<Map&>(entries()).find(key);
-    if (found != end()) {
-      cache_.slots[slot] = found;
-      cache_.used |= 1U << slot;
-    }
-    return found;
+    if (is_cached(key)) return cached(key);
+    const auto at = first_from(key);
+    return at != end() && at->first == key ? remember(at) : const_cast<Map&>(entries()).end();
   }
 
   mutable Cache cache_;

@@ -22,6 +22,12 @@ TEST(CachedMap, BehavesLikeAMapWhileEntriesComeAndGo) {
     } else if (choice < 3) {
       erase_if(cached, is_even);
       erase_if(plain, is_even);
+    } else if (choice < 6) {
+      ASSERT_EQ(std::distance(cached.begin(), cached.lower_bound(key)),
+                std::distance(plain.begin(), plain.lower_bound(key)));
+      ASSERT_EQ(std::distance(cached.begin(), cached.upper_bound(key)),
+                std::distance(plain.begin(), plain.upper_bound(key)));
+      ASSERT_EQ(cached.try_emplace(key, 7).second, plain.try_emplace(key, 7).second);
     } else if (choice < 15) {
       ASSERT_EQ(cached.erase(key), plain.erase(key));
     } else {
@@ -30,6 +36,18 @@ TEST(CachedMap, BehavesLikeAMapWhileEntriesComeAndGo) {
     ASSERT_EQ(cached.contains(key), plain.contains(key));
   }
   EXPECT_EQ(cached.entries(), plain);
+}
+
+TEST(CachedMap, DistinguishesNamesThatDifferInOneCharacter) {
+  for (std::size_t size = 1; size < 20; ++size) {
+    for (std::size_t at = 0; at < size; ++at) {
+      CachedMap<std::string, int> map;
+      std::string name(size, 'a');
+      map[name] = 1;
+      name[at] = 'b';
+      EXPECT_FALSE(map.contains(name)) << name;
+    }
+  }
 }
 
 TEST(CachedMap, CopiesAndMovesDoNotShareEntries) {

@@ -7,7 +7,7 @@
 namespace logquake::database {
 
 LockName name_behind(const Table& table, const std::string& key) {
-  const auto next = table.records().upper_bound(key);
+  const auto next = table.record_after(key);
   if (next == table.records().end())
     return {.table = table.id(), .index = 0, .key = {}, .is_end = true};
   return {.table = table.id(), .index = 0, .key = next->first};

@@ -12,6 +12,7 @@
 #include "models/database/values/ids.h"
 #include "models/database/values/schema.h"
 #include "models/database/values/value.h"
+#include "sim/base/cached_map.h"
 
 namespace logquake::database {
 
@@ -63,7 +64,10 @@ class Table {
   bool use_id(std::uint64_t used);
   void set_next_id(std::uint64_t next) { next_id_ = next; }
 
-  const std::map<std::string, Record>& records() const { return records_; }
+  const std::map<std::string, Record>& records() const { return records_.entries(); }
+  std::map<std::string, Record>::const_iterator record_after(const std::string& key) const {
+    return records_.upper_bound(key);
+  }
   const Record* find(const std::string& key) const;
 
   /// Where a row is kept: its primary key, or a number of its own.
@@ -102,7 +106,7 @@ class Table {
   std::int64_t definition_;
   std::uint64_t next_id_ = 1;
   std::uint64_t next_row_number_ = 1;
-  std::map<std::string, Record> records_;
+  CachedMap<std::string, Record> records_;
   // By index number; only unique keys other than the primary one have entries.
   std::vector<std::map<std::string, std::set<std::string>>> unique_;
 };

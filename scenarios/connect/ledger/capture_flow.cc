@@ -74,7 +74,7 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
       if (is_aborted(*read)) continue;
       // After a failover the old server's commits have other numbers, and the same order.
       const auto& known = read->server->history(table_).keys;
-      const auto own = known.find(key);
+      const auto own = &known == &keys() ? known.end() : known.find(key);
       auto seen = change_seen(own == known.end() ? row : own->second, read->commit);
       // A snapshot without a lock also reads rows that were inserted after its position.
       if (!seen && source_->cdc && !read->is_streamed) seen = 0;

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -93,9 +93,9 @@ class RowTracker {
     return source_.entries();
   }  // by the key column's text
   /// The rows that came, by the server's own row key; not those that the table had from the start.
-  const std::map<std::string, TargetRow>& target() const { return target_; }
+  const std::map<std::string, TargetRow>& target() const { return target_.entries(); }
   /// How often each key is in the target.
-  const std::map<std::string, std::int64_t>& copies() const { return copies_; }
+  const std::map<std::string, std::int64_t>& copies() const { return copies_.entries(); }
   /// The keys that must reach the target and have not; in order, at most `most`, with the count of
   /// all.
   std::vector<std::string> missing(std::size_t most, std::int64_t& count) const;
@@ -176,13 +176,13 @@ class RowTracker {
   RowRoute route_;
   std::shared_ptr<QueryRows> query_rows_;  // made with the first fact: not before the last copy
   CachedMap<std::string, SourceRow> source_;
-  std::map<std::string, TargetRow> target_;
+  CachedMap<std::string, TargetRow> target_;
   /// What the target's server put there itself, by its initial SQL, by key and row key.
   std::map<std::pair<std::string, std::string>, database::RowImage> initial_;
   std::map<std::string, std::string> initial_keys_;  // the first part of those keys, by the second
   database::CommitNumber initial_end_{-1};  // the last such commit; a recovery may restate it
   std::set<std::string> filling_;           // machines that begin with an empty disk
-  std::map<std::string, std::int64_t> copies_;
+  CachedMap<std::string, std::int64_t> copies_;
   std::map<database::CommitNumber, sim::EventId> commits_;  // that brought rows to the target
   std::set<std::string> unread_;  // keys whose row, as the source has it, has yet to arrive
   std::map<std::string, Conflict> conflicts_;
@@ -209,7 +209,7 @@ class RowTracker {
       std::int64_t seen_commit = 0;  // the last that the query saw
     };
     std::int64_t number = 0;
-    std::deque<Row> rows{};
+    std::list<Row> rows{};  // mostly one, for which a deque allocates 576 bytes
   };
   void store(const Reading::Row& read, Place place);
   std::map<std::pair<std::string, std::string>, Reading> reads_;

@@ -32,6 +32,12 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     for (const auto& each : transaction->offsets)
       transacted_[{each.group, to_string(each.partition)}] = each.offset;
   }
+  // Half of all events are of these kinds, and none of them changes the view.
+  if (event.as<kafka::FollowerHighWatermarkMoved>() != nullptr ||
+      event.as<kafka::ProduceAcknowledged>() != nullptr ||
+      event.as<kafka::client::RecordSent>() != nullptr ||
+      event.as<kafka::client::RecordAcknowledged>() != nullptr)
+    return;
   if (const auto* changed = event.as<zookeeper::ZnodeChanged>()) note_stored_state(*changed);
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];

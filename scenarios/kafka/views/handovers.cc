@@ -71,7 +71,7 @@ std::optional<std::string> Handovers::revoke(const client::PartitionsRevoked& fa
 
 std::optional<std::string> Handovers::deliver(const client::RecordDelivered& fact,
                                               sim::NodeId node) {
-  const auto found = readings_.find({node, fact.client, fact.group, fact.partition});
+  const auto found = readings_.find(std::tie(node, fact.client, fact.group, fact.partition));
   if (found == readings_.end() || !found->second.is_given_up ||
       found->second.session != fact.session)
     return std::nullopt;

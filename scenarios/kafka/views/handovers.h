@@ -33,7 +33,7 @@ class Handovers {
   std::optional<std::string> revoke(const kafka::client::PartitionsRevoked& fact, sim::NodeId node);
   std::optional<std::string> deliver(const kafka::client::RecordDelivered& fact, sim::NodeId node);
 
-  std::map<Reader, Reading> readings_;                       // machine, client, group, partition
+  std::map<Reader, Reading, std::less<>> readings_;          // machine, client, group, partition
   std::map<std::string, kafka::GroupAssigned> assignments_;  // the last one of each group
 };
 

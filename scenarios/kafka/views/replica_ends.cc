@@ -11,11 +11,7 @@
 namespace logquake::scenario {
 
 ReplicaEnds::Partition& ReplicaEnds::partition(const std::string& name) {
-  if (last_name_ != nullptr && *last_name_ == name) return *last_;
-  const auto found = partitions_.try_emplace(name).first;
-  last_name_ = &found->first;
-  last_ = &found->second;
-  return *last_;
+  return partitions_[name];
 }
 
 void ReplicaEnds::on_fact(const sim::TraceEvent& event, const ReplicaLogs& logs) {
@@ -55,7 +51,6 @@ void ReplicaEnds::on_fact(const sim::TraceEvent& event, const ReplicaLogs& logs)
     auto& replica = partition(gone->partition).replicas[gone->broker];
     replica = {.deleted_end = std::max({replica.end, replica.excused_end, replica.deleted_end})};
   } else if (const auto ended = TopicIncarnation::ended_at(event)) {
-    last_name_ = nullptr;
     ended->erase_from(partitions_);
     doomed_.on_fact(event);
   } else {

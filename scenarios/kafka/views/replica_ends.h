@@ -96,9 +96,6 @@ class ReplicaEnds {
   std::set<kafka::BrokerId> half_loaded_;  // a directory has failed in this life
   DiskDamage damage_;
   DoomedTopics doomed_;
-  // The one that was asked for last: facts come in flocks.
-  const std::string* last_name_ = nullptr;
-  Partition* last_ = nullptr;
 };
 
 }  // namespace logquake::scenario

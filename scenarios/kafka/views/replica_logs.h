@@ -30,6 +30,15 @@ using LoggedBatches = boost::container::flat_map<kafka::Offset, LoggedBatch>;
 
 /// The batches of one replica.
 struct ReplicaLog {
+  /// As `batches.lower_bound(offset)`, but quick for the newest batches.
+  LoggedBatches::const_iterator first_from(kafka::Offset offset) const {
+    auto at = batches.end();
+    for (int steps = 0; steps < 3; ++steps, --at) {
+      if (at == batches.begin() || (at - 1)->first < offset) return at;
+    }
+    return batches.lower_bound(offset);
+  }
+
   LoggedBatches batches;
   /// What was cut off since the last append. A cut is told before it is made: a broker that dies
   /// over it comes back with these.

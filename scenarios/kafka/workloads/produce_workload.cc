@@ -41,6 +41,7 @@ sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> 
     TransactionLoop transactions(node, workload.config, *progress);
     if (!progress->is_stopped) transactions.init(*producer);
     auto began = node.now();
+    const auto prefix = format("{}/{}/", node.name(), life);
     for (std::int64_t number = 1;
          !progress->is_stopped && (workload.count == 0 || number <= workload.count); ++number) {
       const auto count = [progress](const auto& outcome) {
@@ -66,13 +67,13 @@ sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> 
         rest(node, *progress, workload.every);
         continue;
       }
-      auto value = format("{}/{}/{}", node.name(), life, number);
+      auto value = prefix + std::to_string(number);
       if (static_cast<std::int64_t>(value.size()) < workload.value_bytes) {
         value.resize(static_cast<std::size_t>(workload.value_bytes), '.');
       }
       kafka::ProducerRecord record{.topic = workload.topic, .value = to_bytes(value)};
       if (workload.keys > 0)
-        record.key = to_bytes(format("key-{}", (number - 1) % workload.keys + 1));
+        record.key = to_bytes("key-" + std::to_string((number - 1) % workload.keys + 1));
       producer->send(std::move(record), count);
       rest(node, *progress, workload.every);
     }
