@@ -57,6 +57,13 @@ class Payload {
     return static_cast<const T*>(data());
   }
 
+  /// Moves the value out if no other payload shares it, and copies it otherwise. It must be a `T`.
+  template <class T>
+  T take() && {
+    const T& value = *as<T>();
+    if (is_shared() && shared()->owners == 1) return std::move(const_cast<T&>(value));
+    return value;
+  }
   bool empty() const { return type_ == nullptr; }
   DescribedView fields() const { return {data(), type_->describe}; }
 
@@ -72,7 +79,7 @@ class Payload {
     explicit Shared(Given&& given) : held(std::forward<Given>(given)) {
       this->value = &held;
     }
-    const T held;
+    T held;
   };
   struct Type {
     void (*destroy)(Owned*);  // null for inline values

@@ -27,7 +27,7 @@ std::optional<ProtocolLevel> ProtocolLevel::of(std::string_view text) {
       continue;
     const auto name = format("{}.{}", release.major, release.minor);
     if (text == name || text.starts_with(name + ".")) return release;
-    for (int step = 0; step <= release.step; ++step) {
+    for (int step = release.step; step >= 0; --step) {
       if (text == format("{}-IV{}", name, step))
         return ProtocolLevel{release.major, release.minor, step};
     }

@@ -257,11 +257,13 @@ std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
   request.max_bytes = config_.fetch_max_bytes;
   request.rack_id = config_.rack;
   if (config_.reads_committed) request.isolation_level = IsolationLevel::read_committed;
-  std::map<TopicPartition, Offset> asked;
+  std::vector<Offset> asked;  // in the order of `partitions`, which is sorted
   std::vector<FetchSessionHandler::Wanted> wanted;
+  asked.reserve(partitions.size());
+  wanted.reserve(partitions.size());
   for (const auto& name : partitions) {
     const auto position = *positions_.position(name);
-    asked[name] = position.offset;
+    asked.push_back(position.offset);
     FetchPartition partition;
     partition.partition = name.partition;
     partition.current_leader_epoch = position.leader_epoch;
@@ -281,8 +283,11 @@ std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
   for (const auto& topic : answer->responses) {
     for (const auto& partition : topic.partitions) {
       const TopicPartition name{topic.topic, partition.partition_index};
-      if (!asked.contains(name) || is_sent_elsewhere(link.broker, name, partition)) continue;
-      const auto effects = positions_.on_fetched(name, asked[name], partition);
+      const auto at = std::lower_bound(partitions.begin(), partitions.end(), name);
+      if (at == partitions.end() || *at != name || is_sent_elsewhere(link.broker, name, partition))
+        continue;
+      const auto effects =
+          positions_.on_fetched(name, *(asked.begin() + (at - partitions.begin())), partition);
       if (effects.refresh_metadata) cluster_.request_refresh();
       backs_off = backs_off || effects.back_off;
     }

@@ -192,10 +192,11 @@ void ConsumerPositions::fill(const TopicPartition& name, Partition& partition,
                           partition.position->offset, batches.error().message)};
     return;
   }
-  std::deque<ConsumerRecord> buffer;
+  auto& buffer = partition.buffer;
+  buffer.clear();
   auto next = *partition.position;
   for (const auto& view : batches->batches) {
-    const auto batch = wire::decode(view.bytes);
+    auto batch = wire::decode(view.bytes);
     if (!batch) {
       // What came before it is handed over first; the next fetch meets it again.
       if (buffer.empty()) {
@@ -206,10 +207,11 @@ void ConsumerPositions::fill(const TopicPartition& name, Partition& partition,
       break;
     }
     const bool is_hidden = aborted.hides(*batch);
-    for (const auto& element : batch->records) {
+    for (auto& element : batch->records) {
       const auto offset = batch->header.base_offset + element.offset_delta;
       if (offset < partition.position->offset || is_hidden) continue;
-      buffer.push_back({name, offset, batch->header.partition_leader_epoch, element.record});
+      buffer.push_back(
+          {name, offset, batch->header.partition_leader_epoch, std::move(element.record)});
     }
     if (batch->header.last_offset() + 1 > next.offset) {
       next.offset = batch->header.last_offset() + 1;
@@ -217,7 +219,7 @@ void ConsumerPositions::fill(const TopicPartition& name, Partition& partition,
     }
   }
   partition.after_buffer = next;
-  partition.buffer = std::move(buffer);
+
   if (partition.buffer.empty()) partition.position = next;
 }
 
@@ -230,13 +232,10 @@ bool ConsumerPositions::has_records() const {
 
 std::vector<ConsumerRecord> ConsumerPositions::take(std::int32_t most) {
   std::vector<ConsumerRecord> taken;
-  std::vector<TopicPartition> order = assigned();
-  if (last_taken_) {
-    std::rotate(order.begin(), std::upper_bound(order.begin(), order.end(), *last_taken_),
-                order.end());
-  }
-  for (const auto& name : order) {
-    auto& partition = partitions_.at(name);
+  auto at = last_taken_ ? partitions_.upper_bound(*last_taken_) : partitions_.begin();
+  for (auto left = partitions_.size(); left > 0; --left, ++at) {
+    if (at == partitions_.end()) at = partitions_.begin();
+    auto& [name, partition] = *at;
     if (partition.phase != Phase::fetching || partition.is_paused) continue;
     while (!partition.buffer.empty() && static_cast<std::int32_t>(taken.size()) < most) {
       auto record = std::move(partition.buffer.front());

@@ -110,6 +110,10 @@ std::string_view name_of(ApiKey key) {
 }
 
 const ApiRange* range_of(ApiKey key) {
+  // The table has no gap among the frequent keys.
+  if (const auto at = static_cast<std::size_t>(key);
+      at < std::size(api_ranges) && api_ranges[at].key == key)
+    return &api_ranges[at];
   const auto found = std::ranges::lower_bound(api_ranges, key, {}, &ApiRange::key);
   return found == api_ranges.end() || found->key != key ? nullptr : &*found;
 }

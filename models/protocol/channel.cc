@@ -67,10 +67,10 @@ Result<sim::Payload> Channel::await_payload(CorrelationId id, Duration timeout) 
     LOGQUAKE_CHECK(request != in_flight_.end(),
                    "an answer is awaited once, for a request that was sent");
     if (request->second.body || request->second.failure) {
-      const InFlight done = std::move(request->second);
+      InFlight done = std::move(request->second);
       in_flight_.erase(request);
       if (done.failure) return *done.failure;
-      return *done.body;
+      return std::move(*done.body);
     }
     const auto left = deadline - node_.now();
     if (left <= Duration::zero()) {

@@ -80,9 +80,8 @@ class Channel {
   Result<Response> await(CorrelationId id, Duration timeout) {
     auto body = await_payload(id, timeout);
     if (!body) return body.error();
-    const auto* response = body->template as<Response>();
-    if (!response) return wrong_kind(id);
-    return *response;
+    if (body->template as<Response>() == nullptr) return wrong_kind(id);
+    return std::move(*body).template take<Response>();
   }
 
  private:

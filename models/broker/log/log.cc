@@ -68,7 +68,7 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
     if (const auto known = producers_.find_duplicate(*header)) {
       node().probe(duplicate_recognised);
       node().record(DuplicateBatch{.broker = directory_.broker(),
-                                   .partition = to_string(partition_),
+                                   .partition = name_,
                                    .producer_id = header->producer_id,
                                    .base_sequence = header->base_sequence,
                                    .base_offset = known->base_offset});
@@ -166,7 +166,7 @@ Outcome<> Log::write(ByteView batch, const wire::BatchHeader& header, bool as_le
     transactions_.apply(header, batch);
     first_unverified_.erase(header.producer_id);
   }
-  node().record(BatchAppended{.partition = to_string(partition_),
+  node().record(BatchAppended{.partition = name_,
                               .broker = directory_.broker(),
                               .as_leader = as_leader,
                               .epoch = header.partition_leader_epoch,
@@ -211,9 +211,8 @@ Outcome<> Log::roll(Offset base_offset) {
   note_change();
   if (auto taken = take_snapshot(base_offset, false); !taken) return taken;
   node().probe(segment_rolled);
-  node().record(SegmentRolled{.broker = directory_.broker(),
-                              .partition = to_string(partition_),
-                              .base_offset = base_offset});
+  node().record(
+      SegmentRolled{.broker = directory_.broker(), .partition = name_, .base_offset = base_offset});
   directory_.ask_for_flush(partition_);
   return {};
 }
@@ -427,9 +426,8 @@ Outcome<> Log::flush_below(Offset offset, bool also_active) {
   last_flush_ = node().now();
   if (offset > recovery_point_) {
     recovery_point_ = offset;
-    node().record(LogFlushed{.broker = directory_.broker(),
-                             .partition = to_string(partition_),
-                             .recovery_point = recovery_point_});
+    node().record(LogFlushed{
+        .broker = directory_.broker(), .partition = name_, .recovery_point = recovery_point_});
   }
   return {};
 }

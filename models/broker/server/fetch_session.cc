@@ -131,6 +131,7 @@ void FetchSession::gather(bool everybody) {
     resting_.front().alarm.cancel();
     wake(resting_.begin());
   }
+  if (woken_.empty()) return;
   woken_.sort(is_before);
   targets.merge(woken_, is_before);
 }

@@ -13,13 +13,18 @@ namespace logquake::kafka::wire {
 namespace {
 
 // Byte offsets from the batch's start. Source: K-LOG-1.
+constexpr std::size_t at_length = 8;
 constexpr std::size_t at_leader_epoch = 12;
+constexpr std::size_t at_magic = 16;
 constexpr std::size_t at_crc = 17;
 constexpr std::size_t at_attributes = 21;
+constexpr std::size_t at_last_offset_delta = 23;
+constexpr std::size_t at_base_timestamp = 27;
 constexpr std::size_t at_max_timestamp = 35;
 constexpr std::size_t at_producer_id = 43;
 constexpr std::size_t at_producer_epoch = 51;
 constexpr std::size_t at_base_sequence = 53;
+constexpr std::size_t at_record_count = 57;
 constexpr std::int32_t least_batch_length =
     static_cast<std::int32_t>(batch_header_bytes - batch_prefix_bytes);
 
@@ -47,6 +52,12 @@ void put(std::span<std::byte> batch, std::size_t at, Integer value) {
     batch[at + i] = static_cast<std::byte>(bits & 0xff);
     bits = static_cast<decltype(bits)>(static_cast<std::uint64_t>(bits) >> 8);
   }
+}
+
+template <class Integer>
+[[gnu::always_inline]] inline Integer get(ByteView batch, std::size_t at) {
+  return boost::endian::endian_load<Integer, sizeof(Integer), boost::endian::order::big>(
+      reinterpret_cast<const unsigned char*>(batch.data() + at));
 }
 
 void compute_crc(std::span<std::byte> batch) {
@@ -153,6 +164,7 @@ RecordBatch make_batch(std::vector<Record> records) {
   batch.header.base_timestamp = records.front().timestamp;
   batch.header.max_timestamp = records.front().timestamp;
   batch.header.last_offset_delta = static_cast<std::int32_t>(records.size()) - 1;
+  batch.records.reserve(records.size());
   std::int32_t delta = 0;
   for (auto& record : records) {
     batch.header.max_timestamp = std::max(batch.header.max_timestamp, record.timestamp);
@@ -173,23 +185,28 @@ std::optional<ControlType> control_type(const Record& record) {
 Outcome<Bytes> encode(const RecordBatch& batch) {
   const auto& header = batch.header;
   Writer out;
-  out.int64(header.base_offset.value());
-  out.int32(0);  // the length, below
-  out.int32(header.partition_leader_epoch.value());
-  out.int8(header.magic);
-  out.uint32(0);  // the CRC, below
-  out.int16(attributes_of(header));
-  out.int32(header.last_offset_delta);
-  out.int64(header.base_timestamp);
-  out.int64(header.max_timestamp);
-  out.int64(header.producer_id.value());
-  out.int16(header.producer_epoch.value());
-  out.int32(header.base_sequence);
-  out.int32(static_cast<std::int32_t>(batch.records.size()));
+  auto size = batch_header_bytes;
+  for (const auto& [delta, record] : batch.records)
+    size += record_bytes(record, delta, header.base_timestamp);
+  out.reserve(header.compression == Compression::none ? size : batch_header_bytes);
+  auto& front = out.buffer();
+  front.resize(batch_header_bytes);  // the length and the CRC are set below
+  put(front, 0, header.base_offset.value());
+  put(front, at_leader_epoch, header.partition_leader_epoch.value());
+  put(front, at_magic, header.magic);
+  put(front, at_attributes, attributes_of(header));
+  put(front, at_last_offset_delta, header.last_offset_delta);
+  put(front, at_base_timestamp, header.base_timestamp);
+  put(front, at_max_timestamp, header.max_timestamp);
+  put(front, at_producer_id, header.producer_id.value());
+  put(front, at_producer_epoch, header.producer_epoch.value());
+  put(front, at_base_sequence, header.base_sequence);
+  put(front, at_record_count, static_cast<std::int32_t>(batch.records.size()));
   Writer records;
   auto& to = header.compression == Compression::none ? out : records;
+  Writer body;
   for (const auto& element : batch.records) {
-    Writer body;
+    body.buffer().clear();
     write_record(body, element, header.base_timestamp);
     to.varint(static_cast<std::int32_t>(body.size()));
     to.raw(body.buffer());
@@ -198,28 +215,28 @@ Outcome<Bytes> encode(const RecordBatch& batch) {
     out.raw(compress(header.compression, records.buffer()));
   }
   Bytes bytes = std::move(out).take();
-  put(bytes, 8, static_cast<std::int32_t>(bytes.size() - batch_prefix_bytes));
+  put(bytes, at_length, static_cast<std::int32_t>(bytes.size() - batch_prefix_bytes));
   compute_crc(bytes);
   return bytes;
 }
 
 Outcome<BatchHeader> read_header(ByteView bytes) {
-  Reader in(bytes);
   BatchHeader header;
-  header.base_offset = Offset(in.int64());
-  header.batch_length = in.int32();
-  header.partition_leader_epoch = LeaderEpoch(in.int32());
-  header.magic = in.int8();
-  header.crc = in.uint32();
-  const auto attributes = static_cast<unsigned>(static_cast<std::uint16_t>(in.int16()));
-  header.last_offset_delta = in.int32();
-  header.base_timestamp = in.int64();
-  header.max_timestamp = in.int64();
-  header.producer_id = ProducerId(in.int64());
-  header.producer_epoch = ProducerEpoch(in.int16());
-  header.base_sequence = in.int32();
-  header.record_count = in.int32();
-  if (!in.ok()) return corrupt(header, format("the header is cut off at {} bytes", bytes.size()));
+  if (bytes.size() >= at_length) header.base_offset = Offset(get<std::int64_t>(bytes, 0));
+  if (bytes.size() < batch_header_bytes)
+    return corrupt(header, format("the header is cut off at {} bytes", bytes.size()));
+  header.batch_length = get<std::int32_t>(bytes, at_length);
+  header.partition_leader_epoch = LeaderEpoch(get<std::int32_t>(bytes, at_leader_epoch));
+  header.magic = get<std::int8_t>(bytes, at_magic);
+  header.crc = get<std::uint32_t>(bytes, at_crc);
+  const unsigned attributes = get<std::uint16_t>(bytes, at_attributes);
+  header.last_offset_delta = get<std::int32_t>(bytes, at_last_offset_delta);
+  header.base_timestamp = get<std::int64_t>(bytes, at_base_timestamp);
+  header.max_timestamp = get<std::int64_t>(bytes, at_max_timestamp);
+  header.producer_id = ProducerId(get<std::int64_t>(bytes, at_producer_id));
+  header.producer_epoch = ProducerEpoch(get<std::int16_t>(bytes, at_producer_epoch));
+  header.base_sequence = get<std::int32_t>(bytes, at_base_sequence);
+  header.record_count = get<std::int32_t>(bytes, at_record_count);
   if (header.magic == 0 || header.magic == 1) {
     return Error{ErrorCode::unsupported_for_message_format,
                  format("record batch at offset {}: magic {}, expected 2", header.base_offset,
@@ -279,6 +296,9 @@ Outcome<RecordBatch> decode(ByteView bytes) {
     records = decompressed;
   }
   Reader in(records);
+  constexpr std::size_t least_record_bytes = 7;
+  batch.records.reserve(std::min(static_cast<std::size_t>(header->record_count),
+                                 records.size() / least_record_bytes));
   std::int32_t least_delta = 0;
   for (std::int32_t i = 0; i < header->record_count && in.ok(); ++i) {
     auto element = read_record(in, *header);
