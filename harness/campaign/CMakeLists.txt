@@ -1,5 +1,6 @@
 add_library(logquake_campaign
   branch_faults.cc
+  binary_hash.cc
   campaign.cc
   comparison.cc
   coverage.cc

@@ -1,7 +1,6 @@
 #include "harness/campaign/campaign.h"
 
 #include <algorithm>
-#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "harness/document/document_secrets.h"
@@ -11,7 +10,6 @@
 #include "harness/scenario/fact_kinds.h"
 #include "harness/scenario/program_tables.h"
 #include "reports/run_report.h"
-#include "sim/base/checksum.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 #include "sim/trace/kernel_facts.h"
@@ -189,16 +187,6 @@ CampaignScenario campaign_scenario_of(const Scenario& scenario) {
   known.programs = program_names(scenario.document);
   known.optional_probes = optional_program_probes(scenario.document, known.programs);
   return known;
-}
-
-std::string hash_of_this_binary() {
-  // Two different CRCs give 64 bits, and the processor computes them much faster than a hash.
-  std::ifstream file("/proc/self/exe", std::ios::binary);
-  std::string block(1 << 16, ' ');
-  Fingerprint digest;
-  while (file.read(block.data(), std::ssize(block)).gcount() > 0)
-    digest.fold(std::uint64_t{crc32c(view_of(block))} << 32 | crc32_ieee(view_of(block)));
-  return file.eof() ? report::hex(digest.value()) : std::string();
 }
 
 std::string to_line(const Campaign& campaign) {

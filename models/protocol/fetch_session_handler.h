@@ -10,7 +10,6 @@
 
 #include "models/protocol/fetch.h"
 #include "models/protocol/ids.h"
-#include "sim/base/cached_map.h"
 
 namespace logquake::kafka {
 
@@ -44,7 +43,7 @@ class FetchSessionHandler {
     std::optional<FetchPartition> wanted{};  // with the next one
     bool is_changed = false;
   };
-  using Partitions = CachedMap<TopicPartition, Partition>;
+  using Partitions = std::map<TopicPartition, Partition>;
   void want(Partitions::iterator at, const std::optional<FetchPartition>& partition);
   void name(Partitions::iterator at, FetchRequest& request);
 

@@ -105,9 +105,15 @@ std::string SqlMode::text() const {
 }
 
 bool SqlMode::has(std::string_view name) const { return (bits_ & bit_of(name)) != 0; }
-bool SqlMode::is_strict() const { return has("STRICT_TRANS_TABLES") || has("STRICT_ALL_TABLES"); }
+bool SqlMode::is_strict() const {
+  static const auto strict = bit_of("STRICT_TRANS_TABLES") | bit_of("STRICT_ALL_TABLES");
+  return (bits_ & strict) != 0;
+}
 bool SqlMode::keeps_zero_id() const { return has("NO_AUTO_VALUE_ON_ZERO"); }
-bool SqlMode::refuses_zero_date() const { return has("NO_ZERO_DATE"); }
+bool SqlMode::refuses_zero_date() const {
+  static const auto bit = bit_of("NO_ZERO_DATE");
+  return (bits_ & bit) != 0;
+}
 bool SqlMode::reports_division_by_zero() const { return has("ERROR_FOR_DIVISION_BY_ZERO"); }
 
 }  // namespace logquake::database
