@@ -279,7 +279,11 @@ Outcome<> GroupMembership::commit(const Offsets& offsets, bool as_member, Durati
     // Java seeks it once for all who wait, and serves them in their order.
     const bool is_late = number != commits_ || (as_member && generation != generation_);
     if (is_late && timeout == Duration::zero()) return {};
-    if (result) result = commit_once(offsets, as_member);
+    if (result) {
+      auto sent = commit_once(offsets, as_member, timeout == Duration::zero());
+      if (!sent) return {};
+      result = std::move(*sent);
+    }
     const auto error = result ? ErrorCode::none : result.error().code;
     for (const auto& [partition, committed] : offsets) {
       if (result) {
@@ -297,7 +301,8 @@ Outcome<> GroupMembership::commit(const Offsets& offsets, bool as_member, Durati
   }
 }
 
-Outcome<> GroupMembership::commit_once(const Offsets& offsets, bool as_member) {
+std::optional<Outcome<>> GroupMembership::commit_once(const Offsets& offsets, bool as_member,
+                                                      bool may_be_dropped) {
   OffsetCommitRequest request;
   request.group_id = options_.group_id;
   if (as_member) {
@@ -326,7 +331,15 @@ Outcome<> GroupMembership::commit_once(const Offsets& offsets, bool as_member) {
     request.topics.back().partitions.push_back(
         {partition.partition, committed.offset, committed.leader_epoch, committed.metadata});
   }
-  const auto answer = coordinator()->call(std::move(request), cluster_.config().request_timeout);
+  const auto number = commits_;
+  auto* channel = coordinator();
+  if (const auto connected = channel->connect(); !connected) {
+    forget_coordinator();
+    return client_error(connected.error());
+  }
+  // Java sends queued requests in order, so the later commit is the one that stays.
+  if (may_be_dropped && number != commits_) return std::nullopt;
+  const auto answer = channel->call(std::move(request), cluster_.config().request_timeout);
   if (!answer) {
     forget_coordinator();
     return client_error(answer.error());
@@ -338,7 +351,7 @@ Outcome<> GroupMembership::commit_once(const Offsets& offsets, bool as_member) {
       }
     }
   }
-  return {};
+  return Outcome<>{};
 }
 
 Outcome<> GroupMembership::on_commit_error(ErrorCode error, const TopicPartition& partition) {

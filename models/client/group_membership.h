@@ -104,7 +104,8 @@ class GroupMembership {
   void lose(bool forgets_member_id);
   void fail(ErrorCode error, const std::string& deed);
   void back_off();
-  Outcome<> commit_once(const Offsets& offsets, bool as_member);
+  /// Nothing if it `may_be_dropped` and a later commit began while it connected.
+  std::optional<Outcome<>> commit_once(const Offsets& offsets, bool as_member, bool may_be_dropped);
   Outcome<> on_commit_error(ErrorCode error, const TopicPartition& partition);
 
   ClusterClient& cluster_;
