@@ -10,6 +10,7 @@
 
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
+#include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
@@ -19,8 +20,18 @@ namespace logquake::scenario {
 Platform::Platform(sim::Simulation& on, const World& world)
     : simulation(on), world_(world), watch_(listening(std::make_shared<Watch>())) {}
 
+// If __consumer_offsets loses a marker but keeps the offsets before it, the producer's next marker commits them again. The running consumer keeps its position.
+bool Platform::Watch::has_resurfaced(const kafka::OffsetCommitted& commit) const {
+  return transacted.contains({commit.group, commit.partition, commit.offset.value()}) &&
+         std::ranges::any_of(view.partitions(), [this](const auto& each) {
+           return is_partition_of(each.first, kafka::offsets_topic) &&
+                  history->excuse(each.first) != nullptr;
+         });
+}
+
 void Platform::Watch::on_fact(const sim::TraceEvent& event) {
   view.on_fact(event);
+  history.on_fact(event);
   if (const auto* failed = event.as<kafka::client::OffsetCommitFailed>())
     given_up.emplace(failed->group, to_string(failed->partition), failed->offset.value());
   // As the coordinator has it: its answer may be lost. One that was given up may come after later
@@ -28,7 +39,8 @@ void Platform::Watch::on_fact(const sim::TraceEvent& event) {
   if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
     auto& known = committed[{commit->group, commit->partition}];
     const auto offset = commit->offset.value();
-    if (offset > known || !given_up.contains({commit->group, commit->partition, offset}))
+    if (offset > known || (!given_up.contains({commit->group, commit->partition, offset}) &&
+                           !has_resurfaced(*commit)))
       known = offset;
   }
   // A commit that failed may appear after a failover (K-INV-62), and only its next reader tells.
@@ -36,8 +48,10 @@ void Platform::Watch::on_fact(const sim::TraceEvent& event) {
     committed[{set->group, to_string(set->partition)}] = set->offset.value();
   // A coordinator that finds the marker while it loads records no commit.
   for (const auto& transaction : view.transactions().just_committed()) {
-    for (const auto& each : transaction->offsets)
+    for (const auto& each : transaction->offsets) {
       committed[{each.group, to_string(each.partition)}] = each.offset.value();
+      transacted.emplace(each.group, to_string(each.partition), each.offset.value());
+    }
   }
   has_had_faults = has_had_faults || event.as<sim::FaultStruck>() != nullptr;
 }

@@ -13,10 +13,13 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
+#include "models/broker/group_facts.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/common/progress.h"
+#include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "sim/simulation.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 
@@ -63,12 +66,15 @@ class Platform {
  private:
   struct Watch {
     void on_fact(const sim::TraceEvent& event);
+    bool has_resurfaced(const kafka::OffsetCommitted& commit) const;
 
     ClusterView view;
+    sim::SharedView<CleanHistory> history;
     // By group and partition.
     std::map<std::pair<std::string, std::string>, std::int64_t> committed;
     std::map<std::pair<std::string, std::string>, std::int64_t> handled;
     std::set<std::tuple<std::string, std::string, std::int64_t>> given_up;
+    std::set<std::tuple<std::string, std::string, std::int64_t>> transacted;
     bool has_had_faults = false;
   };
 
