@@ -131,7 +131,9 @@ Release kafka_4_3() {
                   {ApiKey::list_transactions, 0, 2},
                   {ApiKey::consumer_group_heartbeat, 0, 1},
                   {ApiKey::consumer_group_describe, 0, 1},
-                  {ApiKey::describe_topic_partitions, 0, 0}};
+                  {ApiKey::describe_topic_partitions, 0, 0},
+                  {ApiKey::add_raft_voter, 0, 1},
+                  {ApiKey::remove_raft_voter, 0, 0}};
   release.features.pre_vote = true;
   release.features.eligible_leader_replicas = true;
   release.features.consumer_groups = true;

@@ -16,15 +16,15 @@ namespace logquake::kafka {
 namespace request_fault_text {
 namespace {
 
-constexpr std::array apis_without_topics{
-    ApiKey::find_coordinator,  ApiKey::join_group,
-    ApiKey::heartbeat,         ApiKey::leave_group,
-    ApiKey::sync_group,        ApiKey::describe_groups,
-    ApiKey::list_groups,       ApiKey::api_versions,
-    ApiKey::init_producer_id,  ApiKey::delete_groups,
-    ApiKey::describe_cluster,  ApiKey::add_offsets_to_txn,
-    ApiKey::end_txn,           ApiKey::describe_transactions,
-    ApiKey::list_transactions, ApiKey::consumer_group_describe};
+constexpr std::array apis_without_topics{ApiKey::find_coordinator,  ApiKey::join_group,
+                                         ApiKey::heartbeat,         ApiKey::leave_group,
+                                         ApiKey::sync_group,        ApiKey::describe_groups,
+                                         ApiKey::list_groups,       ApiKey::api_versions,
+                                         ApiKey::init_producer_id,  ApiKey::delete_groups,
+                                         ApiKey::describe_cluster,  ApiKey::add_offsets_to_txn,
+                                         ApiKey::end_txn,           ApiKey::describe_transactions,
+                                         ApiKey::list_transactions, ApiKey::consumer_group_describe,
+                                         ApiKey::add_raft_voter,    ApiKey::remove_raft_voter};
 // These name topics, but fail as a whole.
 constexpr std::array apis_without_topic_filter{ApiKey::write_txn_markers, ApiKey::describe_quorum,
                                                ApiKey::consumer_group_heartbeat};

@@ -29,7 +29,8 @@ ErrorCode Quorum::change_voters(const ChangeVoter& change, Instant now) {
     if (found != voters_.end()) return ErrorCode::duplicate_voter;
     const auto& known = progress_[change.id];
     // Kafka asks the node for ApiVersions. Here a recent Fetch shows that it is alive.
-    if (!known.last_caught_up || known.last_fetch < now - rules_.fetch_timeout)
+    if (!known.last_caught_up || known.last_fetch < now - rules_.fetch_timeout ||
+        (change.directory >= 0 && known.directory != change.directory))
       return ErrorCode::request_timed_out;
     voters_.push_back({change.id, known.directory});
   } else {

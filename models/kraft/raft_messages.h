@@ -23,7 +23,7 @@ struct Voter {
 struct ChangeVoter {
   BrokerId id{};
   bool adds = false;
-  std::int32_t directory = -1;  // of the voter to remove; -1: any
+  std::int32_t directory = -1;  // -1: any
   bool operator==(const ChangeVoter&) const = default;
   LOGQUAKE_FIELDS(id, adds, directory);
 };

@@ -1,6 +1,7 @@
 #include "models/kraft/raft_node.h"
 
 #include <algorithm>
+#include <limits>
 #include <mutex>
 #include <string>
 #include <tuple>
@@ -134,7 +135,7 @@ RaftResponse RaftNode::handle(const RaftRequest& request) {
   return quorum_.answer_fetch(request);
 }
 
-ErrorCode RaftNode::change_voters(const ChangeVoter& change) {
+ErrorCode RaftNode::change_voters(const ChangeVoter& change, bool awaits_commit) {
   auto error = ErrorCode::none;
   LogPosition record;
   step([&](Quorum& quorum) {
@@ -143,12 +144,28 @@ ErrorCode RaftNode::change_voters(const ChangeVoter& change) {
     if (error == ErrorCode::none)
       node_.record(VotersChanged{change.id, change.adds, record.epoch, record.end - 1});
   });
-  if (error != ErrorCode::none) return error;
+  if (error != ErrorCode::none || !awaits_commit) return error;
   const auto is_committed = [&] {
     return quorum_.election().epoch == record.epoch && quorum_.high_watermark() >= record.end;
   };
   changed_.wait_until([&] { return is_committed() || quorum_.role() != Role::leader; });
   return is_committed() ? ErrorCode::none : ErrorCode::not_leader_or_follower;
+}
+
+Uuid RaftNode::directory_id(const Voter& voter) const {
+  if (!options_.rules.has_dynamic_voters) return Uuid{};
+  auto random = sim::Random(0).split(format("{}/{}", voter.id, voter.directory));
+  return Uuid{random.next(), random.next()};
+}
+
+std::int32_t RaftNode::directory_number(BrokerId replica, const Uuid& id) const {
+  auto replicas = quorum_.voters();
+  for (const auto& [other, known] : quorum_.progress())
+    replicas.push_back({other, known.directory});
+  for (const auto& each : replicas) {
+    if (each.id == replica && directory_id(each) == id) return each.directory;
+  }
+  return std::numeric_limits<std::int32_t>::max();
 }
 
 QuorumPartition RaftNode::describe() const {
@@ -157,11 +174,6 @@ QuorumPartition RaftNode::describe() const {
                             .high_watermark = quorum_.high_watermark()};
   const auto stamp = [this](std::optional<Instant> at) -> std::int64_t {
     return at ? unix_milliseconds(node_.wall_clock() - (node_.now() - *at)) : -1;
-  };
-  const auto directory_id = [this](const Voter& voter) {
-    if (!options_.rules.has_dynamic_voters) return Uuid{};
-    auto random = sim::Random(0).split(format("{}/{}", voter.id, voter.directory));
-    return Uuid{random.next(), random.next()};
   };
   for (const auto& voter : quorum_.voters()) {
     // Its node has been formatted again, and is listed as an observer.

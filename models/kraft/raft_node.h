@@ -32,7 +32,9 @@ class RaftNode {
   void step(const std::function<void(Quorum&)>& change);
   RaftResponse handle(const RaftRequest& request);
   /// As leader. Blocks until the change is committed, or this node no longer leads.
-  ErrorCode change_voters(const ChangeVoter& change);
+  ErrorCode change_voters(const ChangeVoter& change, bool awaits_commit = true);
+  /// For a directory id that describe() shows. For any other id, a number that no replica has.
+  std::int32_t directory_number(BrokerId replica, const Uuid& id) const;
   QuorumPartition describe() const;
   /// Notified when the role, the log or the high watermark has changed.
   sim::Signal& changed() { return changed_; }
@@ -40,6 +42,7 @@ class RaftNode {
   void shut_down();
 
  private:
+  Uuid directory_id(const Voter& voter) const;
   void send_to(BrokerId voter, sim::Signal& wanted);
   void run_timer();
 

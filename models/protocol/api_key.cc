@@ -96,6 +96,10 @@ std::string_view name_of(ApiKey key) {
       return "AllocateProducerIds";
     case ApiKey::describe_quorum:
       return "DescribeQuorum";
+    case ApiKey::add_raft_voter:
+      return "AddRaftVoter";
+    case ApiKey::remove_raft_voter:
+      return "RemoveRaftVoter";
     case ApiKey::describe_log_dirs:
       return "DescribeLogDirs";
     case ApiKey::describe_topic_partitions:

@@ -57,6 +57,8 @@ enum class ApiKey : std::int16_t {
   consumer_group_heartbeat = 68,
   consumer_group_describe = 69,
   describe_topic_partitions = 75,
+  add_raft_voter = 80,
+  remove_raft_voter = 81,
 };
 
 /// "Produce", as Kafka's documents spell it.
@@ -124,6 +126,8 @@ inline constexpr std::array api_ranges{
     ApiRange{ApiKey::consumer_group_heartbeat, 0, 1, 0},
     ApiRange{ApiKey::consumer_group_describe, 0, 1, 0},
     ApiRange{ApiKey::describe_topic_partitions, 0, 0, 0},
+    ApiRange{ApiKey::add_raft_voter, 0, 1, 0},
+    ApiRange{ApiKey::remove_raft_voter, 0, 0, 0},
 
 };
 

@@ -29,6 +29,7 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/raft_voters.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 #include "sim/base/describe.h"
@@ -113,7 +114,9 @@ TEST(Messages, AreAllDescribed) {
                                      printed<ListTransactionsRequest>(),
                                      printed<ConsumerGroupHeartbeatRequest>(),
                                      printed<ConsumerGroupDescribeRequest>(),
-                                     printed<DescribeTopicPartitionsRequest>()};
+                                     printed<DescribeTopicPartitionsRequest>(),
+                                     printed<AddRaftVoterRequest>(),
+                                     printed<RemoveRaftVoterRequest>()};
 
   EXPECT_EQ(all.size(), api_ranges.size());
 }

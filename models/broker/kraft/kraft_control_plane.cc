@@ -57,6 +57,30 @@ Outcome<> KraftControlPlane::order(const sim::Payload& request) {
   return {};
 }
 
+template <class Request>
+RaftVoterResponse KraftControlPlane::forward_voter_change(const Request& request) {
+  if (request.cluster_id.value_or(cluster_.cluster_id) != cluster_.cluster_id)
+    return {.error_code = ErrorCode::inconsistent_cluster_id};
+  if (request.voter_id < BrokerId(0) || request.voter_directory_id.is_none())
+    return {0, ErrorCode::invalid_request, "The request has no valid voter id and directory id."};
+  const auto reply = forward(request);
+  return {.error_code = reply ? ErrorCode::none : reply.error().code};
+}
+
+RaftVoterResponse KraftControlPlane::change_voters(const AddRaftVoterRequest& request) {
+  if (request.listeners.empty())
+    return {0, ErrorCode::invalid_request, "The request has no listener."};
+  // A broker is an observer too, but has no controller listener at which the leader could reach it.
+  if (!cluster_.voters.contains(request.voter_id))
+    return {0, ErrorCode::request_timed_out,
+            format("Node {} is not a controller.", request.voter_id)};
+  return forward_voter_change(request);
+}
+
+RaftVoterResponse KraftControlPlane::change_voters(const RemoveRaftVoterRequest& request) {
+  return forward_voter_change(request);
+}
+
 DescribeQuorumResponse KraftControlPlane::describe_quorum(const DescribeQuorumRequest& request,
                                                           std::int16_t version) {
   const auto reply = forward(request);

@@ -11,6 +11,7 @@
 
 #include "models/broker/kraft/kraft_server.h"
 #include "models/broker/metadata/local_controller.h"
+#include "models/protocol/raft_voters.h"
 
 namespace logquake::kafka::kraft {
 
@@ -26,6 +27,8 @@ class KraftControlPlane : public ControlPlane, public LocalController {
   Outcome<ControllerReply> ask(const sim::Payload& request, Duration patience);
   DescribeQuorumResponse describe_quorum(const DescribeQuorumRequest& request,
                                          std::int16_t version);
+  RaftVoterResponse change_voters(const AddRaftVoterRequest& request);
+  RaftVoterResponse change_voters(const RemoveRaftVoterRequest& request);
 
   bool is_active() const override { return true; }  // every broker forwards
   BrokerEpoch broker_epoch() const override { return epoch_; }
@@ -54,6 +57,8 @@ class KraftControlPlane : public ControlPlane, public LocalController {
   std::optional<std::map<TopicPartition, ReplicaAssignment>> reassignments() override;
 
  private:
+  template <class Request>
+  RaftVoterResponse forward_voter_change(const Request& request);
   Outcome<ControllerReply> forward(const sim::Payload& request);
   Outcome<> order(const sim::Payload& request);
 

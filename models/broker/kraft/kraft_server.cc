@@ -7,6 +7,7 @@
 #include "models/broker/cluster_facts.h"
 #include "models/kraft/defects.h"
 #include "models/kraft/facts.h"
+#include "models/protocol/raft_voters.h"
 #include "models/protocol/wire/stored_value.h"
 #include "sim/base/hash.h"
 
@@ -182,14 +183,37 @@ std::int64_t KraftServer::write(const std::function<void(ActiveController&)>& de
   return end;
 }
 
+// Kafka's controller queue is FIFO, but requests that wait for a stalled disk here resume in any order. A dead process's registration must not replace that of its successor.
+bool KraftServer::is_overtaken(const sim::Payload& request, std::int64_t arrival) {
+  const auto* registration = request.as<BrokerRegistration>();
+  if (registration == nullptr) return false;
+  auto& latest = registration_arrivals_[registration->broker.id];
+  latest = std::max(latest, arrival);
+  return arrival < latest;
+}
+
 // Even a refusal rests on uncommitted records, and waits for them (K-INV-34).
 ControllerReply KraftServer::handle(const sim::Payload& request) {
   if (active_ && request.as<DescribeQuorumRequest>() != nullptr)
     return {.quorum = raft_.describe()};
   if (const auto* change = request.as<ChangeVoter>(); active_ && change != nullptr)
     return {raft_.change_voters(*change)};
+  if (const auto* add = request.as<AddRaftVoterRequest>(); active_ && add != nullptr)
+    return {raft_.change_voters(
+        {add->voter_id, true, raft_.directory_number(add->voter_id, add->voter_directory_id)},
+        add->ack_when_committed)};
+  if (const auto* remove = request.as<RemoveRaftVoterRequest>(); active_ && remove != nullptr)
+    return {raft_.change_voters(
+        {remove->voter_id, false,
+         raft_.directory_number(remove->voter_id, remove->voter_directory_id)})};
+  const auto arrival = ++arrivals_;
   ControllerReply reply;
   const auto end = write([&](ActiveController& controller) {
+    if (is_overtaken(request, arrival)) {
+      reply = {ErrorCode::duplicate_broker_registration};
+      return;
+    }
+
     reply = dispatch_to<BrokerHeartbeat, BrokerRegistration, AlterPartitionRequest, AllocateIds,
                         CreateTopic, DeleteTopic, GrowTopic, ReadConfig, ConfigRecord, ElectLeader,
                         Reassign>(controller, request);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 
 #include "models/broker/kraft/active_controller.h"
@@ -30,6 +31,7 @@ class KraftServer {
   void accept();
   void serve(sim::Connection& connection);
   ControllerReply handle(const sim::Payload& request);
+  bool is_overtaken(const sim::Payload& request, std::int64_t arrival);
   /// Runs `decide` if this is the active controller, and appends its records. The log's end after that, or -1.
   std::int64_t write(const std::function<void(ActiveController&)>& decide,
                      bool even_nothing = false);
@@ -42,6 +44,8 @@ class KraftServer {
   RaftNode raft_;
   MetadataState state_;
   sim::Signal state_changed_;
+  std::int64_t arrivals_ = 0;                               // numbers the requests
+  std::map<BrokerId, std::int64_t> registration_arrivals_;  // the latest that was handled
   std::int64_t applied_end_ = 0;
   std::int64_t changed_end_ = 0;
   std::int64_t bytes_since_snapshot_ = 0;

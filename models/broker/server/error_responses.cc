@@ -28,6 +28,7 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/raft_voters.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 
@@ -102,20 +103,20 @@ void visit_one_of(const sim::Payload& body, const Visitor& visit) {
 
 template <class Visitor>
 void visit_request(const sim::Payload& body, const Visitor& visit) {
-  visit_one_of<
-      ProduceRequest, FetchRequest, ListOffsetsRequest, MetadataRequest, OffsetCommitRequest,
-      OffsetFetchRequest, FindCoordinatorRequest, JoinGroupRequest, HeartbeatRequest,
-      LeaveGroupRequest, SyncGroupRequest, DescribeGroupsRequest, ListGroupsRequest,
-      ApiVersionsRequest, CreateTopicsRequest, DeleteTopicsRequest, DeleteRecordsRequest,
-      InitProducerIdRequest, OffsetForLeaderEpochRequest, DescribeConfigsRequest,
-      AlterConfigsRequest, CreatePartitionsRequest, DeleteGroupsRequest, ElectLeadersRequest,
-      IncrementalAlterConfigsRequest, AlterPartitionReassignmentsRequest,
-      ListPartitionReassignmentsRequest, OffsetDeleteRequest, DescribeClusterRequest,
-      AddPartitionsToTxnRequest, AddOffsetsToTxnRequest, EndTxnRequest, WriteTxnMarkersRequest,
-      TxnOffsetCommitRequest, DescribeProducersRequest, DescribeTransactionsRequest,
-      ListTransactionsRequest, DescribeLogDirsRequest, DescribeQuorumRequest,
-      DescribeTopicPartitionsRequest, ConsumerGroupHeartbeatRequest, ConsumerGroupDescribeRequest>(
-      body, visit);
+  visit_one_of<ProduceRequest, FetchRequest, ListOffsetsRequest, MetadataRequest,
+               OffsetCommitRequest, OffsetFetchRequest, FindCoordinatorRequest, JoinGroupRequest,
+               HeartbeatRequest, LeaveGroupRequest, SyncGroupRequest, DescribeGroupsRequest,
+               ListGroupsRequest, ApiVersionsRequest, CreateTopicsRequest, DeleteTopicsRequest,
+               DeleteRecordsRequest, InitProducerIdRequest, OffsetForLeaderEpochRequest,
+               DescribeConfigsRequest, AlterConfigsRequest, CreatePartitionsRequest,
+               DeleteGroupsRequest, ElectLeadersRequest, IncrementalAlterConfigsRequest,
+               AlterPartitionReassignmentsRequest, ListPartitionReassignmentsRequest,
+               OffsetDeleteRequest, DescribeClusterRequest, AddPartitionsToTxnRequest,
+               AddOffsetsToTxnRequest, EndTxnRequest, WriteTxnMarkersRequest,
+               TxnOffsetCommitRequest, DescribeProducersRequest, DescribeTransactionsRequest,
+               ListTransactionsRequest, DescribeLogDirsRequest, DescribeQuorumRequest,
+               AddRaftVoterRequest, RemoveRaftVoterRequest, DescribeTopicPartitionsRequest,
+               ConsumerGroupHeartbeatRequest, ConsumerGroupDescribeRequest>(body, visit);
 }
 
 class Failure {

@@ -26,6 +26,7 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/raft_voters.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 #include "models/protocol/wire/frame.h"
@@ -65,7 +66,8 @@ std::map<ApiKey, sim::Payload> one_of_each() {
       DescribeProducersRequest{{{"t", {0}}}}, DescribeTransactionsRequest{{"id"}},
       ListTransactionsRequest{}, DescribeLogDirsRequest{},
       DescribeQuorumRequest{{{.topic_name = "t"}}}, DescribeTopicPartitionsRequest{},
-      ConsumerGroupHeartbeatRequest{}, ConsumerGroupDescribeRequest{{"g"}});
+      AddRaftVoterRequest{}, RemoveRaftVoterRequest{}, ConsumerGroupHeartbeatRequest{},
+      ConsumerGroupDescribeRequest{{"g"}});
 }
 
 sim::Payload only_reads(const sim::Payload& request) {

@@ -114,6 +114,13 @@ class KraftBroker {
         [this](const DescribeQuorumRequest& request, const RequestContext& context) {
           return control_.describe_quorum(request, context.api_version);
         });
+    if (config_.release.api(ApiKey::add_raft_voter) != nullptr) {
+      const auto change_voters = [this](const auto& request, const RequestContext&) {
+        return control_.change_voters(request);
+      };
+      data_.dispatcher.serve<AddRaftVoterRequest>(change_voters);
+      data_.dispatcher.serve<RemoveRaftVoterRequest>(change_voters);
+    }
     data_.isr_requests.send_by([this](const AlterPartitionRequest& request) {
       auto reply = control_.ask(request, config_.controller_socket_timeout);
       return reply ? std::optional(std::move(reply->altered)) : std::nullopt;

@@ -31,6 +31,7 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/raft_voters.h"
 #include "models/protocol/sasl.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
@@ -116,6 +117,8 @@ constexpr std::array apis{
     spoken<ConsumerGroupHeartbeatRequest>(1, 0),
     spoken<ConsumerGroupDescribeRequest>(1, 0),
     spoken<DescribeTopicPartitionsRequest>(0, 0),
+    spoken<AddRaftVoterRequest>(1, 0),
+    spoken<RemoveRaftVoterRequest>(0, 0),
 };
 
 }  // namespace

@@ -110,7 +110,7 @@ TEST(GoldenMessages, AreWrittenAsTheyWereRead) {
     ++count;
   }
 
-  EXPECT_EQ(count, 3122 + 2390 + 199);
+  EXPECT_EQ(count, 3122 + 2420 + 199);
 }
 
 TEST(GoldenMessages, AreOfEveryVersion) {

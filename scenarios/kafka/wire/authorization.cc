@@ -207,6 +207,8 @@ class Guard {
       case ApiKey::write_txn_markers:
         if (may_.allow(Op::cluster_action)) return;
         [[fallthrough]];
+      case ApiKey::add_raft_voter:
+      case ApiKey::remove_raft_voter:
       case ApiKey::elect_leaders:
       case ApiKey::alter_partition_reassignments:
         return need(Op::alter);
