@@ -238,6 +238,7 @@ constexpr auto all_clauses = std::to_array<Clause>({
            "letter queue if there is one."},
     Clause{"C-INV-82", "At the same GTID a replica has the tables of its primary."},
     Clause{"C-INV-85", "A commit is as durable as the settings require before anyone sees it."},
+    Clause{"C-INV-87", "A binary log file is removed only on request or after it expired."},
     Clause{"C-INV-70", "An exactly-once source connector commits each record once."},
     Clause{"C-INV-86", "A source task's transaction contains the offsets of all its records."},
     Clause{

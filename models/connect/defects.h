@@ -154,6 +154,13 @@ inline constexpr sim::Defect transactional_id_per_worker{
     .breaks = "C-INV-70, C-EOS-6",
     .needs = "an exactly-once source task moves while its old worker is paused or cut off"};
 
+inline constexpr sim::Defect put_without_commit{
+    .name = "jdbc-sink.put-without-commit",
+    .about = "put() returns with its database transaction still open",
+    .source = "logquake",
+    .breaks = "C-INV-21",
+    .needs = "a JDBC sink that changes a row"};
+
 inline constexpr std::array connect_defects{commit_offset_before_send,
                                             offset_commit_waits_for_all_in_flight,
                                             commit_sink_offsets_before_put,
@@ -171,6 +178,7 @@ inline constexpr std::array connect_defects{commit_offset_before_send,
                                             keep_stale_window,
                                             stale_source_offsets,
                                             commit_without_offsets,
-                                            transactional_id_per_worker};
+                                            transactional_id_per_worker,
+                                            put_without_commit};
 
 }  // namespace logquake::connect

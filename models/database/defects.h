@@ -62,8 +62,16 @@ inline constexpr sim::Defect binlog_sync_one_behind{
     .breaks = "C-DB-61, C-INV-85",
     .needs = "a commit with sync_binlog=1"};
 
+inline constexpr sim::Defect purges_too_much{
+    .name = "db.purges-too-much",
+    .about = "PURGE BINARY LOGS BEFORE also removes the file that spans the given time",
+    .source = "logquake",
+    .breaks = "C-DB-64, C-INV-87",
+    .needs = "a purge after the binary log has rotated"};
+
 inline constexpr std::array database_defects{
-    autoinc_persist_off,   commit_without_sync,    stores_nothing,       logs_before_prepare,
-    recovers_all_prepared, replica_position_apart, semi_sync_one_behind, binlog_sync_one_behind};
+    autoinc_persist_off,  commit_without_sync,    stores_nothing,
+    logs_before_prepare,  recovers_all_prepared,  replica_position_apart,
+    semi_sync_one_behind, binlog_sync_one_behind, purges_too_much};
 
 }  // namespace logquake::database

@@ -2,6 +2,7 @@ logquake_library(database_system
   SOURCES
     checkers/catalog.cc
     checkers/commits_are_synced.cc
+    checkers/purges_are_allowed.cc
     checkers/ids_are_new.cc
     checkers/replicas_follow.cc
     checkers/row_versions.cc

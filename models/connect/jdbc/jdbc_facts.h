@@ -61,6 +61,9 @@ struct SinkRowsWritten {
   std::string statement{};
   /// Of these records, how many changed nothing: insert.mode=update found no row to change.
   std::int64_t without_row = 0;
+  // The database session; for checkers, and not shown.
+  std::string server{};
+  std::uint32_t connection = 0;
   LOGQUAKE_FIELDS(connector, task, table, records, statement, without_row);
   std::string sentence() const;
 };

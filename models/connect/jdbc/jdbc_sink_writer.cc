@@ -70,7 +70,8 @@ JdbcSinkWriter::JdbcSinkWriter(SinkTaskContext& context, const JdbcSinkSettings&
                  .delete_enabled = settings.delete_enabled,
                  .flush_on_insert_after_delete = !context.node.has(keep_insert_after_delete)},
       connection_(context.node, context.resolve, context.stop, connection_settings(settings)),
-      tables_(context, settings) {}
+      tables_(context, settings),
+      mistakes_{.skips_commit = context.node.has(put_without_commit)} {}
 
 void JdbcSinkWriter::reset() {
   connection_.close();
@@ -82,7 +83,7 @@ Written JdbcSinkWriter::write(const std::vector<SinkRecord>& records) {
   if (!client.ok()) return WriteError::of(client.error());
   Buffers buffers;
   auto written = write_all(*client.value(), records, buffers);
-  if (written.ok()) {
+  if (written.ok() && !mistakes_.skips_commit) {
     if (auto committed = client.value()->commit(); !committed.ok())
       written = WriteError::of(committed.error());
   }
@@ -103,6 +104,8 @@ Written JdbcSinkWriter::write(const std::vector<SinkRecord>& records) {
     fact.records = buffer.written;
     fact.statement = buffer.statement;
     fact.without_row = buffer.without_row;
+    if (client.value()->is_open()) fact.server = client.value()->server().host;
+    fact.connection = client.value()->connection_id();
     context_.node.record(fact);
     for (const OtherRowChanged& changed : buffer.changed_others) context_.node.record(changed);
   }

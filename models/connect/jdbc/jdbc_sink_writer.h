@@ -42,6 +42,10 @@ class JdbcSinkWriter {
   const SinkBuffer::Settings buffering_;
   JdbcConnection connection_;
   SinkTables tables_;
+  struct Mistakes {
+    bool skips_commit = false;
+  };
+  const Mistakes mistakes_;
 };
 
 }  // namespace logquake::connect

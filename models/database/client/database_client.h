@@ -78,6 +78,8 @@ class DatabaseClient {
 
   /// The session's number at the server, as KILL and SHOW PROCESSLIST use it.
   std::uint32_t connection_id() const { return connection_id_; }
+  /// The connection must be open.
+  const sim::Address& server() const { return connection_.peer(); }
 
  private:
   DatabaseClient(sim::Connection connection, const ConnectionSettings& settings, std::uint32_t id);

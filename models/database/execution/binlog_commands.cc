@@ -67,8 +67,19 @@ SqlStatus purge_before(StatementContext& session, BinaryLog& log, Expression& be
   const auto time = parse_date_time(to_string(*value));
   if (!time || time->is_zero())
     return SqlError::of(SqlErrorCode::wrong_arguments, "Incorrect arguments to PURGE LOGS BEFORE");
-  log.purge_older_than(time->microseconds / one_second - session.view.zone_offset_seconds);
+  const auto seconds = time->microseconds / one_second - session.view.zone_offset_seconds;
+  auto& requested = session.engine.requested_purge().before_time;
+  requested = std::max(requested, seconds);
+  log.purge_older_than(seconds);
+  if (session.engine.settings().purges_too_much && log.files().size() > 1)
+    return log.purge_before(log.files()[1].name);
   return {};
+}
+
+SqlStatus purge_to(StatementContext& session, BinaryLog& log, const std::string& file) {
+  auto status = log.purge_before(file);
+  if (status.ok()) session.engine.requested_purge().to_file = file;
+  return status;
 }
 
 /// No commit may be under way while the ids begin anew.
@@ -78,6 +89,7 @@ SqlStatus reset(StatementContext& session) {
   if (!status.ok()) return status;
   session.engine.sync_binlog();
   session.engine.open_binlog("reset");
+  session.engine.requested_purge() = {};
   session.engine.sync_binlog();
   return {};
 }
@@ -94,7 +106,7 @@ SqlResult<ResultSet> run_binlog_command(StatementContext& session, BinlogCommand
   if (log == nullptr) return ResultSet{};
   SqlStatus status;
   if (command.what == Deed::flush) log->rotate(session.engine.seconds_now());
-  if (command.what == Deed::purge_to) status = log->purge_before(command.file);
+  if (command.what == Deed::purge_to) status = purge_to(session, *log, command.file);
   if (command.what == Deed::purge_before) status = purge_before(session, *log, command.before);
   if (command.what == Deed::reset) status = reset(session);
   if (!status.ok()) return status.error();

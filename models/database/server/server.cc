@@ -62,6 +62,7 @@ class Server {
     settings.stores_nothing = node_.has(stores_nothing);
     settings.logs_before_prepare = settings_.binlog && node_.has(logs_before_prepare);
     settings.recovers_all_prepared = settings_.binlog && node_.has(recovers_all_prepared);
+    settings.purges_too_much = settings_.binlog && node_.has(purges_too_much);
     return settings;
   }
 

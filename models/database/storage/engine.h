@@ -79,6 +79,13 @@ struct EngineSettings {
   /// Defects of the same names.
   bool logs_before_prepare = false;
   bool recovers_all_prepared = false;
+  bool purges_too_much = false;
+};
+
+/// The most that PURGE BINARY LOGS statements have asked for since the start or RESET MASTER.
+struct RequestedPurge {
+  std::string to_file{};
+  std::int64_t before_time = 0;
 };
 
 /// A change of one row, as the binary log would tell it.
@@ -261,6 +268,10 @@ class Engine {
   const BinaryLog* binlog() const { return binlog_ ? &*binlog_ : nullptr; }
   /// After a statement has changed the log's files: blocks until that is durable.
   void sync_binlog() const;
+  RequestedPurge& requested_purge() { return requested_purge_; }
+  const RequestedPurge& requested_purge() const { return requested_purge_; }
+  /// Whether that session has changed rows that other sessions cannot see yet.
+  bool has_uncommitted_changes(std::uint32_t connection) const;
   /// Begins a file after a start, or anew: `why` as LogOpened has it.
   void open_binlog(std::string why);
   /// The present time as events have it.
@@ -360,6 +371,7 @@ class Engine {
   std::vector<View> views_;
   std::map<TableId, std::unique_ptr<Table>> tables_;
   std::map<TransactionId, std::unique_ptr<Transaction>> transactions_;
+  RequestedPurge requested_purge_;
   std::int32_t next_table_ = 1;
   std::int64_t definitions_ = 0;  // counts created tables
   std::int64_t next_transaction_ = 1;

@@ -230,4 +230,11 @@ void Engine::resolve_doubts() {
   is_next_in_doubt_ = false;
 }
 
+bool Engine::has_uncommitted_changes(std::uint32_t connection) const {
+  return std::ranges::any_of(transactions_, [connection](const auto& entry) {
+    const Transaction& open = *entry.second;
+    return open.connection == connection && !open.is_committed && !open.changes.empty();
+  });
+}
+
 }  // namespace logquake::database

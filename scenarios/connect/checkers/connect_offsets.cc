@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -11,6 +12,8 @@
 #include "models/broker/facts.h"
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
+#include "models/connect/jdbc/jdbc_facts.h"
+#include "models/database/storage/engine.h"
 #include "scenarios/connect/checkers/checkers.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
@@ -145,6 +148,12 @@ class SinkOffsetsAreCovered : public SelectiveChecker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* assigned = event.as<connect::SinkPartitionsAssigned>()) {
       completed_.try_emplace("connect-" + assigned->connector);  // nothing is covered before a put
+    } else if (const auto* started = event.as<database::ServerStarted>()) {
+      servers_[std::string(event.node_name)] = {started->engine, event.id};
+    } else if (const auto* put = event.as<connect::SinkPut>()) {
+      puts_[{event.node, put->connector, put->task}] = event.id;
+    } else if (const auto* written = event.as<connect::SinkRowsWritten>()) {
+      check_committed(*written, event.node, findings);
     } else if (const auto* completed = event.as<connect::SinkPutCompleted>()) {
       auto& end = completed_["connect-" + completed->connector][completed->partition];
       end = std::max(end, completed->last + 1);
@@ -175,6 +184,22 @@ class SinkOffsetsAreCovered : public SelectiveChecker {
   }
 
  private:
+  void check_committed(const connect::SinkRowsWritten& fact, sim::NodeId worker,
+                       Findings& findings) {
+    const auto& [server, started] = servers_[fact.server];
+    const auto engine = server.lock();
+    // A server that has restarted since the put began may have given the session's number to another client.
+    if (!engine || started > puts_[{worker, fact.connector, fact.task}] ||
+        !engine->has_uncommitted_changes(fact.connection))
+      return;
+    findings.violation(
+        "C-INV-21",
+        format("task {}-{} completes a put to {} while its transaction on {} is still open",
+               fact.connector, fact.task, fact.table, fact.server));
+  }
+
+  std::map<std::string, std::pair<std::weak_ptr<const database::Engine>, sim::EventId>> servers_;
+  std::map<std::tuple<sim::NodeId, std::string, std::int32_t>, sim::EventId> puts_;  // the latest
   std::map<std::string, std::map<std::string, std::int64_t>>
       completed_;  // group -> partition -> end
   std::int64_t commits_ = 0;

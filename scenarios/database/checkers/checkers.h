@@ -39,4 +39,7 @@ CheckerFactory ids_are_new(std::string table);
 /// C-INV-85: whenever a server shows a commit, its disk has it as durably as the settings require.
 CheckerFactory commits_are_synced();
 
+/// C-INV-87: a running server removes a binary log file only on request or after it expired.
+CheckerFactory purges_are_allowed();
+
 }  // namespace logquake::scenario

@@ -61,12 +61,14 @@ const std::vector<Catch> catches{
     {"service.autocommit-all", "services-wide-swarm", "query-holds"},
     {"outbox.delete-before-sending", "services-swarm", "events-follow-commits"},
     {"events.replay-skips-one", "services-swarm", "notifications-arrive"},
-    // K-INV-21, K-INV-22, K-INV-23, K-INV-82, C-INV-26, C-INV-85, S-INV-18.
+    // K-INV-21, K-INV-22, K-INV-23, K-INV-82, C-INV-26, C-INV-85, C-INV-87, S-INV-18.
     {"log.flush-without-sync", "defects/kept-tombstones", "logs-are-durable"},
     {"retention.one-segment-too-many", "defects/tiny-retention", "removals-are-allowed"},
     {"cleaner.expire-tombstones-early", "defects/kept-tombstones", "removals-are-allowed"},
     {"replica.long-backoff", "defects/slow-rejoin", "recovers-in-time"},
     {"db.binlog-sync-one-behind", "database-swarm", "commits-are-synced"},
+    {"db.purges-too-much", "database-swarm", "purges-are-allowed"},
+    {"jdbc-sink.put-without-commit", "users-table-to-replica", "sink-offsets-are-covered"},
     {"connect.stale-source-offsets", "workers-swarm", "tasks-resume-from-offsets"},
     {"connect.commit-without-offsets", "exactly-once-sources-swarm", "sources-write-once"},
     {"streams.forget-stream-time", "streams-swarm", "tasks-resume-from-commits"},
