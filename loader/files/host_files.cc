@@ -20,6 +20,24 @@
 namespace logquake::loader {
 namespace {
 
+struct KnownDirectory {
+  std::uint64_t path_hash = 0;
+  mode_t mode = 0;
+};
+std::array<KnownDirectory, 256> known_directories;
+
+// Resolving a path visits each of its directories, which makes up most of a runtime's lstat calls. Of a directory, the program sees only the mode.
+long cached_lstat(const std::string& path, std::uint64_t path_hash, struct stat& status) {
+  auto& known = known_directories[path_hash % known_directories.size()];
+  if (known.path_hash == path_hash) {
+    status.st_mode = known.mode;
+    return 0;
+  }
+  if (const long error = host(SYS_lstat, path.c_str(), &status)) return error;
+  if (S_ISDIR(status.st_mode)) known = {path_hash, status.st_mode};
+  return 0;
+}
+
 bool host_file_exists(const std::string& path) {
   struct stat ignored {};
   return host_status(path, ignored) == 0;
@@ -51,9 +69,10 @@ bool is_generated(const std::string& directory, const dirent64& entry) {
 
 long host_status(const std::string& path, struct stat& status) {
   struct stat real {};
-  if (const long error = host(SYS_lstat, path.c_str(), &real)) return error;
+
   std::uint64_t hash = 0xcbf29ce484222325;  // FNV-1a
   for (const char letter : path) hash = (hash ^ static_cast<unsigned char>(letter)) * 0x100000001b3;
+  if (const long error = cached_lstat(path, hash, real)) return error;
   // Files keep their time, because Python checks its bytecode caches against it.
   const timespec time{S_ISDIR(real.st_mode) ? 1'700'000'000 : real.st_mtim.tv_sec, 0};
   const long size = S_ISDIR(real.st_mode) ? page_bytes : real.st_size;

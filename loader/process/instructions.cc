@@ -1,5 +1,6 @@
 #include "loader/process/instructions.h"
 
+#include <emmintrin.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 
@@ -18,6 +19,18 @@ constexpr unsigned char escape_opcode = 0x0f;
 constexpr unsigned char random_opcode = 0xc7;
 constexpr unsigned char invalid_opcode = 0xb9;
 constexpr unsigned char store_opcode = 0x89;
+
+constexpr long scan_width = 16;
+
+// Whether 0f c7 begins at one of the next 16 bytes.
+bool has_random_opcode(const unsigned char* code) {
+  const auto matches = [code](int offset, unsigned char opcode) {
+    return _mm_movemask_epi8(
+        _mm_cmpeq_epi8(_mm_loadu_si128(word_cast<const __m128i*>(code + offset)),
+                       _mm_set1_epi8(static_cast<char>(opcode))));
+  };
+  return (matches(0, escape_opcode) & matches(1, random_opcode)) != 0;
+}
 
 // The store of the same register that follows tells the instruction from the middle of another.
 bool is_random_read(const unsigned char* code, unsigned char opcode) {
@@ -55,6 +68,7 @@ void trap_hardware_random(long address, long size, int protection) {
   if (host(SYS_mprotect, address, size, PROT_READ | PROT_WRITE) != 0) return;
   auto* code = word_cast<unsigned char*>(address);
   for (long at = 0; at + 5 <= size; ++at) {
+    while (at + scan_width + 5 <= size && !has_random_opcode(code + at)) at += scan_width;
     if (is_random_read(code + at, random_opcode)) code[at + 1] = invalid_opcode;
   }
   host(SYS_mprotect, address, size, protection);
