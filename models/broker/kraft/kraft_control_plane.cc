@@ -68,8 +68,8 @@ RaftVoterResponse KraftControlPlane::forward_voter_change(const Request& request
 }
 
 RaftVoterResponse KraftControlPlane::change_voters(const AddRaftVoterRequest& request) {
-  if (request.listeners.empty())
-    return {0, ErrorCode::invalid_request, "The request has no listener."};
+  if (std::ranges::count(request.listeners, "CONTROLLER", &QuorumListener::name) == 0)
+    return {0, ErrorCode::invalid_request, "The request has no CONTROLLER listener."};
   // A broker is an observer too, but has no controller listener at which the leader could reach it.
   if (!cluster_.voters.contains(request.voter_id))
     return {0, ErrorCode::request_timed_out,
@@ -87,7 +87,9 @@ DescribeQuorumResponse KraftControlPlane::describe_quorum(const DescribeQuorumRe
   if (!reply) return {reply.error().code};
   DescribeQuorumResponse response{.topics = {{"__cluster_metadata", {reply->quorum}}}};
   for (const auto& [id, host] : cluster_.voters) {
-    if (version >= 2) response.nodes.push_back({id, {{"CONTROLLER", host, controller_port}}});
+    const auto& voters = reply->quorum.current_voters;
+    if (version >= 2 && std::ranges::count(voters, id, &QuorumReplica::replica_id) > 0)
+      response.nodes.push_back({id, {{"CONTROLLER", host, controller_port}}});
   }
   return response;
 }
