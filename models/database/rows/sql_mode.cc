@@ -62,6 +62,12 @@ std::size_t place_of(std::string_view name) {
   return static_cast<std::size_t>(found - modes.begin());
 }
 std::uint64_t bit_of(std::string_view name) { return std::uint64_t{1} << place_of(name); }
+/// For modes that every row asks for. A misspelled name does not compile.
+constexpr std::uint64_t known_bit(std::string_view name) {
+  std::size_t place = 0;
+  while (modes.at(place).name != name) ++place;
+  return std::uint64_t{1} << place;
+}
 
 }  // namespace
 
@@ -106,12 +112,12 @@ std::string SqlMode::text() const {
 
 bool SqlMode::has(std::string_view name) const { return (bits_ & bit_of(name)) != 0; }
 bool SqlMode::is_strict() const {
-  static const auto strict = bit_of("STRICT_TRANS_TABLES") | bit_of("STRICT_ALL_TABLES");
+  constexpr auto strict = known_bit("STRICT_TRANS_TABLES") | known_bit("STRICT_ALL_TABLES");
   return (bits_ & strict) != 0;
 }
 bool SqlMode::keeps_zero_id() const { return has("NO_AUTO_VALUE_ON_ZERO"); }
 bool SqlMode::refuses_zero_date() const {
-  static const auto bit = bit_of("NO_ZERO_DATE");
+  constexpr auto bit = known_bit("NO_ZERO_DATE");
   return (bits_ & bit) != 0;
 }
 bool SqlMode::reports_division_by_zero() const { return has("ERROR_FOR_DIVISION_BY_ZERO"); }
