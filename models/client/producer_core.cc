@@ -115,6 +115,11 @@ SendHandle ProducerCore::send(ProducerRecord record, SendCallback callback) {
   if (const auto room = await_room(partition, stored, deadline); !room)
     return refuse(partition.partition, room.error());
   if (is_closed_) return handle;  // closed while it waited: finished already
+  // The producer may have been fenced while this call waited for metadata or memory.
+  if (transactions_) {
+    if (const auto open = transactions_->check_open(); !open)
+      return refuse(partition.partition, open.error());
+  }
   state->sent = node_.record(client::RecordSent{config_.client.client_id, session_, id.value(),
                                                 partition, state->key_digest, state->value_digest});
   const auto grown = accumulator_.append(id, partition, std::move(stored), node_.now());
