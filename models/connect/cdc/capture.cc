@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "models/database/values/schema.h"
+
 namespace logquake::connect {
 
 Error failure_of(const database::SqlError& error) {
@@ -42,6 +44,18 @@ Status Capture::define(const std::string& database, const std::string& ddl) {
         settings.captures(change.database, change.table))
       events.add_truncation(*change.structure);
   }
+  return {};
+}
+
+Status Capture::redefine(const std::string& database, const std::string& table,
+                         const std::string& ddl) {
+  auto changes = structures.apply(database, "DROP TABLE IF EXISTS " + database::quoted_name(table));
+  for (auto& change : structures.apply(database, ddl)) changes.push_back(std::move(change));
+  Json::Array tables;
+  tables.emplace_back(Json::Object{{"databaseName", database}, {"table", table}, {"ddl", ddl}});
+  if (auto kept = history.add_with_tables(events.offset, database, ddl, tables); !kept) return kept;
+  events.now = context.node.wall_clock();
+  for (const StructureChange& change : changes) events.add_schema_change(change);
   return {};
 }
 

@@ -32,6 +32,8 @@ struct Capture {
   Result<std::vector<database::Row>> ask(const std::string& sql);
   /// Takes a definition into the structures, the history and the records. Blocks.
   Status define(const std::string& database, const std::string& ddl);
+  /// Replaces a table's definition at the stream's position with the server's present one. Blocks.
+  Status redefine(const std::string& database, const std::string& table, const std::string& ddl);
 };
 
 /// A lost connection and a lock that was not had in time are retriable; all else ends the task.

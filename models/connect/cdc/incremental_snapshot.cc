@@ -120,6 +120,7 @@ Status IncrementalSnapshot::begin(const std::string& id, const Json& request) {
   const bool was_running = !progress_.tables.empty();
   const bool blocks = lower_case(text_member(request, "type")) == "blocking";
   bool names_any = false;
+  std::vector<IncrementalProgress::Table> blocking;
   for (const database::TableSchema* table : capture_.structures.tables()) {
     const std::string name = table->full_name();
     if (!is_named_by(request, name) || !capture_.settings.captures(table->database, table->name))
@@ -130,19 +131,10 @@ Status IncrementalSnapshot::begin(const std::string& id, const Json& request) {
       if (text_member(condition, "data-collection") == name)
         filter = text_member(condition, "filter");
     }
-    if (!blocks) {
-      progress_.tables.push_back({name, filter});
-      continue;
-    }
-    // C-DBZ-76: here a filter is a whole query.
-    const auto rows = ask(filter.empty() ? select_all_of(*table, "") : filter);
-    if (!rows) return failure_of(rows.error());
-    capture_.events.origin.snapshot = "true";
-    for (const database::Row& row : *rows) {
-      if (row.size() == table->columns.size()) capture_.events.add_read(*table, row);
-    }
-    capture_.events.origin.snapshot = "false";
-    capture_.context.node.record(TableSnapshotted{capture_.context.id.connector, name});
+    (blocks ? blocking : progress_.tables).push_back({name, filter});
+  }
+  for (const auto& [name, filter] : blocking) {
+    if (auto read = read_blocking(name, filter); !read) return read;
   }
   if (!names_any) {
     capture_.context.node.record(SignalIgnored{capture_.context.id.connector, id,
@@ -151,6 +143,33 @@ Status IncrementalSnapshot::begin(const std::string& id, const Json& request) {
   if (was_running || progress_.tables.empty()) return {};
   progress_.signal = id;
   return read_chunk();
+}
+
+// C-DBZ-76: the table's present columns replace those of the stream's position.
+Status IncrementalSnapshot::refresh_structure(const std::string& name) {
+  const auto known = *structure_of(name);
+  const auto quoted =
+      format("{}.{}", database::quoted_name(known.database), database::quoted_name(known.name));
+  const auto shown = ask("SHOW CREATE TABLE " + quoted);
+  if (!shown) return failure_of(shown.error());
+  return capture_.redefine(known.database, known.name, to_string(shown->front()[1]));
+}
+
+Status IncrementalSnapshot::read_blocking(const std::string& name, const std::string& filter) {
+  if (auto refreshed = refresh_structure(name); !refreshed) return refreshed;
+  const database::TableSchema* table = structure_of(name);
+  if (table == nullptr)
+    return connect_error(format("The definition of {} could not be parsed", name));
+  // C-DBZ-76: here a filter is a whole query.
+  const auto rows = ask(filter.empty() ? select_all_of(*table, "") : filter);
+  if (!rows) return failure_of(rows.error());
+  capture_.events.origin.snapshot = "true";
+  for (const database::Row& row : *rows) {
+    if (row.size() == table->columns.size()) capture_.events.add_read(*table, row);
+  }
+  capture_.events.origin.snapshot = "false";
+  capture_.context.node.record(TableSnapshotted{capture_.context.id.connector, name});
+  return {};
 }
 
 Status IncrementalSnapshot::close_window() {

@@ -28,6 +28,8 @@ class IncrementalSnapshot {
   };
   Status obey(const std::string& id, const std::string& type, const std::string& data);
   Status begin(const std::string& id, const Json& request);
+  Status refresh_structure(const std::string& name);
+  Status read_blocking(const std::string& name, const std::string& filter);
   Status close_window();
   /// False where the first table has no more rows.
   Result<bool> fill_window(const database::TableSchema& table);

@@ -95,10 +95,11 @@ void SchemaHistory::replay(const CdcOffset& offset, TableStructures& structures)
     const Json* position = record->find("position");
     const CdcOffset at = position == nullptr ? CdcOffset{} : CdcOffset::of(*position);
     // What a snapshot found was so before its position; a definition at the offset is read again.
-    if (at.is_in_snapshot ? at.start > offset.start : at.start >= offset.start || at.start <= last)
+    if (at.is_in_snapshot ? at.start > offset.start : at.start >= offset.start || at.start < last)
       continue;
+    // A blocking snapshot records several tables at one position; whole definitions can be repeated.
+    if (at.is_in_snapshot || at.start != last) structures.apply(text("databaseName"), text("ddl"));
     last = at.is_in_snapshot ? std::nullopt : std::optional(at.start);
-    structures.apply(text("databaseName"), text("ddl"));
     const Json* tables = record->find("tableChanges");
     if (tables == nullptr || tables->array() == nullptr) continue;
     for (const Json& table : *tables->array()) {
