@@ -28,6 +28,8 @@ struct Progress {
   std::map<std::string, LoadPart> parts{};  // by what they are: the texts of statements
   report::TimingMeter writes{};             // of clients whose attempts leave no trace event
 
+  std::string transactional_id{};  // of its producer
+
   void count(const std::string& part, bool is_done) {
     auto& tally = parts[part];
     ++(is_done ? done_so_far : failed);

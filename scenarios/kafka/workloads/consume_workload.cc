@@ -37,6 +37,7 @@ class Copier {
         workload_(workload),
         producer_(kafka::Producer::create(node, own_config()).value()),
         transactions_(node, workload.producer, progress) {
+    if (transactions_.is_used()) progress.transactional_id = own_config().at("transactional.id");
     transactions_.init(producer_);
   }
 

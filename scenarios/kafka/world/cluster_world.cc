@@ -205,8 +205,18 @@ std::vector<Pending> ClusterWorld::pending_consumers() const {
                        {},
                        std::string(pending_group),
                        format("{}/{}", each.group, each.partition)});
-  if (std::ranges::any_of(consumers(), [](const auto& client) { return client->is_processing; }))
-    pending.push_back({"a consumer is still processing records", "K-INV-81"});
+  bool is_processing = false;
+  for (const auto& client : consumers()) {
+    if (!client->is_processing) continue;
+    const auto& id = client->transactional_id;
+    if (id.empty()) {
+      is_processing = true;
+    } else {
+      pending.push_back({format("a consumer is still in a transaction of {}", id), "K-INV-81",
+                         client->trouble, std::string(pending_copier), id});
+    }
+  }
+  if (is_processing) pending.push_back({"a consumer is still processing records", "K-INV-81"});
   return pending;
 }
 

@@ -29,7 +29,8 @@ struct GroupBehind {
 };
 
 /// Values of Pending::kind, each with its subject.
-inline constexpr std::string_view pending_group = "group";  // "billing/orders-0"
+inline constexpr std::string_view pending_copier = "copier";  // its transactional id
+inline constexpr std::string_view pending_group = "group";    // "billing/orders-0"
 inline constexpr std::string_view pending_producers = "producers";
 inline constexpr std::string_view pending_final_read = "final-read";
 

@@ -8,6 +8,7 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/contains.h"
 
 namespace logquake::scenario {
 
@@ -63,9 +64,10 @@ std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const Cl
                       : std::vector{report::topic_scope(topic_of(open.partition))});
   }
   // A coordinator that has lost its log sends markers of an old epoch, which every leader refuses.
-  if (!history.transactions().completing().empty())
+  if (const auto stuck = history.transactions().completing(); !stuck.empty())
     explain(history.loss_under({}),
-            [](const Pending& each) {
+            [&stuck](const Pending& each) {
+              if (each.kind == pending_copier) return contains(stuck, each.subject);
               return each.kind == pending_transaction || each.kind == pending_producers ||
                      each.kind == pending_group;
             },
