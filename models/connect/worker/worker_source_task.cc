@@ -62,7 +62,10 @@ Status WorkerSourceTask::run() {
   std::unique_ptr<SourceTask> task;
   context.stored_offsets = [&](const std::vector<Json>& partitions) -> Result<std::vector<Json>> {
     // Debezium returns empty polls while it waits to reconnect, so a boundary may have passed.
-    if (auto committed = commit_at_boundary(*task); !committed) return committed.error();
+    if (auto committed = commit_at_boundary(*task); !committed) {
+      shared_->send_failure = committed.error();  // fails the task, though the connector retries
+      return committed.error();
+    }
     for (;;) {  // another task's open transaction blocks the read until it times out
       auto read = offsets_.read(settings_.id.connector, partitions, read_offsets_budget);
       if (!settings_.exactly_once || !read.is(ErrorCode::timed_out) || control_.stop.raised())

@@ -104,13 +104,37 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
                                       : why_not_polled(key, row, was_read);
     } else if (last_queried > at && source_->snapshots.size() < 2) {
       trace.outcome = replaced();
-    } else if (!reads[at].empty() && reads[at].back()->life == source_->lives) {
+    } else if ((!reads[at].empty() && reads[at].back()->life == source_->lives) ||
+               awaits_another_read(key, row.changes[at])) {
       trace.outcome = waiting();
     } else {
       trace.outcome = why_not_streamed(row, at, was_read);
     }
   }
   return traces;
+}
+
+// An aborted transaction stores no offset, so its changes are lost only once a later one has passed them.
+bool Capture::awaits_another_read(const std::string& key, const KeyChange& change) const {
+  const auto is_aborted_read = [&](const RowRead* read) {
+    return read->is_streamed && read->commit == change.commit && is_aborted(*read);
+  };
+  if (reads_ == nullptr || !reads_->keys.contains(key) ||
+      std::ranges::none_of(reads_->keys.at(key), is_aborted_read))
+    return false;
+  if (!last_committed_) {
+    last_committed_ = 0;
+    for (const auto& [name, table] : source_->tables) {
+      for (const auto& [row_key, reads] : table.keys) {
+        for (const auto* read : reads) {
+          if (read->record != no_record &&
+              !end_->fates[read->partition->id].why_invisible(read->record))
+            last_committed_ = std::max(*last_committed_, read->commit);
+        }
+      }
+    }
+  }
+  return change.commit >= *last_committed_;
 }
 
 bool Capture::is_aborted(const RowRead& read) const {

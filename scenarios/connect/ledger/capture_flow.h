@@ -49,6 +49,7 @@ class Capture {
 
  private:
   bool is_aborted(const RowRead& read) const;
+  bool awaits_another_read(const std::string& key, const KeyChange& change) const;
   void answer_query();
   Outcome outcome_of_reads(const KeyChange& change, const std::vector<const RowRead*>& reads) const;
   Outcome why_stored_twice(const std::vector<const RowRead*>& reads) const;
@@ -60,6 +61,7 @@ class Capture {
   const Connector* source_;
   std::string table_;
   const EndState* end_;
+  mutable std::optional<std::int64_t> last_committed_;  // the newest commit with a visible record
   const TableReads* reads_ = nullptr;
   std::optional<std::string> topic_;
   std::string first_topic_;

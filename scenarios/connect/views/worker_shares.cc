@@ -45,12 +45,16 @@ void WorkerShares::on_fact_of_task(Worker& worker, const sim::TraceEvent& event)
   const auto name = [](const auto& fact) { return format("{}-{}", fact.connector, fact.task); };
   if (const auto* started = event.as<connect::TaskStarted>()) {
     worker.running[name(*started)] = event.id;
+    worker.failed_zombies.erase(name(*started));
+    last_starts_[name(*started)] = event.node;
   } else if (const auto* stopped = event.as<connect::TaskStopped>()) {
     worker.running.erase(name(*stopped));
   } else if (const auto* cancelled = event.as<connect::TaskCancelled>()) {
     worker.running.erase(name(*cancelled));
   } else if (const auto* failed = event.as<connect::TaskFailed>()) {
-    worker.running.erase(name(*failed));
+    const auto task = name(*failed);
+    if (worker.running.erase(task) > 0 && last_starts_.at(task) != event.node)
+      worker.failed_zombies[task] = failed->connector;
   }
 }
 
@@ -99,6 +103,16 @@ std::optional<Instant> WorkerShares::delay_ends() const {
 bool WorkerShares::is_in_storm() const {
   constexpr std::int32_t most_rounds = 1000;  // chosen: a storm has 200 in a second
   return rounds_ > most_rounds;
+}
+
+std::vector<std::string> WorkerShares::with_failed_zombies() const {
+  std::vector<std::string> connectors;
+  for (const auto& [node, worker] : workers_) {
+    for (const auto& [task, connector] : worker.failed_zombies) {
+      if (worker.joined && contains(worker.joined->tasks, task)) connectors.push_back(connector);
+    }
+  }
+  return connectors;
 }
 
 }  // namespace logquake::scenario

@@ -22,6 +22,8 @@ class WorkerShares {
     std::map<std::string, std::int32_t> tasks;    // how many each connector has, as it has read
     /// Likewise of connectors that it does not know: their own records may be lost, and come again.
     std::map<std::string, std::int32_t> committed;
+    /// Tasks that failed here after another worker had started them, with their connectors.
+    std::map<std::string, std::string> failed_zombies{};
   };
 
   void on_fact(const sim::TraceEvent& event);
@@ -33,6 +35,8 @@ class WorkerShares {
   std::optional<Instant> delay_ends() const;
   /// Whether workers have joined more often than any faults explain.
   bool is_in_storm() const;
+  /// Connectors with such a task that is still assigned to that worker. Its status may be the other worker's (C-STA-4), so a restart of only failed tasks misses it.
+  std::vector<std::string> with_failed_zombies() const;
   /// The node of the last generation's leader; empty before the first.
   const std::string& leader() const { return leader_; }
 
@@ -41,7 +45,8 @@ class WorkerShares {
 
   std::map<std::string, Worker, std::less<>> workers_;  // by node
   std::string leader_;
-  std::int64_t rounds_ = 0;  // of all workers
+  std::map<std::string, sim::NodeId> last_starts_;  // by task
+  std::int64_t rounds_ = 0;                         // of all workers
 };
 
 }  // namespace logquake::scenario

@@ -9,6 +9,7 @@
 #include "scenarios/connect/plan/mirror_reader.h"
 #include "scenarios/connect/workloads/command_workload.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
 #include "sim/injector.h"
@@ -168,8 +169,13 @@ bool ConnectWorld::lacks_rows() const {
 }
 
 std::vector<std::string> ConnectWorld::silent_connectors() const {
-  if (view_.sinks_behind(plan_.folded_topics).empty() && !lacks_rows()) return {};
-  return obstacles_->silent_connectors();
+  std::vector<std::string> silent;
+  if (!view_.sinks_behind(plan_.folded_topics).empty() || lacks_rows())
+    silent = obstacles_->silent_connectors();
+  for (auto& name : assignments_->with_failed_zombies()) {
+    if (!contains(silent, name)) silent.push_back(std::move(name));
+  }
+  return silent;
 }
 
 void ConnectWorld::repair(sim::Node& terminal) const {

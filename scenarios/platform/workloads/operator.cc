@@ -44,8 +44,13 @@ class Operator {
       node_.sleep_for(restart_round);
       if (progress_.treat_machines) progress_.treat_machines(node_);
       if (!progress_.restarts_now) continue;
-      for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
+      for (std::size_t at = 0; at < plan_.connectors.size(); ++at) {
+        const auto began = node_.now();
         look_after(plan_.connectors[at], plan_.names[at]);
+        // Workers that rebalance forever let every request time out, and need a restart first.
+        if (node_.now() - began >= call_patience && progress_.treat_machines)
+          progress_.treat_machines(node_);
+      }
       if (progress_.silent_connectors) wake(progress_.silent_connectors());
       if (progress_.dead_sessions) {
         for (const auto& session : progress_.dead_sessions()) end(session);
