@@ -44,6 +44,21 @@ TEST(Payload, SharesWhatIsLarge) {
   EXPECT_TRUE(first.empty());  // NOLINT(bugprone-use-after-move): that is the claim
 }
 
+TEST(Payload, MovesItsValueOutOnlyForTheLastOwner) {
+  const auto witness = std::make_shared<int>(0);
+  Payload first = Large{"rows", witness};
+  {
+    Payload second = first;
+    EXPECT_EQ(std::move(second).take<Large>().text, "rows");
+  }
+  EXPECT_EQ(first.as<Large>()->witness, witness);
+
+  const auto taken = std::move(first).take<Large>();
+
+  EXPECT_EQ(taken.witness, witness);
+  EXPECT_EQ(witness.use_count(), 2);
+}
+
 TEST(Payload, DestroysItsValueWithItsLastOwner) {
   const auto witness = std::make_shared<int>(0);
   Payload first = Large{"rows", witness};
