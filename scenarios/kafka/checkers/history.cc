@@ -248,6 +248,8 @@ class ClientHistory : public SelectiveChecker {
     for (const auto& [offset, version] : order.found) {
       const auto refusal = refused.find(version);
       if (refusal == refused.end() || offset < order.start) continue;
+      // It may be a second, acknowledged send, read from a replica that has not compacted it yet.
+      if (offset < order.compacted_below && order.is_outdated(version, offset)) continue;
       return findings.violation("K-ANO-14",
                                 format("{}: the record at offset {} is in the log, although its "
                                        "producer got an error saying that it was not stored",

@@ -51,6 +51,7 @@ struct VersionOrder {
   kafka::Offset start{};                   // below it some replica has legally dropped everything
 
   bool is_compacted = false;
+  kafka::Offset compacted_below{};  // acknowledgements of outdated records below it are forgotten
   std::map<std::int64_t, kafka::Offset> newest;  // of each key, as acknowledged or read
   std::set<std::int64_t> deleted;                // keys for which a tombstone was sent
 
@@ -64,6 +65,7 @@ struct VersionOrder {
   /// Likewise: what later records have replaced is promised no more.
   void compact_below(kafka::Offset offset) {
     is_compacted = true;
+    compacted_below = std::max(compacted_below, offset);
     for (auto& [last, batch] : batches)
       batch.is_told = batch.is_told || has_write_in(batch.base, last);
     std::erase_if(acknowledged, [&](const auto& write) {
