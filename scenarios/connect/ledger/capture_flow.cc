@@ -117,7 +117,10 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
 // An aborted transaction stores no offset, so its changes are lost only once a later one has passed them.
 bool Capture::awaits_another_read(const std::string& key, const KeyChange& change) const {
   const auto is_aborted_read = [&](const RowRead* read) {
-    return read->is_streamed && read->commit == change.commit && is_aborted(*read);
+    const bool has_change = read->is_streamed ? read->commit == change.commit
+                                              : read->commit >= change.commit &&
+                                                    &change == &keys().at(key).changes.back();
+    return has_change && is_aborted(*read);
   };
   if (reads_ == nullptr || !reads_->keys.contains(key) ||
       std::ranges::none_of(reads_->keys.at(key), is_aborted_read))
