@@ -341,6 +341,7 @@ void Cluster::place_workers(sim::Simulation& simulation) const {
   std::map<std::string, std::shared_ptr<std::function<void()>>, std::less<>> switches;
   for (const auto& node : connect_nodes()) {
     auto worker = worker_settings();
+    if (settings_.release.is_kafka_4()) worker.fencing_timeout_ms = 30'000;  // request.timeout.ms
     worker.stop_switch = switches[node] = std::make_shared<std::function<void()>>();
     simulation.add_node(node,
                         [worker](sim::Node& self) { connect::run_connect_worker(self, worker); });

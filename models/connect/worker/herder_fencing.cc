@@ -69,8 +69,11 @@ Status Herder::fence_producers(const std::string& connector, int tasks) {
         TaskClients{worker, environment_.bootstrap, {connector, task}, {}}.transactional_id();
     auto producer = kafka::Producer::create(
         environment_.node,
-        worker.client_config(environment_.bootstrap, "connector-worker-adminclient-" + connector,
-                             {{"transactional.id", id}, {"transaction.timeout.ms", "1"}}, ""));
+        worker.client_config(
+            environment_.bootstrap, "connector-worker-adminclient-" + connector,
+            {{"transactional.id", id},
+             {"transaction.timeout.ms", std::to_string(environment_.fencing_timeout_ms)}},
+            ""));
     const auto fenced = producer ? producer->init_transactions() : producer.error();
     if (!fenced)
       return connect_error("Failed to perform zombie fencing: " + to_string(fenced.error()));

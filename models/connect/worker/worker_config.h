@@ -84,6 +84,8 @@ struct WorkerSettings {
   std::shared_ptr<std::function<void()>> stop_switch{};
   /// Of a standalone worker: what it creates at each start, as bodies of POST /connectors.
   std::optional<std::vector<std::string>> standalone_connectors{};
+  /// The transaction timeout of zombie fencing, and so the time that the coordinator waits for replication. Kafka 3.7.0 sends 1 ms, which slow followers miss (KAFKA-16047).
+  std::int32_t fencing_timeout_ms = 1;
 };
 
 /// Everything that is to be said about a connect-distributed.properties: all problems and notices,

@@ -22,6 +22,7 @@ struct WorkerEnvironment {
   std::string kafka_cluster_id{};       // empty until the worker has found its brokers
   bool is_one_of_several = false;
   std::optional<std::vector<std::string>> standalone_connectors{};
+  std::int32_t fencing_timeout_ms = 1;
 };
 
 }  // namespace logquake::connect
