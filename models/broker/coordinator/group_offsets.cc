@@ -233,13 +233,16 @@ void GroupOffsets::write_commits(const Place& place, std::vector<Commit>& commit
       continue;
     }
     const Offset log_offset = *appended + static_cast<std::int64_t>(i);
+    state_commit(place, commit);
     if (is_awaited) {
       const auto known = entry->offsets.find(commit.partition);
       if (known == entry->offsets.end() || known->second.log_offset < log_offset) {
         entry->offsets[commit.partition] = {commit.value, log_offset};
+      } else if (known->second.value.offset != commit.value.offset) {
+        // A later record was answered first. The last event must name the offset that stands.
+        state_commit(place, {commit.partition, known->second.value});
       }
     }
-    state_commit(place, commit);
   }
 }
 
