@@ -43,16 +43,28 @@ void WorkerShares::on_fact(const sim::TraceEvent& event) {
 
 void WorkerShares::on_fact_of_task(Worker& worker, const sim::TraceEvent& event) {
   const auto name = [](const auto& fact) { return format("{}-{}", fact.connector, fact.task); };
+  const auto take_over = [&](const auto& fact) {
+    const auto task = name(fact);
+    worker.failed.erase(task);
+    worker.failed_zombies.erase(task);
+    for (auto& [node, other] : workers_) {
+      if (other.failed.contains(task)) other.failed_zombies[task] = fact.connector;
+    }
+  };
   if (const auto* started = event.as<connect::TaskStarted>()) {
     worker.running[name(*started)] = event.id;
-    worker.failed_zombies.erase(name(*started));
+    take_over(*started);
     last_starts_[name(*started)] = event.node;
   } else if (const auto* stopped = event.as<connect::TaskStopped>()) {
     worker.running.erase(name(*stopped));
+    worker.failed.erase(name(*stopped));
   } else if (const auto* cancelled = event.as<connect::TaskCancelled>()) {
     worker.running.erase(name(*cancelled));
+    take_over(*cancelled);
   } else if (const auto* failed = event.as<connect::TaskFailed>()) {
     const auto task = name(*failed);
+    worker.failed.insert(task);
+    worker.failed_zombies.erase(task);
     if (worker.running.erase(task) > 0 && last_starts_.at(task) != event.node)
       worker.failed_zombies[task] = failed->connector;
   }

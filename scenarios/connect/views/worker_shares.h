@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,7 +23,8 @@ class WorkerShares {
     std::map<std::string, std::int32_t> tasks;    // how many each connector has, as it has read
     /// Likewise of connectors that it does not know: their own records may be lost, and come again.
     std::map<std::string, std::int32_t> committed;
-    /// Tasks that failed here after another worker had started them, with their connectors.
+    std::set<std::string> failed{};
+    /// Failed tasks that another worker has started since this one did, with their connectors.
     std::map<std::string, std::string> failed_zombies{};
   };
 

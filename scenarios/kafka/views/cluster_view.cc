@@ -29,8 +29,14 @@ bool was_before(std::string_view client, std::string_view other) {
 void ClusterView::on_fact(const sim::TraceEvent& event) {
   transactions_.on_fact(event);
   for (const auto& transaction : transactions_->just_committed()) {
-    for (const auto& each : transaction->offsets)
-      transacted_[{each.group, to_string(each.partition)}] = each.offset;
+    for (const auto& each : transaction->offsets) {
+      // After a loss in the transaction log, a later marker can commit an abandoned transaction. No consumer goes back for that.
+      const std::pair key(each.group, to_string(each.partition));
+      auto& newest = newest_transactions_[key];
+      if (transaction->began < newest) continue;
+      newest = transaction->began;
+      transacted_[key] = each.offset;
+    }
   }
   // Half of all events are of these kinds, and none of them changes the view.
   if (event.as<kafka::FollowerHighWatermarkMoved>() != nullptr ||

@@ -139,6 +139,7 @@ class ClusterView {
   std::set<kafka::BrokerId> in_office_;  // as they believe: a paused one may be wrong
   DoomedTopics doomed_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> transacted_;
+  std::map<std::pair<std::string, std::string>, sim::EventId> newest_transactions_;
   sim::SharedView<TransactionLog> transactions_;
 };
 
