@@ -139,7 +139,9 @@ Status BinlogStream::take_rows(const database::RowsEvent& rows) {
   }
   // A signal can ask for a blocking snapshot of its own table, which replaces `*table`.
   std::optional<database::TableSchema> signals;
-  if (capture_.settings.signal_table.ends_with(map.name)) table = &signals.emplace(*table);
+  if (const auto& name = capture_.settings.signal_table;
+      name.ends_with(map.name) && name == table->full_name())
+    table = &signals.emplace(*table);
   for (const database::LoggedRow& row : *changes) {
     events_.origin.row = offset.row++;
     if (std::pair(offset.event, offset.row) <= done_) continue;
