@@ -37,7 +37,8 @@ class WorkerShares {
   std::optional<Instant> delay_ends() const;
   /// Whether workers have joined more often than any faults explain.
   bool is_in_storm() const;
-  /// Connectors with such a task that is still assigned to that worker. Its status may be the other worker's (C-STA-4), so a restart of only failed tasks misses it.
+  /// Connectors with a failed zombie that is still assigned to its worker. The task's status may be
+  /// another worker's (C-STA-4), so a restart with onlyFailed=true misses it.
   std::vector<std::string> with_failed_zombies() const;
   /// The node of the last generation's leader; empty before the first.
   const std::string& leader() const { return leader_; }

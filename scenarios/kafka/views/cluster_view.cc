@@ -30,7 +30,8 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
   transactions_.on_fact(event);
   for (const auto& transaction : transactions_->just_committed()) {
     for (const auto& each : transaction->offsets) {
-      // After a loss in the transaction log, a later marker can commit an abandoned transaction. No consumer goes back for that.
+      // After a loss in the transaction log, a later marker can commit an abandoned transaction.
+      // Its old offsets do not move the running consumer, so they are no consumer lag.
       const std::pair key(each.group, to_string(each.partition));
       auto& newest = newest_transactions_[key];
       if (transaction->began < newest) continue;
