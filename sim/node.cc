@@ -69,7 +69,7 @@ void Node::sleep_for(Duration duration) {
 
 void Node::yield(YieldSite site) {
   if (!scheduler_.may_block()) return;
-  scheduler_.yield(hash64(site.name));
+  scheduler_.yield(site.hash != 0 ? site.hash : hash64(site.name));
 }
 
 void Node::spawn(std::string_view task, std::function<void()> body) {

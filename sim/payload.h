@@ -95,7 +95,9 @@ class Payload {
   template <class T>
   static constexpr auto destroyer() -> void (*)(Owned*) {
     if constexpr (fits_inline<T>) return nullptr;
-    return [](Owned* owned) { std::unique_ptr<Shared<T>>(static_cast<Shared<T>*>(owned)).reset(); };
+    return [](Owned * owned) __attribute__((flatten)) {
+      std::unique_ptr<Shared<T>>(static_cast<Shared<T>*>(owned)).reset();
+    };
   }
   template <class T>
   static constexpr Type type_of{destroyer<T>(), [](const void* at, FieldSink& sink) {

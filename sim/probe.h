@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/base/constant_hash.h"
 #include "sim/base/ratio.h"
 
 namespace logquake::sim {
@@ -52,6 +53,7 @@ struct ProbeTally {
 /// Listed like probes: "replica.between-bounds-and-read".
 struct YieldSite {
   std::string_view name;
+  std::uint64_t hash = name.empty() ? 0 : constant_hash64(name);  // 0: yield() computes it
 };
 
 /// Listed like probes: a place in the code that may misbehave within its contract (a short read, a

@@ -76,13 +76,26 @@ class Random {
   std::uint64_t state_;
 };
 
+/// The values of keyed_value() for one seed and label, at a third of the cost each.
+class KeyedStream {
+ public:
+  [[gnu::always_inline]] constexpr KeyedStream(std::uint64_t seed, std::uint64_t label_hash)
+      : key_(mix64(seed ^ mix64(label_hash))) {}
+  [[gnu::always_inline]] constexpr std::uint64_t at(std::uint64_t occurrence) const {
+    return mix64(key_ + occurrence * 0x9e3779b97f4a7c15ULL);
+  }
+
+ private:
+  std::uint64_t key_;
+};
+
 /// A value that depends on (seed, label, occurrence) and nothing else: how everything is settled
 /// that can only be settled while the run is under way. Equal in every run that meets the same
 /// occurrence.
 [[gnu::always_inline]] constexpr std::uint64_t keyed_value(std::uint64_t seed,
                                                            std::uint64_t label_hash,
                                                            std::uint64_t occurrence) {
-  return mix64(mix64(seed ^ mix64(label_hash)) + occurrence * 0x9e3779b97f4a7c15ULL);
+  return KeyedStream(seed, label_hash).at(occurrence);
 }
 /// Brings a keyed value into [0, bound), bound at least 1; the bias is below bound / 2^32.
 constexpr std::uint64_t keyed_below(std::uint64_t value, std::uint32_t bound) {

@@ -286,7 +286,7 @@ constexpr std::array<Door, 25> doors{{
      "harness/serve/ scenarios/user_programs/workloads/ scenarios/connect/wire/rest_protocol.cc",
      false},
     {"boost/context/", "sim/schedule/stack_jump.h conformance/database/sessions.", false},
-    {"boost/container/", "scenarios/kafka/views/replica_logs.h", false},
+    {"boost/container/", "sim/base/small_vector.h scenarios/kafka/views/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},
     {"fmt/", "sim/base/format.h", false},
     {"isa-l/", "sim/base/hash.cc", false},

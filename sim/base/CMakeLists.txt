@@ -15,7 +15,8 @@ add_library(logquake_base
   sha1.cc
   suggestion.cc
   text.cc
-  time.cc)
+  time.cc
+  timestamp_text.cc)
 add_library(logquake::base ALIAS logquake_base)
 set_target_properties(logquake_base PROPERTIES EXPORT_NAME base)
 logquake_public_headers(logquake_base)
@@ -40,6 +41,7 @@ logquake_test(base
     setting_values_test.cc
     sha1_test.cc
     suggestion_test.cc
+    tail_map_test.cc
     text_test.cc
     time_test.cc
   LIBRARIES logquake::base rapidcheck)

@@ -4,11 +4,13 @@
 
 #include <array>
 #include <cstdint>
-#include <cstring>
 #include <map>
 #include <string_view>
 #include <tuple>
 #include <utility>
+
+#include "sim/base/hot.h"
+#include "sim/base/same_text.h"
 
 namespace logquake {
 namespace detail {
@@ -32,32 +34,16 @@ template <class Key>
   }
 }
 
-template <class Word>
-[[gnu::always_inline]] inline Word word_at(const char* bytes) {
-  Word word;
-  std::memcpy(&word, bytes, sizeof word);
-  return word;
-}
-
-template <class Word>
-[[gnu::always_inline]] inline bool have_same_ends(std::string_view left, std::string_view right) {
-  const auto last = left.size() - sizeof(Word);
-  return word_at<Word>(left.data() + last) == word_at<Word>(right.data() + last) &&
-         word_at<Word>(left.data()) == word_at<Word>(right.data());
-}
-
-/// As `==`, but without a call of memcmp for names of 4 to 16 characters.
 template <class Key, class Probe>
 [[gnu::always_inline]] inline bool is_same_key(const Key& key, const Probe& probe) {
   if constexpr (std::is_convertible_v<Key, std::string_view>) {
-    const std::string_view left = key;
-    const std::string_view right = probe;
-    const auto size = left.size();
-    if (size != right.size()) return false;
-    if (size >= 8 && size <= 16) return have_same_ends<std::uint64_t>(left, right);
-    if (size >= 4 && size < 8) return have_same_ends<std::uint32_t>(left, right);
+    return same_text(key, probe);
+  } else if constexpr (requires { key.second; }) {
+    return is_same_key(key.second, std::get<1>(probe)) &&
+           is_same_key(key.first, std::get<0>(probe));
+  } else {
+    return key == probe;
   }
-  return key == probe;
 }
 
 }  // namespace detail
@@ -99,17 +85,34 @@ class CachedMap : private std::map<Key, Value, Less> {
   template <class... Arguments>
   std::pair<iterator, bool> try_emplace(const Key& key, Arguments&&... arguments) {
     if (is_cached(key)) return {cached(key), false};
-    const auto before = size();
-    const auto at = Map::try_emplace(first_from(key), key, std::forward<Arguments>(arguments)...);
-    return {remember(at), size() > before};
+    const auto at = first_from(key);
+    if (at != end() && at->first == key) return {remember(at), false};
+    return {
+        remember(Map::emplace_hint(at, std::piecewise_construct, std::tie(key),
+                                   std::forward_as_tuple(std::forward<Arguments>(arguments)...))),
+        true};
   }
-  Value& operator[](const Key& key) { return try_emplace(key).first->second; }
+  Value& operator[](const Key& key) {
+    return is_cached(key) ? cached(key)->second : find_or_add(key);
+  }
+  /// As `[{parts...}]` for a pair or tuple as the key, but a hit copies no strings.
+  template <class... Parts>
+  Value& of(const Parts&... parts) {
+    const auto probe = std::tie(parts...);
+    return is_cached(probe) ? cached(probe)->second : find_or_add(parts...);
+  }
   Value& at(const Key& key) {
     const auto found = search(key);
     return found != end() ? found->second : Map::at(key);
   }
   const Value& at(const Key& key) const { return const_cast<CachedMap&>(*this).at(key); }
 
+  /// As `find({parts...})`, but a hit copies no strings.
+  template <class... Parts>
+  iterator find_of(const Parts&... parts) {
+    const auto probe = std::tie(parts...);
+    return is_cached(probe) ? cached(probe) : search_tree(Key(parts...));
+  }
   template <class KeyOrIterator = Key>
   auto erase(const KeyOrIterator& which) {
     cache_.used = 0;
@@ -137,6 +140,7 @@ class CachedMap : private std::map<Key, Value, Less> {
     }
 
     std::uint32_t used = 0;  // one bit per slot
+    iterator latest{};       // valid if any slot is used
     std::array<iterator, 32> slots{};
   };
 
@@ -154,18 +158,39 @@ class CachedMap : private std::map<Key, Value, Less> {
   }
   iterator remember(iterator at) const {
     cache_.used |= 1U << slot_of(at->first);
-    return cache_.slots[slot_of(at->first)] = at;
+    return cache_.latest = cache_.slots[slot_of(at->first)] = at;
   }
 
   // New offsets and row keys mostly come after all others, which one comparison shows.
   template <class Probe>
   iterator first_from(const Probe& key) const {
     auto& map = const_cast<Map&>(entries());
+    if constexpr (!std::is_trivially_copyable_v<Key>) {
+      // Row keys are text: "1235" is not last, as it sorts before "999", but it follows "1234".
+      if (cache_.used != 0 && Less()(cache_.latest->first, key)) {
+        if (cache_.latest == std::prev(map.end())) return map.end();  // next() would climb the tree
+
+        const auto next = std::next(cache_.latest);
+        if (next == map.end() || !Less()(next->first, key)) return next;
+      }
+    }
     return map.empty() || Less()(map.rbegin()->first, key) ? map.end() : map.lower_bound(key);
   }
   template <class Probe>
   iterator search(const Probe& key) const {
-    if (is_cached(key)) return cached(key);
+    return is_cached(key) ? cached(key) : search_tree(key);
+  }
+  // Misses are not inlined, so that a hit needs no stack frame.
+  template <class... Parts>
+  LOGQUAKE_HOT Value& find_or_add(const Parts&... parts) {
+    if constexpr (sizeof...(Parts) == 1) {
+      return try_emplace(parts...).first->second;
+    } else {
+      return try_emplace(Key(parts...)).first->second;
+    }
+  }
+  template <class Probe>
+  LOGQUAKE_HOT iterator search_tree(const Probe& key) const {
     const auto at = first_from(key);
     return at != end() && at->first == key ? remember(at) : const_cast<Map&>(entries()).end();
   }

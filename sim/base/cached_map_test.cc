@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/base/hash.h"
+#include "sim/base/interned_names.h"
 
 namespace logquake {
 namespace {
@@ -61,6 +62,25 @@ TEST(CachedMap, CopiesAndMovesDoNotShareEntries) {
   EXPECT_EQ(original.at("a"), 3);
   original = {};
   EXPECT_FALSE(original.contains("a"));
+}
+
+TEST(CachedMap, FindsAPairByItsParts) {
+  CachedMap<std::pair<std::string, int>, int> map;
+  const std::string name = "orders-0";
+  map.of(name, 1) = 5;
+  EXPECT_EQ(map.find_of(name, 33), map.end());  // shares the slot of 1
+  EXPECT_EQ(map.of(name, 33), 0);
+  EXPECT_EQ(map.find_of(name, 1)->second, 5);
+  EXPECT_EQ(map.of(name, 1), 5);
+  EXPECT_EQ(map.size(), 2U);
+}
+
+TEST(InternedNames, AreEqualExactlyIfTheirAddressesAre) {
+  InternedNames names;
+  const auto* first = names.of("client-11");
+  EXPECT_NE(names.of("client-21"), first);
+  EXPECT_EQ(names.of(std::string("client-11")), first);
+  EXPECT_EQ(*first, "client-11");
 }
 
 }  // namespace

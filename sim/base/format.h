@@ -20,7 +20,7 @@ using FormatText = fmt::format_string<Args...>;
 
 /// Formats as std::format would: `format("append to {}: expected {}", name, offset)`.
 template <class... Args>
-std::string format(FormatText<Args...> text, Args&&... args) {
+[[gnu::noinline]] std::string format(FormatText<Args...> text, Args&&... args) {
   return fmt::format(text, std::forward<Args>(args)...);
 }
 

@@ -12,11 +12,13 @@
 
 namespace logquake {
 
-[[gnu::flatten]] std::uint64_t hash64(ByteView bytes, std::uint64_t seed) {
+[[gnu::flatten, gnu::noinline]] std::uint64_t hash64(ByteView bytes, std::uint64_t seed) {
   return XXH64(bytes.data(), bytes.size(), seed);
 }
 
 [[gnu::flatten]] std::uint64_t hash64(std::string_view text, std::uint64_t seed) {
+  // Names skip the four-lane loop, and the registers that it saves.
+  if (text.size() < 32) return XXH64(text.data(), text.size(), seed);
   return hash64(view_of(text), seed);
 }
 

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "sim/base/constant_hash.h"
+
 namespace logquake {
 namespace {
 
@@ -32,6 +34,13 @@ TEST(Fingerprint, DependsOnOrder) {
   other.fold(std::uint64_t{1});
 
   EXPECT_NE(one.value(), other.value());
+}
+
+TEST(Hash, AtCompileTimeEqualsTheLibrarysAtEveryLength) {
+  for (std::string text; text.size() < 100; text += static_cast<char>(text.size() * 37)) {
+    EXPECT_EQ(constant_hash64(text), hash64(view_of(text))) << text.size();
+    EXPECT_EQ(hash64(std::string_view(text)), hash64(view_of(text))) << text.size();
+  }
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake {
 namespace {
@@ -210,7 +211,7 @@ std::map<std::string, std::string> PropertiesText::values() const {
   return values;
 }
 
-PropertiesText read_properties(std::string_view text) {
+LOGQUAKE_HOT PropertiesText read_properties(std::string_view text) {
   constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
   PropertiesText read;
   const bool is_marked = text.starts_with(byte_order_mark);

@@ -1,6 +1,7 @@
 // Expected trouble is a value: what a real program would have to handle comes back as an Error.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -46,8 +47,10 @@ std::string to_string(const Error& error);
 template <class T, class E = Error>
 class [[nodiscard]] Result {
  public:
-  Result(T value)
-      : state_(std::in_place_index<0>, std::move(value)) {}  // NOLINT(google-explicit-constructor)
+  // NOLINTBEGIN(google-explicit-constructor)
+  Result(const T& value) : state_(std::in_place_index<0>, value) {}
+  Result(T&& value) : state_(std::in_place_index<0>, std::move(value)) {}
+  // NOLINTEND(google-explicit-constructor)
   Result(E error)
       : state_(std::in_place_index<1>, std::move(error)) {}  // NOLINT(google-explicit-constructor)
   Result(typename E::Code code)                              // NOLINT(google-explicit-constructor)
@@ -90,23 +93,21 @@ class [[nodiscard]] Result {
 template <class E>
 class [[nodiscard]] Result<void, E> {
  public:
-  Result() = default;
-  Result(E error)
-      : failed_(true), error_(std::move(error)) {}  // NOLINT(google-explicit-constructor)
-  Result(typename E::Code code)
-      : failed_(true), error_{code, {}} {}  // NOLINT(google-explicit-constructor)
+  Result() {}  // not defaulted: `return {}` would zero the room of the error
 
-  bool ok() const { return !failed_; }
+  Result(E error) : error_(std::move(error)) {}           // NOLINT(google-explicit-constructor)
+  Result(typename E::Code code) : error_(E{code, {}}) {}  // NOLINT(google-explicit-constructor)
+
+  bool ok() const { return !error_; }
   explicit operator bool() const { return ok(); }
   const E& error() const {
-    LOGQUAKE_CHECK(failed_, "error() of a success");
-    return error_;
+    LOGQUAKE_CHECK(error_.has_value(), "error() of a success");
+    return *error_;
   }
-  bool is(typename E::Code code) const { return failed_ && error_.code == code; }
+  bool is(typename E::Code code) const { return error_ && error_->code == code; }
 
  private:
-  bool failed_ = false;
-  E error_{};
+  std::optional<E> error_;
 };
 
 using Status = Result<void>;

@@ -105,6 +105,8 @@ const SettingRow* find_setting(SettingTable table, std::string_view name) {
   const SettingRow* family = nullptr;
   for (const auto& row : table) {
     if (row.name == name) return &row;
+  }
+  for (const auto& row : table) {
     if (is_family(row) && name.starts_with(beginning_of(row))) family = &row;
   }
   return family;

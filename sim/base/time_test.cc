@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "sim/base/timestamp_text.h"
+
 namespace logquake {
 namespace {
 
@@ -26,6 +28,13 @@ TEST(Duration, RefusesWhatIsNone) {
                            "10000000h", "0.5ns"}) {
     EXPECT_TRUE(parse_duration(text).is(ErrorCode::invalid_argument)) << text;
   }
+}
+
+TEST(TimestampText, PadsItsFieldsAndCutsTheFraction) {
+  EXPECT_EQ(timestamp_text({987, 1, 31, 9, 5, 0, 12'999'999}, 3), "0987-01-31 09:05:00.012");
+  EXPECT_EQ(timestamp_text({0, 0, 0, 0, 0, 0, 1}, 9), "0000-00-00 00:00:00.000000001");
+  EXPECT_EQ(timestamp_text({12345, 12, 1, 23, 59, 59, 5}, 0), "12345-12-01 23:59:59");
+  EXPECT_EQ(timestamp_text({-1, 1, 1, 0, 0, 0, 0}, 1), "-001-01-01 00:00:00.0");
 }
 
 }  // namespace

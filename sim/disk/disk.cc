@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 #include "sim/disk/disk_faults.h"
 #include "sim/disk/inode.h"
 #include "sim/disk/power_loss.h"
@@ -65,7 +66,7 @@ Status File::write(std::int64_t offset, ByteView bytes) {
 
 Status File::append(ByteView bytes) { return disk_->write(*inode_, size(), bytes); }
 
-Result<Bytes> File::read(std::int64_t offset, std::int64_t length) const {
+LOGQUAKE_HOT Result<Bytes> File::read(std::int64_t offset, std::int64_t length) const {
   return std::as_const(*disk_).read(*inode_, offset, length);
 }
 
@@ -93,7 +94,7 @@ Disk::~Disk() = default;
 
 bool Disk::is_dead() const { return scheduler_.is_current_task_dead(); }
 
-void Disk::apply(Names& names, const NameChange& change) {
+LOGQUAKE_HOT void Disk::apply(Names& names, const NameChange& change) {
   switch (change.kind) {
     case NameChange::Kind::create:
       names[change.path] = change.inode;
@@ -101,10 +102,13 @@ void Disk::apply(Names& names, const NameChange& change) {
     case NameChange::Kind::remove:
       names.erase(change.path);
       break;
-    case NameChange::Kind::rename:
-      names.erase(change.path);
-      names[change.to] = change.inode;
+    case NameChange::Kind::rename: {  // Mostly "x.tmp" replaces "x", which is the entry before it.
+      auto next = names.find(change.path);
+      if (next != names.end()) next = names.erase(next);
+      if (next != names.begin() && std::prev(next)->first == change.to) --next;
+      names.insert_or_assign(next, change.to, change.inode);
       break;
+    }
   }
 }
 
@@ -120,7 +124,7 @@ void Disk::commit_journal(std::size_t count) {
   journal_start_ += count;
 }
 
-Result<File> Disk::open(std::string_view path, Open mode) {
+LOGQUAKE_HOT Result<File> Disk::open(std::string_view path, Open mode) {
   if (is_dead()) return ErrorCode::killed;
   const auto found = names_.find(path);
   if (found != names_.end()) {
@@ -183,7 +187,7 @@ Status Disk::remove_folder(std::string_view folder) {
   return {};
 }
 
-Status Disk::write(detail::Inode& inode, std::int64_t offset, ByteView bytes) {
+LOGQUAKE_HOT Status Disk::write(detail::Inode& inode, std::int64_t offset, ByteView bytes) {
   if (is_dead()) return ErrorCode::killed;
   if (offset < 0)
     return Error{ErrorCode::invalid_argument, format("write {} at {}", inode.path, offset)};

@@ -42,6 +42,11 @@ void FileBytes::write(std::int64_t offset, ByteView bytes) {
   }
   if (bytes.empty()) return;
   if (offset == size()) {  // most writes, and nothing needs to be zeroed first
+    // Most logs of a run stay small. Growing fourfold copies them a third as much as doubling.
+    constexpr std::size_t small_file = 256 << 10;
+    if (const auto needed = tail_.size() + bytes.size();
+        needed > tail_.capacity() && needed < small_file && !tail_.empty())
+      tail_.reserve(4 * needed);
     tail_.insert(tail_.end(), bytes.begin(), bytes.end());
   } else {
     if (const auto end = offset + std::ssize(bytes); size() < end) resize(end);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 #include "sim/schedule/blocking.h"
 #include "sim/schedule/scheduler.h"
 #include "sim/simulation.h"
@@ -120,7 +121,7 @@ Task* Network::deliver(void* network, Event& event) {
   return self.datagrams_.deliver(static_cast<detail::InFlightDatagram&>(event));
 }
 
-Task* Network::deliver_to(Pipe& pipe) {
+LOGQUAKE_HOT Task* Network::deliver_to(Pipe& pipe) {
   __builtin_prefetch(pipe.receiver->out->link);  // its answer goes there
   Message* next = pipes_.take(pipe);
   if (next == nullptr) return nullptr;
@@ -278,7 +279,7 @@ inline Result<Payload> Network::hand_over(Message& message) {
   return payload;
 }
 
-Result<Payload> Network::receive(Socket& socket, Duration timeout) {
+LOGQUAKE_HOT Result<Payload> Network::receive(Socket& socket, Duration timeout) {
   if (!scheduler_.may_block()) return ErrorCode::killed;
   const std::int64_t deadline = socket.node->deadline(timeout);
   LOGQUAKE_CHECK(!socket.is_received_from, "two tasks receive from one connection");

@@ -43,9 +43,12 @@ inline bool Scheduler::holds_back(const Task& task) const {
   return strategy_.kind != Strategy::Kind::fifo && task.node->is_held_back();
 }
 
-inline std::int64_t Scheduler::held_back(Task& task) {
+[[gnu::always_inline]] inline std::int64_t Scheduler::held_back(Task& task) {
   if (!holds_back(task)) return 0;
-  return strategy_.hold(seed_, task.name_hash, task.occurrence++).count();
+  const auto occurrence = task.occurrence++;
+  if (strategy_.kind == Strategy::Kind::random && Strategy::lets_run(task.draws.at(occurrence)))
+    return 0;
+  return strategy_.hold(seed_, task.name_hash, occurrence).count();
 }
 
 [[gnu::always_inline]] inline Task* Scheduler::unpark_into(Task& task) {

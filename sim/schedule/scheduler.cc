@@ -6,6 +6,7 @@
 
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 #include "sim/node.h"
 #include "sim/schedule/blocking.h"
 #include "sim/schedule/never.h"
@@ -48,6 +49,7 @@ Task& Scheduler::spawn(Node& node, std::string name, std::uint64_t name_hash,
   task.node = &node;
   task.name = std::move(name);
   task.name_hash = name_hash;
+  task.draws = {seed_, name_hash};
   task.body = std::move(body);
   task.is_main = is_main;
   task.cause = current_ != nullptr ? current_->cause : EventId{};
@@ -103,6 +105,8 @@ void Scheduler::finish(Task& task) {
 // Cache misses are most of what an event costs, and the wheel knows what comes soon: its task and
 // the stack on which it goes on are fetched while this event is handled.
 [[gnu::always_inline]] inline void Scheduler::prefetch_next() const {
+  constexpr std::int64_t fits_in_cache = 512;  // queued events
+  if (wheel_.size() < fits_in_cache) return;
   const Event* soon = wheel_.hint();
   if (soon == nullptr) return;
   const auto* bytes = reinterpret_cast<const std::byte*>(soon);
@@ -211,7 +215,7 @@ void Scheduler::unpark(Task& task) {
   wheel_.push(task.wake, now_ + held_back(task));
 }
 
-void Scheduler::yield(std::uint64_t site_hash) {
+LOGQUAKE_HOT void Scheduler::yield(std::uint64_t site_hash) {
   if (holds_.any()) [[unlikely]]
     holds_.keep(*this, site_hash);
   Task& self = *current_;

@@ -26,7 +26,7 @@ Duration Strategy::hold(std::uint64_t seed, std::uint64_t task_hash,
       return Duration::zero();
     case Kind::random: {
       const auto value = keyed_value(seed, task_hash, occurrence);
-      if ((value & 7) != 0) return Duration::zero();
+      if (lets_run(value)) return Duration::zero();
       return share_of(slack, mix64(value));
     }
     case Kind::pct: {

@@ -26,6 +26,8 @@ struct Strategy {
   Duration hold(std::uint64_t seed, std::uint64_t task_hash, std::uint64_t occurrence) const;
   /// Whether the tasks of this node may be held back. The others' luck is the same either way.
   bool concerns(std::string_view node) const;
+  /// Whether `random` lets a task run at once, given its draw for this occurrence.
+  static constexpr bool lets_run(std::uint64_t draw) { return (draw & 7) != 0; }
   bool operator==(const Strategy&) const = default;
 };
 

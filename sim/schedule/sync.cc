@@ -1,5 +1,6 @@
 #include "sim/schedule/sync.h"
 
+#include "sim/base/hot.h"
 #include "sim/schedule/blocking.h"
 #include "sim/schedule/scheduler.h"
 
@@ -11,7 +12,7 @@ WaitQueue::~WaitQueue() {
     leave(*first_);  // whoever still waits here has only its death to wait for
 }
 
-bool WaitQueue::wait(Node& node, Duration timeout, std::string_view what) {
+LOGQUAKE_HOT bool WaitQueue::wait(Node& node, Duration timeout, std::string_view what) {
   if (!node.scheduler_.may_block()) return false;
   return wait_until(node.scheduler_, node.deadline(timeout), what);
 }
@@ -23,8 +24,19 @@ void WaitQueue::wake_one() {
   task.scheduler->unpark(task);
 }
 
+namespace {
+
+// Apart from wake_all(), so that an empty queue costs no stack frame.
+LOGQUAKE_HOT void wake_each(WaitQueue& queue, Task* const& first) {
+  do {
+    queue.wake_one();
+  } while (first != nullptr);
+}
+
+}  // namespace
+
 void WaitQueue::wake_all() {
-  while (first_ != nullptr) wake_one();
+  if (first_ != nullptr) wake_each(*this, first_);
 }
 
 }  // namespace detail

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/random.h"
 #include "sim/schedule/fiber.h"
 #include "sim/schedule/timing_wheel.h"
 #include "sim/trace/fact.h"
@@ -58,6 +59,7 @@ struct alignas(64) Task {
 
   Scheduler* scheduler = nullptr;
   std::uint64_t occurrence = 0;      // of wake-ups: what schedules are keyed by
+  KeyedStream draws{0, 0};           // of the `random` strategy
   Task* sibling_previous = nullptr;  // the node's tasks, in the order of their spawning
   Task* sibling_next = nullptr;
   Task* deferred_next = nullptr;

@@ -121,7 +121,8 @@ class TimingWheel {
 
   std::size_t first_place() const {
     const auto word = static_cast<std::size_t>(std::countr_zero(occupied_words_));
-    return word * 64 + static_cast<std::size_t>(std::countr_zero(occupied_[word]));
+    // The word is never zero; std::countr_zero() would test that.
+    return word * 64 + static_cast<unsigned>(__builtin_ctzll(occupied_[word]));
   }
   void mark_empty(std::size_t place) {
     auto& word = occupied_[place / 64];

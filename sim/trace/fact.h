@@ -157,6 +157,7 @@ class TraceEvent {
   const Fact* as() const {
     if (type->kind_hash != fact_type<Fact>.kind_hash) return nullptr;
     was_read = true;
+    if (fact == nullptr) __builtin_unreachable();  // saves the caller its test
     return static_cast<const Fact*>(fact);
   }
   std::string_view kind() const { return type->kind; }

@@ -80,7 +80,8 @@ class SharedView {
 
   void feed(const TraceEvent& event) {
     if (event.trace != nullptr) {
-      if (!has_begun_) join(*event.trace);
+      if (!has_begun_) [[unlikely]]
+        join(*event.trace);
       if (std::exchange(common_->last, event.id) == event.id) return;
     }
     for (const auto& [owner, preview] : common_->previews) {
@@ -96,7 +97,7 @@ class SharedView {
     }
   }
 
-  void join(Trace& trace) {
+  [[gnu::noinline]] void join(Trace& trace) {
     has_begun_ = true;
     for (const auto& each : trace.views_) {
       const auto* same = std::any_cast<std::shared_ptr<Common>>(&each);

@@ -4,6 +4,7 @@
 
 #include "sim/simulation.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::sim {
 namespace {
@@ -105,6 +106,23 @@ TEST(SharedView, LeavesACopyBehind) {
   simulation.record(Paid{4});
 
   EXPECT_EQ(copy->sum, 3);
+}
+
+TEST(KindFilter, SkipsOnlyTheKindsThatItsOwnFunctionIgnores) {
+  KindFilter reading;
+  KindFilter ignoring;
+  Balance balance;
+  int ignored = 0;
+  Simulation simulation;
+  simulation.trace().subscribe_selective([&](const TraceEvent& event) {
+    reading.pass(event, [&] { balance.on_fact(event); });
+    ignoring.pass(event, [&] { ++ignored; });
+  });
+
+  for (int amount = 1; amount <= 3; ++amount) simulation.record(Paid{amount});
+
+  EXPECT_EQ(balance.sum, 6);
+  EXPECT_EQ(ignored, 1);
 }
 
 }  // namespace
