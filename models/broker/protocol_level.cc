@@ -25,7 +25,7 @@ std::optional<ProtocolLevel> ProtocolLevel::of(std::string_view text) {
   for (const auto& release : releases) {
     if (text.size() < 3 || text[0] - '0' != release.major || text[2] - '0' != release.minor)
       continue;
-    const auto name = format("{}.{}", release.major, release.minor);
+    const std::string name{text[0], '.', text[2]};
     if (text == name || text.starts_with(name + ".")) return release;
     for (int step = release.step; step >= 0; --step) {
       if (text == format("{}-IV{}", name, step))

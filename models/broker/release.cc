@@ -2,14 +2,19 @@
 
 #include <algorithm>
 
+#include "sim/base/hot.h"
+
 namespace logquake::kafka {
 
 const Release::Api* Release::api(ApiKey key) const {
+  // The frequent keys come first, without a gap.
+  if (const auto at = static_cast<std::size_t>(key); at < apis.size() && apis[at].key == key)
+    return &apis[at];
   const auto found = std::ranges::find(apis, key, &Api::key);
   return found == apis.end() ? nullptr : &*found;
 }
 
-std::optional<ApiRange> Release::handled_versions(ApiKey key) const {
+LOGQUAKE_HOT std::optional<ApiRange> Release::handled_versions(ApiKey key) const {
   const Api* offered = api(key);
   const ApiRange* implemented = range_of(key);
   if (offered == nullptr || implemented == nullptr) return std::nullopt;

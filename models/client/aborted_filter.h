@@ -12,7 +12,8 @@ namespace logquake::kafka {
 class AbortedFilter {
  public:
   explicit AbortedFilter(const FetchPartitionResult& fetched) {
-    if (fetched.aborted_transactions) aborted_ = *fetched.aborted_transactions;
+    // A copy assignment makes GCC 12 warn of a null pointer once it is inlined.
+    if (fetched.aborted_transactions) aborted_ = std::vector(*fetched.aborted_transactions);
   }
 
   /// Whether the application must not see the batch. Ask for every batch of the response, in order.

@@ -6,6 +6,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 namespace {
@@ -27,7 +28,8 @@ bool Accumulator::begins_batch(const TopicPartition& partition, const Record& re
          last.bytes + bytes_in_batch(last, record) > config_.batch_size;
 }
 
-bool Accumulator::has_room(const TopicPartition& partition, const Record& record) const {
+LOGQUAKE_HOT bool Accumulator::has_room(const TopicPartition& partition,
+                                        const Record& record) const {
   if (!begins_batch(partition, record)) return true;
   const auto alone = header_bytes + bytes_in_batch({}, record);
   return used_ + std::max<std::int64_t>(config_.batch_size, alone) <= config_.buffer_memory;
@@ -61,8 +63,8 @@ std::int64_t Accumulator::compressed(const ProducerBatch& batch) const {
          batch.plain_bytes;
 }
 
-std::int64_t Accumulator::append(SendId send, const TopicPartition& partition, Record record,
-                                 Instant now) {
+LOGQUAKE_HOT std::int64_t Accumulator::append(SendId send, const TopicPartition& partition,
+                                              Record record, Instant now) {
   auto& queue = queues_[partition].batches;
   auto* batch = queue.empty() ? nullptr : &batches_.at(queue.back());
   if (batch && (batch->was_sent() || batch->is_full)) batch = nullptr;
@@ -87,8 +89,8 @@ bool Accumulator::backs_off(const ProducerBatch& batch, LeaderEpoch epoch, Insta
   return batch.was_sent() && now < batch.not_before && epoch <= batch.sent_to_epoch;
 }
 
-std::optional<Instant> Accumulator::ready_at(const std::vector<LedPartition>& led,
-                                             Instant now) const {
+LOGQUAKE_HOT std::optional<Instant> Accumulator::ready_at(const std::vector<LedPartition>& led,
+                                                          Instant now) const {
   std::optional<Instant> earliest;
   for (const auto& each : led) {
     const auto queue = queues_.find(each.partition);
@@ -110,8 +112,9 @@ std::optional<Instant> Accumulator::ready_at(const std::vector<LedPartition>& le
   return earliest;
 }
 
-std::vector<BatchId> Accumulator::drain(BrokerId broker, const std::vector<LedPartition>& led,
-                                        Instant now) {
+LOGQUAKE_HOT std::vector<BatchId> Accumulator::drain(BrokerId broker,
+                                                     const std::vector<LedPartition>& led,
+                                                     Instant now) {
   std::vector<BatchId> drained;
   settle();
   if (needs_identity() || led.empty()) return drained;
@@ -152,18 +155,20 @@ const ProducerBatch* Accumulator::find(BatchId batch) const {
   return found == batches_.end() ? nullptr : &found->second;
 }
 
-AccumulatorEffects Accumulator::on_success(BatchId id, Offset base_offset,
-                                           Timestamp log_append_time) {
+LOGQUAKE_HOT AccumulatorEffects Accumulator::on_success(BatchId id, Offset base_offset,
+                                                        Timestamp log_append_time) {
   AccumulatorEffects effects;
   const auto* batch = find(id);
   if (!batch) return effects;  // it expired meanwhile
   if (config_.enable_idempotence) sequences_.on_acknowledged(*batch, base_offset);
+  effects.done.reserve(batch->sends.size());
   for (std::size_t i = 0; i < batch->sends.size(); ++i) {
-    SendDone done{batch->sends[i], batch->partition};
+    auto& done = effects.done.emplace_back();
+    done.send = batch->sends[i];
+    done.partition = batch->partition;
     if (base_offset >= Offset{0}) done.offset = base_offset + static_cast<std::int64_t>(i);
     done.timestamp =
         log_append_time == no_timestamp ? batch->records[i].timestamp : log_append_time;
-    effects.done.push_back(std::move(done));
   }
   finish(id);
   settle();
@@ -332,9 +337,7 @@ AccumulatorEffects Accumulator::abort(ErrorCode error, const std::string& messag
 
 std::vector<TopicPartition> Accumulator::waiting() const {
   std::vector<TopicPartition> partitions;
-  for (const auto& [partition, queue] : queues_) {
-    if (!queue.batches.empty()) partitions.push_back(partition);
-  }
+  for_each_waiting([&](const TopicPartition& partition) { partitions.push_back(partition); });
   return partitions;
 }
 

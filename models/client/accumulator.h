@@ -84,6 +84,12 @@ class Accumulator {
   bool is_empty() const { return batches_.empty(); }
   /// The partitions with queued batches.
   std::vector<TopicPartition> waiting() const;
+  template <class Visit>
+  void for_each_waiting(Visit visit) const {
+    for (const auto& [partition, queue] : queues_) {
+      if (!queue.batches.empty()) visit(partition);
+    }
+  }
   std::int64_t queued_batches(const TopicPartition& partition) const;
   /// A waiting send() makes everything ready (memory is exhausted).
   void set_exhausted(bool is_exhausted) { is_exhausted_ = is_exhausted; }

@@ -23,7 +23,7 @@ ClusterClient::ClusterClient(sim::Node& node, const ClientConfig& config)
       refreshed_(node, "metadata") {}
 
 Channel& ClusterClient::channel(const sim::Address& address, std::string_view purpose) {
-  auto& slot = channels_[{address, std::string(purpose)}];
+  auto& slot = channels_.of(address, purpose);
   if (!slot) {
     Channel::Options options{address, config_.client_id};
     options.reconnect_backoff = config_.reconnect_backoff;
@@ -34,7 +34,7 @@ Channel& ClusterClient::channel(const sim::Address& address, std::string_view pu
 }
 
 Channel* ClusterClient::channel(BrokerId broker, std::string_view purpose) {
-  const auto address = metadata_.address(broker);
+  const auto* address = metadata_.find_address(broker);
   return address ? &channel(*address, purpose) : nullptr;
 }
 

@@ -130,6 +130,8 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
                                      const std::vector<TopicPartition>& partitions) const;
   /// What is to be fetched there now: what it leads, or what leaders have sent us to it for.
   std::vector<TopicPartition> fetched_from(BrokerId broker) const;
+  bool fetches_from(BrokerId broker) const;
+  bool is_fetched_from(BrokerId broker, const TopicPartition& partition) const;
   /// Whether the answer is about where to read, and no more.
   bool is_sent_elsewhere(BrokerId broker, const TopicPartition& partition,
                          const FetchPartitionResult& result);

@@ -10,6 +10,8 @@
 #include "models/protocol/milliseconds.h"
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
+#include "sim/base/small_vector.h"
 
 namespace logquake::kafka {
 namespace {
@@ -131,13 +133,24 @@ std::vector<TopicPartition> ConsumerCore::led_by(
   return led;
 }
 
-std::vector<TopicPartition> ConsumerCore::fetched_from(BrokerId broker) const {
-  auto partitions = positions_.fetchable();
-  std::erase_if(partitions, [&](const TopicPartition& partition) {
-    const auto leader = cluster_.metadata().leader(partition);
-    return !leader || read_replicas_.of(partition).value_or(leader->leader_id) != broker;
+LOGQUAKE_HOT std::vector<TopicPartition> ConsumerCore::fetched_from(BrokerId broker) const {
+  std::vector<TopicPartition> partitions;
+  positions_.for_each_fetchable([&](const TopicPartition& partition) {
+    if (is_fetched_from(broker, partition)) partitions.push_back(partition);
   });
   return partitions;
+}
+
+LOGQUAKE_HOT bool ConsumerCore::fetches_from(BrokerId broker) const {
+  bool any = false;
+  positions_.for_each_fetchable(
+      [&](const TopicPartition& partition) { any = any || is_fetched_from(broker, partition); });
+  return any;
+}
+
+bool ConsumerCore::is_fetched_from(BrokerId broker, const TopicPartition& partition) const {
+  const auto leader = cluster_.metadata().leader(partition);
+  return leader && read_replicas_.of(partition).value_or(leader->leader_id) == broker;
 }
 
 bool ConsumerCore::is_sent_elsewhere(BrokerId broker, const TopicPartition& partition,
@@ -162,9 +175,10 @@ void ConsumerCore::fetch_from(Link& link) {
   while (!is_closed_) {
     if (read_replicas_.drop_stale(cluster_.metadata(), node_.now())) wake();
     const bool has_work =
-        !led_by(link.broker, positions_.in_phase(Phase::needs_reset)).empty() ||
-        !led_by(link.broker, positions_.in_phase(Phase::needs_validation)).empty() ||
-        (!has_news_ && !fetched_from(link.broker).empty());
+        (!positions_.are_all_fetching() &&
+         (!led_by(link.broker, positions_.in_phase(Phase::needs_reset)).empty() ||
+          !led_by(link.broker, positions_.in_phase(Phase::needs_validation)).empty())) ||
+        (!has_news_ && fetches_from(link.broker));
     if (!has_work) {
       link.work.wait();
       continue;
@@ -178,8 +192,11 @@ void ConsumerCore::fetch_from(Link& link) {
       node_.sleep_for(std::max(retry_at - node_.now(), Duration(1)));
       continue;
     }
-    auto done = reset_positions(link.broker, *channel);
-    if (done && !*done) done = validate_positions(link.broker, *channel);
+    std::optional done = false;
+    if (!positions_.are_all_fetching()) {
+      done = reset_positions(link.broker, *channel);
+      if (done && !*done) done = validate_positions(link.broker, *channel);
+    }
     if (done && !*done) done = fetch(link, *channel);
     if (is_closed_) return;
     tell_changes();
@@ -248,7 +265,7 @@ std::optional<bool> ConsumerCore::validate_positions(BrokerId broker, Channel& c
   return failed ? std::nullopt : std::optional(true);
 }
 
-std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
+LOGQUAKE_HOT std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
   const auto partitions = fetched_from(link.broker);
   if (has_news_ || partitions.empty()) return false;
   FetchRequest request;
@@ -257,9 +274,9 @@ std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
   request.max_bytes = config_.fetch_max_bytes;
   request.rack_id = config_.rack;
   if (config_.reads_committed) request.isolation_level = IsolationLevel::read_committed;
-  std::vector<Offset> asked;  // in the order of `partitions`, which is sorted
+  SmallVector<Offset, 8> asked;  // in the order of `partitions`, which is sorted
   std::vector<FetchSessionHandler::Wanted> wanted;
-  asked.reserve(partitions.size());
+
   wanted.reserve(partitions.size());
   for (const auto& name : partitions) {
     const auto position = *positions_.position(name);

@@ -6,6 +6,7 @@
 #include "models/client/aborted_filter.h"
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 
@@ -138,10 +139,7 @@ void ConsumerPositions::set_paused(const TopicPartition& name, bool paused) {
 
 std::vector<TopicPartition> ConsumerPositions::fetchable() const {
   std::vector<TopicPartition> names;
-  for (const auto& [name, partition] : partitions_) {
-    const bool has_room = partition.buffer.empty() && !partition.is_paused;
-    if (partition.phase == Phase::fetching && has_room) names.push_back(name);
-  }
+  for_each_fetchable([&](const TopicPartition& name) { names.push_back(name); });
   return names;
 }
 
@@ -182,8 +180,8 @@ ConsumerPositions::FetchEffects ConsumerPositions::on_fetched(const TopicPartiti
   return {false, true};
 }
 
-void ConsumerPositions::fill(const TopicPartition& name, Partition& partition,
-                             const FetchPartitionResult& fetched) {
+LOGQUAKE_HOT void ConsumerPositions::fill(const TopicPartition& name, Partition& partition,
+                                          const FetchPartitionResult& fetched) {
   const auto batches = wire::split(fetched.records.view());
   AbortedFilter aborted(fetched);
   if (!batches) {
@@ -230,7 +228,7 @@ bool ConsumerPositions::has_records() const {
   });
 }
 
-std::vector<ConsumerRecord> ConsumerPositions::take(std::int32_t most) {
+LOGQUAKE_HOT std::vector<ConsumerRecord> ConsumerPositions::take(std::int32_t most) {
   std::vector<ConsumerRecord> taken;
   auto at = last_taken_ ? partitions_.upper_bound(*last_taken_) : partitions_.begin();
   for (auto left = partitions_.size(); left > 0; --left, ++at) {

@@ -2,6 +2,7 @@
 // over. Pure. Source: K-CON-6, 7, 11, 12; K-LOG-6, K-LOG-10.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -78,6 +79,17 @@ class ConsumerPositions {
   void set_paused(const TopicPartition& partition, bool paused);
   /// Partitions to be fetched: positioned and with nothing left in the buffer.
   std::vector<TopicPartition> fetchable() const;
+  bool are_all_fetching() const {
+    return std::ranges::all_of(
+        partitions_, [](const auto& each) { return each.second.phase == Phase::fetching; });
+  }
+  template <class Visit>
+  void for_each_fetchable(Visit visit) const {
+    for (const auto& [name, partition] : partitions_) {
+      const bool has_room = partition.buffer.empty() && !partition.is_paused;
+      if (partition.phase == Phase::fetching && has_room) visit(name);
+    }
+  }
   /// Takes a fetched partition in; dropped unless it was fetched from the current position
   /// (K-CON-11). What it says besides records: whether metadata is out of date, and whether to wait
   /// before the next.

@@ -10,6 +10,7 @@
 #include "models/groups/sticky_assignor.h"
 #include "models/protocol/consumer_protocol.h"
 #include "sim/base/check.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 namespace {
@@ -186,7 +187,7 @@ void ConsumerCore::start_reading(const std::vector<TopicPartition>& assigned,
   wake();
 }
 
-std::map<std::string, std::int32_t> ConsumerCore::partition_counts(
+LOGQUAKE_HOT std::map<std::string, std::int32_t> ConsumerCore::partition_counts(
     const std::set<std::string>& topics) const {
   std::map<std::string, std::int32_t> counts;
   for (const auto& topic : topics) {

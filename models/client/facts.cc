@@ -20,8 +20,12 @@ std::string of_consumer(const std::string& client) {
 }  // namespace
 
 std::int64_t digest_of(const std::optional<Bytes>& bytes) {
+  return bytes ? digest_of_view(*bytes) : 0;
+}
+
+std::int64_t digest_of_view(const std::optional<ByteView>& bytes) {
   if (!bytes) return 0;
-  const auto digest = static_cast<std::int64_t>(hash64(ByteView(*bytes)));
+  const auto digest = static_cast<std::int64_t>(hash64(*bytes));
   return digest == 0 ? 1 : digest;
 }
 

@@ -18,6 +18,7 @@ namespace logquake::kafka::client {
 
 /// A digest of bytes that may be absent: zero for "null", never zero for bytes.
 std::int64_t digest_of(const std::optional<Bytes>& bytes);
+std::int64_t digest_of_view(const std::optional<ByteView>& bytes);
 
 /// A producer came to life. Its event's number is the `session` of its records.
 struct ProducerStarted {

@@ -41,6 +41,11 @@ class MetadataCache {
   /// What the last answer said of the topic: NONE, or why it is unusable.
   ErrorCode topic_error(const std::string& topic) const;
   std::optional<sim::Address> address(BrokerId broker) const;
+  /// Valid until the next update; null for an unknown broker.
+  const sim::Address* find_address(BrokerId broker) const {
+    const auto found = brokers_.find(broker);
+    return found == brokers_.end() ? nullptr : &found->second;
+  }
   std::vector<BrokerId> brokers() const;
   BrokerId controller() const { return controller_; }
   /// Whether the last answer left a wanted topic without a leader somewhere, or with an error.

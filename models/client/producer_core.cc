@@ -12,6 +12,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 
@@ -173,8 +174,8 @@ std::int32_t ProducerCore::choose_partition(const std::string& topic, const Reco
   return sticky_.partition_for(topic, count, available, between_batches);
 }
 
-Outcome<> ProducerCore::await_room(const TopicPartition& partition, const Record& record,
-                                   Instant deadline) {
+LOGQUAKE_HOT Outcome<> ProducerCore::await_room(const TopicPartition& partition,
+                                                const Record& record, Instant deadline) {
   const auto has_room = [&] { return is_closed_ || accumulator_.has_room(partition, record); };
   if (has_room()) return {};
   accumulator_.set_exhausted(++waiting_for_room_ > 0);
@@ -311,19 +312,19 @@ void ProducerCore::keep_expiring() {
   }
 }
 
-std::vector<LedPartition> ProducerCore::led_by(BrokerId broker) const {
+LOGQUAKE_HOT std::vector<LedPartition> ProducerCore::led_by(BrokerId broker) const {
   std::vector<LedPartition> led;
-  for (const auto& partition : accumulator_.waiting()) {
+  accumulator_.for_each_waiting([&](const TopicPartition& partition) {
     const auto leader = cluster_.metadata().leader(partition);
-    if (transactions_ && !transactions_->may_send(partition)) continue;
+    if (transactions_ && !transactions_->may_send(partition)) return;
     if (leader && leader->leader_id == broker) led.push_back({partition, leader->leader_epoch});
-  }
+  });
   return led;
 }
 
 void ProducerCore::send_to(Link& link) {
   while (!is_closed_) {
-    const auto led = led_by(link.broker);
+    auto led = led_by(link.broker);
     const auto ready = accumulator_.ready_at(led, node_.now());
     if (!ready || static_cast<std::int32_t>(link.in_flight.size()) >= config_.max_in_flight ||
         accumulator_.needs_identity()) {
@@ -335,6 +336,7 @@ void ProducerCore::send_to(Link& link) {
       continue;
     }
     auto* channel = cluster_.channel(link.broker, "data");
+    const bool was_connected = channel && channel->is_connected();
     if (!channel || !channel->connect()) {
       cluster_.request_refresh();
       const auto retry_at =
@@ -343,7 +345,8 @@ void ProducerCore::send_to(Link& link) {
       continue;
     }
     // Connecting took time: look again at who leads what.
-    const auto drained = accumulator_.drain(link.broker, led_by(link.broker), node_.now());
+    if (!was_connected) led = led_by(link.broker);
+    const auto drained = accumulator_.drain(link.broker, led, node_.now());
     if (drained.empty()) {
       link.work.wait(config_.client.retry_backoff);
     } else {
@@ -359,17 +362,17 @@ ProduceRequest ProducerCore::request_of(const std::vector<BatchId>& batches) con
   request.timeout_ms = milliseconds(config_.client.request_timeout);
   for (const auto id : batches) {
     const auto& batch = *accumulator_.find(id);
-    auto encoded = wire::make_batch(batch.records);
-    encoded.header.compression = config_.compression;
-    encoded.header.is_transactional = transactions_ != nullptr;
-    encoded.header.producer_id = batch.producer_id;
-    encoded.header.producer_epoch = batch.producer_epoch;
-    encoded.header.base_sequence = batch.base_sequence;
+    wire::BatchHeader header;
+    header.compression = config_.compression;
+    header.is_transactional = transactions_ != nullptr;
+    header.producer_id = batch.producer_id;
+    header.producer_epoch = batch.producer_epoch;
+    header.base_sequence = batch.base_sequence;
     if (request.topic_data.empty() || request.topic_data.back().name != batch.partition.topic) {
-      request.topic_data.push_back({batch.partition.topic, {}});
+      request.topic_data.emplace_back().name = batch.partition.topic;
     }
     request.topic_data.back().partition_data.push_back(
-        {batch.partition.partition, RecordData(wire::encode(encoded).value())});
+        {batch.partition.partition, RecordData(wire::encode_records(header, batch.records))});
   }
   return request;
 }
@@ -473,10 +476,10 @@ void ProducerCore::apply(const AccumulatorEffects& effects, ErrorCode error) {
   if (!effects.retried.empty()) wake_links();
 }
 
-void ProducerCore::finish(const SendDone& done) {
+LOGQUAKE_HOT void ProducerCore::finish(const SendDone& done) {
   const auto found = pending_.find(done.send);
   if (found == pending_.end()) return;
-  const auto state = found->second;
+  const auto state = std::move(found->second);
   pending_.erase(found);
   const auto& client = config_.client.client_id;
   if (done.error == ErrorCode::none) {

@@ -6,6 +6,7 @@
 #include "models/protocol/probes.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 
@@ -43,8 +44,8 @@ Status Channel::connect() {
   return last_failure_;
 }
 
-Result<CorrelationId> Channel::send_payload(ApiKey api_key, sim::Payload body, bool answered,
-                                            std::int16_t version) {
+LOGQUAKE_HOT Result<CorrelationId> Channel::send_payload(ApiKey api_key, sim::Payload body,
+                                                         bool answered, std::int16_t version) {
   if (!is_connected())
     return Error{ErrorCode::closed, format("send to {}: not connected", options_.address)};
   const auto id = next_id_;
@@ -59,7 +60,7 @@ Result<CorrelationId> Channel::send_payload(ApiKey api_key, sim::Payload body, b
   return id;
 }
 
-Result<sim::Payload> Channel::await_payload(CorrelationId id, Duration timeout) {
+LOGQUAKE_HOT Result<sim::Payload> Channel::await_payload(CorrelationId id, Duration timeout) {
   if (node_.buggify(early_timeout)) timeout /= 10;
   const auto deadline = deadline_after(node_.now(), timeout);
   while (true) {
@@ -67,10 +68,11 @@ Result<sim::Payload> Channel::await_payload(CorrelationId id, Duration timeout) 
     LOGQUAKE_CHECK(request != in_flight_.end(),
                    "an answer is awaited once, for a request that was sent");
     if (request->second.body || request->second.failure) {
-      InFlight done = std::move(request->second);
+      auto& done = request->second;
+      auto result = done.failure ? Result<sim::Payload>(*done.failure)
+                                 : Result<sim::Payload>(std::move(*done.body));
       in_flight_.erase(request);
-      if (done.failure) return *done.failure;
-      return std::move(*done.body);
+      return result;
     }
     const auto left = deadline - node_.now();
     if (left <= Duration::zero()) {

@@ -2,7 +2,6 @@
 // Source: K-WIRE-2, 3, 7, 11, 12; K-PRD-13 (a time-out closes the connection).
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -10,6 +9,7 @@
 #include "models/protocol/envelope.h"
 #include "models/protocol/ids.h"
 #include "sim/base/result.h"
+#include "sim/base/tail_map.h"
 #include "sim/base/time.h"
 #include "sim/network/connection.h"
 #include "sim/node.h"
@@ -50,7 +50,7 @@ class Channel {
   template <class Request>
   Result<typename Request::Response> call(Request request, Duration timeout) {
     if (auto status = connect(); !status) return status.error();
-    auto id = send(std::move(request));
+    auto id = send_payload(Request::api_key, sim::Payload(std::move(request)), true);
     if (!id) return id.error();
     return await<typename Request::Response>(*id, timeout);
   }
@@ -107,7 +107,7 @@ class Channel {
   sim::Signal changed_;
   bool is_connecting_ = false;
   bool is_receiving_ = false;  // one task receives for all that await
-  std::map<CorrelationId, InFlight> in_flight_;
+  TailMap<CorrelationId, InFlight> in_flight_;
   CorrelationId next_id_{0};
   Instant next_attempt_{};
   Duration backoff_{};

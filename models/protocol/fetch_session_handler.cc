@@ -4,10 +4,12 @@
 #include <limits>
 #include <utility>
 
+#include "sim/base/hot.h"
+
 namespace logquake::kafka {
 
-void FetchSessionHandler::want(const TopicPartition& id,
-                               const std::optional<FetchPartition>& partition) {
+LOGQUAKE_HOT void FetchSessionHandler::want(const TopicPartition& id,
+                                            const std::optional<FetchPartition>& partition) {
   const auto known = partitions_.find(id);
   if (known != partitions_.end()) return want(known, partition);
   if (partition) want(partitions_.try_emplace(id).first, partition);
@@ -29,7 +31,7 @@ void FetchSessionHandler::prepare(const std::vector<Wanted>& wanted, FetchReques
   for (const auto& now : wanted) {
     for (; known != partitions_.end() && known->first < *now.id; ++known) want(known, std::nullopt);
     if (known == partitions_.end() || known->first != *now.id)
-      known = partitions_.try_emplace(known, *now.id);
+      known = partitions_.try_emplace(*now.id).first;
     want(known++, now.partition);
   }
   for (; known != partitions_.end(); ++known) want(known, std::nullopt);
@@ -40,8 +42,9 @@ void FetchSessionHandler::prepare(FetchRequest& request) {
   request.session_id = id_;
   request.session_epoch = epoch_;
   if (is_incremental()) {
-    std::ranges::sort(
-        changed_, {}, [](const auto& at) -> const auto& { return at->first; });
+    if (changed_.size() > 1)
+      std::ranges::sort(
+          changed_, {}, [](const auto& at) -> const auto& { return at->first; });
     for (const auto at : changed_) name(at, request);
   } else {
     for (auto at = partitions_.begin(); at != partitions_.end();) {
@@ -55,10 +58,10 @@ void FetchSessionHandler::prepare(FetchRequest& request) {
 }
 
 /// Names what the last request did not say, and forgets the partition if nobody wants it.
-void FetchSessionHandler::name(Partitions::iterator at, FetchRequest& request) {
+LOGQUAKE_HOT void FetchSessionHandler::name(Partitions::iterator at, FetchRequest& request) {
   const auto entry_of = [&](auto& topics) -> auto& {
     if (topics.empty() || topics.back().topic != at->first.topic)
-      topics.push_back({.topic = at->first.topic, .partitions = {}});
+      topics.emplace_back().topic = at->first.topic;
     return topics.back().partitions;
   };
   Partition& partition = at->second;

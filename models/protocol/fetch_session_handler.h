@@ -10,6 +10,7 @@
 
 #include "models/protocol/fetch.h"
 #include "models/protocol/ids.h"
+#include "sim/base/cached_map.h"
 
 namespace logquake::kafka {
 
@@ -43,7 +44,7 @@ class FetchSessionHandler {
     std::optional<FetchPartition> wanted{};  // with the next one
     bool is_changed = false;
   };
-  using Partitions = std::map<TopicPartition, Partition>;
+  using Partitions = CachedMap<TopicPartition, Partition>;
   void want(Partitions::iterator at, const std::optional<FetchPartition>& partition);
   void name(Partitions::iterator at, FetchRequest& request);
 

@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "sim/base/id.h"
+#include "sim/base/same_text.h"
 
 namespace logquake::kafka {
 
@@ -39,7 +40,12 @@ inline constexpr std::int32_t no_authorized_operations = std::numeric_limits<std
 struct TopicPartition {
   std::string topic{};
   std::int32_t partition = 0;
-  auto operator<=>(const TopicPartition&) const = default;
+  bool operator==(const TopicPartition& other) const {
+    return partition == other.partition && same_text(topic, other.topic);
+  }
+  std::strong_ordering operator<=>(const TopicPartition& other) const {
+    return same_text(topic, other.topic) ? partition <=> other.partition : topic <=> other.topic;
+  }
 };
 std::string to_string(const TopicPartition& partition);
 /// Reads "orders-0"; nothing where the text is no partition's name.

@@ -24,5 +24,12 @@ TEST(Uuids, PrintAsThirtyTwoDigits) {
   EXPECT_TRUE(Uuid{}.is_none());
 }
 
+TEST(TopicPartition, IsNamedAtEveryLength) {
+  for (std::string topic; topic.size() < 20; topic += 'a') {
+    for (const int number : {0, 9, 10, 99, 100, -1, INT32_MIN})
+      EXPECT_EQ(to_string(TopicPartition{topic, number}), topic + "-" + std::to_string(number));
+  }
+}
+
 }  // namespace
 }  // namespace logquake::kafka

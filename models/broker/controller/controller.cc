@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/contains.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 
@@ -328,8 +329,9 @@ std::vector<std::string> Controller::deletable_topics() const {
 
 Orders& Controller::orders_of(OrdersOf& orders, BrokerId broker) const { return orders[broker]; }
 
-void Controller::add_leader_and_isr(OrdersOf& orders, BrokerId to, const TopicPartition& partition,
-                                    bool is_new) const {
+LOGQUAKE_HOT void Controller::add_leader_and_isr(OrdersOf& orders, BrokerId to,
+                                                 const TopicPartition& partition,
+                                                 bool is_new) const {
   const auto broker = brokers_.find(to);
   const LeaderAndIsr* known = state(partition);
   const Replicas* assigned = replicas(partition);
@@ -386,8 +388,9 @@ void Controller::add_live_brokers(OrdersOf& orders, BrokerId to) const {
   }
 }
 
-void Controller::add_metadata(OrdersOf& orders, BrokerId to, const TopicPartition& partition,
-                              bool is_deletion) const {
+LOGQUAKE_HOT void Controller::add_metadata(OrdersOf& orders, BrokerId to,
+                                           const TopicPartition& partition,
+                                           bool is_deletion) const {
   const LeaderAndIsr* known = state(partition);
   const Replicas* assigned = replicas(partition);
   if (!brokers_.contains(to) || known == nullptr || assigned == nullptr) return;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 namespace {
@@ -57,7 +58,7 @@ class RecordCheck {
   RecordCheck(const TopicConfig& config, WallTime now)
       : config_(config), now_(unix_milliseconds(now)) {}
 
-  void look_at(std::int32_t index, const Record& record) {
+  void look_at(std::int32_t index, const wire::RecordView& record) {
     largest_ = std::max(largest_, record.timestamp);
     if (config_.compacts() && !record.key) {
       refuse(ErrorCode::invalid_record, index, "a compacted topic needs a key");
@@ -103,30 +104,32 @@ ErrorCode check_request_shape(ByteView records) {
   return header->total_bytes() == records.size() ? ErrorCode::none : ErrorCode::invalid_record;
 }
 
-Result<wire::BatchHeader, AppendError> check_batch(ByteView records, const TopicConfig& config,
-                                                   WallTime now, AppendOrigin origin) {
+LOGQUAKE_HOT Result<wire::BatchHeader, AppendError> check_batch(ByteView records,
+                                                                const TopicConfig& config,
+                                                                WallTime now, AppendOrigin origin) {
   auto header = check_shape(records);
   if (!header) return header;
   const auto size = static_cast<std::int64_t>(records.size());
   if (size > config.max_message_bytes) return too_large(size, config);
-  if (!wire::has_valid_crc(records))
-    return refused(ErrorCode::corrupt_message, "the checksum is wrong");
+  const wire::BatchView batch{*header, records};
+  if (!wire::is_intact(batch)) return refused(ErrorCode::corrupt_message, "the checksum is wrong");
   if (header->record_count <= 0 || header->record_count != header->last_offset_delta + 1) {
     return refused(ErrorCode::invalid_record,
                    logquake::format("{} records for a last offset delta of {}",
                                     header->record_count, header->last_offset_delta));
   }
-  auto batch = wire::decode(records);
-  if (!batch) return refused(ErrorCode::invalid_record, batch.error().message);
+  RecordCheck check(config, now);
+  std::int32_t index = 0;
+  const auto read =
+      wire::for_each_record(batch, [&](const auto& record) { check.look_at(index++, record); });
+  if (!read) return refused(ErrorCode::invalid_record, read.error().message);
   if (header->is_control && origin == AppendOrigin::client) {
     return refused(ErrorCode::invalid_record, "a control batch from a client");
   }
   if (header->has_producer() && header->base_sequence < 0 && !header->is_control) {
     return refused(ErrorCode::invalid_record, "a producer without a sequence");
   }
-  RecordCheck check(config, now);
-  for (std::int32_t index = 0; const auto& record : batch->records)
-    check.look_at(index++, record.record);
+
   header->max_timestamp = check.largest_timestamp();
   if (check.found_any()) return std::move(check).error();
   if (config.stamps_append_time() &&

@@ -26,23 +26,17 @@ std::vector<std::string_view> lines_of(std::string_view text) {
   return lines;
 }
 
-void append_number(std::string& text, std::int64_t number) {
-  std::array<char, 24> digits{};
-  const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), number).ptr;
-  text.append(digits.data(), end);
-}
-
 }  // namespace
 
 std::string offsets_head(std::size_t count) { return logquake::format("0\n{}\n", count); }
 
 void append_offset(std::string& text, const TopicPartition& partition, Offset offset) {
-  text.append(partition.topic);
-  text.push_back(' ');
-  append_number(text, partition.partition);
-  text.push_back(' ');
-  append_number(text, offset.value());
-  text.push_back('\n');
+  std::array<char, 48> rest{' '};
+  auto* end = std::to_chars(&rest[1], &rest[16], partition.partition).ptr;
+  *end++ = ' ';
+  end = std::to_chars(end, &rest.back(), offset.value()).ptr;
+  *end++ = '\n';
+  text.append(partition.topic).append(rest.data(), static_cast<std::size_t>(end - rest.data()));
 }
 
 std::string offsets_text(const Offsets& offsets) {

@@ -5,6 +5,7 @@
 
 #include "models/broker/probes.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 namespace {
@@ -235,8 +236,11 @@ void DirectoryLogs::set_config(const std::string& topic, const TopicConfig& conf
 
 template <class Deed>
 Outcome<> DirectoryLogs::for_each_log(Deed deed) {
-  for (const auto& partition : partitions()) {  // the map may change while a deed blocks
-    Log* log = find(partition);
+  // Logs may come and go while a deed waits for the disk. Then they are looked up by name.
+  const auto generation = generation_;
+  auto next = logs_.begin();
+  for (const auto& partition : partitions()) {
+    Log* log = generation == generation_ ? (next++)->second.get() : find(partition);
     if (log == nullptr) continue;
     auto done = deed(*log);
     if (!done && directory_.is_offline()) return done;
@@ -262,8 +266,8 @@ Outcome<> DirectoryLogs::checkpoint_log_starts() {
   return write(log_starts_, &Log::log_start, "checkpoint the log starts");
 }
 
-Outcome<> DirectoryLogs::write(Checkpoint& checkpoint, Offset (Log::*offset)() const,
-                               std::string_view what) {
+LOGQUAKE_HOT Outcome<> DirectoryLogs::write(Checkpoint& checkpoint, Offset (Log::*offset)() const,
+                                            std::string_view what) {
   std::vector<Offset> offsets;
   offsets.reserve(logs_.size());
   for (const auto& [partition, log] : logs_) offsets.push_back(((*log).*offset)());

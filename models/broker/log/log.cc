@@ -9,6 +9,7 @@
 #include "models/broker/storage_facts.h"
 #include "models/broker/transaction_defects.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 namespace {
@@ -110,10 +111,12 @@ Result<Appended, AppendError> Log::append_checked(Bytes batch, const wire::Batch
   if (config_->stamps_append_time()) {
     append_time = unix_milliseconds(node().wall_clock());
     wire::set_max_timestamp(batch, wire::TimestampType::log_append_time, append_time);
-  } else if (wire::read_header(batch)->max_timestamp != header.max_timestamp) {
-    wire::set_max_timestamp(batch, wire::TimestampType::create_time, header.max_timestamp);
   }
-  const auto stored = wire::read_header(batch);
+  auto stored = wire::read_header(batch);
+  if (!config_->stamps_append_time() && stored->max_timestamp != header.max_timestamp) {
+    wire::set_max_timestamp(batch, wire::TimestampType::create_time, header.max_timestamp);
+    stored = wire::read_header(batch);
+  }
   if (auto written = write(batch, *stored, true); !written) return append_error(written.error());
   return Appended{.base_offset = stored->base_offset,
                   .last_offset = stored->last_offset(),
@@ -127,7 +130,7 @@ Outcome<Offset> Log::append_as_follower(const RecordData& records) {
   if (!batches) return Error{ErrorCode::corrupt_message, batches.error().message};
   Offset expected = log_end_;
   for (const auto& batch : batches->batches) {
-    if (!wire::has_valid_crc(batch.bytes)) {
+    if (!wire::is_intact(batch)) {
       return Error{ErrorCode::corrupt_message,
                    logquake::format("append to {}: a wrong checksum at offset {}", partition_,
                                     batch.header.base_offset)};
@@ -243,7 +246,7 @@ bool Log::raise_high_watermark(Offset offset) {
 
 // ---- reading ----
 
-Outcome<LogRead> Log::read(Offset from, const ReadLimits& limits) const {
+LOGQUAKE_HOT Outcome<LogRead> Log::read(Offset from, const ReadLimits& limits) const {
   if (auto usable = check_usable(); !usable) return usable.error();
   if (from < log_start_ || from > log_end_) {
     return Error{ErrorCode::offset_out_of_range,

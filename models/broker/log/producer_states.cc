@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 
@@ -39,7 +40,7 @@ Outcome<> ProducerStates::check(const wire::BatchHeader& batch) const {
   return {};
 }
 
-void ProducerStates::apply(const wire::BatchHeader& batch) {
+LOGQUAKE_HOT void ProducerStates::apply(const wire::BatchHeader& batch) {
   if (!batch.has_producer()) return;
   ProducerState& state = producers_[batch.producer_id];
   if (batch.producer_epoch != state.epoch) {

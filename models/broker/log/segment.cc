@@ -5,6 +5,7 @@
 
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 namespace {
@@ -100,7 +101,7 @@ const BatchPlace* Segment::find_timestamp(Timestamp timestamp) const {
   return found == places_.end() ? nullptr : &*found;
 }
 
-Status Segment::append(ByteView batch, const wire::BatchHeader& header, WallTime now) {
+LOGQUAKE_HOT Status Segment::append(ByteView batch, const wire::BatchHeader& header, WallTime now) {
   const std::int64_t position = file_.size();
   if (auto status = file_.write(position, batch); !status) return status;
   note(header, position);

@@ -8,6 +8,7 @@
 #include "models/broker/replication_probes.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 
@@ -283,41 +284,41 @@ Offset Partition::upper_bound(const FetchAsk& ask) const {
                                                          : log_.high_watermark();
 }
 
-Outcome<ReadBounds> Partition::bounds(const FetchAsk& ask) const {
+LOGQUAKE_HOT Outcome<ReadBounds> Partition::bounds(const FetchAsk& ask) const {
+  const auto refuse = [this](ErrorCode code) __attribute__((noinline, cold)) {
+    return Outcome<ReadBounds>(trouble(code, "fetch from", name_));
+  };
   const auto error = ask.is_follower() ? replica_.check_follower(ask.replica, ask.current_epoch)
                                        : replica_.check_epoch(ask.current_epoch);
   if (error != ErrorCode::none) {
     if (error == ErrorCode::fenced_leader_epoch || error == ErrorCode::unknown_leader_epoch) {
       context_.node.probe(fetch_fenced);
     }
-    return trouble(error, "fetch from", name_);
+    return refuse(error);
   }
-  if (replica_.role() == ReplicaRole::none)
-    return trouble(ErrorCode::not_leader_or_follower, "fetch from", name_);
+  if (replica_.role() == ReplicaRole::none) return refuse(ErrorCode::not_leader_or_follower);
 
-  ReadBounds bounds{.epoch = replica_.leader_epoch(),
+  std::optional<EpochEndOffset> diverging;
+  if (ask.last_fetched_epoch != no_leader_epoch) {
+    const auto end = log_.end_offset_for(ask.last_fetched_epoch);
+    if (!end.is_defined() || ask.offset < log_.log_start()) {
+      return refuse(ErrorCode::offset_out_of_range);
+    }
+    if (logs_diverge(end.epoch, end.end, ask.last_fetched_epoch, ask.offset)) {
+      context_.node.probe(follower_diverged);
+      diverging = EpochEndOffset{.epoch = end.epoch, .end_offset = end.end};
+    }
+  }
+  if (!diverging && (ask.offset < log_.log_start() || ask.offset > log_.log_end())) {
+    return refuse(ErrorCode::offset_out_of_range);
+  }
+  return ReadBounds{.epoch = replica_.leader_epoch(),
                     .log_start = log_.log_start(),
                     .log_end = log_.log_end(),
                     .high_watermark = log_.high_watermark(),
                     .last_stable = log_.last_stable_offset(),
-                    .upper = {},
-                    .diverging = std::nullopt};
-  bounds.upper = upper_bound(ask);
-  if (ask.last_fetched_epoch != no_leader_epoch) {
-    const auto end = log_.end_offset_for(ask.last_fetched_epoch);
-    if (!end.is_defined() || ask.offset < bounds.log_start) {
-      return trouble(ErrorCode::offset_out_of_range, "fetch from", name_);
-    }
-    if (logs_diverge(end.epoch, end.end, ask.last_fetched_epoch, ask.offset)) {
-      context_.node.probe(follower_diverged);
-      bounds.diverging = EpochEndOffset{.epoch = end.epoch, .end_offset = end.end};
-      return bounds;
-    }
-  }
-  if (ask.offset < bounds.log_start || ask.offset > bounds.log_end) {
-    return trouble(ErrorCode::offset_out_of_range, "fetch from", name_);
-  }
-  return bounds;
+                    .upper = upper_bound(ask),
+                    .diverging = diverging};
 }
 
 Outcome<Fetched> Partition::fetch(const FetchAsk& ask, std::int64_t max_bytes,
@@ -399,7 +400,7 @@ Outcome<> Partition::begin_with(const RecordData& records) {
   return begin_anew(first->base_offset, "its leader's log begins inside a batch");
 }
 
-void Partition::set_follower_high_watermark(Offset offset) {
+LOGQUAKE_HOT void Partition::set_follower_high_watermark(Offset offset) {
   const Offset before = log_.high_watermark();
   const Offset after = log_.set_high_watermark(offset);
   if (after == before) return;

@@ -15,6 +15,7 @@
 #include "models/broker/replication/partition_replica.h"
 #include "models/broker/replication/replica_keys.h"
 #include "models/protocol/fetch.h"
+#include "sim/base/small_vector.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"
 
@@ -62,7 +63,7 @@ class PartitionWatch {
 
  private:
   friend class Partition;
-  std::vector<Partition*> partitions_;
+  SmallVector<Partition*, 4> partitions_;
   Instant since_;
   sim::Signal changed_;
 };

@@ -5,6 +5,7 @@
 
 #include "sim/base/check.h"
 #include "sim/base/contains.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 
@@ -218,13 +219,16 @@ BrokerId PartitionReplica::closest_replica(Offset offset,
   return closest;
 }
 
-std::optional<Offset> PartitionReplica::advance_high_watermark(const ReplicaView& view) const {
+LOGQUAKE_HOT std::optional<Offset> PartitionReplica::advance_high_watermark(
+    const ReplicaView& view) const {
   if (role_ != ReplicaRole::leader) return std::nullopt;
   if (static_cast<std::int32_t>(isr_.size()) < effective_min_isr())
     return std::nullopt;  // K-REP-22
 
   Offset candidate = view.log_end;
   for (const auto& [follower, progress] : followers_) {
+    if (progress.log_end >= candidate) continue;
+    if (progress.log_end <= view.high_watermark && is_in_sync(follower)) return std::nullopt;
     const bool is_joining = (pending_ && contains(pending_->isr, follower)) ||
                             (contains(view.live, follower) && is_caught_up(progress, view));
     if (is_in_sync(follower) || (is_joining && rules_.waits_for_joiners))

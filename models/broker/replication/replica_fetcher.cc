@@ -11,6 +11,7 @@
 #include "models/broker/replication_probes.h"
 #include "models/protocol/list_offsets.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 namespace {
@@ -181,7 +182,7 @@ void ReplicaFetcher::stop(Followed& followed) {
   refresh(followed);
 }
 
-void ReplicaFetcher::look_at_fresh() {
+LOGQUAKE_HOT void ReplicaFetcher::look_at_fresh() {
   for (Followed* followed : std::exchange(fresh_, {})) {
     followed->is_fresh = false;
     look_at(*followed);
@@ -213,7 +214,7 @@ void ReplicaFetcher::look_at(Followed& followed) {
   followed.alarm.set(*followed.partition, [this, &followed] { refresh(followed); });
 }
 
-FetchRequest ReplicaFetcher::next_request() {
+LOGQUAKE_HOT FetchRequest ReplicaFetcher::next_request() {
   FetchRequest request;
   request.replica_id = settings_.self;
   request.max_wait_ms = static_cast<std::int32_t>(settings_.wait_max / 1ms);

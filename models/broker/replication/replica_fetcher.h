@@ -15,6 +15,7 @@
 #include "models/protocol/fetch_session_handler.h"
 #include "models/protocol/java_hash.h"
 #include "models/protocol/offset_for_leader_epoch.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/index.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"
@@ -94,7 +95,7 @@ class ReplicaFetcher {
   Settings settings_;
   std::unique_ptr<Channel> channel_;
   FetchSessionHandler session_;
-  std::map<TopicPartition, Followed> followed_;
+  CachedMap<TopicPartition, Followed> followed_;
   Index<Followed*> by_key_;
   std::vector<Followed*> fresh_;  // changed since they were last looked at, or backing off
   sim::Signal changed_;

@@ -9,6 +9,8 @@
 #include "models/broker/replication_defects.h"
 #include "models/broker/replication_probes.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
+#include "sim/base/small_vector.h"
 
 namespace logquake::kafka {
 
@@ -112,14 +114,13 @@ bool ReplicaManager::has_caught_up() const {
 
 // ---- waiting for replication ----
 
-std::vector<ErrorCode> ReplicaManager::wait_for_acknowledgement(
+LOGQUAKE_HOT std::vector<ErrorCode> ReplicaManager::wait_for_acknowledgement(
     const std::vector<PendingAppend>& appends, Duration timeout) {
-  std::vector<Partition*> partitions;
-  for (const auto& pending : appends) partitions.push_back(pending.partition);
-  PartitionWatch watch(node_, std::move(partitions));
+  PartitionWatch watch(node_);
+  for (const auto& pending : appends) watch.add(*pending.partition);
   const Instant deadline = deadline_after(node_.now(), timeout);
 
-  std::vector<std::optional<ErrorCode>> answers(appends.size());
+  SmallVector<std::optional<ErrorCode>, 4> answers(appends.size());
   while (true) {
     bool all_answered = true;
     for (std::size_t i = 0; i < appends.size(); ++i) {
@@ -131,6 +132,7 @@ std::vector<ErrorCode> ReplicaManager::wait_for_acknowledgement(
     watch.wait(left);
   }
   std::vector<ErrorCode> errors;
+  errors.reserve(answers.size());
   for (const auto& answer : answers) {
     if (!answer) node_.probe(produce_timed_out);
     if (answer == ErrorCode::not_enough_replicas_after_append) node_.probe(too_few_after_append);

@@ -6,6 +6,7 @@
 #include "models/broker/server/faulty_dispatch.h"
 #include "models/broker/server/group_requests.h"
 #include "models/broker/topic_facts.h"
+#include "sim/base/same_text.h"
 
 namespace logquake::kafka {
 
@@ -154,14 +155,18 @@ void DataPlane::accept(sim::Listener& listener) {
 
 // One request at a time, answers in order (K-WIRE-7).
 void DataPlane::serve(sim::Connection& connection, const std::string& host) {
+  RequestContext context{.client_host = host};
+  std::optional<std::pair<ApiKey, std::int16_t>> previous;  // a connection mostly repeats one API
+
   while (true) {
     const auto message = connection.receive(config.connections_max_idle);
     if (!message || is_closed_) return;
     const auto* request = message->as<RequestEnvelope>();
     if (request == nullptr) return;
-    const RequestContext context{.client_id = request->client_id,
-                                 .client_host = host,
-                                 .api_version = dispatcher.negotiated_version(*request)};
+    if (!same_text(context.client_id, request->client_id)) context.client_id = request->client_id;
+    if (const std::pair api(request->api_key, request->api_version);
+        std::exchange(previous, api) != api)
+      context.api_version = dispatcher.negotiated_version(*request);
     Answer answer =
         !request_faults_ || request_faults_->all().empty()
             ? dispatcher.dispatch(*request, context)

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/broker/replication_probes.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka {
 namespace {
@@ -25,7 +26,8 @@ FetchHandler::FetchHandler(sim::Node& node, const BrokerConfig& config, ReplicaM
       sessions_(node.random().split("fetch-sessions"),
                 static_cast<std::size_t>(config.fetch_session_slots)) {}
 
-void FetchHandler::read_all(const FetchRequest& request, FetchSession& session, bool is_first) {
+LOGQUAKE_HOT void FetchHandler::read_all(const FetchRequest& request, FetchSession& session,
+                                         bool is_first) {
   session.gather(replicas_.is_offline());
   std::int64_t budget = std::min(request.max_bytes, config_.fetch_max_bytes);
   // The first batch is read whatever its size.
@@ -97,7 +99,7 @@ void FetchHandler::note_progress(FetchTarget& target) {
   target.partition->note_progress(target.ask, bounds);
 }
 
-bool FetchHandler::is_due(const FetchRequest& request, FetchSession& session) {
+LOGQUAKE_HOT bool FetchHandler::is_due(const FetchRequest& request, FetchSession& session) {
   session.gather();
   std::int64_t available = 0;
   for (auto& target : session.targets) {
@@ -116,7 +118,7 @@ bool FetchHandler::is_due(const FetchRequest& request, FetchSession& session) {
   return available >= std::min(request.min_bytes, most);
 }
 
-void FetchHandler::serve(const FetchRequest& request, FetchSession& session) {
+LOGQUAKE_HOT void FetchHandler::serve(const FetchRequest& request, FetchSession& session) {
   session.gather();
   for (auto& target : session.targets) target.begin();
   session.last_look = node_.now();
@@ -140,13 +142,13 @@ void FetchHandler::serve(const FetchRequest& request, FetchSession& session) {
   read_all(request, session, false);
 }
 
-void FetchHandler::answer(FetchTarget& target, FetchResponse& response) {
+LOGQUAKE_HOT void FetchHandler::answer(FetchTarget& target, FetchResponse& response) {
   if (response.responses.empty() || response.responses.back().topic != target.id.topic)
-    response.responses.push_back({.topic = target.id.topic, .partitions = {}});
+    response.responses.emplace_back().topic = target.id.topic;
   response.responses.back().partitions.push_back(std::move(target.result));
 }
 
-FetchResponse FetchHandler::handle(const FetchRequest& request) {
+LOGQUAKE_HOT FetchResponse FetchHandler::handle(const FetchRequest& request) {
   FetchResponse response;
   const bool is_full = request.session_epoch <= 0;
   std::shared_ptr<FetchSession> session;

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "sim/base/hot.h"
+
 namespace logquake::kafka {
 namespace {
 
@@ -77,7 +79,7 @@ std::map<TopicPartition, FetchPartition> FetchSession::requested() const {
   return all;
 }
 
-void FetchSession::update(const FetchRequest& request) {
+LOGQUAKE_HOT void FetchSession::update(const FetchRequest& request) {
   const auto each_named = [&](const auto& deed) {
     for (const auto& topic : request.topics) {
       for (const auto& asked : topic.partitions) deed({topic.topic, asked.partition}, &asked);
@@ -86,12 +88,13 @@ void FetchSession::update(const FetchRequest& request) {
       for (const auto number : topic.partitions) deed({topic.topic, number}, nullptr);
     }
   };
-  each_named([this](const TopicPartition& id, const FetchPartition*) {
-    const auto known = known_.find(id);
-    if (known == known_.end() || !known->second->alarm.is_set()) return;
-    known->second->alarm.cancel();
-    wake(known->second);
-  });
+  if (!resting_.empty())
+    each_named([this](const TopicPartition& id, const FetchPartition*) {
+      const auto known = known_.find(id);
+      if (known == known_.end() || !known->second->alarm.is_set()) return;
+      known->second->alarm.cancel();
+      wake(known->second);
+    });
   gather();
   each_named([&](const TopicPartition& id, const FetchPartition* asked) {
     const auto known = known_.find(id);

@@ -11,6 +11,7 @@
 #include "models/broker/replication/partition.h"
 #include "models/protocol/fetch.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/small_vector.h"
 #include "sim/base/time.h"
 
 namespace logquake::kafka {
@@ -95,7 +96,7 @@ struct FetchSession {
   /// that none starves (K-API-1c).
   template <class Answer>
   void tell(Answer answer) {
-    std::vector<FetchTargets::iterator> served;
+    SmallVector<FetchTargets::iterator, 8> served;
     for (auto at = targets.begin(); at != targets.end(); ++at) {
       const bool has_records = !at->result.records.empty();
       if (!at->tell()) continue;

@@ -7,6 +7,7 @@
 #include "models/broker/replication_defects.h"
 #include "models/broker/transactions/transaction_verifier.h"
 #include "models/protocol/wire/record_batch.h"
+#include "sim/base/small_vector.h"
 
 namespace logquake::kafka {
 
@@ -127,11 +128,11 @@ ProduceResponse ProduceHandler::handle(const ProduceRequest& request, std::strin
                         is_any_transactional(request);  // K-LOG-12
   ProduceResponse response;
   std::vector<PendingAppend> appended;
-  std::vector<ProducePartitionResult*> results;  // of those appended
+  SmallVector<ProducePartitionResult*, 4> results;  // of those appended
   response.responses.reserve(request.topic_data.size());
   for (const auto& topic : request.topic_data) {
-    auto& answers =
-        response.responses.emplace_back(ProduceTopicResult{.name = topic.name}).partition_responses;
+    response.responses.emplace_back().name = topic.name;
+    auto& answers = response.responses.back().partition_responses;
     answers.reserve(topic.partition_data.size());  // `results` points into it
     for (const auto& data : topic.partition_data) {
       const TopicPartition partition{topic.name, data.index};
@@ -148,11 +149,12 @@ ProduceResponse ProduceHandler::handle(const ProduceRequest& request, std::strin
     }
   }
 
-  std::vector<ErrorCode> errors(appended.size(), ErrorCode::none);
+  std::vector<ErrorCode> errors;
   if (request.acks == -1 && !appended.empty() && !mistakes_.acknowledges_early) {
     errors =
         replicas_.wait_for_acknowledgement(appended, std::chrono::milliseconds(request.timeout_ms));
   }
+  errors.resize(appended.size(), ErrorCode::none);
   for (std::size_t i = 0; i < appended.size(); ++i) {
     const PendingAppend& done = appended[i];
     if (errors[i] != ErrorCode::none) {

@@ -1,5 +1,6 @@
 #include "models/broker/zookeeper/zookeeper_schema.h"
 
+#include <charconv>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -73,6 +74,29 @@ bool read_lists(const ParsedJson& json, std::map<std::int32_t, Replicas>& lists)
 }
 
 std::string millis(WallTime now) { return format("{}", unix_milliseconds(now)); }
+
+// Reads exactly the layout of write_state(), without building a JSON document for each election.
+std::optional<LeaderAndIsr> read_compact_state(std::string_view text) {
+  const auto take = [&text]<class Number>(std::string_view before, Number& number) {
+    if (!text.starts_with(before)) return false;
+    std::int32_t value = 0;
+    const auto* end = text.data() + text.size();
+    const auto parsed = std::from_chars(text.data() + before.size(), end, value);
+    if (parsed.ec != std::errc()) return false;
+    number = Number(value);
+    text = {parsed.ptr, end};
+    return true;
+  };
+  LeaderAndIsr state{.version = 0};
+  if (!take(R"({"controller_epoch":)", state.controller_epoch) ||
+      !take(R"(,"leader":)", state.leader) ||
+      !take(R"(,"version":1,"leader_epoch":)", state.leader_epoch))
+    return std::nullopt;
+  for (BrokerId member; take(state.isr.empty() ? R"(,"isr":[)" : ",", member);)
+    state.isr.push_back(member);
+  if (state.isr.empty() || text != "]}") return std::nullopt;
+  return state;
+}
 
 }  // namespace
 
@@ -184,16 +208,16 @@ std::optional<TopicAssignment> read_topic(std::string_view text) {
 }
 
 std::string write_state(const LeaderAndIsr& state) {
-  Json json;
-  json["controller_epoch"] = state.controller_epoch.value();
-  json["leader"] = state.leader.value();
-  json["version"] = 1;
-  json["leader_epoch"] = state.leader_epoch.value();
-  json["isr"] = list_of(state.isr);
-  return json.dump();
+  std::string isr;
+  for (const auto member : state.isr)
+    isr.append(isr.empty() ? "" : ",").append(std::to_string(member.value()));
+  return format(R"({{"controller_epoch":{},"leader":{},"version":1,"leader_epoch":{},"isr":[{}]}})",
+                state.controller_epoch.value(), state.leader.value(), state.leader_epoch.value(),
+                isr);
 }
 
 std::optional<LeaderAndIsr> read_state(std::string_view text) {
+  if (auto state = read_compact_state(text)) return state;
   const auto json = parse(text);
   const auto elected_by = integer(json, "controller_epoch");
   const auto leader = integer(json, "leader");

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 #include "models/protocol/wire/primitives.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/hot.h"
 
 namespace logquake::kafka::wire {
 namespace {
@@ -47,11 +49,8 @@ std::int16_t attributes_of(const BatchHeader& header) {
 template <class Integer>
 void put(std::span<std::byte> batch, std::size_t at, Integer value) {
   LOGQUAKE_CHECK(batch.size() >= batch_header_bytes, "a field is set in a whole batch header");
-  auto bits = static_cast<std::make_unsigned_t<Integer>>(value);
-  for (std::size_t i = sizeof(Integer); i-- > 0;) {
-    batch[at + i] = static_cast<std::byte>(bits & 0xff);
-    bits = static_cast<decltype(bits)>(static_cast<std::uint64_t>(bits) >> 8);
-  }
+  boost::endian::endian_store<Integer, sizeof(Integer), boost::endian::order::big>(
+      reinterpret_cast<unsigned char*>(batch.data() + at), value);
 }
 
 template <class Integer>
@@ -71,11 +70,28 @@ void write_nullable(Writer& out, const std::optional<Bytes>& value) {
 }
 
 // The body of a record, without the length before it. Source: K-LOG-4.
-void write_record(Writer& out, const BatchRecord& element, Timestamp base_timestamp) {
-  const auto& record = element.record;
+std::size_t body_bytes(const Record& record, std::int32_t offset_delta, Timestamp base_timestamp) {
+  const auto sized = [](std::size_t size) {
+    return size_of_varint(static_cast<std::int32_t>(size)) + size;
+  };
+  const auto nullable = [&](const std::optional<Bytes>& value) {
+    return value ? sized(value->size()) : 1;
+  };
+  std::size_t body =
+      1 + size_of_varlong(record.timestamp - base_timestamp) + size_of_varint(offset_delta);
+  body += nullable(record.key) + nullable(record.value);
+  body += size_of_varint(static_cast<std::int32_t>(record.headers.size()));
+  for (const auto& header : record.headers)
+    body += sized(header.key.size()) + nullable(header.value);
+  return body;
+}
+
+LOGQUAKE_HOT void write_record(Writer& out, const Record& record, std::int32_t offset_delta,
+                               Timestamp base_timestamp) {
+  out.varint(static_cast<std::int32_t>(body_bytes(record, offset_delta, base_timestamp)));
   out.int8(0);
   out.varlong(record.timestamp - base_timestamp);
-  out.varint(element.offset_delta);
+  out.varint(offset_delta);
   write_nullable(out, record.key);
   write_nullable(out, record.value);
   out.varint(static_cast<std::int32_t>(record.headers.size()));
@@ -86,19 +102,22 @@ void write_record(Writer& out, const BatchRecord& element, Timestamp base_timest
   }
 }
 
-std::optional<Bytes> read_nullable(Reader& in, std::string_view what) {
+std::optional<Bytes> copy_of(const std::optional<ByteView>& view) {
+  if (!view) return std::nullopt;
+  return std::optional<Bytes>(std::in_place, view->begin(), view->end());
+}
+
+std::optional<ByteView> read_nullable(Reader& in, std::string_view what) {
   const auto size = in.varint();
   if (size == -1 || !in.ok()) return std::nullopt;
   if (size < -1) {
     in.fail(format("byte {}: a {} of length {}", in.position(), what, size));
     return std::nullopt;
   }
-  const auto view = in.raw(static_cast<std::size_t>(size));
-  return Bytes(view.begin(), view.end());
+  return in.raw(static_cast<std::size_t>(size));
 }
 
-std::vector<RecordHeader> read_headers(Reader& in) {
-  std::vector<RecordHeader> headers;
+void read_headers(Reader& in, std::vector<RecordHeader>* headers) {
   const auto count = in.varint();
   if (in.ok() && (count < 0 || static_cast<std::size_t>(count) > in.left())) {
     in.fail(format("byte {}: {} headers in {} bytes", in.position(), count, in.left()));
@@ -106,14 +125,15 @@ std::vector<RecordHeader> read_headers(Reader& in) {
   for (std::int32_t i = 0; i < count && in.ok(); ++i) {
     const auto key = read_nullable(in, "header key");
     if (!key && in.ok()) in.fail(format("byte {}: a header key is null", in.position()));
-    auto value = read_nullable(in, "header value");
-    if (in.ok()) headers.push_back({std::string(text_of(*key)), std::move(value)});
+    const auto value = read_nullable(in, "header value");
+    if (in.ok() && headers != nullptr)
+      headers->push_back({std::string(text_of(*key)), copy_of(value)});
   }
-  return headers;
 }
 
-BatchRecord read_record(Reader& in, const BatchHeader& header) {
-  BatchRecord element;
+LOGQUAKE_HOT RecordView read_record(Reader& in, const BatchHeader& header,
+                                    std::vector<RecordHeader>* headers) {
+  RecordView element;
   const auto length = in.varint();
   const auto start = in.position();
   if (in.ok() && (length < 0 || static_cast<std::size_t>(length) > in.left())) {
@@ -121,15 +141,15 @@ BatchRecord read_record(Reader& in, const BatchHeader& header) {
   }
   in.int8();  // attributes: unused
   const auto timestamp_delta = static_cast<std::uint64_t>(in.varlong());
-  element.record.timestamp =
+  element.timestamp =
       static_cast<Timestamp>(static_cast<std::uint64_t>(header.base_timestamp) + timestamp_delta);
   if (header.timestamp_type == TimestampType::log_append_time) {
-    element.record.timestamp = header.max_timestamp;
+    element.timestamp = header.max_timestamp;
   }
   element.offset_delta = in.varint();
-  element.record.key = read_nullable(in, "key");
-  element.record.value = read_nullable(in, "value");
-  element.record.headers = read_headers(in);
+  element.key = read_nullable(in, "key");
+  element.value = read_nullable(in, "value");
+  read_headers(in, headers);
   if (in.ok() && in.position() - start != static_cast<std::size_t>(length)) {
     in.fail(format("byte {}: a record of length {} takes {} bytes", start, length,
                    in.position() - start));
@@ -137,13 +157,79 @@ BatchRecord read_record(Reader& in, const BatchHeader& header) {
   return element;
 }
 
-Error corrupt(const BatchHeader& header, std::string_view what) {
+[[gnu::cold]] Error corrupt(const BatchHeader& header, std::string_view what) {
   return {ErrorCode::corrupt_message,
           format("record batch at offset {}: {}", header.base_offset, what)};
 }
 
 bool crc_matches(ByteView batch, std::uint32_t crc) {
   return crc32c(batch.subspan(at_attributes)) == crc;
+}
+
+// `record_at` gives a record and its offset delta.
+template <class RecordAt>
+Bytes encode_with(const BatchHeader& header, std::size_t count, RecordAt record_at) {
+  Writer out;
+  auto size = batch_header_bytes;
+  for (std::size_t at = 0; at < count; ++at) {
+    const auto [record, delta] = record_at(at);
+    size += record_bytes(record, delta, header.base_timestamp);
+  }
+  out.reserve(header.compression == Compression::none ? size : batch_header_bytes);
+  auto& front = out.buffer();
+  front.resize(batch_header_bytes);  // the length and the CRC are set below
+  put(front, 0, header.base_offset.value());
+  put(front, at_leader_epoch, header.partition_leader_epoch.value());
+  put(front, at_magic, header.magic);
+  put(front, at_attributes, attributes_of(header));
+  put(front, at_last_offset_delta, header.last_offset_delta);
+  put(front, at_base_timestamp, header.base_timestamp);
+  put(front, at_max_timestamp, header.max_timestamp);
+  put(front, at_producer_id, header.producer_id.value());
+  put(front, at_producer_epoch, header.producer_epoch.value());
+  put(front, at_base_sequence, header.base_sequence);
+  put(front, at_record_count, static_cast<std::int32_t>(count));
+  Writer records;
+  auto& to = header.compression == Compression::none ? out : records;
+  for (std::size_t at = 0; at < count; ++at) {
+    const auto [record, delta] = record_at(at);
+    write_record(to, record, delta, header.base_timestamp);
+  }
+  if (header.compression != Compression::none) {
+    out.raw(compress(header.compression, records.buffer()));
+  }
+  Bytes bytes = std::move(out).take();
+  put(bytes, at_length, static_cast<std::int32_t>(bytes.size() - batch_prefix_bytes));
+  compute_crc(bytes);
+  return bytes;
+}
+
+template <class Visit>
+Outcome<> read_records(const BatchHeader& header, ByteView bytes,
+                       std::vector<RecordHeader>* headers, const Visit& visit) {
+  auto records = bytes.subspan(batch_header_bytes);
+  Bytes decompressed;
+  if (header.compression != Compression::none) {
+    auto result = decompress(header.compression, records);
+    if (!result) return corrupt(header, result.error().message);
+    decompressed = std::move(*result);
+    records = decompressed;
+  }
+  Reader in(records);
+  std::int32_t least_delta = 0;
+  for (std::int32_t i = 0; i < header.record_count && in.ok(); ++i) {
+    const auto element = read_record(in, header, headers);
+    if (!in.ok()) break;
+    if (element.offset_delta < least_delta || element.offset_delta > header.last_offset_delta) {
+      return corrupt(header, format("record {}: offset delta {}, expected {} to {}", i,
+                                    element.offset_delta, least_delta, header.last_offset_delta));
+    }
+    least_delta = element.offset_delta + 1;
+    visit(element);
+  }
+  if (!in.ok()) return corrupt(header, "records, " + in.failure());
+  if (in.left() > 0) return corrupt(header, format("{} bytes after the last record", in.left()));
+  return {};
 }
 
 }  // namespace
@@ -183,41 +269,19 @@ std::optional<ControlType> control_type(const Record& record) {
 }
 
 Outcome<Bytes> encode(const RecordBatch& batch) {
-  const auto& header = batch.header;
-  Writer out;
-  auto size = batch_header_bytes;
-  for (const auto& [delta, record] : batch.records)
-    size += record_bytes(record, delta, header.base_timestamp);
-  out.reserve(header.compression == Compression::none ? size : batch_header_bytes);
-  auto& front = out.buffer();
-  front.resize(batch_header_bytes);  // the length and the CRC are set below
-  put(front, 0, header.base_offset.value());
-  put(front, at_leader_epoch, header.partition_leader_epoch.value());
-  put(front, at_magic, header.magic);
-  put(front, at_attributes, attributes_of(header));
-  put(front, at_last_offset_delta, header.last_offset_delta);
-  put(front, at_base_timestamp, header.base_timestamp);
-  put(front, at_max_timestamp, header.max_timestamp);
-  put(front, at_producer_id, header.producer_id.value());
-  put(front, at_producer_epoch, header.producer_epoch.value());
-  put(front, at_base_sequence, header.base_sequence);
-  put(front, at_record_count, static_cast<std::int32_t>(batch.records.size()));
-  Writer records;
-  auto& to = header.compression == Compression::none ? out : records;
-  Writer body;
-  for (const auto& element : batch.records) {
-    body.buffer().clear();
-    write_record(body, element, header.base_timestamp);
-    to.varint(static_cast<std::int32_t>(body.size()));
-    to.raw(body.buffer());
-  }
-  if (header.compression != Compression::none) {
-    out.raw(compress(header.compression, records.buffer()));
-  }
-  Bytes bytes = std::move(out).take();
-  put(bytes, at_length, static_cast<std::int32_t>(bytes.size() - batch_prefix_bytes));
-  compute_crc(bytes);
-  return bytes;
+  return encode_with(batch.header, batch.records.size(), [&batch](std::size_t at) {
+    return std::tie(batch.records[at].record, batch.records[at].offset_delta);
+  });
+}
+
+Bytes encode_records(BatchHeader header, const std::vector<Record>& records) {
+  LOGQUAKE_CHECK(!records.empty(), "a producer sends no empty batch");
+  header.base_timestamp = records.front().timestamp;
+  header.max_timestamp = std::ranges::max_element(records, {}, &Record::timestamp)->timestamp;
+  header.last_offset_delta = static_cast<std::int32_t>(records.size()) - 1;
+  return encode_with(header, records.size(), [&records](std::size_t at) {
+    return std::pair<const Record&, std::int32_t>(records[at], static_cast<std::int32_t>(at));
+  });
 }
 
 Outcome<BatchHeader> read_header(ByteView bytes) {
@@ -287,36 +351,32 @@ Outcome<RecordBatch> decode(ByteView bytes) {
                                    crc32c(bytes.subspan(at_attributes)), header->crc));
   }
   RecordBatch batch{*header, {}};
-  auto records = bytes.subspan(batch_header_bytes);
-  Bytes decompressed;
-  if (header->compression != Compression::none) {
-    auto result = decompress(header->compression, records);
-    if (!result) return corrupt(*header, result.error().message);
-    decompressed = std::move(*result);
-    records = decompressed;
-  }
-  Reader in(records);
   constexpr std::size_t least_record_bytes = 7;
-  batch.records.reserve(std::min(static_cast<std::size_t>(header->record_count),
-                                 records.size() / least_record_bytes));
-  std::int32_t least_delta = 0;
-  for (std::int32_t i = 0; i < header->record_count && in.ok(); ++i) {
-    auto element = read_record(in, *header);
-    if (!in.ok()) break;
-    if (element.offset_delta < least_delta || element.offset_delta > header->last_offset_delta) {
-      return corrupt(*header, format("record {}: offset delta {}, expected {} to {}", i,
-                                     element.offset_delta, least_delta, header->last_offset_delta));
-    }
-    least_delta = element.offset_delta + 1;
-    batch.records.push_back(std::move(element));
-  }
-  if (!in.ok()) return corrupt(*header, "records, " + in.failure());
-  if (in.left() > 0) return corrupt(*header, format("{} bytes after the last record", in.left()));
+  batch.records.reserve(
+      std::min(static_cast<std::size_t>(header->record_count), bytes.size() / least_record_bytes));
+  std::vector<RecordHeader> headers;
+  const auto read = read_records(*header, bytes, &headers, [&](const RecordView& view) {
+    auto& [delta, record] = batch.records.emplace_back();
+    delta = view.offset_delta;
+    record.timestamp = view.timestamp;
+    if (view.key) record.key.emplace(view.key->begin(), view.key->end());
+    if (view.value) record.value.emplace(view.value->begin(), view.value->end());
+    record.headers.swap(headers);
+  });
+  if (!read) return read.error();
   return batch;
 }
 
-Outcome<BatchViews> split(ByteView bytes) {
+Outcome<> for_each_record(const BatchView& batch,
+                          const std::function<void(const RecordView&)>& visit) {
+  return read_records(batch.header, batch.bytes, nullptr, visit);
+}
+
+bool is_intact(const BatchView& batch) { return crc_matches(batch.bytes, batch.header.crc); }
+
+LOGQUAKE_HOT Outcome<BatchViews> split(ByteView bytes) {
   BatchViews views;
+  views.batches.reserve(2);
   while (bytes.size() >= batch_header_bytes) {
     const auto header = read_header(bytes);
     if (!header) return header.error();
@@ -355,19 +415,8 @@ void set_producer(std::span<std::byte> batch, ProducerId id, ProducerEpoch epoch
 
 std::size_t record_bytes(const Record& record, std::int32_t offset_delta,
                          Timestamp base_timestamp) {
-  const auto sized = [](std::size_t size) {
-    return size_of_varint(static_cast<std::int32_t>(size)) + size;
-  };
-  const auto nullable = [&](const std::optional<Bytes>& value) {
-    return value ? sized(value->size()) : 1;
-  };
-  std::size_t body =
-      1 + size_of_varlong(record.timestamp - base_timestamp) + size_of_varint(offset_delta);
-  body += nullable(record.key) + nullable(record.value);
-  body += size_of_varint(static_cast<std::int32_t>(record.headers.size()));
-  for (const auto& header : record.headers)
-    body += sized(header.key.size()) + nullable(header.value);
-  return sized(body);
+  const auto body = body_bytes(record, offset_delta, base_timestamp);
+  return size_of_varint(static_cast<std::int32_t>(body)) + body;
 }
 
 }  // namespace logquake::kafka::wire

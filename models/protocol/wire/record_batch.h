@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
@@ -109,6 +110,21 @@ struct BatchViews {
   std::size_t leftover = 0;
 };
 Outcome<BatchViews> split(ByteView bytes);
+
+/// A record without its headers. It points into the batch, or into its decompressed copy.
+struct RecordView {
+  std::int32_t offset_delta = 0;
+  Timestamp timestamp = no_timestamp;
+  std::optional<ByteView> key{};
+  std::optional<ByteView> value{};
+};
+/// As decode(), but copies nothing and does not verify the checksum. A view is valid during the call; the records before a malformed one are visited.
+Outcome<> for_each_record(const BatchView& batch,
+                          const std::function<void(const RecordView&)>& visit);
+/// As has_valid_crc(), without reading the header again.
+bool is_intact(const BatchView& batch);
+/// As encode() of make_batch(records) with the producer's fields and attributes of `header`, but without a copy of the records.
+Bytes encode_records(BatchHeader header, const std::vector<Record>& records);
 
 // The leader rewrites these in place; offset and epoch lie outside the CRC (K-LOG-2).
 void set_base_offset(std::span<std::byte> batch, Offset base_offset);

@@ -230,5 +230,31 @@ TEST(RecordBatches, ARecordTakesTheBytesItSays) {
   }
 }
 
+TEST(RecordViews, ShowWhatWasEncodedWithoutACopy) {
+  const std::vector<Record> records{{.timestamp = 9, .key = to_bytes("k"), .headers = {{"h", {}}}},
+                                    {.timestamp = 7, .value = Bytes(300)}};
+  for (const auto compression : {Compression::none, Compression::zstd}) {
+    auto batch = make_batch(records);
+    batch.header.compression = compression;
+    const auto bytes = encode_records({.compression = compression}, records);
+    ASSERT_EQ(bytes, *encode(batch));
+
+    BatchView view{*read_header(bytes), bytes};
+    std::vector<std::int64_t> seen;
+    const auto note = [&](const RecordView& record) {
+      for (const auto& field : {record.key, record.value})
+        seen.push_back(field ? std::ssize(*field) : -1);
+      seen.push_back(record.timestamp);
+    };
+    EXPECT_TRUE(for_each_record(view, note).ok());
+    EXPECT_EQ(seen, (std::vector<std::int64_t>{1, -1, 9, -1, 300, 7}));
+    EXPECT_TRUE(is_intact(view));
+
+    view.bytes = view.bytes.first(bytes.size() - 1);
+    EXPECT_FALSE(for_each_record(view, note).ok());
+    EXPECT_FALSE(is_intact(view));
+  }
+}
+
 }  // namespace
 }  // namespace logquake::kafka::wire::record_batch_test

@@ -8,6 +8,7 @@
 #include "models/zookeeper/probes.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::zookeeper {
 namespace {
@@ -304,7 +305,8 @@ void ClientCore::send(Request request) {
   (void)stream_.send(std::move(request));  // a broken stream is noticed by its receiver
 }
 
-std::vector<std::shared_ptr<ClientCall>> ClientCore::call(std::vector<Request> requests) {
+LOGQUAKE_HOT std::vector<std::shared_ptr<ClientCall>> ClientCore::call(
+    std::vector<Request> requests) {
   std::vector<std::shared_ptr<ClientCall>> calls;
   for (auto& request : requests) {
     auto call = std::make_shared<ClientCall>();

@@ -8,6 +8,7 @@
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/hot.h"
 
 namespace logquake::zookeeper {
 namespace {
@@ -72,7 +73,7 @@ ZnodeTree::ZnodeTree() {
   index();
 }
 
-const Znode* ZnodeTree::find(std::string_view path) const {
+LOGQUAKE_HOT const Znode* ZnodeTree::find(std::string_view path) const {
   const auto found = nodes_.find(path.empty() ? std::string("/") : std::string(path));
   return found == nodes_.end() ? nullptr : &found->second;
 }

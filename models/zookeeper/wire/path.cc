@@ -54,7 +54,11 @@ bool is_valid_path(std::string_view path) {
     start = end + 1;
   }
   for (std::size_t at = 0; at < path.size();) {
-    if (is_forbidden(next_code_point(path, at))) return false;
+    if (path[at] >= ' ' && path[at] <= '~') {
+      ++at;
+    } else if (is_forbidden(next_code_point(path, at))) {
+      return false;
+    }
   }
   return true;
 }
