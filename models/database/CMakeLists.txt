@@ -130,6 +130,7 @@ target_link_libraries(logquake_database PUBLIC logquake::sim PRIVATE logquake::w
 logquake_test(database
   SOURCES
     values/value_test.cc
+    sql/statement_cache_test.cc
     sql/parser_test.cc
     binlog/binary_log_test.cc
     storage/locks_test.cc

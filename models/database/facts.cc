@@ -16,7 +16,9 @@ std::string row_called(const std::string& key) {
 std::string to_text(const RowImage& image) {
   std::string text;
   for (const auto& [column, value] : image) {
-    text += format("{}{}={}", text.empty() ? "" : " ", column, value ? *value : "NULL");
+    if (!text.empty()) text += ' ';
+    text.append(column) += '=';
+    text.append(value ? std::string_view(*value) : "NULL");
   }
   return text;
 }

@@ -1,5 +1,7 @@
 #include "models/connect/cdc/cdc_offset.h"
 
+#include "sim/base/hot.h"
+
 namespace logquake::connect {
 namespace {
 
@@ -21,7 +23,8 @@ void add_progress(Json& json, const IncrementalProgress& progress) {
   json.set("incremental_snapshot_primary_key", progress.last_key);
 }
 
-std::vector<IncrementalProgress::Table> waiting_tables_in(const std::string& text) {
+[[gnu::noinline]] std::vector<IncrementalProgress::Table> waiting_tables_in(
+    const std::string& text) {
   std::vector<IncrementalProgress::Table> tables;
   const auto list = parse_json(text);
   if (!list || list->array() == nullptr) return tables;
@@ -47,13 +50,14 @@ Json CdcOffset::json() const {
   return json;
 }
 
-CdcOffset CdcOffset::of(const Json& json) {
+LOGQUAKE_HOT CdcOffset CdcOffset::of(const Json& json) {
   CdcOffset offset;
   if (json.object() == nullptr) return offset;
   for (const auto& [member, value] : *json.object()) {
     const std::string_view name = member;  // compares lengths first, unlike string == "text"
     const std::int64_t number = value.integer() == nullptr ? 0 : *value.integer();
-    const std::string text = value.text() == nullptr ? std::string() : *value.text();
+    const auto text =
+        value.text() == nullptr ? std::string_view() : std::string_view(*value.text());
     if (name == "file") offset.start.file = text;
     if (name == "pos") offset.start.offset = number;
     if (name == "gtids") offset.gtids = text;
@@ -61,7 +65,7 @@ CdcOffset CdcOffset::of(const Json& json) {
     if (name == "row") offset.row = number;
     if (name == "snapshot") offset.is_in_snapshot = value == Json(true);
     if (name == "transaction_id") offset.transaction = text;
-    if (name == tables_name) offset.incremental.tables = waiting_tables_in(text);
+    if (name == tables_name) offset.incremental.tables = waiting_tables_in(std::string(text));
     if (name == "incremental_snapshot_correlation_id") offset.incremental.signal = text;
     if (name == "incremental_snapshot_maximum_key") offset.incremental.largest_key = text;
     if (name == "incremental_snapshot_primary_key") offset.incremental.last_key = text;

@@ -1,6 +1,7 @@
 #include "models/connect/data/civil_time.h"
 
 #include "sim/base/format.h"
+#include "sim/base/timestamp_text.h"
 
 namespace logquake::connect {
 namespace {
@@ -63,11 +64,8 @@ std::string date_text(const CivilTime& time) {
 }
 
 std::string date_time_text(const CivilTime& time, int digits) {
-  std::string out =
-      format("{} {:02}:{:02}:{:02}", date_text(time), time.hour, time.minute, time.second);
-  if (digits > 0)
-    out += "." + format("{:09}", time.nanos).substr(0, static_cast<std::size_t>(digits));
-  return out;
+  return timestamp_text(
+      {time.year, time.month, time.day, time.hour, time.minute, time.second, time.nanos}, digits);
 }
 
 std::string java_timestamp_text(std::int64_t milliseconds) {

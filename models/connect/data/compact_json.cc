@@ -1,6 +1,10 @@
 #include "models/connect/data/compact_json.h"
 
+#include <array>
 #include <charconv>
+
+#include "sim/base/hot.h"
+#include "sim/base/same_text.h"
 
 namespace logquake::connect {
 namespace {
@@ -11,7 +15,7 @@ class CompactJsonReader {
 
   bool has_read_all() const { return !failed_ && at_ == end_; }
 
-  Json value(int levels) {
+  LOGQUAKE_HOT Json value(int levels) {
     if (take('"')) return {rest_of_string()};
     if (take('{')) return levels > 0 ? rest_of_object(levels - 1) : fail();
     if (take('[')) return levels > 0 ? rest_of_array(levels - 1) : fail();
@@ -21,7 +25,20 @@ class CompactJsonReader {
     return take("false") ? Json(false) : fail();
   }
 
+  void skip_blanks() {
+    while (at_ != end_ && (*at_ == ' ' || *at_ == '\n')) ++at_;
+  }
+
  private:
+  /// Converts inside emplace_back(), so that neither the name nor the value is moved.
+  struct NextMember {
+    CompactJsonReader& reader;
+    std::string_view name;
+    int levels;
+    // NOLINTNEXTLINE(google-explicit-constructor)
+    operator JsonMember() const { return {std::string(name), reader.value(levels)}; }
+  };
+
   Json fail() {
     failed_ = true;
     at_ = end_;
@@ -39,8 +56,7 @@ class CompactJsonReader {
   }
 
   std::string_view rest_of_string() {
-    const char* last = at_;
-    while (last != end_ && *last != '"' && *last >= ' ' && *last <= '~' && *last != '\\') ++last;
+    const char* last = at_ + plain_json_length({at_, end_});
     const std::string_view text(at_, last);
     at_ = last;
     if (!take('"')) fail();
@@ -56,7 +72,7 @@ class CompactJsonReader {
     return {number};
   }
 
-  Json rest_of_array(int levels) {
+  LOGQUAKE_HOT Json rest_of_array(int levels) {
     Json::Array items;
     while (!take(']')) {
       if (!items.empty() && !take(',')) return fail();
@@ -65,19 +81,21 @@ class CompactJsonReader {
     return {std::move(items)};
   }
 
-  Json rest_of_object(int levels) {
+  LOGQUAKE_HOT Json rest_of_object(int levels) {
     constexpr std::size_t most_members = 64;  // chosen: the search for repeated names is quadratic
     Json::Object members;
-    while (!take('}')) {
+    for (skip_blanks(); !take('}'); skip_blanks()) {
       if (members.empty()) members.reserve(18);  // chosen: a change event's `source` fits
-      if (members.size() == most_members || (!members.empty() && !take(',')) || !take('"'))
-        return fail();
+      if (members.size() == most_members || (!members.empty() && !take(','))) return fail();
+      skip_blanks();
+      if (!take('"')) return fail();
       const auto name = rest_of_string();
       for (const auto& member : members) {
-        if (member.name.size() == name.size() && member.name == name) return fail();
+        if (same_text(member.name, name)) return fail();
       }
       if (!take(':')) return fail();
-      members.push_back({std::string(name), value(levels)});
+      skip_blanks();
+      members.emplace_back(NextMember{*this, name, levels});
     }
     return {std::move(members)};
   }
@@ -92,8 +110,20 @@ class CompactJsonReader {
 std::optional<Json> parse_compact_json(std::string_view text, int levels) {
   CompactJsonReader reader(text);
   Json json = reader.value(levels);
+  reader.skip_blanks();
   if (!reader.has_read_all()) return std::nullopt;
   return json;
+}
+
+std::size_t plain_json_length(std::string_view text) {
+  static constexpr auto is_plain = [] {
+    std::array<bool, 256> table{};
+    for (std::size_t c = ' '; c <= '~'; ++c) table[c] = c != '"' && c != '\\';
+    return table;
+  }();
+  std::size_t length = 0;
+  while (length < text.size() && is_plain[static_cast<unsigned char>(text[length])]) ++length;
+  return length;
 }
 
 }  // namespace logquake::connect

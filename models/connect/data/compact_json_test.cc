@@ -7,7 +7,7 @@ namespace {
 
 TEST(CompactJson, AgreesWithTheFullParserAfterEveryEditOfOneByte) {
   const std::string valid =
-      R"({"a":[10,-21,0,true,false,null,[]],"b":{"x":"y z","":{}},"c":9223372036854775807})";
+      R"({"a":[10,-21,0,true,false,null,[]],"b": { "x":"y z" , "":{}},"c":9223372036854775807})";
   int accepted = 0;
   const auto compare = [&accepted](const std::string& text) {
     const auto compact = parse_compact_json(text, 8);

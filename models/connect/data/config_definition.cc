@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 #include "sim/base/regex.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -40,7 +41,7 @@ std::optional<std::string> type_complaint(ConfigType type, std::string_view text
   return std::nullopt;
 }
 
-std::string value_as_read(const ConfigKey& defined, std::string_view written) {
+[[gnu::noinline]] std::string value_as_read(const ConfigKey& defined, std::string_view written) {
   const std::string_view value = trimmed_value(written);
   return defined.ignores_case ? lower_case(value) : std::string(value);
 }
@@ -49,7 +50,8 @@ std::string invalid_value(std::string_view value, std::string_view name, std::st
   return format("Invalid value {} for configuration {}: {}", value, name, why);
 }
 
-ConfigProblem missing_problem(const ConfigKey& defined, const std::string& prefix) {
+[[gnu::noinline]] ConfigProblem missing_problem(const ConfigKey& defined,
+                                                const std::string& prefix) {
   const std::string name = prefix + defined.name;
   ConfigProblem problem{
       name, format("Missing required configuration \"{}\" which has no default value.", name),
@@ -59,8 +61,9 @@ ConfigProblem missing_problem(const ConfigKey& defined, const std::string& prefi
   return problem;
 }
 
-std::optional<ConfigProblem> value_problem(const ConfigKey& defined, const std::string& prefix,
-                                           std::string_view written) {
+[[gnu::noinline]] std::optional<ConfigProblem> value_problem(const ConfigKey& defined,
+                                                             const std::string& prefix,
+                                                             std::string_view written) {
   const std::string value = value_as_read(defined, written);
   const auto problem = [&](const std::string& name, const std::string& why) {
     const std::string shown = defined.type == ConfigType::password ? "[hidden]"
@@ -241,8 +244,8 @@ std::vector<ConfigProblem> ConfigDefinition::validate(const Properties& properti
   return validate_behind({}, properties);
 }
 
-std::vector<ConfigProblem> ConfigDefinition::validate_behind(const std::string& prefix,
-                                                             const Properties& properties) const {
+LOGQUAKE_HOT std::vector<ConfigProblem> ConfigDefinition::validate_behind(
+    const std::string& prefix, const Properties& properties) const {
   std::vector<ConfigProblem> problems;
   for (const ConfigKey& defined : keys()) {
     const auto at = properties.find(defined.name);
@@ -255,7 +258,7 @@ std::vector<ConfigProblem> ConfigDefinition::validate_behind(const std::string& 
   return problems;
 }
 
-Result<ParsedConfig> ConfigDefinition::parse(const Properties& properties) const {
+LOGQUAKE_HOT Result<ParsedConfig> ConfigDefinition::parse(const Properties& properties) const {
   const auto problems = validate(properties);
   if (!problems.empty()) return Error{ErrorCode::config, problems.front().message};
   ParsedConfig config;

@@ -8,6 +8,8 @@
 
 #include "models/connect/data/compact_json.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
+#include "sim/base/same_text.h"
 
 namespace logquake::connect {
 namespace {
@@ -117,11 +119,11 @@ void set_place(JsonError& error, std::string_view text, std::size_t position) {
   }
 }
 
-void append(std::string& out, const Json& value) {
+LOGQUAKE_HOT void append(std::string& out, const Json& value) {
   if (const auto* flag = value.boolean()) {
     out += *flag ? "true" : "false";
   } else if (const auto* integer = value.integer()) {
-    out += format("{}", *integer);
+    out += std::to_string(*integer);
   } else if (const auto* number = value.number()) {
     out += std::isfinite(*number) ? double_text(*number) : '"' + double_text(*number) + '"';
   } else if (const auto* text = value.text()) {
@@ -197,11 +199,11 @@ Json::Json(Object value) : value_(std::move(value)) {}
 
 bool operator==(const Json& left, const Json& right) { return left.value_ == right.value_; }
 
-const Json* Json::find(std::string_view name) const {
+LOGQUAKE_HOT const Json* Json::find(std::string_view name) const {
   const auto* members = object();
   if (members == nullptr) return nullptr;
   const auto at = std::find_if(members->begin(), members->end(),
-                               [&](const JsonMember& m) { return m.name == name; });
+                               [&](const JsonMember& m) { return same_text(m.name, name); });
   return at == members->end() ? nullptr : &at->value;
 }
 
@@ -255,15 +257,14 @@ logquake::Result<Json, JsonError> parse_nested_json(std::string_view text, int d
 
 std::string to_json_text(const Json& value) {
   std::string out;
+  if (value.object() != nullptr) out.reserve(63);
   append(out, value);
   return out;
 }
 
-void append_json_string(std::string& out, std::string_view text) {
+LOGQUAKE_HOT void append_json_string(std::string& out, std::string_view text) {
   out += '"';
-  const auto special = std::ranges::find_if(
-      text, [](char c) { return c < ' ' || c > '~' || c == '"' || c == '\\'; });
-  const auto plain = static_cast<std::size_t>(special - text.begin());
+  const auto plain = plain_json_length(text);
   out.append(text.substr(0, plain));
   for (std::size_t i = plain; i < text.size(); ++i) {
     const char c = text[i];

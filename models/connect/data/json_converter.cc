@@ -83,6 +83,8 @@ std::optional<Json> payload_behind(std::string_view beginning, std::string_view 
   return payload.ok() ? std::optional(std::move(payload).value()) : std::nullopt;
 }
 
+constexpr std::size_t most_known_schemas = 8;
+
 }  // namespace
 
 Result<std::optional<std::string>> JsonConverter::from_connect(const SchemaRef& schema,
@@ -91,13 +93,11 @@ Result<std::optional<std::string>> JsonConverter::from_connect(const SchemaRef& 
   if (auto status = check_value(schema.get(), value); !status.ok()) return status.error();
   std::string out;
   if (settings_.schemas_enable) {
-    if (schema != nullptr && schema != written_schema_) {
-      written_text_ = schema_text(*schema);
-      written_schema_ = schema;
-    }
-    out.reserve(written_text_.size() * 5 / 4);  // a payload is mostly far shorter than its schema
+    const auto text =
+        schema == nullptr ? std::string_view("null") : std::string_view(text_of_schema(schema));
+    out.reserve(text.size() * 5 / 4);  // a payload is mostly far shorter than its schema
     out += R"({"schema":)";
-    out += schema == nullptr ? std::string_view("null") : written_text_;
+    out += text;
     out += R"(,"payload":)";
   }
   append_payload(out, schema.get(), value, settings_.decimal_numeric);
@@ -107,8 +107,10 @@ Result<std::optional<std::string>> JsonConverter::from_connect(const SchemaRef& 
 
 Result<SchemaAndValue> JsonConverter::to_connect(std::optional<std::string_view> bytes) {
   if (!bytes) return SchemaAndValue{};
-  if (const auto payload = payload_behind(read_beginning_, *bytes))
-    return with_schema(read_schema_, *payload);
+  for (const auto& known : read_) {
+    if (const auto payload = payload_behind(known.text, *bytes))
+      return with_schema(known.schema, *payload);
+  }
   auto parsed = parse_json(*bytes);
   if (!parsed.ok()) {
     return data_error(
@@ -130,9 +132,9 @@ Result<SchemaAndValue> JsonConverter::to_connect(std::optional<std::string_view>
   }
   const auto schema = schema_of_json(*schema_json);
   if (!schema.ok()) return schema.error();
-  read_beginning_ = beginning_of(*bytes);
-  read_schema_ = schema.value();
-  return with_schema(read_schema_, *payload);
+  if (read_.size() == most_known_schemas) read_.pop_back();
+  read_.insert(read_.begin(), {*schema, std::string(beginning_of(*bytes))});
+  return with_schema(*schema, *payload);
 }
 
 Result<SchemaAndValue> JsonConverter::with_schema(const SchemaRef& schema,
@@ -140,6 +142,14 @@ Result<SchemaAndValue> JsonConverter::with_schema(const SchemaRef& schema,
   auto value = read_payload(schema, &payload, settings_.replace_null_with_default);
   if (!value.ok()) return value.error();
   return SchemaAndValue{schema, std::move(value).value()};
+}
+
+const std::string& JsonConverter::text_of_schema(const SchemaRef& schema) {
+  for (const auto& known : written_) {
+    if (known.schema == schema) return known.text;
+  }
+  if (written_.size() == most_known_schemas) written_.pop_back();
+  return written_.insert(written_.begin(), {schema, schema_text(*schema)})->text;
 }
 
 }  // namespace logquake::connect

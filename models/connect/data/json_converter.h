@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "models/connect/data/json.h"
 #include "models/connect/data/schema.h"
@@ -30,12 +31,16 @@ class JsonConverter {
  private:
   Result<SchemaAndValue> with_schema(const SchemaRef& schema, const Json& payload) const;
 
+  const std::string& text_of_schema(const SchemaRef& schema);
+
   Settings settings_;
-  // The last schema met in each direction with its other form: topics repeat one schema.
-  SchemaRef written_schema_;
-  std::string written_text_;
-  std::string read_beginning_;  // the last envelope up to its payload; empty: to be parsed whole
-  SchemaRef read_schema_;
+  struct KnownSchema {
+    SchemaRef schema;
+    std::string text;
+  };
+  // The latest few schemas: a task alternates between its topics, each of which repeats one.
+  std::vector<KnownSchema> written_;
+  std::vector<KnownSchema> read_;  // with the envelope up to its payload
 };
 
 }  // namespace logquake::connect

@@ -243,7 +243,7 @@ void append_payload(std::string& out, const Schema* schema, const Value& value,
   } else if (const auto* flag = value.boolean()) {
     out += *flag ? "true" : "false";
   } else if (const auto* integer = value.integer()) {
-    out += format("{}", *integer);
+    out += std::to_string(*integer);
   } else if (const auto* number = value.number()) {
     out += double_text(*number);
   } else if (const auto* text = value.text()) {

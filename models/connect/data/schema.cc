@@ -40,12 +40,12 @@ bool same_parts(const Schema& left, const Schema& right) {
 
 /// Calendar values are of java.sql's classes, as drivers make them.
 std::string integer_text(const Schema* schema, std::int64_t value) {
-  if (schema == nullptr) return format("{}", value);
+  if (schema == nullptr) return std::to_string(value);
   if (schema->name == logical::timestamp) return java_timestamp_text(value);
   if (schema->name == logical::date)
     return date_text(civil_of_milliseconds(value * day_milliseconds));
   if (schema->name == logical::time) return java_time_text(value);
-  return format("{}", value);
+  return std::to_string(value);
 }
 
 }  // namespace
@@ -205,16 +205,24 @@ std::string to_text(const SchemaRef& schema, const Value& value) {
     return format("[B@{:x}", static_cast<std::uint32_t>(hash64(*bytes)));
   }
   if (const auto* structure = value.structure()) {
-    std::string out = "Struct{";
+    std::string out;
+    out.reserve(32 * (structure->values.size() + 1));
+    out += "Struct{";
     bool first = true;
     for (std::size_t i = 0; i < structure->values.size(); ++i) {
       if (structure->values[i].is_null()) continue;
       if (!first) out += ',';
       first = false;
       const Field& field = structure->schema->fields[i];
-      out.append(field.name).append(1, '=').append(to_text(field.schema, structure->values[i]));
+      out.append(field.name) += '=';
+      if (const auto* text = structure->values[i].text()) {
+        out += *text;
+      } else {
+        out += to_text(field.schema, structure->values[i]);
+      }
     }
-    return out + "}";
+    out += '}';
+    return out;
   }
   if (const auto* list = value.list()) {
     std::string out = "[";

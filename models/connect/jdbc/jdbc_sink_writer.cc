@@ -6,6 +6,7 @@
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/connect/jdbc/jdbc_types.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::connect {
 namespace {
@@ -27,8 +28,8 @@ JdbcConnection::Settings connection_settings(const JdbcSinkSettings& settings) {
 }
 
 /// The schema and value of a column in a record: from Kafka's coordinates, the key or the value.
-SchemaAndValue column_of(const JdbcSinkSettings& settings, const SinkFields& fields,
-                         const SinkRecord& record, const std::string& column) {
+LOGQUAKE_HOT SchemaAndValue column_of(const JdbcSinkSettings& settings, const SinkFields& fields,
+                                      const SinkRecord& record, const std::string& column) {
   const SinkField& field = *fields.find(column);
   if (field.is_key && settings.pk_mode == PrimaryKeyMode::kafka) {
     const auto place =
@@ -114,8 +115,12 @@ Written JdbcSinkWriter::write(const std::vector<SinkRecord>& records) {
 
 Written JdbcSinkWriter::write_all(database::DatabaseClient& client,
                                   const std::vector<SinkRecord>& records, Buffers& buffers) {
+  Result<TableId> table = TableId{};
+  const std::string* topic = nullptr;  // of `table`
   for (const SinkRecord& record : records) {
-    const auto table = destination_table(settings_, record.topic);
+    if (topic == nullptr || *topic != record.topic)
+      table = destination_table(settings_, record.topic);
+    topic = &record.topic;
     if (!table.ok()) return WriteError::of(table.error());
     auto at = std::find_if(buffers.begin(), buffers.end(), [&](const TableBuffer& buffer) {
       return buffer.table == table.value();
@@ -197,6 +202,7 @@ Written JdbcSinkWriter::flush(database::DatabaseClient& client, TableBuffer& buf
       const bool is_delete = record->value.is_null() && settings_.delete_enabled;
       if (is_delete != deletes) continue;
       std::vector<database::Value> parameters;
+      parameters.reserve(buffer.columns.size());
       for (const std::string& column : is_delete ? buffer.fields.keys : buffer.columns) {
         const auto bound = column_of(settings_, buffer.fields, *record, column);
         auto parameter =

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::connect {
 namespace {
@@ -110,8 +111,12 @@ std::string own_query_text(std::string_view query, const QueryBounds& bounds,
   return bounded(std::string(query), {}, bounds, suffix);
 }
 
-Json incremental_source_partition(const TableId& table) {
-  return Json::Object{{"protocol", "1"}, {"table", unquoted(table)}};
+LOGQUAKE_HOT Json incremental_source_partition(const TableId& table) {
+  Json::Object members;
+  members.reserve(2);
+  members.push_back({"protocol", "1"});
+  members.push_back({"table", unquoted(table)});
+  return members;
 }
 Json bare_source_partition(const TableId& table) { return Json::Object{{"table", table.table}}; }
 

@@ -5,6 +5,7 @@
 #include "models/connect/data/civil_time.h"
 #include "models/connect/data/decimal.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 #include "sim/base/text.h"
 
 namespace logquake::connect {
@@ -138,7 +139,7 @@ SchemaRef schema_of_columns(const std::string& table,
   return std::make_shared<const Schema>(std::move(schema));
 }
 
-Result<Struct> struct_of_row(const SchemaRef& schema, const database::Row& row) {
+LOGQUAKE_HOT Result<Struct> struct_of_row(const SchemaRef& schema, const database::Row& row) {
   Struct structure{schema, {}};
   structure.values.reserve(row.size());
   for (std::size_t i = 0; i < row.size(); ++i) {
@@ -150,7 +151,7 @@ Result<Struct> struct_of_row(const SchemaRef& schema, const database::Row& row) 
   return structure;
 }
 
-Result<database::Value> parameter_of(const Schema& schema, const Value& value) {
+LOGQUAKE_HOT Result<database::Value> parameter_of(const Schema& schema, const Value& value) {
   if (value.is_null()) return database::Value();
   if (schema.name == logical::decimal && value.bytes() != nullptr) {
     const auto scale = decimal_scale(schema);

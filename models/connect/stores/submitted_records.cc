@@ -5,12 +5,12 @@
 namespace logquake::connect {
 
 SubmittedRecords::Id SubmittedRecords::submit(const Json& partition, const Json& offset) {
-  const std::string text = to_json_text(partition);
+  const std::string& text = partition_text_.text_of(partition);
   const auto [at, is_new] = queues_.try_emplace(text);
   if (is_new) at->second.partition = partition;
   const Id id = next_++;
   at->second.records.push_back({id, offset, false});
-  partition_of_.emplace(id, text);
+  partition_of_.emplace_hint(partition_of_.end(), id, text);
   ++in_flight_;
   return id;
 }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "models/connect/data/json.h"
+#include "models/connect/data/json_text_cache.h"
 
 namespace logquake::connect {
 
@@ -53,6 +54,7 @@ class SubmittedRecords {
 
   std::map<std::string, Queue> queues_;     // by the source partition's JSON text
   std::map<Id, std::string> partition_of_;  // of records still in a queue
+  JsonTextCache partition_text_;
   Id next_ = 0;
   std::int64_t in_flight_ = 0;
 };

@@ -128,12 +128,12 @@ Status WorkerSourceTask::execute(SourceTask& task) {
     // What it gets so late goes nowhere, and must not be taken for what its successor has read.
     if (control_.cancelled) return Error{ErrorCode::connect, "the task was cancelled"};
     const auto asked = node_.cause();  // the answer of the query, not the record before
+    RecordRead fact;
+    fact.connector = settings_.id.connector;
+    fact.task = settings_.id.task;
     for (SourceRecord& record : *records) {
-      RecordRead fact;
-      fact.connector = settings_.id.connector;
-      fact.task = settings_.id.task;
       fact.topic = record.topic;
-      fact.source_partition = to_json_text(record.source_partition);
+      fact.source_partition = partition_text_.text_of(record.source_partition);
       fact.source_offset = to_json_text(record.source_offset);
       fact.value = to_text(record.value_schema, record.value);
       fact.table = record.table;
@@ -250,12 +250,13 @@ Status WorkerSourceTask::send(const SourceRecord& record) {
   done.connector = settings_.id.connector;
   done.task = settings_.id.task;
   done.read = record.read;
-  done.source_partition = to_json_text(record.source_partition);
+  done.source_partition = partition_text_.text_of(record.source_partition);
   done.source_offset = to_json_text(record.source_offset);
   const auto id = shared_->submitted.submit(record.source_partition, record.source_offset);
   node_.set_cause(record.read);
   producer_->send(
-      std::move(*produced), [&node = node_, shared = shared_, id, done, topic, tolerated](
+      std::move(*produced), [&node = node_, shared = shared_, id, done = std::move(done), topic,
+                             tolerated = std::move(tolerated)](
                                 const kafka::Outcome<kafka::RecordMetadata>& outcome) mutable {
         if (outcome.ok()) {
           shared->submitted.acknowledge(id);

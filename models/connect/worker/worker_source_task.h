@@ -16,6 +16,7 @@
 #include "models/connect/api/connector.h"
 #include "models/connect/api/connector_plugin.h"
 #include "models/connect/data/converter.h"
+#include "models/connect/data/json_text_cache.h"
 #include "models/connect/facts.h"
 #include "models/connect/stores/offset_store.h"
 #include "models/connect/stores/submitted_records.h"
@@ -95,6 +96,7 @@ class WorkerSourceTask {
   OffsetStore& offsets_;
   const Mistakes mistakes_;
   std::shared_ptr<Shared> shared_;
+  JsonTextCache partition_text_;
   std::optional<kafka::Producer> producer_;
   std::set<std::string> known_topics_;
   std::map<std::string, PartitionOffset> transaction_;  // its offsets; empty unless one is open

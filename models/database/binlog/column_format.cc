@@ -130,7 +130,9 @@ Decimal unpack_decimal(ByteReader& in, const ColumnFormat& packed) {
       number ^= std::uint64_t{1} << (bits - 1);
     }
     if (*is_negative) number ^= (std::uint64_t{1} << bits) - 1;
-    digits += format("{:0{}}", number, group);
+    const auto text = std::to_string(number);
+    if (text.size() < group) digits.append(group - text.size(), '0');
+    digits += text;
   }
   return {is_negative.value_or(false), std::move(digits), static_cast<int>(high_of(packed))};
 }

@@ -2,6 +2,7 @@
 
 #include "models/database/wire/messages.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::database {
 namespace {
@@ -57,7 +58,8 @@ SqlResult<sim::Payload> DatabaseClient::exchange(sim::Payload request, Duration 
   return std::move(*reply);
 }
 
-SqlResult<ResultSet> DatabaseClient::execute(std::string_view sql, std::vector<Value> parameters) {
+LOGQUAKE_HOT SqlResult<ResultSet> DatabaseClient::execute(std::string_view sql,
+                                                          std::vector<Value> parameters) {
   auto reply = exchange(Query{std::string(sql), std::move(parameters)}, socket_timeout_);
   if (!reply) return reply.error();
   const auto* answer = reply->as<Answer>();

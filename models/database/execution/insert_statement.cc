@@ -8,6 +8,7 @@
 #include "models/database/rows/assignments.h"
 #include "models/database/rows/column_values.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::database {
 namespace {
@@ -120,7 +121,8 @@ SqlStatus InsertStatement::take_selected() {
   return {};
 }
 
-SqlStatus InsertStatement::find_columns(const TableSchema& schema) {
+LOGQUAKE_HOT SqlStatus InsertStatement::find_columns(const TableSchema& schema) {
+  columns_.reserve(schema.columns.size());
   if (!insert_.has_column_list) {
     for (std::size_t i = 0; i < schema.columns.size(); ++i) columns_.push_back(i);
     return {};
@@ -146,6 +148,7 @@ SqlResult<Row> InsertStatement::row_of(const Table& table, std::size_t number) {
   StorePlace where = store_place(session_, table, number + 1);
   where.forgives = where.forgives || insert_.ignore;
   Row row;
+  row.reserve(schema.columns.size());
   for (const Column& column : schema.columns) row.push_back(default_of(session_, column));
   std::vector<bool> is_given(schema.columns.size(), false);
   for (std::size_t i = 0; i < values.size(); ++i) {

@@ -65,7 +65,7 @@ SqlResult<ResultSet> Session::execute(std::string_view sql, std::span<const Valu
   const auto* show = statement ? std::get_if<Show>(&*statement) : nullptr;
   const bool keeps_warnings = show != nullptr && show->what == Show::What::warnings;
   if (!keeps_warnings) context_.warnings.clear();
-  context_.sql = std::string(sql);
+  context_.sql = sql;
   context_.parameters = parameters;
   SessionView& view = context_.view;
   view.current_time = context_.engine.now();

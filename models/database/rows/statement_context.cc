@@ -2,6 +2,7 @@
 
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/hot.h"
 
 namespace logquake::database {
 namespace {
@@ -47,7 +48,7 @@ SqlStatus StatementContext::knows_database(std::string_view name) const {
   return {};
 }
 
-SqlResult<std::string> StatementContext::database_of(const TableName& name) const {
+LOGQUAKE_HOT SqlResult<std::string> StatementContext::database_of(const TableName& name) const {
   const std::string& database = name.database.empty() ? view.database : name.database;
   if (database.empty())
     return SqlError::of(SqlErrorCode::no_database_selected, "No database selected");

@@ -50,21 +50,25 @@ TokenStream::TokenStream(std::string_view sql, std::span<const Value> parameters
     : lexer_(sql), parameters_(parameters), current_(lexer_.next()) {}
 
 Token TokenStream::take() {
-  Token taken = std::move(current_);
-  last_finish_ = taken.finish;
-  current_ = lexer_.next();
+  Token taken{current_.kind, std::move(current_.text), current_.begin, current_.finish};
+  skip();
   return taken;
+}
+
+void TokenStream::skip() {
+  last_finish_ = current_.finish;
+  current_ = lexer_.next();
 }
 
 bool TokenStream::take_word(std::string_view keyword) {
   if (!current_.is_word(keyword)) return false;
-  take();
+  skip();
   return true;
 }
 
 bool TokenStream::take_symbol(std::string_view symbol) {
   if (!current_.is_symbol(symbol)) return false;
-  take();
+  skip();
   return true;
 }
 

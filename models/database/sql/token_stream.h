@@ -67,6 +67,8 @@ class TokenStream {
   int open_queries = 0;  // that parsers have begun and not ended
 
  private:
+  void skip();
+
   Lexer lexer_;
   std::span<const Value> parameters_;
   std::size_t parameters_taken_ = 0;

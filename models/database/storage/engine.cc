@@ -8,6 +8,7 @@
 #include "models/database/values/key.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::database {
 namespace {
@@ -55,7 +56,7 @@ SqlStatus Engine::kill(std::uint32_t connection, bool only_query) {
   return {};
 }
 
-void Engine::state_changes(const Transaction& transaction, CommitNumber number) {
+LOGQUAKE_HOT void Engine::state_changes(const Transaction& transaction, CommitNumber number) {
   for (const RowChange& change : transaction.changes) {
     const Table& table = *find(change.table);
     const std::string name = table.schema().full_name();
@@ -165,7 +166,7 @@ void Engine::write(Transaction& transaction, Table& table, const std::string& ke
   transaction.undo.emplace_back(table.id(), key);
 }
 
-void Engine::note_change(Transaction& transaction, RowChange change) {
+LOGQUAKE_HOT void Engine::note_change(Transaction& transaction, RowChange change) {
   if (carrier_.cause) change.cause = carrier_.cause();
   transaction.changes.push_back(std::move(change));
   locks_.note_change(transaction.id);
@@ -369,25 +370,29 @@ std::map<std::string, const Table*> Engine::tables() const {
 
 std::map<std::string, RowImage> Engine::committed_rows(const Table& table) const {
   std::map<std::string, RowImage> rows;
+  auto next = rows.end();
   for (const auto& [key, record] : table.records()) {
     if (const auto row = record.newest_committed())
-      rows.emplace(key_text_of(table, key, *row), image_of(table, *row));
+      next =
+          std::next(rows.emplace_hint(next, key_text_of(table, key, *row), image_of(table, *row)));
   }
   return rows;
 }
 
-RowImage Engine::image_of(const Table& table, const Row& row) const {
+LOGQUAKE_HOT RowImage Engine::image_of(const Table& table, const Row& row) const {
   const std::vector<Column>& columns = table.schema().columns;
-  RowImage image;
-  image.reserve(columns.size());
+  RowImage image(columns.size());
   for (std::size_t i = 0; i < columns.size(); ++i) {
     const Value& value = i < row.size() ? row[i] : columns[i].value_before_added;
     const ColumnType& type = columns[i].type;
     const bool is_bytes = type.kind == TypeKind::bit && type.length > 1;  // one bit is a truth
-    image.push_back({columns[i].name,
-                     value.is_null() ? std::nullopt
-                                     : std::optional(is_bytes ? to_string(sent_value(value, type))
-                                                              : to_string(value))});
+    auto& column = image[i];
+    column.column = columns[i].name;
+    if (const auto* text = value.as<std::string>(); text != nullptr && !is_bytes) {
+      column.value.emplace(*text);
+    } else if (!value.is_null()) {
+      column.value.emplace(is_bytes ? to_string(sent_value(value, type)) : to_string(value));
+    }
   }
   return image;
 }
@@ -396,7 +401,7 @@ std::string Engine::key_text_of(const Table& table, const std::string& key, cons
   if (const Index* primary = table.schema().primary_key()) return key_text(row, primary->columns);
   std::uint64_t number = 0;
   for (const char byte : key) number = number << 8 | static_cast<unsigned char>(byte);
-  return format("row {}", number);
+  return "row " + std::to_string(number);
 }
 
 }  // namespace logquake::database

@@ -31,9 +31,13 @@ void Engine::commit(Transaction& transaction) {
   std::vector<std::pair<TableId, std::string>> keys = transaction.undo;
   std::sort(keys.begin(), keys.end());
   keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+  record.rows.reserve(keys.size());
   for (const auto& [table, key] : keys) {
     const auto& row = find(table)->find(key)->newest();
-    record.rows.push_back({table, key, row ? std::optional(*row) : std::nullopt});
+    auto& logged = record.rows.emplace_back();
+    logged.table = table;
+    logged.key = key;
+    if (row) logged.row.emplace(*row);
   }
   EventGroup group = prepare(std::move(transaction.events), false, transaction.relay);
   const bool is_unlogged = binlog_ && group.empty();

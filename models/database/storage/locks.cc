@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/hot.h"
+
 namespace logquake::database {
 namespace {
 
@@ -19,8 +21,8 @@ LockKind kind_at(const LockName& name, LockKind kind) {
 
 }  // namespace
 
-LockTable::Outcome LockTable::acquire(TransactionId who, const LockName& name, LockMode mode,
-                                      LockKind kind) {
+LOGQUAKE_HOT LockTable::Outcome LockTable::acquire(TransactionId who, const LockName& name,
+                                                   LockMode mode, LockKind kind) {
   Lock wanted{.who = who, .mode = mode, .kind = kind_at(name, kind)};
   if (covers(name, wanted)) return {.answer = Answer::granted, .victim = {}};
   if (wanted.kind == LockKind::next_key && !name.is_end && holds(who, name, mode)) {
@@ -121,7 +123,7 @@ bool LockTable::is_blocked(const LockName& name, const Lock& wanted) const {
          });
 }
 
-void LockTable::enter(const LockName& name, Lock lock) {
+LOGQUAKE_HOT void LockTable::enter(const LockName& name, Lock lock) {
   Holder& holder = holders_[lock.who];
   Queue& queue = queues_[name];
   auto at = queue.end();
@@ -156,8 +158,8 @@ void LockTable::give(const LockName& name, const Lock& lock) {
   if (!has_it) enter(name, lock);
 }
 
-void LockTable::leave(TransactionId who, const LockName& name,
-                      const std::function<bool(const Lock&)>& is) {
+LOGQUAKE_HOT void LockTable::leave(TransactionId who, const LockName& name,
+                                   const std::function<bool(const Lock&)>& is) {
   const auto queue = queues_.find(name);
   if (queue == queues_.end()) return;
   std::erase_if(queue->second, [&](const Lock& lock) { return lock.who == who && is(lock); });

@@ -217,15 +217,32 @@ Bytes frame_of(const RedoRecord& record) {
   return frame.take();
 }
 
-std::optional<RedoRecord> RedoReader::next() {
+ByteView RedoReader::next_payload() const {
   const ByteView rest = bytes_.subspan(static_cast<std::size_t>(position_));
-  if (rest.size() < frame_header) return std::nullopt;
+  if (rest.size() < frame_header) return {};
   RecordReader header(rest);
   const std::size_t size = header.number(4);
   const auto crc = static_cast<std::uint32_t>(header.number(4));
-  if (size == 0 || rest.size() - frame_header < size) return std::nullopt;
+  if (size == 0 || rest.size() - frame_header < size) return {};
   const ByteView payload = rest.subspan(frame_header, size);
-  if (crc32c(payload) != crc) return std::nullopt;
+  if (crc32c(payload) != crc) return {};
+  return payload;
+}
+
+std::optional<CommitNumber> RedoReader::skip_to_end() {
+  std::optional<CommitNumber> last;
+  for (auto payload = next_payload(); !payload.empty(); payload = next_payload()) {
+    RecordReader in(payload);
+    if (static_cast<RecordKind>(in.number(1)) == RecordKind::commit)
+      last = CommitNumber(static_cast<std::int64_t>(in.number()));
+    position_ += static_cast<std::int64_t>(frame_header + payload.size());
+  }
+  return last;
+}
+
+std::optional<RedoRecord> RedoReader::next() {
+  const ByteView payload = next_payload();
+  if (payload.empty()) return std::nullopt;
   RecordReader in(payload);
   std::optional<RedoRecord> record;
   switch (static_cast<RecordKind>(in.number(1))) {
@@ -252,7 +269,7 @@ std::optional<RedoRecord> RedoReader::next() {
       break;
   }
   if (!record || !in.ok()) return std::nullopt;
-  position_ += static_cast<std::int64_t>(frame_header + size);
+  position_ += static_cast<std::int64_t>(frame_header + payload.size());
   return record;
 }
 

@@ -73,10 +73,15 @@ class RedoReader {
   /// `bytes` must outlive the reader.
   explicit RedoReader(ByteView bytes) : bytes_(bytes) {}
   std::optional<RedoRecord> next();
+  /// Passes all whole records without decoding their rows, and returns the last commit among them.
+  std::optional<CommitNumber> skip_to_end();
   /// Where the last whole record ended.
   std::int64_t position() const { return position_; }
 
  private:
+  /// Of the next record; empty if that is cut off or damaged.
+  ByteView next_payload() const;
+
   ByteView bytes_;
   std::int64_t position_ = 0;
 };

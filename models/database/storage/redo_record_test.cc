@@ -52,6 +52,13 @@ TEST(RedoRecord, ComesBackAsItWasWritten) {
   EXPECT_TRUE(reader.next());
   EXPECT_FALSE(reader.next());
   EXPECT_EQ(reader.position(), static_cast<std::int64_t>(bytes.size()));
+
+  RedoReader skipping(bytes);
+  EXPECT_EQ(skipping.skip_to_end(), commit.number);
+  EXPECT_EQ(skipping.position(), reader.position());
+  auto torn = frame_of(commit);
+  torn.pop_back();
+  EXPECT_FALSE(RedoReader(torn).skip_to_end());
 }
 
 TEST(RedoRecord, ATornEndIsNoRecord) {

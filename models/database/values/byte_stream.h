@@ -3,21 +3,24 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
+#include <boost/endian/conversion.hpp>
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "sim/base/bytes.h"
+#include "sim/base/hot.h"
 
 namespace logquake::database {
 
 class ByteWriter {
  public:
-  void number(std::uint64_t value, std::size_t size = 8) {
-    std::array<std::byte, 8> little{};
-    for (std::size_t i = 0; i < little.size(); ++i)
-      little[i] = static_cast<std::byte>(value >> (8 * i) & 0xff);
+  LOGQUAKE_HOT void number(std::uint64_t value, std::size_t size = 8) {
+    if (size == 1 && out_.capacity() > 0) return out_.push_back(static_cast<std::byte>(value));
+    const auto little =
+        std::bit_cast<std::array<std::byte, 8>>(boost::endian::native_to_little(value));
     raw(ByteView(little).first(size));
   }
   void big_endian(std::uint64_t value, std::size_t size) {
@@ -31,7 +34,7 @@ class ByteWriter {
     number(value, is_short ? 2 : 8);
   }
   void raw(ByteView bytes) {
-    if (out_.capacity() == 0) out_.reserve(64);  // chosen: saves the first six reallocations
+    if (out_.capacity() == 0) out_.reserve(128);  // chosen: saves the first six reallocations
     out_.insert(out_.end(), bytes.begin(), bytes.end());
   }
   void raw(std::string_view text) { raw(view_of(text)); }

@@ -304,6 +304,7 @@ class Store {
 
   /// Source: C-DB-40 (1366), C-DB-88, C-JSI-67.
   SqlStatus fits_character_set(const std::string& text) const {
+    if (std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; })) return {};
     // The first byte of the first letter that the set lacks.
     const std::string_view set = character_set();
     const int first_outside = set == "ascii"     ? 0x80

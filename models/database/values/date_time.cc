@@ -3,6 +3,7 @@
 #include <array>
 
 #include "sim/base/format.h"
+#include "sim/base/timestamp_text.h"
 
 namespace logquake::database {
 namespace {
@@ -144,11 +145,10 @@ std::string to_string(const DateTime& value) {
   const std::int64_t in_day =
       value.is_zero() ? 0 : value.microseconds - floor_to(value.microseconds, one_day);
   const std::int64_t seconds = in_day / one_second;
-  std::string text = to_string(value.date());
-  append_two_digits(text, ' ', seconds / 3600);
-  append_two_digits(text, ':', seconds / 60 % 60);
-  append_two_digits(text, ':', seconds % 60);
-  return text + fraction_text(in_day, value.digits);
+  const auto date = value.is_zero() ? CivilDate{0, 0, 0} : civil_of(value.date().days);
+  return timestamp_text({date.year, date.month, date.day, seconds / 3600, seconds / 60 % 60,
+                         seconds % 60, in_day % one_second * 1000},
+                        value.digits);
 }
 
 std::string to_string(const Time& value) {

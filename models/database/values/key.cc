@@ -1,6 +1,8 @@
 #include "models/database/values/key.h"
 
+#include <array>
 #include <bit>
+#include <boost/endian/conversion.hpp>
 
 #include "models/database/values/comparison.h"
 #include "models/database/values/conversion.h"
@@ -10,8 +12,8 @@ namespace logquake::database {
 namespace {
 
 void append_big_endian(std::string& key, std::uint64_t bits) {
-  for (int shift = 56; shift >= 0; shift -= 8)
-    key.push_back(static_cast<char>(bits >> shift & 0xff));
+  const auto bytes = std::bit_cast<std::array<char, 8>>(boost::endian::native_to_big(bits));
+  key.append(bytes.data(), bytes.size());
 }
 
 constexpr std::uint64_t sign_bit = std::uint64_t{1} << 63;

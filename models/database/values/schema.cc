@@ -5,6 +5,7 @@
 #include "models/database/values/character_sets.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/same_text.h"
 
 namespace logquake::database {
 namespace {
@@ -75,6 +76,7 @@ std::string_view words_of(ForeignKey::Action action) {
 }  // namespace
 
 bool same_name(std::string_view a, std::string_view b) {
+  if (same_text(a, b)) return true;
   return std::equal(a.begin(), a.end(), b.begin(), b.end(),
                     [](char x, char y) { return x == y || to_lower(x) == to_lower(y); });
 }
