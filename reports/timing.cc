@@ -4,6 +4,8 @@
 #include <numeric>
 #include <utility>
 
+#include "sim/base/hot.h"
+
 namespace logquake::report {
 namespace {
 
@@ -91,7 +93,7 @@ std::vector<Timing> combined_timings(std::vector<Timing> timings) {
   return all;
 }
 
-void TimingMeter::succeeded(Instant began, Instant ended, std::size_t lane) {
+LOGQUAKE_HOT void TimingMeter::succeeded(Instant began, Instant ended, std::size_t lane) {
   auto& state = lanes_[lane];
   timing_.latency.add(ended - began);
   // Working off a backlog is progress, so the wait starts at the previous success.

@@ -19,7 +19,7 @@ class CheckerDispatch {
   std::vector<Watcher> watchers;
 
   /// Whether a checker has found a violation.
-  bool deliver(const sim::TraceEvent& event) {
+  [[gnu::always_inline]] bool deliver(const sim::TraceEvent& event) {
     bool is_violated = false;
     readers_.deliver(watchers, event, is_selective,
                      [&](Watcher& watcher) { is_violated |= deliver_to(watcher, event); });

@@ -59,14 +59,16 @@ class OneRun {
     if (request.watch) request.watch(simulation_);
     if (request.log) log_from(*request.log);
     if (request.record) record(request);
-    if (request.count_facts) {
-      simulation_.trace().subscribe(
-          [this](const sim::TraceEvent& event) { fact_counter_.add(*event.type); });
-    }
+    simulation_.trace().subscribe_selective(
+        [this](const sim::TraceEvent& event) { note_fault(event); });
     for (const auto& step : plan_.steps) fault_counts_[std::string(key_of(step.what))];
     for (const auto& factory : scenario.checkers)
       checkers_.watchers.push_back({factory.make(), findings_of(factory.name)});
-    simulation_.trace().subscribe([this](const sim::TraceEvent& event) { judge(event); });
+    simulation_.trace().subscribe(
+        [this, counts = request.count_facts](const sim::TraceEvent& event) {
+          if (counts) fact_counter_.add(*event.type);
+          judge(event);
+        });
   }
 
   void run(RunResult& result) {
@@ -129,7 +131,7 @@ class OneRun {
     return findings;
   }
 
-  void judge(const sim::TraceEvent& event) {
+  void note_fault(const sim::TraceEvent& event) {
     if (const auto* struck = event.as<sim::FaultStruck>()) note(*struck, event);
     if (const auto* missed = event.as<sim::FaultMissed>()) {
       misses_.push_back(*missed);
@@ -138,6 +140,9 @@ class OneRun {
     }
     if (const auto* healed = event.as<sim::FaultHealed>(); healed && healed->is_everything)
       healings_.push_back(event.id);
+  }
+
+  void judge(const sim::TraceEvent& event) {
     if (violated_) return;
     if (const auto* broken = event.as<sim::ProbeBroken>()) return break_probe(*broken, event);
     violated_ = checkers_.deliver(event);

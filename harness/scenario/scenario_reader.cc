@@ -167,10 +167,12 @@ class Reader {
     auto targets = scenario_.setup->targets();
     targets.are_all_known = problems_.empty();
     for (const auto& site : scenario_.kit->yield_sites()) targets.sites.emplace_back(site.name);
-    const auto fact_kinds = fact_kinds_of(*scenario_.kit);
+    auto steps = root_.tables("fault");
+    std::vector<std::string> fact_kinds;
+    if (!steps.empty() || rehearsal_ != Rehearsal::none) fact_kinds = fact_kinds_of(*scenario_.kit);
     std::vector<int> numbers;
     std::vector<int> branch_numbers;
-    for (auto& table : root_.tables("fault")) {
+    for (auto& table : steps) {
       const bool is_branch = table.has("branch") && table.boolean("branch", false);
       if (auto step =
               read_fault_step(table, is_branch ? branch_numbers : numbers, targets, fact_kinds)) {

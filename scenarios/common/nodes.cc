@@ -27,7 +27,7 @@ void add_bystanders(FaultTargets& targets, const std::string& group, std::size_t
 std::string broker_node(kafka::BrokerId broker) {
   if (broker > kafka::before_controller_ids)
     return format("controller-{}", broker - kafka::before_controller_ids);
-  return format("broker-{}", broker);
+  return "broker-" + std::to_string(broker.value());
 }
 
 std::optional<kafka::BrokerId> broker_of_node(std::string_view node) {

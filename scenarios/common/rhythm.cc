@@ -30,11 +30,12 @@ std::string for_round(std::string_view text, std::int64_t round) {
 
 std::string statement_of(const std::string& text, std::int64_t number) {
   std::string statement;
+  statement.reserve(text.size() + 16);
   for (std::size_t at = 0; at < text.size();) {
     const auto mark = text.find("{n}", at);
-    statement += text.substr(at, mark - at);
+    statement.append(text, at, mark - at);
     if (mark == std::string::npos) break;
-    statement += format("{}", number);
+    statement += std::to_string(number);
     at = mark + 3;
   }
   return statement;

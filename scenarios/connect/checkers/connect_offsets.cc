@@ -15,8 +15,10 @@
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/storage/engine.h"
 #include "scenarios/connect/checkers/checkers.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/hot.h"
 
 namespace logquake::scenario {
 namespace {
@@ -40,8 +42,8 @@ class UncommittedReads {
     const std::size_t number = dropped_ + reads_.size();
     const Read& kept = reads_.emplace_back(std::move(read));
     if (kept.is_acknowledged) return;
-    by_offset_.emplace(kept.offset, number);
-    by_value_.emplace(kept.offset, kept.value, number);
+    by_offset_.emplace_hint(by_offset_.end(), kept.offset, number);
+    by_value_.emplace_hint(by_value_.end(), kept.offset, kept.value, number);
   }
 
   const Read* oldest_unacknowledged(std::string_view offset) const {
@@ -50,7 +52,7 @@ class UncommittedReads {
                                                                : nullptr;
   }
 
-  void acknowledge(std::string_view offset, std::uint64_t value) {
+  LOGQUAKE_HOT void acknowledge(std::string_view offset, std::uint64_t value) {
     for (auto each = by_value_.lower_bound({offset, value, dropped_}); each != by_value_.end();
          each = by_value_.erase(each)) {
       const auto& [its_offset, its_value, number] = *each;
@@ -89,20 +91,23 @@ class SourceOffsetsAreCovered : public SelectiveChecker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* started = event.as<connect::TaskStarted>()) {
       // A new life of the task reads again from the stored offset.
-      std::erase_if(reads_[event.node],
-                    [&](const auto& entry) { return entry.first.first == started->connector; });
+      erase_if(reads_[event.node],
+               [&](const auto& entry) { return entry.first.first == started->connector; });
     } else if (const auto* read = event.as<connect::RecordRead>()) {
       // Who reads a record again, a cancelled task for one, does not take it out of Kafka.
-      const Source source{read->connector, read->source_partition};
+
       const auto value = hash64(read->value);
-      const bool is_stored = stored_[source].contains({hash64(read->source_offset), value});
-      reads_[event.node][source].add({read->source_offset, value, is_stored, event.id});
+      const bool is_stored = stored_.of(read->connector, read->source_partition)
+                                 .contains({hash64(read->source_offset), value});
+      reads_[event.node]
+          .of(read->connector, read->source_partition)
+          .add({read->source_offset, value, is_stored, event.id});
     } else if (const auto* produced = event.as<connect::RecordProduced>()) {
-      const Source source{produced->connector, produced->source_partition};
-      auto& reads = reads_[event.node][source];
+      auto& reads = reads_[event.node].of(produced->connector, produced->source_partition);
       const auto* record = reads.oldest_unacknowledged(produced->source_offset);
       if (record == nullptr) return;
-      stored_[source].emplace(hash64(record->offset), record->value);
+      stored_.of(produced->connector, produced->source_partition)
+          .emplace(hash64(record->offset), record->value);
       // Whoever else has read it, a cancelled task for one, finds it in Kafka, too.
       reads.acknowledge(record->offset, record->value);
     } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>()) {
@@ -137,9 +142,9 @@ class SourceOffsetsAreCovered : public SelectiveChecker {
     }
   }
 
-  std::map<sim::NodeId, std::map<Source, UncommittedReads>> reads_;  // by worker
+  std::map<sim::NodeId, CachedMap<Source, UncommittedReads>> reads_;  // by worker
   // Hashes of offset and value.
-  std::map<Source, std::set<std::pair<std::uint64_t, std::uint64_t>>> stored_;
+  CachedMap<Source, std::set<std::pair<std::uint64_t, std::uint64_t>>> stored_;
   std::int64_t commits_ = 0;
 };
 

@@ -18,6 +18,7 @@
 #include "scenarios/database/views/vanished_clients.h"
 #include "scenarios/kafka/views/redeliveries.h"
 #include "sim/base/format.h"
+#include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -30,6 +31,11 @@ class RowsConverge : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     rows_.on_fact(event);
+
+    kinds_.pass(event, [&] { read_fact(event, findings); });
+  }
+
+  void read_fact(const sim::TraceEvent& event, Findings& findings) {
     obstacles_.on_fact(event);
     vanished_clients_.on_fact(event);
     rereads_.on_fact(event);
@@ -96,11 +102,12 @@ class RowsConverge : public Checker {
 
   // C-INV-18: a row that arrives was committed at the source.
   void check_invention(const std::string& row_key, Findings& findings) {
-    const auto found = rows_->target().find(row_key);
-    if (found == rows_->target().end()) return;  // of the table's own initial SQL
-    const auto& row = found->second;
+    const auto* found = rows_->find_target(row_key);
+    if (found == nullptr) return;  // of the table's own initial SQL
+    const auto& row = *found;
     const auto& route = rows_->route();
     if (!rows_->is_keyed() || !rows_->query_trouble().empty()) return;  // told at the end
+    if (row.is_exact_copy) return;
     const auto origin = rows_->origin_of(row);
     for (const auto& limit : origin.limits) {
       findings.breach({"C-INV-18",
@@ -196,6 +203,8 @@ class RowsConverge : public Checker {
   }
 
   void check_copies(Findings& findings) const {
+    if (std::ranges::all_of(rows_->copies(), [](const auto& each) { return each.second < 2; }))
+      return;
     RowCopies reasons(*rows_);
     Copies updated;
     Copies read_again;
@@ -284,8 +293,15 @@ class RowsConverge : public Checker {
   }
 
   void check_versions(Findings& findings) const {
+    const auto is_unchanged = [](const auto& row) {
+      return row.second.rows.size() == 1 && !row.second.is_deleted;
+    };
+    const auto is_exact = [](const auto& row) { return row.second.is_exact_copy; };
+    if (std::ranges::all_of(rows_->source(), is_unchanged) &&
+        std::ranges::all_of(rows_->target(), is_exact))
+      return;
     const auto& route = rows_->route();
-    std::map<std::string, std::vector<const database::RowImage*>> arrived;
+    CachedMap<std::string, std::vector<const database::RowImage*>> arrived;
     for (const auto& [row_key, row] : rows_->target()) arrived[row.key].push_back(&row.row);
     for (const auto& [key, row] : rows_->source()) {
       const auto copies = arrived.find(key);
@@ -303,6 +319,7 @@ class RowsConverge : public Checker {
         continue;
       }
       const auto& latest = row.rows.back();
+
       const bool has_latest =
           std::any_of(copies->second.begin(), copies->second.end(),
                       [&](const auto* copy) { return rows_->is_carried(latest, *copy); });
@@ -317,6 +334,7 @@ class RowsConverge : public Checker {
 
   sim::SharedView<RowTracker> rows_;
   bool is_asked_for_;
+  sim::KindFilter kinds_;
   sim::SharedView<Obstacles> obstacles_;
   sim::SharedView<VanishedClients> vanished_clients_;
   sim::SharedView<Rereads> rereads_;

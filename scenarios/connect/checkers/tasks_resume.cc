@@ -24,6 +24,7 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario {
 namespace {
@@ -36,7 +37,9 @@ class TasksResumeFromOffsets : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);
     sources_.on_fact(event);
-    if (!on_broker_fact(event) && !on_worker_fact(event, findings)) on_task_fact(event, findings);
+    kinds_.pass(event, [&] {
+      if (!on_broker_fact(event) && !on_worker_fact(event, findings)) on_task_fact(event, findings);
+    });
   }
 
   void at_end(const Ending&, Findings& findings) override {
@@ -305,6 +308,7 @@ class TasksResumeFromOffsets : public Checker {
 
   std::string offsets_topic_;
   std::string configs_partition_;
+  sim::KindFilter kinds_;
   sim::SharedView<CleanHistory> history_;
   sim::SharedView<SourceTransactions> sources_;
   std::map<std::string, Connector> connectors_;

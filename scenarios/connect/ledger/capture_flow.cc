@@ -60,7 +60,7 @@ void Capture::answer_query() {
   for (const auto& [key, row] : contents_.rows) query_keys_[key].changes.push_back({});
 }
 
-const std::map<std::string, KeyHistory>& Capture::keys() const {
+const CachedMap<std::string, KeyHistory>& Capture::keys() const {
   return table_ == connect::own_query ? query_keys_ : source_->server->history(table_).keys;
 }
 
@@ -85,6 +85,7 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
     }
   }
   std::vector<Trace> traces;
+  traces.reserve(reads.size());
   for (std::size_t at = 0; at < reads.size(); ++at) {
     auto& trace = traces.emplace_back();
     std::ranges::copy_if(reads[at], std::back_inserter(trace.reads),

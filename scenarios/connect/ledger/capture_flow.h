@@ -34,7 +34,7 @@ class Capture {
   const TableContents& contents() const { return contents_; }
   const std::vector<std::string>& key_columns() const { return key_columns_; }
   /// Every key that the table has or had.
-  const std::map<std::string, KeyHistory>& keys() const;
+  const CachedMap<std::string, KeyHistory>& keys() const;
 
   struct Trace {
     Outcome outcome;
@@ -68,7 +68,7 @@ class Capture {
   std::string trouble_;
   TableContents contents_;
   std::vector<std::string> key_columns_;
-  std::map<std::string, KeyHistory> query_keys_;
+  CachedMap<std::string, KeyHistory> query_keys_;
 };
 
 inline Outcome unseen_delete(sim::EventId fact) {

@@ -56,9 +56,13 @@ void Connectors::on_fact(const sim::TraceEvent& event) {
     if (auto* source = find(commit.records.front().connector)) source->has_committed = true;
   }
   // Looked up once for each type, because comparing the kind of every fact is slow.
-  auto [handler, is_new] = handlers_.try_emplace(event.type->kind_hash, nullptr);
-  if (is_new) handler->second = handler_of(event);
-  if (handler->second != nullptr) (this->*handler->second)(event);
+  kinds_.pass(event, [&] {
+    const auto* known = handlers_.find(event.type->kind_hash);
+    const auto handler =
+        known != nullptr ? *known : handlers_[event.type->kind_hash] = handler_of(event);
+    event.was_read = handler != nullptr;
+    if (handler != nullptr) (this->*handler)(event);
+  });
 }
 
 Connectors::Handler Connectors::handler_of(const sim::TraceEvent& event) {
@@ -232,15 +236,15 @@ void Connectors::read(const connect::RecordRead& fact, sim::EventId id) {
 
 RowRead* Connectors::read_by_query(Connector& source, const connect::RecordRead& fact) {
   // {"table":"users"}, {"protocol":"1","table":"mydb.users"} or {"query":"query"}.
-  const auto [known, is_new] = table_names_.try_emplace(fact.connector + fact.source_partition);
-  if (is_new) {
+  auto& name = table_names_.of(fact.connector, fact.source_partition);
+  if (name.empty()) {
     const auto json = connect::parse_json(fact.source_partition);
     const auto* named = json ? json->find("table") : nullptr;
-    known->second = named != nullptr && named->text() ? *named->text() : connect::own_query;
-    if (named != nullptr && known->second.find('.') == std::string::npos)
-      known->second = source.placed.database() + "." + known->second;
+    name = named != nullptr && named->text() ? *named->text() : connect::own_query;
+    if (named != nullptr && name.find('.') == std::string::npos)
+      name = source.placed.database() + "." + name;
   }
-  auto& table = source.tables[known->second];
+  auto& table = source.tables[name];
   --table.unread;
   std::string key;
   for (const auto& column : table.key_columns) {

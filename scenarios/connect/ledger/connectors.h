@@ -16,6 +16,9 @@
 #include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/database/ledger/databases.h"
 #include "scenarios/kafka/ledger/readers.h"
+#include "sim/base/cached_map.h"
+#include "sim/base/index.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario::ledger {
 
@@ -35,7 +38,7 @@ struct RowRead {
 };
 
 struct TableReads {
-  std::map<std::string, std::vector<RowRead*>> keys;
+  CachedMap<std::string, std::vector<RowRead*>> keys;
   std::vector<std::string> key_columns;  // of a JDBC source
   std::int64_t seen_commit = 0;          // by its last query
   std::int64_t reached = -1;             // the largest incrementing value that a query returned
@@ -103,10 +106,11 @@ class Connectors {
   Readers& readers_;
   const Databases& databases_;
   std::map<std::string, Connector> connectors_;
-  std::map<std::uint64_t, Handler> handlers_;  // by the type of a fact
+  Index<Handler> handlers_;  // by the type of a fact
+  sim::KindFilter kinds_;
   std::deque<RowRead> reads_;
-  std::map<sim::EventId, RowRead*> open_;           // that Kafka has not answered
-  std::map<std::string, std::string> table_names_;  // by source partition
+  std::map<sim::EventId, RowRead*> open_;  // that Kafka has not answered
+  CachedMap<std::pair<std::string, std::string>, std::string> table_names_;  // by source partition
   std::set<std::string> row_topics_;
   /// Records that a sink went on without, by connector and partition: its put() does not hold them.
   std::map<std::pair<std::string, std::string>, std::set<std::int64_t>> skipped_;

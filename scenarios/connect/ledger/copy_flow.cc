@@ -4,6 +4,7 @@
 
 #include "models/database/storage/engine.h"
 #include "scenarios/connect/views/row_images.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/contains.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -306,7 +307,7 @@ class Comparison {
   RowRoute columns_;
   std::set<std::string> with_default_;
   TableContents target_;
-  std::map<std::string, std::vector<Copy>> copies_;  // by the source's key
+  CachedMap<std::string, std::vector<Copy>> copies_;  // by the source's key
 };
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "scenarios/connect/ledger/capture_flow.h"
+#include "sim/base/hot.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -13,7 +14,7 @@ class RowTimer {
  public:
   RowTimer(const TopicReader* sink, Instant load_began) : sink_(sink), load_began_(load_began) {}
 
-  void add_table(const Connector& source, const std::string& table) {
+  LOGQUAKE_HOT void add_table(const Connector& source, const std::string& table) {
     const auto reads = source.tables.find(table);
     const TableReads nothing;
     const auto& keys = (reads == source.tables.end() ? nothing : reads->second).keys;
@@ -22,8 +23,12 @@ class RowTimer {
       if (const auto found = keys.find(key); found != keys.end()) {
         for (const auto* read : found->second) {
           // After a failover the old server's commits have other numbers, and the same order.
+          if (read->server == source.server) {
+            add_read(of_row, row, *read);
+            continue;
+          }
           const auto& known = read->server->history(table).keys;
-          const auto own = read->server == source.server ? known.end() : known.find(key);
+          const auto own = known.find(key);
           add_read(of_row, own == known.end() ? row : own->second, *read);
         }
       }

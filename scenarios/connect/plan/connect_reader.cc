@@ -173,7 +173,11 @@ RowRoute with_servers(RowRoute route, const ConnectPlan& plan) {
 
 bool has_exactly_once_sources(const ClusterSettings& cluster) {
   if (cluster.connect_workers == 0 || cluster.standalone_connectors) return false;
-  const auto worker = connect::WorkerConfig::from(Cluster(cluster).worker_settings().properties);
+  const auto text = Cluster(cluster).worker_settings().properties;
+  // Parsing is costly, and only an escape can hide the key.
+  if (text.find("exactly.once") == std::string::npos && text.find('\\') == std::string::npos)
+    return false;
+  const auto worker = connect::WorkerConfig::from(text);
   return worker && worker->is_exactly_once;
 }
 

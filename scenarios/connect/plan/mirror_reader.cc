@@ -134,9 +134,10 @@ Mirror read_mirror(TableReader& parameters, const ConnectPlan& plan) {
   const auto table = mirror.from.substr(dot + 1);
   auto why = format("no CDC connector captures \"{}\" (expected \"database.table\")", mirror.from);
   for (const auto& body : plan.operations.connectors) {
-    const auto first = capture_by(posted_connector(body), plan);
-    const auto source = as_last_configured(posted_connector(body), plan);
-    const auto capture = capture_by(source, plan);
+    const auto posted = posted_connector(body);
+    const auto first = capture_by(posted, plan);
+    const auto source = as_last_configured(posted, plan);
+    const auto capture = source.body == body ? first : capture_by(source, plan);
     if (!capture || dot == std::string::npos || !capture->settings.captures(database, table))
       continue;
     mirror.capture = *capture;

@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "sim/base/ascii.h"
+#include "sim/base/hot.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -205,17 +206,25 @@ Arrival compare(const Moment& sent, const Moment& found, bool shifts_times) {
   return {};
 }
 
+// The usual case, without parsing: a table that the sink creates has DATETIME(3).
+LOGQUAKE_HOT bool has_zero_fraction_added(std::string_view sent, std::string_view found) {
+  constexpr std::string_view shape = "0000-00-00 00:00:00";
+  return found.size() == shape.size() + 4 && found.ends_with(".000") && found.starts_with(sent) &&
+         std::ranges::equal(sent, shape, {}, [](char each) { return is_digit(each) ? '0' : each; });
+}
+
 }  // namespace
 
-Arrival arrival_of(const std::optional<std::string>& sent, const std::optional<std::string>& found,
-                   bool shifts_times) {
+[[gnu::noinline]] Arrival arrival_of(const std::optional<std::string>& sent,
+                                     const std::optional<std::string>& found, bool shifts_times) {
   if (sent == found) return {.is_own = true, .limit = {}};
   if (!sent) return {};
   if (!found) {
     if (!is_zero_date(*sent)) return {};
     return {true, Limit{"C-JSO-64", "the zero date arrives as NULL"}};
   }
-  if (is_counted_from_1970(*sent, *found)) return {.is_own = true, .limit = {}};
+  if (has_zero_fraction_added(*sent, *found) || is_counted_from_1970(*sent, *found))
+    return {.is_own = true, .limit = {}};
   const auto moment = moment_in(*sent);
   const auto found_moment = moment_in(*found);
   if (moment && found_moment) return compare(*moment, *found_moment, shifts_times);

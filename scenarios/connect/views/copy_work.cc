@@ -6,6 +6,7 @@
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/facts.h"
+#include "sim/base/hot.h"
 
 namespace logquake::scenario {
 
@@ -17,10 +18,10 @@ void CopyWork::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
     if (configured->type == "source") sources_.try_emplace(configured->connector);
   } else if (const auto* started = event.as<connect::TaskStarted>()) {
-    tasks_[{started->connector, started->task}] = {};
+    tasks_.of(started->connector, started->task) = {};
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
     ++sources_[query->connector].queries;
-    auto& task = tasks_[{query->connector, query->task}];
+    auto& task = tasks_.of(query->connector, query->task);
     task.answered = query->rows;
     task.has_query = query->table == connect::own_query;
     task.is_outdated = false;
@@ -31,24 +32,24 @@ void CopyWork::on_fact(const sim::TraceEvent& event) {
     ++sources_[stream->connector].queries;
   } else if (const auto* read = event.as<connect::RecordRead>()) {
     ++sources_[read->connector].records;
-    auto& task = tasks_[{read->connector, read->task}];
+    auto& task = tasks_.of(read->connector, read->task);
     --task.answered;
     ++task.unsent;
   } else if (const auto* produced = event.as<connect::RecordProduced>()) {
-    --tasks_[{produced->connector, produced->task}].unsent;
+    --tasks_.of(produced->connector, produced->task).unsent;
   } else if (const auto* unsent = event.as<connect::SourceRecordSkipped>()) {
-    --tasks_[{unsent->connector, unsent->task}].unsent;
+    --tasks_.of(unsent->connector, unsent->task).unsent;
   } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
-    if (skipped->has_dead_letter) ++tasks_[{skipped->connector, skipped->task}].letters;
+    if (skipped->has_dead_letter) ++tasks_.of(skipped->connector, skipped->task).letters;
   } else if (const auto* letter = event.as<connect::DeadLetterAnswered>()) {
-    --tasks_[{letter->connector, letter->task}].letters;
+    --tasks_.of(letter->connector, letter->task).letters;
   } else if (const auto* written = event.as<connect::SinkRowsWritten>()) {
     copies_.insert(written->table);
     rows_[written->connector] += written->records - written->without_row;
   }
 }
 
-void CopyWork::change(const std::string& table, std::int64_t commit) {
+LOGQUAKE_HOT void CopyWork::change(const std::string& table, std::int64_t commit) {
   auto& last = committed_[table];
   last = std::max(last, commit);
   if (copies_.contains(table)) return;

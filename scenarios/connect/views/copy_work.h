@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -47,12 +48,12 @@ class CopyWork {
   };
   void change(const std::string& table, std::int64_t commit);
 
-  std::map<std::string, std::int64_t> rows_;       // by sink
-  std::map<std::string, std::int64_t> committed_;  // the last change, by table
-  std::map<std::string, std::int64_t> seen_;       // up to which commit, by table that is read
-  std::set<std::string> copies_;                   // tables that sinks write
-  std::map<std::string, Source> sources_;
-  std::map<std::pair<std::string, std::int32_t>, Task> tasks_;
+  std::map<std::string, std::int64_t> rows_;        // by sink
+  CachedMap<std::string, std::int64_t> committed_;  // the last change, by table
+  CachedMap<std::string, std::int64_t> seen_;       // up to which commit, by table that is read
+  std::set<std::string> copies_;                    // tables that sinks write
+  CachedMap<std::string, Source> sources_;
+  CachedMap<std::pair<std::string, std::int32_t>, Task> tasks_;
 };
 
 }  // namespace logquake::scenario

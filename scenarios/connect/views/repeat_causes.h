@@ -11,6 +11,8 @@ namespace logquake::scenario {
 
 class RepeatCauses {
  public:
+  static constexpr bool is_selective = true;  // once it stops reading, it never reads again
+
   void on_fact(const sim::TraceEvent& event);
   bool exist() const { return exist_; }
 

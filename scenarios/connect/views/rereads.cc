@@ -11,6 +11,7 @@ namespace logquake::scenario {
 
 void Rereads::on_fact(const sim::TraceEvent& event) {
   if (const auto* read = event.as<connect::RecordRead>()) {
+    if (may_write_late_ && covered_.empty()) return;
     Life& life = lives_[{event.node, read->connector, read->task}];
     Record record{read->connector, read->source_partition, read->source_offset};
     const auto covered = covered_.find(record);

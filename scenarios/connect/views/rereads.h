@@ -17,6 +17,8 @@ namespace logquake::scenario {
 
 class Rereads {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event);
   /// Whether Kafka stored such a repetition there.
   bool has(const std::string& partition, std::int64_t offset) const {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "scenarios/connect/views/row_tracker.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -38,8 +39,8 @@ class RowCopies {
   void add(const RowTracker::Place& place, Places& places);
 
   const RowTracker& rows_;
-  std::map<std::string, Appends> appends_;                 // by partition
-  std::map<std::string, std::set<sim::EventId>> commits_;  // by key
+  std::map<std::string, Appends> appends_;                  // by partition
+  CachedMap<std::string, std::set<sim::EventId>> commits_;  // by key
 };
 
 }  // namespace logquake::scenario

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "models/database/values/schema.h"
+#include "sim/base/hot.h"
+#include "sim/base/small_vector.h"
 
 namespace logquake::scenario {
 
@@ -14,21 +16,24 @@ const database::ColumnImage* find_column(const database::RowImage& row, std::str
   return found == row.end() ? nullptr : &*found;
 }
 
-std::string image_of(const database::RowImage& row) {
-  std::vector<const database::ColumnImage*> columns;
-  columns.reserve(row.size());
+LOGQUAKE_HOT std::string image_of(const database::RowImage& row) {
+  SmallVector<const database::ColumnImage*, 16> columns;
   for (const auto& column : row) columns.push_back(&column);
   std::sort(columns.begin(), columns.end(),
             [](const auto* one, const auto* other) { return one->column < other->column; });
   std::string image;
-  for (const auto* column : columns)
-    image.append(column->column).append("=").append(column->value.value_or("NULL")).append(";");
+  image.reserve(24 * row.size());
+  for (const auto* column : columns) {
+    image.append(column->column) += '=';
+    image.append(column->value ? std::string_view(*column->value) : "NULL") += ';';
+  }
   return image;
 }
 
-std::optional<std::vector<Limit>> losses_on(const RowRoute& route, const database::RowImage& sent,
-                                            const database::RowImage& found,
-                                            std::string_view except) {
+LOGQUAKE_HOT std::optional<std::vector<Limit>> losses_on(const RowRoute& route,
+                                                         const database::RowImage& sent,
+                                                         const database::RowImage& found,
+                                                         std::string_view except) {
   std::vector<Limit> limits;
   for (const auto& column : sent) {
     if (database::same_name(column.column, except) || route.reshaped.contains(column.column))
@@ -41,6 +46,7 @@ std::optional<std::vector<Limit>> losses_on(const RowRoute& route, const databas
       if (route.drops_columns) continue;
       return std::nullopt;
     }
+    if (column.value == there->value) continue;
     auto arrival = arrival_of(column.value, there->value, route.shifts_times);
     if (!arrival.is_own) return std::nullopt;
     if (arrival.limit) limits.push_back(std::move(*arrival.limit));

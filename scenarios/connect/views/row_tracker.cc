@@ -12,6 +12,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -40,17 +41,23 @@ sim::SharedView<RowTracker> shared_rows(RowRoute route) {
 void RowTracker::on_fact(const sim::TraceEvent& event) {
   history_.on_fact(event);
   sources_.on_fact(event);
-  on_connect_fact(event);
+  connect_kinds_.pass(event, [&] { on_connect_fact(event); });
+  if (!sources_->just_committed().empty()) note_commits();
+  if (!route_.query.empty()) follow_query(event);
+  row_kinds_.pass(event, [&] {
+    if (!is_elsewhere(event, route_.from, route_.from_server) &&
+        !is_elsewhere(event, route_.to, route_.to_server))
+      on_row_fact(event);
+  });
+}
+
+[[gnu::noinline]] void RowTracker::note_commits() {
   for (const auto& commit : sources_->just_committed()) {
     for (const auto& record : commit.records) {
       if (auto held = uncommitted_.extract(record.read))
         store(held.mapped().first, held.mapped().second);
     }
   }
-  if (!route_.query.empty()) follow_query(event);
-  if (!is_elsewhere(event, route_.from, route_.from_server) &&
-      !is_elsewhere(event, route_.to, route_.to_server))
-    on_row_fact(event);
 }
 
 // ---- on the way ----
@@ -112,18 +119,24 @@ void RowTracker::note_query(const connect::QueryStarted& query) {
   }
 }
 
-void RowTracker::note_read(const connect::RecordRead& read) {
-  // {"table":"users"}, or {"protocol":"1","table":"mydb.users"}, or {"query":"query"}.
-  const auto table = route_.query.empty() ? route_.from.substr(route_.from.find('.') + 1) : "query";
+LOGQUAKE_HOT void RowTracker::note_read(const connect::RecordRead& read) {
   const auto& partition = read.source_partition;
-  if (partition.find('"' + route_.from + '"') == std::string::npos &&
-      partition.find('"' + table + '"') == std::string::npos)
-    return;
+  if (partition != own_partition_) {
+    // {"table":"users"}, or {"protocol":"1","table":"mydb.users"}, or {"query":"query"}.
+    const auto table =
+        route_.query.empty() ? route_.from.substr(route_.from.find('.') + 1) : "query";
+
+    if (partition.find('"' + route_.from + '"') == std::string::npos &&
+        partition.find('"' + table + '"') == std::string::npos)
+      return;
+    own_partition_ = partition;
+  }
   if (topic_.empty()) topic_ = read.topic;
   const auto key = field_in(read.value, route_.key);
   if (!key) return;
-  const Reading next{.number = static_cast<std::int64_t>(reads_.size()) + 1};
-  auto& rows = reads_.try_emplace({partition, read.source_offset}, next).first->second.rows;
+  auto& reading = reads_[partition][read.source_offset];
+  if (reading.number == 0) reading.number = ++readings_;
+  auto& rows = reading.rows;
   if (rows.empty() || rows.back().key != *key) rows.push_back({*key, 0});
   rows.back().seen_commit = seen_commit_;
   if (const auto row = source_.find(*key); row != source_.end()) {
@@ -135,9 +148,11 @@ void RowTracker::note_read(const connect::RecordRead& read) {
     seen_by_queries_ = std::max(seen_by_queries_, *id);
 }
 
-void RowTracker::note_produced(const connect::RecordProduced& produced, sim::EventId fact) {
-  const auto read = reads_.find({produced.source_partition, produced.source_offset});
-  if (read == reads_.end() || read->second.rows.empty()) return;
+LOGQUAKE_HOT void RowTracker::note_produced(const connect::RecordProduced& produced,
+                                            sim::EventId fact) {
+  auto& reads = reads_[produced.source_partition];
+  const auto read = reads.find(produced.source_offset);
+  if (read == reads.end() || read->second.rows.empty()) return;
   if (!is_partition_of(produced.partition, topic_))
     topic_ = topic_of(produced.partition);  // routed
   auto& rows = read->second.rows;
@@ -185,9 +200,10 @@ bool RowTracker::is_carrier(const std::string& connector) const {
 }
 
 void RowTracker::note_skipped(const connect::SourceRecordSkipped& skipped) {
-  const auto read = reads_.find({skipped.source_partition, skipped.source_offset});
+  auto& reads = reads_[skipped.source_partition];
+  const auto read = reads.find(skipped.source_offset);
   const auto key = field_in(skipped.value, route_.key);
-  if (read == reads_.end() || !key) return;
+  if (read == reads.end() || !key) return;
   auto& rows = read->second.rows;
   const auto found = std::ranges::find(rows, *key, &Reading::Row::key);
   const auto row = source_.find(*key);
@@ -221,7 +237,7 @@ bool RowTracker::was_put(const Place& place) const {
 
 // ---- at both ends ----
 
-void RowTracker::follow_query(const sim::TraceEvent& event) {
+[[gnu::noinline]] void RowTracker::follow_query(const sim::TraceEvent& event) {
   const auto database = route_.from.substr(0, route_.from.find('.'));
   if (!query_rows_) query_rows_ = std::make_shared<QueryRows>(database, route_.query, route_.key);
   const auto* created = event.as<database::TableCreated>();
@@ -304,8 +320,8 @@ std::string RowTracker::key_of(const database::RowImage& row, bool is_target) {
   return column == nullptr ? std::string() : column->value.value_or("NULL");
 }
 
-void RowTracker::commit_source(const database::RowImage& row, database::CommitNumber commit,
-                               sim::EventId fact) {
+LOGQUAKE_HOT void RowTracker::commit_source(const database::RowImage& row,
+                                            database::CommitNumber commit, sim::EventId fact) {
   const auto key = key_of(row, false);
   auto image = image_of(row);
   auto& known = source_[key];
@@ -320,7 +336,7 @@ void RowTracker::commit_source(const database::RowImage& row, database::CommitNu
     known.earlier_places.insert(known.earlier_places.end(), known.places.begin(),
                                 known.places.end());
     known.places.clear();
-    if (!is_new || !copies_.contains(key)) unread_.insert(key);
+    if (!is_new || !copies_.contains(key)) unread_.insert(unread_.end(), key);
   }
   known.versions.push_back(std::move(image));
   known.rows.push_back(row);
@@ -356,9 +372,13 @@ void RowTracker::insert_target(const std::string& row_key, const database::RowIm
     return;
   }
   auto& known = target_[row_key];
-  known = {key, image_of(row), fact, row, commit};
+  known.key = key;
+  known.image = image_of(row);
+  known.fact = fact;
+  known.row = row;
+  known.commit = commit;
   ++copies_[key];
-  commits_.try_emplace(commit, fact);
+  commits_.try_emplace(commits_.end(), commit, fact);
   const auto source = source_.find(key);
   const bool is_latest = !reads_updates() || source == source_.end() ||
                          source->second.rows.empty() || is_carried(source->second.rows.back(), row);
@@ -367,10 +387,12 @@ void RowTracker::insert_target(const std::string& row_key, const database::RowIm
     unread_.erase(key);
     unsaved_.erase(key);
   }
-  if (!origin_of(known).is_known) note_conflict(known);
+  const auto origin = origin_of(known);
+  known.is_exact_copy = origin.is_known && origin.limits.empty();
+  if (!origin.is_known) note_conflict(known);
 }
 
-void RowTracker::erase_target(const std::string& row_key) {
+LOGQUAKE_HOT void RowTracker::erase_target(const std::string& row_key) {
   if (const auto key = initial_keys_.extract(row_key)) initial_.erase({key.mapped(), row_key});
   const auto found = target_.find(row_key);
   if (found == target_.end()) return;

@@ -23,6 +23,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
+#include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -69,6 +70,7 @@ class RowTracker {
     sim::EventId fact;
     database::RowImage row{};
     database::CommitNumber commit{};
+    bool is_exact_copy = false;  // of a version of its source row, when it arrived
   };
   /// Where a row of the target comes from.
   struct Origin {
@@ -94,6 +96,10 @@ class RowTracker {
   }  // by the key column's text
   /// The rows that came, by the server's own row key; not those that the table had from the start.
   const std::map<std::string, TargetRow>& target() const { return target_.entries(); }
+  const TargetRow* find_target(const std::string& row_key) const {
+    const auto found = target_.find(row_key);
+    return found == target_.end() ? nullptr : &found->second;
+  }
   /// How often each key is in the target.
   const std::map<std::string, std::int64_t>& copies() const { return copies_.entries(); }
   /// The keys that must reach the target and have not; in order, at most `most`, with the count of
@@ -141,6 +147,7 @@ class RowTracker {
   bool reads_updates() const { return mode_ == "bulk" || mode_.starts_with("timestamp"); }
 
  private:
+  void note_commits();
   using Excuse = CleanHistory::Excuse;
   void on_connect_fact(const sim::TraceEvent& event);
   void on_row_fact(const sim::TraceEvent& event);
@@ -199,6 +206,8 @@ class RowTracker {
   bool lacks_key_ = false;
   sim::SharedView<CleanHistory> history_;
   sim::SharedView<SourceTransactions> sources_;
+  sim::KindFilter connect_kinds_;
+  sim::KindFilter row_kinds_;
   SkippedRecords skipped_;
   std::map<std::pair<std::string, std::int64_t>, Excuse> unwritten_;  // that sinks went on without
   /// What was read at one source partition and offset: one row or, where the mode has no offsets of
@@ -212,10 +221,13 @@ class RowTracker {
     std::list<Row> rows{};  // mostly one, for which a deque allocates 576 bytes
   };
   void store(const Reading::Row& read, Place place);
-  std::map<std::pair<std::string, std::string>, Reading> reads_;
-  std::map<sim::EventId, std::pair<Reading::Row, Place>> uncommitted_;         // by RecordRead
-  std::string connector_;                                                      // the source
-  std::map<std::string, std::map<kafka::Offset, kafka::LeaderEpoch>> epochs_;  // as acknowledged
+  CachedMap<std::string, CachedMap<std::string, Reading>> reads_;
+  std::int64_t readings_ = 0;
+  std::optional<std::string> own_partition_;  // the last source partition that named the table
+
+  std::map<sim::EventId, std::pair<Reading::Row, Place>> uncommitted_;          // by RecordRead
+  std::string connector_;                                                       // the source
+  CachedMap<std::string, std::map<kafka::Offset, kafka::LeaderEpoch>> epochs_;  // as acknowledged
   std::map<std::string, std::map<std::int64_t, std::int64_t>> puts_;  // partition: first, end
   std::map<std::string, sim::EventId> deleted_topics_;
 };

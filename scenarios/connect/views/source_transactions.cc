@@ -17,7 +17,7 @@ namespace logquake::scenario {
 
 void SourceTransactions::on_fact(const sim::TraceEvent& event) {
   history_.on_fact(event);
-  on_rare_fact(event);
+  rare_kinds_.pass(event, [&] { on_rare_fact(event); });
   if (!history_->transactions().is_used()) return;
   committed_.clear();
   for (const auto& transaction : history_->transactions().just_committed()) commit(transaction);

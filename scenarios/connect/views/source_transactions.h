@@ -11,6 +11,7 @@
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -76,6 +77,7 @@ class SourceTransactions {
   void note_deposed_leaders(sim::EventId fact);
   void commit(const Transaction& transaction);
 
+  sim::KindFilter rare_kinds_;
   sim::SharedView<CleanHistory> history_;
   Transaction acknowledged_in_;
   std::map<sim::EventId, Open> open_;

@@ -5,13 +5,15 @@
 #include "models/client/facts.h"
 #include "models/connect/cdc/cdc_offset.h"
 #include "models/connect/facts.h"
+#include "sim/base/hot.h"
 
 namespace logquake::scenario {
 
-void UnwrittenChanges::on_fact(const sim::TraceEvent& event) {
+LOGQUAKE_HOT void UnwrittenChanges::on_fact(const sim::TraceEvent& event) {
   const auto note = [](std::map<Place, Record>& records, const auto& fact) {
     const Place place(to_string(fact.partition), fact.offset.value());
-    records.insert_or_assign(place, Record(place, fact.key_digest, fact.value_digest));
+    records.insert_or_assign(records.end(), place,
+                             Record(place, fact.key_digest, fact.value_digest));
   };
   if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
     if (acknowledged->partition.topic == topic_) note(acknowledged_, *acknowledged);
@@ -33,7 +35,7 @@ void UnwrittenChanges::on_fact(const sim::TraceEvent& event) {
     const auto& fetched = fetched_[event.node];
     const auto end = fetched.upper_bound({put->partition, put->last});
     for (auto at = fetched.lower_bound({put->partition, put->first}); at != end; ++at)
-      written_.insert(at->second);
+      written_.insert(written_.end(), at->second);
   }
 }
 

@@ -17,6 +17,8 @@ void WorkerShares::on_fact(const sim::TraceEvent& event) {
              event.as<connect::TasksCommitted>() != nullptr) {
     workers_.try_emplace(std::string(event.node_name));
   }
+  if (!event.kind().starts_with("connect.")) return;
+  event.was_read = true;  // also if this worker is unknown so far
   const auto known = workers_.find(event.node_name);
   if (known == workers_.end()) return;
   Worker& worker = known->second;

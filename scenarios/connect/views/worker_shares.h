@@ -15,6 +15,8 @@ namespace logquake::scenario {
 
 class WorkerShares {
  public:
+  static constexpr bool is_selective = true;
+
   /// Of one life of its process.
   struct Worker {
     std::optional<connect::GroupJoined> joined;  // nothing while it is in no group

@@ -35,9 +35,7 @@ class RedoCursor {
     if (file.*end <= position_) return last_;
     const auto bytes = disk.peek(path_, position_, file.*end - position_);
     database::RedoReader reader(bytes);
-    while (const auto record = reader.next()) {
-      if (const auto* commit = std::get_if<database::RedoCommit>(&*record)) last_ = commit->number;
-    }
+    last_ = reader.skip_to_end().value_or(last_);
     position_ += reader.position();
     return last_;
   }

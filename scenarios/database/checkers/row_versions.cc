@@ -7,6 +7,7 @@
 #include "models/database/facts.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/database/checkers/checkers.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -74,9 +75,9 @@ class RowsFollowTheirVersions : public SelectiveChecker {
     RowImage image{};
     bool exists = false;
   };
-  using Rows = std::map<std::string, Version>;
+  using Rows = CachedMap<std::string, Version>;
   struct Server {
-    std::map<std::string, Rows> tables;
+    CachedMap<std::string, Rows> tables;
     CommitNumber last{};  // that was stated
 
     /// A recovery may state again what was stated before it.
@@ -101,7 +102,7 @@ class RowsFollowTheirVersions : public SelectiveChecker {
   static void recover(Server& server, CommitNumber last, bool is_disk_damaged) {
     if (is_disk_damaged) server.tables.clear();
     for (auto& [name, rows] : server.tables)
-      std::erase_if(rows, [last](const auto& entry) { return entry.second.commit > last; });
+      erase_if(rows, [last](const auto& entry) { return entry.second.commit > last; });
     server.last = std::min(server.last, last);
   }
 

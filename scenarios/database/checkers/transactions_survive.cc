@@ -14,7 +14,7 @@
 namespace logquake::scenario {
 namespace {
 
-class CommittedTransactionsSurvive : public Checker {
+class CommittedTransactionsSurvive : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     judge(event, findings);

@@ -5,6 +5,7 @@
 #include "models/database/replication_facts.h"
 #include "models/database/storage/engine.h"
 #include "scenarios/database/views/logged_changes.h"
+#include "sim/base/hot.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {
@@ -101,8 +102,8 @@ void Server::on_definition(const sim::TraceEvent& event) {
   }
 }
 
-void Server::change(const std::string& table, const std::string& key, KeyChange change,
-                    const database::RowImage* before) {
+LOGQUAKE_HOT void Server::change(const std::string& table, const std::string& key, KeyChange change,
+                                 const database::RowImage* before) {
   if (!keeps_history_) return;
   auto& history = tables_[table];
   auto& row = history.keys[key];
@@ -119,7 +120,7 @@ void Server::change(const std::string& table, const std::string& key, KeyChange 
     }
     return;
   }
-  ++history.changed[change.commit];
+  ++history.changed.try_emplace(history.changed.end(), change.commit)->second;
   if (!row.changes.empty() && row.changes.back().commit == change.commit) {
     auto& same = row.changes.back();
     ++same.events;
@@ -249,14 +250,17 @@ report::Flow Server::commit_flow() const {
 }
 
 void Databases::on_fact(const sim::TraceEvent& event) {
-  if (event.kind().front() == 'd' && event.kind().starts_with("database.")) {
-    if (const auto server = servers_.find(event.node_name); server != servers_.end())
-      server->second.on_fact(event, damage_.has_struck(event.node_name));
-  } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
-    if (const auto server = servers_.find(wiped->node); server != servers_.end())
-      server->second.lose_disk(event.id);
-  }
-  damage_.on_fact(event);
+  kinds_.pass(event, [&] {
+    if (event.kind().starts_with("database.")) {
+      event.was_read = true;
+      if (const auto server = servers_.find(event.node_name); server != servers_.end())
+        server->second.on_fact(event, damage_.has_struck(event.node_name));
+    } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
+      if (const auto server = servers_.find(wiped->node); server != servers_.end())
+        server->second.lose_disk(event.id);
+    }
+    damage_.on_fact(event);
+  });
 }
 
 const Server* Databases::find(std::string_view node) const {

@@ -14,6 +14,8 @@
 #include "models/database/values/schema.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/common/outcome.h"
+#include "sim/base/cached_map.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario::ledger {
 
@@ -37,7 +39,7 @@ struct KeyHistory {
 
 struct TableHistory {
   std::vector<std::string> columns{};  // as facts define them: "id int(11)"
-  std::map<std::string, KeyHistory> keys{};
+  CachedMap<std::string, KeyHistory> keys{};
   std::map<std::int64_t, std::int64_t> changed{};  // rows, by commit
   bool was_redefined = false;                      // by ALTER TABLE or RENAME TABLE
   bool was_emptied = false;
@@ -96,7 +98,7 @@ class Server {
   std::string name_;
   bool keeps_history_;
   std::weak_ptr<const database::Engine> engine_;
-  std::map<std::string, TableHistory, std::less<>> tables_;
+  CachedMap<std::string, TableHistory, std::less<>> tables_;
   TableHistory no_history_;
   std::string created_;  // the table that the present statement has made or renamed
   std::int64_t last_commit_ = 0;
@@ -126,6 +128,7 @@ class Databases {
  private:
   std::map<std::string, Server, std::less<>> servers_;
   DiskDamage damage_;
+  sim::KindFilter kinds_;
 };
 
 }  // namespace logquake::scenario::ledger

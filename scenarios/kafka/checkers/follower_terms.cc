@@ -19,7 +19,7 @@ class FollowersCopyTheirTerm : public SelectiveChecker {
     } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
       if (appended->as_leader) return;
       ++copies_;
-      const auto term = terms_.find({appended->partition, appended->broker});
+      const auto term = terms_.find_of(appended->partition, appended->broker);
       if (term == terms_.end() || appended->epoch <= term->second.epoch) return;
       findings.violation(
           "K-REP-11",

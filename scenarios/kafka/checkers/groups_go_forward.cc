@@ -14,6 +14,7 @@
 #include "scenarios/kafka/views/handovers.h"
 #include "sim/base/cached_map.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::scenario {
 namespace {
@@ -85,9 +86,9 @@ class GroupsGoForward : public SelectiveChecker {
     }
   }
 
-  void deliver(const client::RecordDelivered& fact, const sim::TraceEvent& event,
-               Findings& findings) {
-    auto& reading = reads_[{event.node, fact.partition, fact.client}];
+  LOGQUAKE_HOT void deliver(const client::RecordDelivered& fact, const sim::TraceEvent& event,
+                            Findings& findings) {
+    auto& reading = reads_.of(event.node, fact.partition, fact.client);
     reading.end = fact.offset + 1;
     const auto& committed = committed_[to_string(fact.partition)];
     if (fact.offset < committed) return;

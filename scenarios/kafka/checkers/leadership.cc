@@ -23,9 +23,11 @@ class OneLeaderPerEpoch : public SelectiveChecker {
     }
     const auto* appended = event.as<kafka::BatchAppended>();
     if (appended == nullptr || !appended->as_leader) return;
+    const auto known = leaders_.find_of(appended->partition, appended->epoch);
+    if (known != leaders_.end() && known->second.first == appended->broker) return;
     const auto [entry, is_new] =
         leaders_.try_emplace({appended->partition, appended->epoch}, appended->broker, event.id);
-    if (is_new || entry->second.first == appended->broker) return;
+    if (is_new) return;
     findings.violation(
         "K-INV-12",
         format("{}: brokers {} and {} both append as leader in epoch {}", appended->partition,
@@ -37,7 +39,7 @@ class OneLeaderPerEpoch : public SelectiveChecker {
   }
 
  private:
-  std::map<std::pair<std::string, kafka::LeaderEpoch>, std::pair<kafka::BrokerId, sim::EventId>>
+  CachedMap<std::pair<std::string, kafka::LeaderEpoch>, std::pair<kafka::BrokerId, sim::EventId>>
       leaders_;
 };
 

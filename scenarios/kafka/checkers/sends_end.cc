@@ -10,6 +10,7 @@
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "sim/base/cached_map.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 #include "sim/fault.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -25,11 +26,11 @@ class EverySendEnds : public SelectiveChecker {
   explicit EverySendEnds(std::map<std::string, Duration> timeouts)
       : timeouts_(std::move(timeouts)) {}
 
-  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+  LOGQUAKE_HOT void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* sent = event.as<client::RecordSent>()) {
-      if (!timeouts_.contains(sent->client)) return;
+      if (!producers_.contains(sent->client) && !timeouts_.contains(sent->client)) return;
       auto& producer = producers_[sent->client];
-      producer.node = event.node_name;
+      if (!same_text(producer.node, event.node_name)) producer.node = event.node_name;
       producer.open.emplace(std::pair(sent->session, sent->send), event.at);
     } else if (const auto* done = event.as<client::RecordAcknowledged>()) {
       end(done->client, {done->session, done->send}, event.at, findings);
@@ -76,6 +77,7 @@ class EverySendEnds : public SelectiveChecker {
     const auto taken = now - sent->second;
     producer->second.open.erase(sent);
     ++ended_;
+    if (taken <= tolerance) return;
     const auto timeout = timeouts_.at(name);
     if (taken <= timeout + tolerance || excused_.contains(name)) return;
     findings.violation(

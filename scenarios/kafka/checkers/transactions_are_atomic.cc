@@ -16,6 +16,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario {
 
@@ -74,6 +75,11 @@ class TransactionsAreAtomic : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);
+    kinds_.pass(event, [&] { note_clients(event); });
+    if (log().is_used()) judge_fact(event, findings);
+  }
+
+  void note_clients(const sim::TraceEvent& event) {
     deposed_.on_fact(event);
     if (const auto* reads = event.as<kafka::client::ReadsCommitted>()) {
       committed_readers_.emplace(event.node, reads->client);
@@ -83,7 +89,9 @@ class TransactionsAreAtomic : public Checker {
       if (lost->request == "InitProducerId")
         claims_[producers_[lost->session].id].has_stray_init = true;
     }
-    if (!log().is_used()) return;
+  }
+
+  [[gnu::noinline]] void judge_fact(const sim::TraceEvent& event, Findings& findings) {
     inputs_.on_fact(event, log());
     for (const auto& transaction : log().just_decided()) judge_outcome(*transaction, findings);
     if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
@@ -259,6 +267,7 @@ class TransactionsAreAtomic : public Checker {
   sim::SharedView<CleanHistory> history_;
   ProcessedOnce inputs_;
   DeposedCoordinators deposed_;
+  sim::KindFilter kinds_;
   std::set<std::pair<sim::NodeId, std::string>> committed_readers_;
   std::map<std::int64_t, Producer> producers_;  // by session
   std::map<std::string, Claims> claims_;

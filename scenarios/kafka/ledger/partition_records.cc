@@ -12,21 +12,23 @@ PartitionRecords::PartitionRecords(std::size_t number, std::string partition)
 
 void PartitionRecords::append(const kafka::BatchAppended& fact, const sim::TraceEvent& event,
                               bool keeps_content) {
-  const auto batch = kafka::wire::decode(fact.bytes);
-  if (!batch || batch->header.is_control || batch->records.empty()) return;
+  const auto header = kafka::wire::read_header(fact.bytes);
+  if (!header || header->is_control) return;
   const auto content =
       keeps_content ? std::make_shared<const Bytes>(fact.bytes.begin(), fact.bytes.end()) : nullptr;
-  const bool is_idempotent = batch->header.has_producer();
-  for (const auto& [delta, record] : batch->records) {
+  const bool is_idempotent = header->has_producer();
+  const auto first = end();
+  const auto store = [&](const kafka::wire::RecordView& record) {
+    const auto delta = record.offset_delta;
     const auto offset = fact.base_offset.value() + delta;
     const auto replaces = std::exchange(slot_of(offset), end());
     has_reused_offsets = has_reused_offsets || replaces != no_record;
     auto& stored = records_.emplace_back(StoredRecord{
         .offset = offset,
-        .key = kafka::client::digest_of(record.key),
-        .value = kafka::client::digest_of(record.value),
+        .key = kafka::client::digest_of_view(record.key),
+        .value = kafka::client::digest_of_view(record.value),
         // The broker's clock differs between two copies of one send.
-        .timestamp = batch->header.timestamp_type == kafka::wire::TimestampType::create_time
+        .timestamp = header->timestamp_type == kafka::wire::TimestampType::create_time
                          ? record.timestamp
                          : 0,
         .producer =
@@ -45,8 +47,10 @@ void PartitionRecords::append(const kafka::BatchAppended& fact, const sim::Trace
       stored.sent = early->second.sent;
       unstored.erase(early);
     }
-  }
-  records_.back().ends_batch = true;
+  };
+  // The broker has validated the batch.
+  (void)kafka::wire::for_each_record({*header, fact.bytes}, std::cref(store));
+  if (end() > first) records_.back().ends_batch = true;
 }
 
 void PartitionRecords::acknowledge(const kafka::client::RecordAcknowledged& fact,

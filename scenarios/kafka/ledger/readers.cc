@@ -6,26 +6,35 @@
 namespace logquake::scenario::ledger {
 
 TopicReader& Readers::add(const TopicReader::Options& options) {
-  for (auto [each, end] = by_group_.equal_range(options.group); each != end; ++each) {
-    const auto& known = each->second->options();
-    if (known.topic == options.topic && known.to == options.to) return *each->second;
+  for (auto* each : by_group_[options.group]) {
+    const auto& known = each->options();
+    if (known.topic == options.topic && known.to == options.to) return *each;
   }
   auto& reader = readers_.emplace_back(options, topics_);
-  by_group_.emplace(options.group, &reader);
+  by_group_[options.group].push_back(&reader);
   return reader;
 }
 
 void Readers::on_fact(const sim::TraceEvent& event) {
+  if (!topics_.history().transactions().just_decided().empty()) note_commits();
+
+  kinds_.pass(event, [&] { read_fact(event); });
+}
+
+[[gnu::noinline]] void Readers::note_commits() {
   using Records = const PartitionRecords&;
-  const auto& transactions = topics_.history().transactions();
   // A late marker can tear a transaction after its producer was told of the commit.
-  for (const auto& committed : transactions.just_decided()) {
+  for (const auto& committed : topics_.history().transactions().just_decided()) {
     if (!committed->was_told_committed && !committed->has_committed_batch) continue;
     for (const auto& each : committed->offsets)
       visit(each.group, to_string(each.partition), [&](TopicReader& reader, Records records) {
         reader.commit_transaction(records, *committed);
       });
   }
+}
+
+inline void Readers::read_fact(const sim::TraceEvent& event) {
+  using Records = const PartitionRecords&;
   if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
     if (delivered->group.empty()) return;
     visit(delivered->group, to_string(delivered->partition),
@@ -52,12 +61,12 @@ void Readers::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* sent = event.as<kafka::client::TransactionOffsetSent>()) {
     visit(sent->group, to_string(sent->partition), [&](TopicReader& reader, Records records) {
       reader.add_to_transaction(records, sent->offset.value(),
-                                transactions.current(sent->session)->began);
+                                topics_.history().transactions().current(sent->session)->began);
     });
   } else if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
     if (admitted->generation >= kafka::Generation{0}) return;
-    for (auto [each, end] = by_group_.equal_range(admitted->group); each != end; ++each)
-      each->second->note_reset();
+    if (!by_group_.contains(admitted->group)) return;
+    for (auto* each : by_group_.at(admitted->group)) each->note_reset();
   }
 }
 

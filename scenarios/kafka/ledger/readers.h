@@ -7,6 +7,8 @@
 #include <string>
 
 #include "scenarios/kafka/ledger/topic_reader.h"
+#include "sim/base/cached_map.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario::ledger {
 
@@ -23,10 +25,11 @@ class Readers {
   /// Calls `visit(reader, records)` for the group's readers of the partition.
   template <class Visit>
   void visit(const std::string& group, const std::string& partition, Visit visit) {
-    auto [each, end] = by_group_.equal_range(group);
-    const auto* records = each == end ? nullptr : topics_.partition(partition);
-    for (; records != nullptr && each != end; ++each) {
-      if (each->second->options().topic == records->topic) visit(*each->second, *records);
+    const auto readers = by_group_.find(group);
+    const auto* records = readers == by_group_.end() ? nullptr : topics_.partition(partition);
+    if (records == nullptr) return;
+    for (auto* reader : readers->second) {
+      if (same_text(reader->options().topic, records->topic)) visit(*reader, *records);
     }
   }
 
@@ -37,11 +40,14 @@ class Readers {
   }
 
  private:
+  void note_commits();
+  void read_fact(const sim::TraceEvent& event);
   Topics& topics_;
   std::deque<TopicReader> readers_;
-  std::multimap<std::string, TopicReader*> by_group_;
+  CachedMap<std::string, std::vector<TopicReader*>> by_group_;
   std::set<std::string, std::less<>> instant_;
   std::map<std::string, std::map<std::size_t, std::int64_t>> other_commits_;
+  sim::KindFilter kinds_;
 };
 
 }  // namespace logquake::scenario::ledger

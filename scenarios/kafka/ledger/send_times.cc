@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/hot.h"
+
 namespace logquake::scenario::ledger {
 namespace {
 
@@ -12,9 +14,11 @@ std::size_t send_lane(const kafka::TopicPartition& partition) {
 
 }  // namespace
 
-void SendTimes::send(const kafka::client::RecordSent& fact, const sim::TraceEvent& event) {
+LOGQUAKE_HOT void SendTimes::send(const kafka::client::RecordSent& fact,
+                                  const sim::TraceEvent& event) {
   open_.emplace_hint(open_.end(), SendKey{fact.session, fact.send},
-                     OpenSend{event.at, fact.partition, std::string(event.node_name)});
+                     OpenSend{event.at, names_.of(fact.partition.topic), send_lane(fact.partition),
+                              names_.of(event.node_name)});
 }
 
 Instant SendTimes::acknowledge(const kafka::client::RecordAcknowledged& fact, Instant now) {
@@ -32,10 +36,9 @@ void SendTimes::fail(const kafka::client::RecordFailed& fact, Instant now) {
 
 void SendTimes::end_process(const std::string& node, Instant now) {
   for (const auto& [key, each] : open_) {
-    if (each.node == node)
-      topics_[each.partition.topic].waited(each.at, now, send_lane(each.partition));
+    if (*each.node == node) topics_[*each.topic].waited(each.at, now, each.lane);
   }
-  std::erase_if(open_, [&node](const auto& each) { return each.second.node == node; });
+  std::erase_if(open_, [&node](const auto& each) { return *each.second.node == node; });
 }
 
 Instant SendTimes::close(SendKey key, Instant now) {
@@ -46,8 +49,7 @@ Instant SendTimes::close(SendKey key, Instant now) {
 std::vector<report::Timing> SendTimes::timings(const std::set<std::string>& internal,
                                                Instant now) const {
   auto meters = topics_;
-  for (const auto& [key, each] : open_)
-    meters[each.partition.topic].waited(each.at, now, send_lane(each.partition));
+  for (const auto& [key, each] : open_) meters[*each.topic].waited(each.at, now, each.lane);
   std::vector<report::Timing> all;
   for (const auto& [topic, meter] : meters) {
     if (!internal.contains(topic) && !topic.starts_with("__"))

@@ -9,6 +9,7 @@
 
 #include "models/client/facts.h"
 #include "reports/timing.h"
+#include "sim/base/interned_names.h"
 
 namespace logquake::scenario::ledger {
 
@@ -27,15 +28,17 @@ class SendTimes {
  private:
   struct OpenSend {
     Instant at;
-    kafka::TopicPartition partition;
-    std::string node;
+    const std::string* topic;  // interned, as the node is
+    std::size_t lane;
+    const std::string* node;
   };
   using SendKey = std::pair<std::int64_t, std::int64_t>;  // session and send
 
   Instant close(SendKey key, Instant now);
 
   std::map<SendKey, OpenSend> open_;
-  std::map<std::string, report::TimingMeter> topics_;
+  CachedMap<std::string, report::TimingMeter> topics_;
+  InternedNames names_;
 };
 
 }  // namespace logquake::scenario::ledger

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/hot.h"
+
 namespace logquake::scenario::ledger {
 
 TopicReader::TopicReader(Options options, const Topics& topics)
@@ -18,8 +20,8 @@ TopicReader::TopicReader(Options options, const Topics& topics)
   }
 }
 
-void TopicReader::fetch(const PartitionRecords& records,
-                        const kafka::client::RecordDelivered& fact) {
+LOGQUAKE_HOT void TopicReader::fetch(const PartitionRecords& records,
+                                     const kafka::client::RecordDelivered& fact) {
   const auto offset = fact.offset.value();
   const auto has_content = [&](RecordNumber each) {
     return records[each].value == fact.value_digest && records[each].key == fact.key_digest;
@@ -287,7 +289,8 @@ TopicReader::Progress& TopicReader::progress_of(const PartitionRecords& records)
   return progress->second;
 }
 
-TopicReader::Mark* TopicReader::mark_at(const PartitionRecords& records, std::int64_t offset) {
+LOGQUAKE_HOT TopicReader::Mark* TopicReader::mark_at(const PartitionRecords& records,
+                                                     std::int64_t offset) {
   auto& progress = progress_of(records);
   const auto number =
       records.find(offset, [&](RecordNumber each) { return seen(records, each).is_fetched; });

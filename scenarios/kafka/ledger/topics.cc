@@ -35,6 +35,11 @@ void Topics::on_fact(const sim::TraceEvent& event) {
   now_ = event.at;
   node_ = event.node;
   history_.on_fact(event);
+
+  kinds_.pass(event, [&] { read_fact(event); });
+}
+
+inline void Topics::read_fact(const sim::TraceEvent& event) {
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto* records = appended->as_leader ? partition(appended->partition) : nullptr;
     if (records == nullptr) return;

@@ -10,6 +10,7 @@
 #include "scenarios/kafka/ledger/send_times.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/base/cached_map.h"
+#include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::ledger {
@@ -37,6 +38,7 @@ class Topics {
   std::vector<report::Timing> timings(Instant end) const { return sends_.timings(internal_, end); }
 
  private:
+  void read_fact(const sim::TraceEvent& event);
   void on_replication_fact(const sim::TraceEvent& event);
   /// Sees the replicas' logs as they are before retention or compaction takes records.
   void before_removal(const sim::TraceEvent& event);
@@ -53,6 +55,7 @@ class Topics {
   Instant now_{};
   sim::NodeId node_{};
   sim::SharedView<CleanHistory> history_;
+  sim::KindFilter kinds_;
 };
 
 }  // namespace logquake::scenario::ledger

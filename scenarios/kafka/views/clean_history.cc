@@ -10,6 +10,7 @@
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -17,6 +18,11 @@ namespace logquake::scenario {
 void CleanHistory::on_fact(const sim::TraceEvent& event) {
   now_ = event.id;
   transactions_.on_fact(event);
+
+  kinds_.pass(event, [&] { read_fact(event); });
+}
+
+inline void CleanHistory::read_fact(const sim::TraceEvent& event) {
   // These two see the logs as they were.
   if (const auto* loaded = event.as<kafka::LogLoaded>()) load(*loaded);
   if (const auto* moved = event.as<kafka::LogStartMoved>()) retire(*moved);
@@ -124,11 +130,12 @@ bool CleanHistory::may_know(const std::string& partition, kafka::BrokerId broker
   return replica != found->second.replicas.end() && replica->second.producers.contains(producer);
 }
 
-void CleanHistory::append(const kafka::BatchAppended& fact) {
+LOGQUAKE_HOT void CleanHistory::append(const kafka::BatchAppended& fact) {
   auto& partition = partitions_[fact.partition];
   auto& replica = partition.replicas[fact.broker];
   // Either it is what was lost, or what all have agreed on since.
-  replica.taken.erase(replica.taken.begin(), replica.taken.upper_bound(fact.last_offset));
+  if (!replica.taken.empty())
+    replica.taken.erase(replica.taken.begin(), replica.taken.upper_bound(fact.last_offset));
   if (replica.taken.empty()) {
     replica.gaps.clear();
     replica.miscounted.reset();

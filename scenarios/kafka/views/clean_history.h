@@ -16,6 +16,7 @@
 #include "scenarios/kafka/views/transaction_log.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario {
 
@@ -82,6 +83,7 @@ class CleanHistory {
   Grant loss_under(const TransactionLog::Transaction& transaction) const;
 
  private:
+  void read_fact(const sim::TraceEvent& event);
   struct Range {
     kafka::Offset from;
     kafka::Offset to;
@@ -151,6 +153,7 @@ class CleanHistory {
   std::vector<Miscount> miscounts_;
   bool was_producer_new_ = false;
   sim::EventId now_{};
+  sim::KindFilter kinds_;
 };
 
 }  // namespace logquake::scenario

@@ -28,6 +28,11 @@ bool was_before(std::string_view client, std::string_view other) {
 
 void ClusterView::on_fact(const sim::TraceEvent& event) {
   transactions_.on_fact(event);
+  if (!transactions_->just_committed().empty()) note_commits();
+  kinds_.pass(event, [&] { read_fact(event); });
+}
+
+[[gnu::noinline]] void ClusterView::note_commits() {
   for (const auto& transaction : transactions_->just_committed()) {
     for (const auto& each : transaction->offsets) {
       // After a loss in the transaction log, a later marker can commit an abandoned transaction.
@@ -39,12 +44,9 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
       transacted_[key] = each.offset;
     }
   }
-  // Half of all events are of these kinds, and none of them changes the view.
-  if (event.as<kafka::FollowerHighWatermarkMoved>() != nullptr ||
-      event.as<kafka::ProduceAcknowledged>() != nullptr ||
-      event.as<kafka::client::RecordSent>() != nullptr ||
-      event.as<kafka::client::RecordAcknowledged>() != nullptr)
-    return;
+}
+
+inline void ClusterView::read_fact(const sim::TraceEvent& event) {
   if (const auto* changed = event.as<zookeeper::ZnodeChanged>()) note_stored_state(*changed);
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];
@@ -56,7 +58,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     partition.has_had_records = true;
   } else if (const auto* appended = event.as<kafka::BatchAppended>()) {
     if (appended->as_leader) partitions_[appended->partition].log_end = appended->last_offset + 1;
-    note_rewritten(appended->partition, appended->broker);
+    if (!losses_.empty()) note_rewritten(appended->partition, appended->broker);
   } else if (const auto* truncated = event.as<kafka::LogTruncated>()) {
     note_rewritten(truncated->partition, truncated->broker);
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
@@ -110,8 +112,8 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     if (zookeeper_leader_ == event.node_name) zookeeper_leader_.clear();
   } else if (event.as<database::ServerStarted>() != nullptr) {
     databases_.insert(std::string(event.node_name));
-  } else if (event.kind() == sim::NodeCrashed::kind || event.kind() == sim::NodeLostPower::kind ||
-             event.kind() == sim::NodeExited::kind) {
+  } else if (event.as<sim::NodeCrashed>() != nullptr || event.as<sim::NodeLostPower>() != nullptr ||
+             event.as<sim::NodeExited>() != nullptr) {
     databases_.erase(std::string(event.node_name));
     clients_.erase(std::string(event.node_name));
     const auto is_here = [&event](kafka::BrokerId id) {
@@ -206,11 +208,11 @@ bool ClusterView::is_under_way(const std::string& partition,
 }
 
 void ClusterView::on_client_fact(const sim::TraceEvent& event) {
-  const auto reader = [](const auto& fact) {
+  const auto reader = [](const auto& fact) -> const std::string& {
     return fact.group.empty() ? fact.client : fact.group;
   };
   if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
-    auto& next = delivered_[{reader(*delivered), to_string(delivered->partition)}];
+    auto& next = delivered_.of(reader(*delivered), to_string(delivered->partition));
     next = std::max(next, delivered->offset + 1);
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
     auto& transacted = transacted_[{set->group, to_string(set->partition)}];

@@ -18,6 +18,7 @@
 #include "scenarios/kafka/views/unheard_settings.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario {
 
@@ -90,6 +91,7 @@ class ClusterView {
   std::map<kafka::TopicPartition, kafka::Offset> partitions_of_users() const;
 
  private:
+  void note_commits();
   /// A leader took over with less than was committed.
   struct Loss {
     std::set<kafka::BrokerId> rewritten;          // whose logs are not what they were before
@@ -101,6 +103,7 @@ class ClusterView {
                 const std::vector<kafka::BrokerId>& isr);
   void note_stored_state(const zookeeper::ZnodeChanged& changed);
   void take_untold_elections();
+  void read_fact(const sim::TraceEvent& event);
   void on_client_fact(const sim::TraceEvent& event);
   bool on_administration(const sim::TraceEvent& event);
   bool is_under_way(const std::string& partition, const std::set<kafka::BrokerId>& gone) const;
@@ -123,6 +126,7 @@ class ClusterView {
   zookeeper::Zxid stored_up_to_{};
   UnheardSettings settings_;
   CachedMap<std::pair<std::string, std::string>, kafka::Offset> delivered_;
+  sim::KindFilter kinds_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> read_before_loss_;
   std::multimap<std::string, Loss> losses_;                             // by partition
   std::map<std::pair<std::string, std::string>, std::string> readers_;  // by group and partition

@@ -4,6 +4,7 @@
 
 #include "models/broker/consumer_group_facts.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::scenario {
 
@@ -69,8 +70,8 @@ std::optional<std::string> Handovers::revoke(const client::PartitionsRevoked& fa
   return std::nullopt;
 }
 
-std::optional<std::string> Handovers::deliver(const client::RecordDelivered& fact,
-                                              sim::NodeId node) {
+LOGQUAKE_HOT std::optional<std::string> Handovers::deliver(const client::RecordDelivered& fact,
+                                                           sim::NodeId node) {
   const auto found = readings_.find(std::tie(node, fact.client, fact.group, fact.partition));
   if (found == readings_.end() || !found->second.is_given_up ||
       found->second.session != fact.session)

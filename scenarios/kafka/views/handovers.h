@@ -11,6 +11,7 @@
 
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
+#include "sim/base/cached_map.h"
 #include "sim/trace/trace.h"
 
 namespace logquake::scenario {
@@ -33,7 +34,7 @@ class Handovers {
   std::optional<std::string> revoke(const kafka::client::PartitionsRevoked& fact, sim::NodeId node);
   std::optional<std::string> deliver(const kafka::client::RecordDelivered& fact, sim::NodeId node);
 
-  std::map<Reader, Reading, std::less<>> readings_;          // machine, client, group, partition
+  CachedMap<Reader, Reading, std::less<>> readings_;         // machine, client, group, partition
   std::map<std::string, kafka::GroupAssigned> assignments_;  // the last one of each group
 };
 

@@ -14,6 +14,8 @@ namespace logquake::scenario {
 
 class Redeliveries {
  public:
+  static constexpr bool is_selective = true;  // once it stops reading, it never reads again
+
   void on_fact(const sim::TraceEvent& event);
   /// The group seeks backwards because its application wants to.
   void allow_rewinds(const std::string& group) { rewinding_.insert(group); }

@@ -6,6 +6,7 @@
 #include "models/broker/storage_facts.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/hot.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -14,7 +15,7 @@ ReplicaEnds::Partition& ReplicaEnds::partition(const std::string& name) {
   return partitions_[name];
 }
 
-void ReplicaEnds::on_fact(const sim::TraceEvent& event, const ReplicaLogs& logs) {
+LOGQUAKE_HOT void ReplicaEnds::on_fact(const sim::TraceEvent& event, const ReplicaLogs& logs) {
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto& replica = partition(appended->partition).replicas[appended->broker];
     replica.reach(appended->last_offset + 1);

@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "sim/base/hot.h"
+
 namespace logquake::scenario {
 
 void ReplicaLogs::on_fact(const sim::TraceEvent& event) {
@@ -52,7 +54,7 @@ bool ReplicaLogs::is_compacted(const std::string& partition, kafka::Offset base,
   return gone != logs->second.compacted.end() && epoch <= gone->second;
 }
 
-void ReplicaLogs::append(const kafka::BatchAppended& fact, sim::EventId id) {
+LOGQUAKE_HOT void ReplicaLogs::append(const kafka::BatchAppended& fact, sim::EventId id) {
   auto& partition = partitions_[fact.partition];
   auto& log = partition.replicas[fact.broker];
   if (fact.as_leader && fact.epoch >= partition.led_in) {

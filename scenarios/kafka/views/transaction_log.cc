@@ -27,6 +27,12 @@ void forget_ongoing(std::map<std::string, kafka::TransactionStateChanged>& state
 }  // namespace
 
 void TransactionLog::on_fact(const sim::TraceEvent& event) {
+  if (is_used_ || event.as<kafka::TopicCreated>() != nullptr ||
+      event.as<kafka::TransactionStateChanged>() != nullptr)
+    read_fact(event);
+}
+
+[[gnu::noinline]] void TransactionLog::read_fact(const sim::TraceEvent& event) {
   if (const auto* created = event.as<kafka::TopicCreated>();
       created != nullptr && created->topic == kafka::transactions_topic) {
     for (std::int32_t index = 0; index < created->partitions; ++index)

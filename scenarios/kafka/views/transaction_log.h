@@ -89,6 +89,7 @@ class TransactionLog {
     kafka::LeaderEpoch led_in{-1};
   };
 
+  void read_fact(const sim::TraceEvent& event);
   void on_client_fact(const sim::TraceEvent& event);
   void append(const kafka::BatchAppended& fact, const sim::TraceEvent& event);
   void advance(Partition& partition, kafka::BrokerId leader, kafka::Offset end);

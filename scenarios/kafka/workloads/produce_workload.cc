@@ -1,11 +1,15 @@
 #include "scenarios/kafka/workloads/produce_workload.h"
 
+#include <algorithm>
+#include <array>
+#include <charconv>
 #include <utility>
 
 #include "models/client/producer.h"
 #include "scenarios/common/rhythm.h"
 #include "scenarios/kafka/workloads/transaction_loop.h"
 #include "sim/base/format.h"
+#include "sim/base/hot.h"
 
 namespace logquake::scenario {
 
@@ -22,6 +26,19 @@ std::vector<kafka::ProducerRecord> records_of(const ProduceWorkload& workload, s
     if (value != "null") record.value = to_bytes(statement_of(value, round));
   }
   return records;
+}
+
+// "key-7", padded with dots to `least` bytes.
+LOGQUAKE_HOT Bytes numbered_bytes(std::string_view prefix, std::int64_t number,
+                                  std::int64_t least) {
+  std::array<char, 20> digits{};
+  auto* end = std::to_chars(digits.data(), digits.data() + digits.size(), number).ptr;
+  Bytes bytes(
+      static_cast<std::size_t>(std::max(least, std::ssize(prefix) + (end - digits.data()))));
+  auto* text = reinterpret_cast<char*>(bytes.data());
+  std::fill(std::copy(digits.data(), end, std::copy(prefix.begin(), prefix.end(), text)),
+            text + bytes.size(), '.');
+  return bytes;
 }
 
 }  // namespace
@@ -67,13 +84,10 @@ sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> 
         rest(node, *progress, workload.every);
         continue;
       }
-      auto value = prefix + std::to_string(number);
-      if (static_cast<std::int64_t>(value.size()) < workload.value_bytes) {
-        value.resize(static_cast<std::size_t>(workload.value_bytes), '.');
-      }
-      kafka::ProducerRecord record{.topic = workload.topic, .value = to_bytes(value)};
+      kafka::ProducerRecord record{.topic = workload.topic,
+                                   .value = numbered_bytes(prefix, number, workload.value_bytes)};
       if (workload.keys > 0)
-        record.key = to_bytes("key-" + std::to_string((number - 1) % workload.keys + 1));
+        record.key = numbered_bytes("key-", (number - 1) % workload.keys + 1, 0);
       producer->send(std::move(record), count);
       rest(node, *progress, workload.every);
     }

@@ -130,7 +130,7 @@ void Ledger::on_fact(const sim::TraceEvent& event) {
 }
 
 // Keeps the ledger's memory in step with the logs under retention.
-void Ledger::retire_old_records(PartitionRecords& records) {
+[[gnu::noinline]] void Ledger::retire_old_records(PartitionRecords& records) {
   // Chosen: longer than a producer waits for an answer, or a consumer holds a fetched record.
   constexpr Duration grace = 10min;
   const auto is_compared = [&records](const LeadsTo& leads) {
@@ -422,8 +422,9 @@ std::set<std::string> internal_topics(const KafkaPlan& plan) {
   for (const auto* bodies : {&plan.operations.connectors, &plan.typed_connectors}) {
     for (const auto& body : *bodies) {
       const auto connector = posted_connector(body);
+      if (!connector.is_log_based()) continue;
       const auto cdc = connect::CdcSettings::of(connector.config);
-      if (!connector.is_log_based() || !cdc) continue;
+      if (!cdc) continue;
       for (auto& topic : own_topics_of(*cdc)) topics.insert(std::move(topic));
     }
   }

@@ -26,8 +26,10 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/same_text.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario {
 namespace {
@@ -60,16 +62,21 @@ class TableIsMirrored : public Checker {
     changes_.on_fact(event);
     history_.on_fact(event);
     sources_.on_fact(event);
-    unwritten_.on_fact(event);
-    redeliveries_.on_fact(event);
-    repeat_causes_.on_fact(event);
+    kinds_.pass(event, [&] {
+      unwritten_.on_fact(event);
+      redeliveries_.on_fact(event);
+      repeat_causes_.on_fact(event);
+    });
     note_causes(event);
-    if (!mirror_.former_server.empty() && event.node_name == mirror_.former_server)
-      former_source_.on_fact(event);
-    if ((mirror_.former_server.empty() || event.node_name != mirror_.former_server) &&
-        !is_elsewhere(event, mirror_.from, mirror_.capture.server))
-      source_.on_fact(event);
-    if (!is_elsewhere(event, mirror_.to, mirror_.to_server)) target_.on_fact(event);
+    if (event.kind().starts_with("database.") || source_.may_be_renaming() ||
+        former_source_.may_be_renaming() || target_.may_be_renaming()) {
+      if (!mirror_.former_server.empty() && event.node_name == mirror_.former_server)
+        former_source_.on_fact(event);
+      if ((mirror_.former_server.empty() || event.node_name != mirror_.former_server) &&
+          !is_elsewhere(event, mirror_.from, mirror_.capture.server))
+        source_.on_fact(event);
+      if (!is_elsewhere(event, mirror_.to, mirror_.to_server)) target_.on_fact(event);
+    }
     if (const auto* group = event.as<database::GroupLogged>()) {
       if (event.node_name == mirror_.capture.server && group->events) follow(*group);
     } else if (const auto* read = event.as<connect::TableSnapshotted>()) {
@@ -157,7 +164,7 @@ class TableIsMirrored : public Checker {
   }
 
   void note_causes(const sim::TraceEvent& event) {
-    if (event.node_name == mirror_.capture.server) {
+    if (same_text(event.node_name, mirror_.capture.server)) {
       if (const auto* change = event.as<database::ChangeUnlogged>())
         unlogged_.insert(change->commit);
       if (const auto* opened = event.as<database::LogOpened>())
@@ -482,6 +489,7 @@ class TableIsMirrored : public Checker {
   Mirror mirror_;
   sim::SharedView<CapturedChanges> changes_;
   sim::SharedView<CleanHistory> history_;
+  sim::KindFilter kinds_;
   sim::SharedView<SourceTransactions> sources_;
   UnwrittenChanges unwritten_;
   // Results of loss_of_transaction(), which would scan a snapshot once for each missing row.
