@@ -44,9 +44,10 @@ function(logquake_link_for_speed program)
       connect_system engine reports)
     target_link_libraries(${program} PRIVATE logquake::${name})
   endforeach()
-  # An allocator that saves hunts a sixth of their time; any other does. Sanitizers bring their own.
+  # A faster allocator, if there is one. Sanitizers bring their own.
   find_library(LOGQUAKE_MIMALLOC mimalloc)
   if(LOGQUAKE_MIMALLOC AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
     target_link_libraries(${program} PRIVATE ${LOGQUAKE_MIMALLOC})
+    target_compile_definitions(${program} PRIVATE LOGQUAKE_HAS_MIMALLOC)
   endif()
 endfunction()

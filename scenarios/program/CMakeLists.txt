@@ -35,6 +35,13 @@ if(LOGQUAKE_INSTALL AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize" AND NOT CMAKE_C
 endif()
 
 if(LOGQUAKE_BUILD_TESTS)
+  if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+    # Test programs use another allocator.
+    add_test(NAME program.ReportsItsMemoryLimit
+      COMMAND logquake run standard-cluster --set length=1h --memory 200MiB --out memory-limit)
+    set_tests_properties(program.ReportsItsMemoryLimit PROPERTIES
+      PASS_REGULAR_EXPRESSION "exhausted its memory of 200 MiB" LABELS scenario)
+  endif()
   add_test(NAME program.CompletesInBash
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/completion_test.sh $<TARGET_FILE:logquake>)
   add_test(NAME program.FindsItsCommit COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/commit_test.sh ${CMAKE_COMMAND})
