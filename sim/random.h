@@ -76,7 +76,7 @@ class Random {
   std::uint64_t state_;
 };
 
-/// The values of keyed_value() for one seed and label, at a third of the cost each.
+/// The values of keyed_value() for one seed and label, which are mixed only once.
 class KeyedStream {
  public:
   [[gnu::always_inline]] constexpr KeyedStream(std::uint64_t seed, std::uint64_t label_hash)

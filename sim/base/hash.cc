@@ -17,7 +17,7 @@ namespace logquake {
 }
 
 [[gnu::flatten]] std::uint64_t hash64(std::string_view text, std::uint64_t seed) {
-  // Names skip the four-lane loop, and the registers that it saves.
+  // Short names get a copy of XXH64 without its loop for long inputs, which needs a stack frame.
   if (text.size() < 32) return XXH64(text.data(), text.size(), seed);
   return hash64(view_of(text), seed);
 }

@@ -9,7 +9,8 @@
 
 namespace logquake {
 
-/// Equal names get the same address, which is valid as long as this object. Addresses differ between runs, so no output may depend on their order.
+/// Equal names get the same address, which is valid as long as this object. Addresses differ
+/// between runs, so no output may depend on their order.
 class InternedNames {
  public:
   InternedNames() = default;

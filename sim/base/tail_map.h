@@ -1,4 +1,5 @@
-// A sorted vector for keys that mostly arrive in order and are looked up soon after, as offsets are.
+// A sorted vector for keys that mostly arrive in order and are looked up soon after, as offsets
+// are.
 #pragma once
 
 #include <algorithm>
@@ -8,7 +9,9 @@
 
 namespace logquake {
 
-/// A part of std::map's interface. Any insertion or erasure invalidates iterators and references, and takes time in proportion to the entries after it: erase ranges, not single entries in a loop.
+/// A part of std::map's interface. Any insertion or erasure invalidates iterators and references,
+/// and takes time in proportion to the entries after it: erase ranges, not single entries in a
+/// loop.
 template <class Key, class Value>
 class TailMap : private std::vector<std::pair<Key, Value>> {
   using Entries = std::vector<std::pair<Key, Value>>;

@@ -42,7 +42,7 @@ void FileBytes::write(std::int64_t offset, ByteView bytes) {
   }
   if (bytes.empty()) return;
   if (offset == size()) {  // most writes, and nothing needs to be zeroed first
-    // Most logs of a run stay small. Growing fourfold copies them a third as much as doubling.
+    // Most logs of a run stay small. Growing fourfold copies them less often than doubling.
     constexpr std::size_t small_file = 256 << 10;
     if (const auto needed = tail_.size() + bytes.size();
         needed > tail_.capacity() && needed < small_file && !tail_.empty())

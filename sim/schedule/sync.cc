@@ -26,7 +26,7 @@ void WaitQueue::wake_one() {
 
 namespace {
 
-// Apart from wake_all(), so that an empty queue costs no stack frame.
+// Separate from wake_all(), so that an empty queue costs no stack frame.
 LOGQUAKE_HOT void wake_each(WaitQueue& queue, Task* const& first) {
   do {
     queue.wake_one();

@@ -9,7 +9,8 @@
 
 namespace logquake::sim {
 
-/// The rule of Trace::subscribe_selective() applies to the function: which types it tests must not depend on any state. Use one filter for each function.
+/// The rule of Trace::subscribe_selective() applies to the function: which types it tests must not
+/// depend on any state. Use one filter for each function.
 class KindFilter {
  public:
   template <class Read>

@@ -236,7 +236,7 @@ void DirectoryLogs::set_config(const std::string& topic, const TopicConfig& conf
 
 template <class Deed>
 Outcome<> DirectoryLogs::for_each_log(Deed deed) {
-  // Logs may come and go while a deed waits for the disk. Then they are looked up by name.
+  // Logs may come and go while the callback waits for the disk. Then they are looked up by name.
   const auto generation = generation_;
   auto next = logs_.begin();
   for (const auto& partition : partitions()) {

@@ -9,7 +9,8 @@
 namespace logquake::connect {
 
 /// Reads small documents of integers and ASCII strings, without escapes or repeated member
-/// names, nested at most `levels` deep. Blanks may surround members and follow a colon or the document. Returns nothing for any other text, valid or not:
+/// names, nested at most `levels` deep. Blanks may surround members and follow a colon or the
+/// document. Returns nothing for any other text, valid or not:
 /// parse_json() then uses the full parser.
 std::optional<Json> parse_compact_json(std::string_view text, int levels);
 

@@ -1,4 +1,5 @@
-// The text of a JSON value that mostly equals the previous one, as a record's source partition does.
+// The text of a JSON value that mostly equals the previous one, as a record's source partition
+// does.
 #pragma once
 
 #include <string>

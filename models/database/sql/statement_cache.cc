@@ -60,7 +60,7 @@ SqlResult<Statement> with_row(const Insert& insert, InsertRow row) {
 void StatementCache::remember_literals(std::string_view sql, const Insert& insert) {
   if (insert.rows.size() != 1 || !insert.on_duplicate.empty() || !insert.returning.empty()) return;
   const auto head = sql.substr(0, sql.rfind('(') + 1);
-  // Otherwise the parenthesis may be in a string or a comment, or belong to SET.
+  // After these characters, the parenthesis may be in a string or a comment, or belong to SET.
   if (head.find_first_of("'\"#-/=?") != std::string_view::npos) return;
   const auto row = plain_row_of(sql.substr(head.size()));
   if (!row || !std::ranges::equal(*row, insert.rows[0], {}, &Expression::text, &Expression::text))

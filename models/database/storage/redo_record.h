@@ -73,13 +73,13 @@ class RedoReader {
   /// `bytes` must outlive the reader.
   explicit RedoReader(ByteView bytes) : bytes_(bytes) {}
   std::optional<RedoRecord> next();
-  /// Passes all whole records without decoding their rows, and returns the last commit among them.
+  /// Skips all whole records without decoding their rows, and returns the last commit among them.
   std::optional<CommitNumber> skip_to_end();
   /// Where the last whole record ended.
   std::int64_t position() const { return position_; }
 
  private:
-  /// Of the next record; empty if that is cut off or damaged.
+  /// The payload of the next record; empty if the record is cut off or damaged.
   ByteView next_payload() const;
 
   ByteView bytes_;

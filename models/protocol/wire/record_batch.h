@@ -118,12 +118,14 @@ struct RecordView {
   std::optional<ByteView> key{};
   std::optional<ByteView> value{};
 };
-/// As decode(), but copies nothing and does not verify the checksum. A view is valid during the call; the records before a malformed one are visited.
+/// As decode(), but copies nothing and does not verify the checksum. A view is valid during the
+/// call; the records before a malformed one are visited.
 Outcome<> for_each_record(const BatchView& batch,
                           const std::function<void(const RecordView&)>& visit);
 /// As has_valid_crc(), without reading the header again.
 bool is_intact(const BatchView& batch);
-/// As encode() of make_batch(records) with the producer's fields and attributes of `header`, but without a copy of the records.
+/// As encode() of make_batch(records) with the producer's fields and attributes of `header`, but
+/// without a copy of the records.
 Bytes encode_records(BatchHeader header, const std::vector<Record>& records);
 
 // The leader rewrites these in place; offset and epoch lie outside the CRC (K-LOG-2).
