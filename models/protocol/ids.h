@@ -40,10 +40,10 @@ inline constexpr std::int32_t no_authorized_operations = std::numeric_limits<std
 struct TopicPartition {
   std::string topic{};
   std::int32_t partition = 0;
-  bool operator==(const TopicPartition& other) const {
+  constexpr bool operator==(const TopicPartition& other) const {
     return partition == other.partition && same_text(topic, other.topic);
   }
-  std::strong_ordering operator<=>(const TopicPartition& other) const {
+  constexpr std::strong_ordering operator<=>(const TopicPartition& other) const {
     return same_text(topic, other.topic) ? partition <=> other.partition : topic <=> other.topic;
   }
 };

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <cstring>
 #include <string_view>
+#include <type_traits>
 
 namespace logquake {
 
@@ -26,7 +27,8 @@ template <class Word>
 }  // namespace detail
 
 /// As `==`, but inline for 4 to 16 characters.
-[[gnu::always_inline]] inline bool same_text(std::string_view left, std::string_view right) {
+[[gnu::always_inline]] constexpr bool same_text(std::string_view left, std::string_view right) {
+  if (std::is_constant_evaluated()) return left == right;
   const auto size = left.size();
   if (size != right.size()) return false;
   if (size >= 8 && size <= 16) return detail::have_same_ends<std::uint64_t>(left, right);
