@@ -8,6 +8,6 @@ logquake_library(advise
     example.cc
     experiments.cc
     fix_search.cc
-    symptoms.cc
+    run_log.cc symptoms.cc
   PUBLIC logquake::campaign
   PRIVATE logquake::shrink nlohmann_json::nlohmann_json)

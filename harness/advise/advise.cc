@@ -29,6 +29,7 @@ class Adviser {
         request_(request),
         experiments_(scenario, request.jobs, request.progress) {
     experiments_.limit_memory(request.memory_bytes);
+    experiments_.use_log(request.log);
     advice_.logquake = version();
     advice_.scenario = scenario.asked_for;
     advice_.first_seed = advice_.first_fresh_seed = request.first_seed;

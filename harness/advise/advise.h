@@ -15,6 +15,7 @@ struct Request {
   int jobs = 1;
   Experiments::Progress progress{};
   std::int64_t memory_bytes = default_memory_bytes;  // of one worker
+  RunLog* log = nullptr;
 };
 
 /// Blocks until it is done. The result does not depend on `jobs` or on the machine.

@@ -120,7 +120,7 @@ Result<Scenario> Experiments::written_out(const Observation& seen) {
 }
 
 Sample Experiments::perform(const std::vector<Job>& jobs, const Sets& sets) {
-  std::vector<std::pair<std::uint64_t, std::uint64_t>> keys;
+  std::vector<RunKey> keys;
   std::vector<std::size_t> missing;
   for (std::size_t at = 0; at < jobs.size(); ++at) {
     const bool is_same = at > 0 && jobs[at].scenario == jobs[at - 1].scenario;
@@ -144,10 +144,20 @@ Sample Experiments::perform(const std::vector<Job>& jobs, const Sets& sets) {
     seen.sets = sets;
     ++runs_;
   };
+  std::erase_if(missing, [&](std::size_t at) {
+    const auto* stored = log_ != nullptr ? log_->find(keys[at]) : nullptr;
+    if (stored != nullptr) keep(at, {.how = WorkResult::How::delivered, .payload = *stored});
+    return stored != nullptr;
+  });
+  const auto keep_new = [&](std::uint64_t at, const WorkResult& result) {
+    keep(at, result);
+    if (log_ != nullptr && result.how == WorkResult::How::delivered)
+      log_->append(keys[at], result.payload);
+  };
   auto next = missing.begin();
   pool.run(
       [&] { return next == missing.end() ? std::nullopt : std::optional<std::uint64_t>(*next++); },
-      keep,
+      keep_new,
       [this] {
         is_interrupted_ = is_interrupted_ || (goes_on_ && !goes_on_(runs_, activity_));
         return !is_interrupted_;

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/advise/run_log.h"
 #include "harness/campaign/hunted_run.h"
 #include "harness/scenario/remedy.h"
 #include "harness/scenario/scenario.h"
@@ -54,6 +55,8 @@ class Experiments {
 
   void limit_runs(std::int64_t most) { most_runs_ = most, is_exhausted_ = false; }
   void limit_memory(std::int64_t bytes) { memory_bytes_ = bytes; }
+  /// Runs are taken from the log where it has them, and added to it otherwise.
+  void use_log(RunLog* log) { log_ = log; }
   void announce(std::string activity) { activity_ = std::move(activity); }
   std::int64_t runs() const { return runs_; }
   std::int64_t configurations() const { return std::ssize(configurations_); }
@@ -72,7 +75,8 @@ class Experiments {
   Progress goes_on_;
   std::string activity_;
   std::map<Sets, Result<Scenario>> configurations_;
-  std::map<std::pair<std::uint64_t, std::uint64_t>, Observation> seen_;  // by content hash and seed
+  std::map<RunKey, Observation> seen_;
+  RunLog* log_ = nullptr;
   std::int64_t runs_ = 0;
   std::int64_t most_runs_ = 0;
   std::int64_t memory_bytes_ = default_memory_bytes;

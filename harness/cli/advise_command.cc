@@ -1,7 +1,9 @@
 // advise: which settings to change, verified by runs.
 #include <chrono>
+#include <cstdio>
 
 #include "harness/advise/advise.h"
+#include "harness/campaign/campaign.h"
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
 #include "harness/cli/destination.h"
@@ -9,6 +11,7 @@
 #include "harness/cli/program_gate.h"
 #include "harness/cli/status_line.h"
 #include "harness/document/document_secrets.h"
+#include "harness/inspect/directory_owner.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
 
@@ -61,7 +64,7 @@ Result<advice::Advice> advise_with_progress(const Scenario& scenario, advice::Re
 int advise_command(const Settings& settings, const Catalog& catalog) {
   const auto arguments = read_arguments(settings);
   if (!arguments) return exit_bad_input;
-  const auto request = advice_request(*arguments);
+  auto request = advice_request(*arguments);
   if (!request) return bad_input(request.error().message);
   auto scenario = load(settings, catalog);
   if (!scenario || !can_start_programs(*scenario)) return exit_bad_input;
@@ -74,17 +77,29 @@ int advise_command(const Settings& settings, const Catalog& catalog) {
     if (!aimed) return bad_input(aimed.error().message);
     scenario = std::move(*aimed);
   }
+  const auto out = settings.resume.value_or("").empty() ? settings.out : *settings.resume;
+  if (settings.resume && (out.empty() || (!settings.out.empty() && settings.out != out)))
+    return bad_input("--resume: expected one directory, after --resume or after --out");
   Destination destination;
-  if (const int code = destination.claim(settings.out, scenario->name + "-advice"); code != 0)
-    return code;
+  if (const int code = destination.claim(out, scenario->name + "-advice"); code != 0) return code;
 
   // Earlier advice in that directory must not pass for the result of a search that is cut short.
-  if (const auto cleared = write_directory(destination.path(), {}); !cleared)
-    return harness_trouble(cleared.error().message);
+  const auto log_path = format("{}/{}", destination.path(), advice_runs_file);
+  if (!settings.resume) std::remove(log_path.c_str());
+  advice::RunLog log(log_path, hash_of_this_binary());
+  if (const auto begun =
+          write_directory(destination.path(), {{std::string(advice_runs_file), log.text()}});
+      !begun)
+    return harness_trouble(begun.error().message);
+  if (settings.resume)
+    print_error(format("Resuming with {}\n",
+                       report::counted(static_cast<std::int64_t>(log.size()), "stored run")));
+  request->log = &log;
 
   const auto result = advise_with_progress(*scenario, *request);
   if (!result) {
-    print_error(format("logquake: advise: {}\n", result.error().message));
+    print_error(format("logquake: advise: {}; to continue, repeat the command with `--resume {}`\n",
+                       result.error().message, destination.path()));
     return exit_code_of(report::Verdict::unknown);
   }
   const auto json = advice::json_of(*result);

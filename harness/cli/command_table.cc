@@ -51,8 +51,8 @@ const std::vector<Command>& all_commands() {
        .run = advise_command,
        .operands = {{"SCENARIO", "a library scenario, or the path of a scenario file", required,
                      Completes::scenarios}},
-       .flags = {"advise:seeds", "advise:runs", "jobs", "memory", "set", "out", "advise:format",
-                 "allow-programs"},
+       .flags = {"advise:seeds", "advise:runs", "jobs", "memory", "set", "out", "advise:resume",
+                 "advise:format", "allow-programs"},
        .notes =
            "Each change is verified on the failing seeds and on fresh ones, and is shown with its "
            "price. A scenario without faults gets random ones, aimed at its configuration. Your "

@@ -77,6 +77,9 @@ std::set<std::string> own_names_in(const fs::path& directory) {
     int number = 1;
     while (add_scenario_files(directory, format("example-{}.toml", number), names)) ++number;
     return names;
+  } else if (is_stamped(nlohmann::json::parse(first_line_in(directory / advice_runs_file), nullptr,
+                                              false))) {
+    return {std::string(advice_runs_file)};
   } else if (first_line_in(directory / journal).starts_with("logquake journal")) {
     names = {journal, "verdict.json", std::string(program_journal_file)};
   } else {

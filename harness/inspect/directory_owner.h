@@ -5,8 +5,12 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace logquake::scenario {
+
+/// The only file of an unfinished `advise`.
+inline constexpr std::string_view advice_runs_file = "advice-runs.txt";
 
 /// The first entry that logquake did not write, as a path within the directory. A name alone does
 /// not decide: the `result.json` of another program is foreign, and so is all that lies beside it.

@@ -1,12 +1,15 @@
 // `logquake advise`, as a user calls it.
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <fstream>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "harness/advise/evidence.h"
+#include "harness/campaign/campaign.h"
 #include "harness/cli/command_line_testing.h"
 #include "scenarios/init/init.h"
 #include "scenarios/platform/kafka_kit.h"
@@ -94,6 +97,36 @@ TEST_F(Advise, DISABLED_TheOtherEightMistakes) {
   expect_advice("incrementing", seeds,
                 {"connector.0.json/mode=timestamp+incrementing",
                  "connector.0.json/timestamp.column.name=updated_at"});
+}
+
+TEST_F(Advise, ResumesWithTheStoredRunsOfTheSameBuild) {
+  const auto whole = advise("kafka-acks-1", "1..2");
+  Problems problems("kafka-acks-1");
+  const auto catalog = advised_catalog();
+  const auto scenario = load_scenario(LOGQUAKE_SOURCE_DIR "/scenarios/library/kafka-acks-1.toml",
+                                      catalog, {}, problems);
+  const auto interrupt_after_a_run = [&](const std::string& build) {
+    std::filesystem::remove_all("a");
+    std::filesystem::create_directory("a");
+    advice::RunLog log("a/advice-runs.txt", build);
+    std::ofstream("a/advice-runs.txt") << log.text();
+    advice::Experiments experiments(*scenario, 1, {});
+    experiments.use_log(&log);
+    experiments.limit_runs(1);
+    experiments.hunt({}, 1, 1);
+    std::ofstream("a/advice-runs.txt", std::ios::app) << "17 2 a torn\nline";
+  };
+  const Words resume{"advise",   "kafka-acks-1", "--seeds",  "1..2",
+                     "--format", "json",         "--resume", "a"};
+
+  interrupt_after_a_run(hash_of_this_binary());
+  const auto resumed = ask(resume);
+  EXPECT_NE(resumed.err.find("Resuming with 1 stored run"), std::string::npos) << resumed.err;
+  EXPECT_EQ(Json::parse(resumed.out), whole);
+  EXPECT_FALSE(std::filesystem::exists("a/advice-runs.txt"));
+
+  interrupt_after_a_run("another build");
+  EXPECT_NE(ask(resume).err.find("Resuming with 0 stored runs"), std::string::npos);
 }
 
 TEST_F(Advise, CombinesChangesThatOnlyWorkTogether) {
