@@ -40,5 +40,5 @@ logquake_test(cli
     default_mix_test.cc
     stored_test.cc
     ../../harness/scenario/trial_kit.cc
-  LIBRARIES logquake::cli logquake::gossip_kit logquake::kafka_scenarios logquake::zookeeper_scenarios
+  LIBRARIES logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
     nlohmann_json::nlohmann_json)

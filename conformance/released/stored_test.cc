@@ -11,6 +11,7 @@
 
 #include "harness/cli/command_line_testing.h"
 #include "scenarios/platform/kafka_kit.h"
+#include "scenarios/platform/services_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/base/format.h"
 
@@ -36,7 +37,7 @@ void PrintTo(const Question& question, std::ostream* out) {
 
 Catalog program_catalog() {
   Catalog catalog;
-  catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit());
+  catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
   add_library_folders(catalog, LOGQUAKE_SOURCE_DIR "/scenarios/library");
   return catalog;
 }
@@ -170,6 +171,21 @@ TEST_F(Stored, JournalReplaysToItsFingerprint) {
       testing::content_of("session/journal.txt").ends_with("fingerprint " + fingerprint + "\n"));
 }
 
+// From commit 3e1f56d.
+TEST_F(Stored, AdviceKeepsItsFieldsAndItsExampleShowsTheLoss) {
+  const auto then = Json::parse(testing::content_of("advice/advice.json"));
+  const auto seed = then.at("fixes").at(0).at("example").at("seed").dump();
+  const auto example =
+      ask({"run", "advice/example-1.toml", "--seed", seed, "--forbid", "loss", "--out", "r"});
+  EXPECT_EQ(example.code, 1) << example.err;
+
+  const auto now = ask({"advise", LOGQUAKE_SOURCE_DIR "/examples/mistakes/acks.toml", "--seeds",
+                        "1..6", "--format", "json", "--out", "advice"});
+
+  EXPECT_EQ(now.code, 0) << now.err;
+  EXPECT_EQ(missing_from(now.out, then), Words{});
+}
+
 TEST_F(Stored, LessonProgressIsVerified) {
   const auto answer = ask({"lesson", "verify", "student/progress.toml"});
 
@@ -228,10 +244,12 @@ const std::vector<Question> questions{
     {"../failed/result", {"replay", "failed", "--out", "r"}, 1, asked_fields},
     {"../shrunk/result", {"replay", "shrunk", "--out", "r"}, 1, asked_fields},
     {"replay-hunt", {"replay", "hunt", "--out", "r"}, 1, asked_fields},
-    // These three are from commit 3e1f56d.
+    // These five are from commit 3e1f56d.
     {"../varied/hunt", {"report", "varied"}, 0, {"runs", "violated", "fingerprint"}},
     {"../guided/hunt", {"report", "guided"}, 0, {"runs", "violated", "fingerprint"}},
     {"../branched/result", {"replay", "branched", "--out", "r"}, 0, asked_fields},
+    {"../programmed/result", {"report", "programmed"}, 0, stored_fields},
+    {"../programmed/result", {"replay", "programmed", "--out", "r"}, 0, stored_fields},
     {"around", {"replay", "passed", "--around", "100"}},
     {"diff", {"diff", "passed", "failed"}, 1},
     {"shrink", {"shrink", "hunt", "--jobs", "1", "--out", "s"}, 0, {"checker", "clause"}},
