@@ -41,6 +41,8 @@ def after(event: str, fault: str = 'process_crash = { node = "app-1" }') -> str:
 
 KILL_AFTER_COMMIT = after("traffic.commit-acknowledged")
 KILL_AFTER_SEND = after("traffic.produce-acknowledged")
+CRASH_AT_START = '[[fault]]\nat = "1s"\nprocess_crash = { node = "app-1" }\n'
+CRASH_AT_START += '[[fault]]\nat = "3s"\nrestart = { node = "app-1" }\n'
 PAUSE = after("program.output", 'pause = { node = "teller", for = "12s" }')
 LOSE_REPLY = after("traffic.produce-sent", 'lose_reply = { from = "leader-of:out-0", to = "app-1", for = "1s" }')
 
@@ -85,8 +87,10 @@ FURTHER = {
     "killed transaction": Case(program("transact") + RECORDS + KILL_AFTER_SEND + leads_to(times="once")),
     "dirty read": Case(program("copy", '"isolation.level" = "read_uncommitted"') + ABORTED_RECORDS + leads_to(),
                        "isolation.level=read_committed"),
-    "late start": Case(program("copy", '"auto.offset.reset" = "latest"') + RECORDS + leads_to(),
-                       "auto.offset.reset=latest"),
+    "late start": Case(program("copy", '"auto.offset.reset" = "latest"') + RECORDS + leads_to()),
+    "late start after a crash": Case(
+        program("copy", '"auto.offset.reset" = "latest"') + RECORDS + CRASH_AT_START + leads_to(),
+        "auto.offset.reset=latest"),
     "no group": Case(program("copy no-group") + RECORDS + KILL_AFTER_SEND + leads_to(), within=45),
     "exit": Case(program("copy exit") + RECORDS + leads_to(), "never reached"),
     "hang": Case(program("copy hang") + RECORDS + leads_to() + 'within = "1m"\n', "still pending"),

@@ -107,6 +107,10 @@ class Matching {
       Outcome outcome;
       std::vector<sim::EventId> proof{input->fact};
       if (left-- <= 0 && !is_shared) {
+        if (const auto early = before_first_assignment(*input)) {
+          count(result_.flow, *early);
+          continue;
+        }
         ++result_.missing.all;
         if (input->at > due_until_) {
           --result_.flow.total;
@@ -218,6 +222,12 @@ class Matching {
     };
     return sources_.programs.holds(records, input.record, target_topic()) &&
            std::ranges::none_of(sources_.readers.other_commits(), has_committed);
+  }
+
+  std::optional<Outcome> before_first_assignment(const Item& input) const {
+    if (input.fates == nullptr) return std::nullopt;
+    return sources_.programs.before_first_assignment(input.fates->records(), input.record,
+                                                     target_topic());
   }
 
   Outcome why_missing(const std::string& text, const Item& input,

@@ -45,6 +45,8 @@ void ProgramRecords::on_traffic(const traffic::Process& process, const sim::Trac
       fetches.emplace(offset, step);
   } else if (const auto* started = event.as<traffic::FetchStarted>()) {
     auto& reading = readings_[started->partition][process.program];
+    if (reading.starts.empty() && !reading.has_offset && !processes_->has_had_faults())
+      reading.joined_at = started->offset;
     reading.starts[started->offset] = step;
     if (!reading.has_offset) reading.resets.insert(started->offset);
   } else if (const auto* found = event.as<traffic::OffsetFetched>()) {
@@ -71,7 +73,27 @@ std::vector<ProgramRecords::Step> ProgramRecords::Reading::fetches_of(
   return steps;
 }
 
+// A program that fetched nothing has not been tested, and two programs that race at their start are
+// the user's own design. Both stay losses.
+std::optional<Outcome> ProgramRecords::Reading::before_first_assignment(
+    const StoredRecord& record) const {
+  if (record.offset >= joined_at || record.session == 0 || record.has_expired || fetches.empty())
+    return std::nullopt;
+  return Outcome{
+      Column::removed, "auto.offset.reset=latest",
+      "the workload wrote them before the program's first assignment, so it skipped them",
+      starts.at(joined_at).fact};
+}
+
+std::optional<Outcome> ProgramRecords::before_first_assignment(const PartitionRecords& records,
+                                                               RecordNumber number,
+                                                               const std::string& target) const {
+  const auto* reader = reader_of(records.name, target);
+  return reader != nullptr ? reader->second.before_first_assignment(records[number]) : std::nullopt;
+}
+
 std::optional<Outcome> ProgramRecords::Reading::why_skipped(const StoredRecord& record) const {
+  if (auto early = before_first_assignment(record)) return early;
   if (fetches.contains(record.offset))
     return Outcome{Column::lost, "a truncated log",
                    "it had already read their offsets before the log was truncated", record.fact};

@@ -39,6 +39,11 @@ class ProgramRecords {
   /// From each topic to each program that reads it: whether the records were fetched.
   std::vector<report::Flow> flows(const std::vector<RecordFates>& fates) const;
 
+  /// If a workload wrote the record while the program was still starting, and the program starts at
+  /// the end of the log. The test then begins with the program's first assignment.
+  std::optional<Outcome> before_first_assignment(const PartitionRecords& records,
+                                                 RecordNumber number,
+                                                 const std::string& target) const;
   /// `target` is the topic that the output belongs in, or empty for a table.
   std::optional<Cause> why_unwritten(const PartitionRecords& records, RecordNumber number,
                                      const std::string& target) const;
@@ -65,7 +70,9 @@ class ProgramRecords {
     std::map<std::int64_t, Step> starts;
     std::set<std::int64_t> resets;  // the starts that no committed offset explains
     bool has_offset = false;
+    std::int64_t joined_at = 0;  // the first start, if it was a reset and no fault came before it
 
+    std::optional<Outcome> before_first_assignment(const StoredRecord& record) const;
     std::vector<Step> fetches_of(const StoredRecord& record) const;
     Outcome outcome(const RecordFates& fates, RecordNumber number) const;
     /// Of a record that was never fetched.
