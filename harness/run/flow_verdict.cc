@@ -92,6 +92,16 @@ bool add_gaps(const report::RunReport& report, std::vector<std::string>& doubts)
   return doubts.size() > before;
 }
 
+void judge_outages(std::vector<Outage> outages, bool has_liveness_outage, Findings& findings) {
+  for (auto& outage : outages) {
+    // Liveness has reported the stall that kept the run from converging.
+    if (outage.what.unit == "stall" && has_liveness_outage) continue;
+    if (outage.is_unexplained)
+      findings.unknown(outage.what.message + ", and no setting or fault explains it");
+    findings.breach(std::move(outage.what), outage.cause);
+  }
+}
+
 void judge_flows(const std::vector<report::Flow>& flows, const Bans& bans, Findings& findings) {
   std::set<const report::FlowCause*> reported;
   for (const auto& ban : bans.harms) {

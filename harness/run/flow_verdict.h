@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "harness/scenario/kit.h"
 #include "reports/flow.h"
 
 namespace logquake::scenario {
@@ -18,5 +19,7 @@ void judge_flows(const std::vector<report::Flow>& flows, const Bans& bans, Findi
 
 /// For `--forbid gaps`: adds what the result does not cover to `doubts`. False if there is nothing.
 bool add_gaps(const report::RunReport& report, std::vector<std::string>& doubts);
+
+void judge_outages(std::vector<Outage> outages, bool has_liveness_outage, Findings& findings);
 
 }  // namespace logquake::scenario

@@ -324,10 +324,7 @@ class OneRun {
     const bool has_liveness_outage = std::ranges::any_of(own_findings_, [](const Findings& own) {
       return own.checker() == liveness_checker && !own.anomalies().empty();
     });
-    for (auto& [what, cause] : world_->outages(timings)) {
-      // Liveness has reported the stall that kept the run from converging.
-      if (what.unit != "stall" || !has_liveness_outage) findings.breach(std::move(what), cause);
-    }
+    judge_outages(world_->outages(timings), has_liveness_outage, findings);
     violated_ = !findings.violations().empty();
     own_findings_.push_back(std::move(findings));
   }

@@ -152,6 +152,7 @@ struct Timeout {
 struct Outage {
   Breach what;
   Grant cause;
+  bool is_unexplained = false;  // it has no known cause, and has not ended
 };
 
 /// What of a kit's keys can be made smaller without changing what a scenario is about: for the

@@ -132,7 +132,7 @@ std::vector<Outage> statement_outages(const Loads& clients) {
 }
 
 std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
-                                const ClientTroubles& troubles) {
+                                const ClientTroubles& troubles, Instant end) {
   std::vector<Outage> all;
   for (const auto& timing : timings) {
     const auto topic = topic_in(timing.is_write ? timing.to : timing.from);
@@ -143,7 +143,8 @@ std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
       auto cause = timing.is_write ? troubles.why_unwritable(topic, stall.from, stall.to)
                                    : troubles.transaction_timeout(stall.to - 15s, stall.to)
                                          .value_or(troubles.last_fault(stall.to));
-      if (cause.allowed_by.empty()) cause = {"cause unknown", "no fault had been injected"};
+      const bool has_cause = !cause.allowed_by.empty();
+      if (!has_cause) cause = {"cause unknown", "no fault had been injected"};
       all.push_back(outage_of(
           excuses::long_stall, "stall", 1,
           format("nothing got from {} to {} for {}, from {} on", timing.from, timing.to,
@@ -151,6 +152,7 @@ std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
                  report::rounded_text(stall.from.time_since_epoch())),
           cause,
           topic.empty() ? std::vector<std::string>() : std::vector{report::topic_scope(topic)}));
+      all.back().is_unexplained = !has_cause && stall.to >= end;
     }
   }
   return all;

@@ -35,6 +35,6 @@ std::vector<Outage> client_outages(const ClientTroubles& troubles,
                                    const std::set<std::string>& internal);
 std::vector<Outage> statement_outages(const Loads& clients);
 std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
-                                const ClientTroubles& troubles);
+                                const ClientTroubles& troubles, Instant end);
 
 }  // namespace logquake::scenario::ledger

@@ -82,6 +82,43 @@ TEST(Outages, CountFailedSendsAndNameTheMinimumOfReplicas) {
   expect_outage(two_replicas(2, "145s"), {"failed send", "1 stall", "(min.insync.replicas)"});
 }
 
+// The second table makes Connect fence the first task, which hangs on Kafka 3.7.0 (KAFKA-16047).
+TEST(Outages, LeaveNoVerdictIfAStallHasNeitherCauseNorEnd) {
+  const Played run(R"toml(
+length  = "30s"
+network = { latency_low = "1ms", latency_high = "2ms" }
+cluster = { brokers = 3 }
+connect = { properties = "exactly.once.source.support=enabled" }
+database = [{ name = "shop", sql = "create table a(id int auto_increment primary key)" }]
+[[connector]]
+json = '''
+name=source
+connector.class=io.confluent.connect.jdbc.JdbcSourceConnector
+connection.url=jdbc:mysql://localhost:3306/shop
+connection.user=root
+connection.password=test1357
+mode=incrementing
+topic.prefix=shop_
+tasks.max=2
+table.poll.interval.ms=2000
+'''
+[[workload]]
+type      = "sql"
+database  = "shop"
+every     = "1s"
+statement = "insert into a values ()"
+[[workload]]
+type      = "sql"
+database  = "shop"
+after     = "10s"
+count     = 1
+statement = "create table b(id int auto_increment primary key)"
+)toml");
+
+  EXPECT_EQ(run.report.verdict, report::Verdict::unknown);
+  EXPECT_PRED2(has, run.trouble(), "no setting or fault explains it");
+}
+
 TEST(Outages, LeaveOutAFailover) {
   EXPECT_EQ(Played(two_replicas(1, "145s"), forbidding("outage")).trouble(), "");
   EXPECT_EQ(Played(two_replicas(2, "35s"), forbidding("outage")).trouble(), "");

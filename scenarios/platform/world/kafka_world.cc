@@ -258,7 +258,7 @@ std::vector<Outage> KafkaWorld::outages(const std::vector<report::Timing>& timin
   auto all = ledger::client_outages(troubles, ledger_->left_out_topics());
   for (auto more :
        {application_troubles_->outages(), ledger::statement_outages(databases_.clients()),
-        ledger::long_stalls(timings, troubles)})
+        ledger::long_stalls(timings, troubles, ledger_->now())})
     std::ranges::move(more, std::back_inserter(all));
   return all;
 }
