@@ -52,9 +52,13 @@ inline constexpr std::array log_probes{torn_tail_cut,
 inline constexpr sim::YieldSite between_check_and_commit{"group.between-check-and-commit"};
 inline constexpr sim::YieldSite between_load_chunks{"group.between-load-chunks"};
 inline constexpr sim::YieldSite between_store_and_answer{"group.between-store-and-answer"};
+inline constexpr sim::YieldSite before_consumer_group_write{"group.before-consumer-group-write"};
 
 inline constexpr std::array group_yield_sites{between_check_and_commit, between_load_chunks,
                                               between_store_and_answer};
+
+inline constexpr std::array<sim::YieldSite, 1> consumer_group_yield_sites{
+    before_consumer_group_write};
 
 inline constexpr sim::Probe session_expired{"group.session-expired",
                                             "a group member's session timed out"};
@@ -68,8 +72,15 @@ inline constexpr sim::Probe loaded_with_members{
 inline constexpr sim::Probe stale_load{
     "group.stale-load",
     "a coordinator's load of its groups was superseded by a newer leader epoch"};
+inline constexpr sim::Probe unloaded_while_saving{
+    "group.unloaded-while-saving",
+    "a coordinator lost leadership while a KIP-848 heartbeat waited for its records"};
+inline constexpr sim::Probe transactional_commit_failed{
+    "group.transactional-commit-failed",
+    "the write of a TxnOffsetCommit failed or lost its leader"};
 
-inline constexpr std::array group_probes{session_expired, commit_of_stale_member,
-                                         unloaded_while_storing, loaded_with_members, stale_load};
+inline constexpr std::array group_probes{
+    unloaded_while_saving,  transactional_commit_failed, session_expired, commit_of_stale_member,
+    unloaded_while_storing, loaded_with_members,         stale_load};
 
 }  // namespace logquake::kafka

@@ -23,9 +23,10 @@ struct LogLoaded {
   std::string partition;
   Offset log_start;
   Offset log_end;
-  Offset high_watermark;      // the checkpoint's, clamped
-  bool recovered = false;     // scanned after an unclean stop
-  std::string_view folder{};  // for checkers: borrowed, and not shown
+  Offset high_watermark;         // the checkpoint's, clamped
+  bool recovered = false;        // scanned after an unclean stop
+  std::string_view folder{};     // for checkers: borrowed, and not shown
+  LeaderEpoch latest_epoch{-1};  // in leader-epoch-checkpoint; not shown
   LOGQUAKE_FIELDS(broker, partition, log_start, log_end, high_watermark, recovered);
   std::string sentence() const;
 };

@@ -88,9 +88,23 @@ inline constexpr sim::Defect marker_error_ignored{
     .breaks = "K-INV-50",
     .needs = "a partition's leader changes during a commit"};
 
+inline constexpr sim::Defect verification_skipped{
+    .name = "txn.verification-skipped",
+    .about = "transaction.partition.verification.enable has no effect.",
+    .source = "logquake",
+    .breaks = "K-INV-91",
+    .needs = "a produce request arrives after its transaction has ended"};
+
+inline constexpr sim::Defect timeout_ignored{
+    .name = "txn.timeout-ignored",
+    .about = "The coordinator never aborts a transaction that exceeds transaction.timeout.ms.",
+    .source = "logquake",
+    .breaks = "K-INV-91",
+    .needs = "a producer stops within a transaction"};
+
 inline constexpr std::array transaction_defects{
-    state_before_replication, marker_error_ignored, guard_before_epoch,   marker_equal_epoch,
-    marker_repeat_refused,    first_sequence_any,   epoch_before_pending, fence_bumps_twice,
-    offsets_unverified,       aborts_forgotten};
+    verification_skipped, timeout_ignored,    state_before_replication, marker_error_ignored,
+    guard_before_epoch,   marker_equal_epoch, marker_repeat_refused,    first_sequence_any,
+    epoch_before_pending, fence_bumps_twice,  offsets_unverified,       aborts_forgotten};
 
 }  // namespace logquake::kafka

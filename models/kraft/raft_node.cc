@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/kraft/facts.h"
+#include "models/kraft/probes.h"
 
 namespace logquake::kafka::kraft {
 
@@ -17,16 +18,19 @@ namespace {
 /// Records how long a leader has gone without Fetch requests from a majority (K-INV-83).
 class SilenceMonitor {
  public:
-  void on_timer(sim::Node& node, const QuorumRules& rules, const Quorum& quorum) {
+  void on_timer(sim::Node& node, const QuorumRules& rules, const Quorum& quorum, Instant due) {
     if (quorum.role() != Role::leader) return;
-    if (epoch_ != quorum.election().epoch) leads_since_ = node.now();
+    // A leader that was blocked in fsync could not resign, and its waiting fetches come first.
+    const bool was_blocked = node.now() - due > rules.fetch_timeout;
+    if (epoch_ != quorum.election().epoch || was_blocked) leads_since_ = node.now();
     epoch_ = quorum.election().epoch;
     std::vector<Instant> fetches;
     for (const auto& voter : quorum.voters()) {
       const auto known = quorum.progress().find(voter.id);
-      const auto last = known == quorum.progress().end()
-                            ? leads_since_
-                            : known->second.last_fetch.value_or(leads_since_);
+      const auto last =
+          known == quorum.progress().end()
+              ? leads_since_
+              : std::max(known->second.last_fetch.value_or(leads_since_), leads_since_);
       fetches.push_back(voter.id == rules.self ? node.now() : last);
     }
     std::ranges::stable_sort(fetches);
@@ -97,9 +101,9 @@ void RaftNode::run_timer() {
   while (!is_stopping_) {
     wakes_at_ = quorum_.deadline();
     if (wakes_at_ <= node_.now()) {
-      step([&](Quorum& quorum) {
+      step([&, due = wakes_at_](Quorum& quorum) {
         quorum.on_time(node_.now());
-        silence.on_timer(node_, options_.rules, quorum);
+        silence.on_timer(node_, options_.rules, quorum, due);
       });
     } else {
       timer_moved_.wait(wakes_at_ == Instant::max() ? sim::forever : wakes_at_ - node_.now());
@@ -115,9 +119,12 @@ void RaftNode::send_to(BrokerId voter, sim::Signal& wanted) {
     std::unique_lock lock(stepping_);  // a step may be waiting for the disk
     if (!quorum_.wants_to_send(voter)) continue;
     const RaftRequest request = quorum_.next_request();
+    const auto epoch = quorum_.election().epoch;
     lock.unlock();
     const auto response =
         link.call<RaftResponse>(options_.voters.at(voter), request, options_.request_timeout);
+    node_.yield(before_raft_response);
+    if (quorum_.election().epoch != epoch) node_.probe(response_after_election);
     step([&](Quorum& quorum) { quorum.on_response(voter, request, response, node_.now()); });
     reconnect_backoff =
         response ? Duration{} : std::clamp<Duration>(2 * reconnect_backoff, 50ms, 500ms);
@@ -131,7 +138,9 @@ RaftResponse RaftNode::handle(const RaftRequest& request) {
   step([&](Quorum& quorum) { response = quorum.on_request(request, node_.now()); });
   if (request.api != RaftApi::fetch || quorum_.has_news_for(request)) return response;
   changed_.wait_until([&] { return quorum_.has_news_for(request); }, 500ms);  // K-KR-4
+  node_.yield(before_fetch_answer);
   const std::lock_guard lock(stepping_);
+  if (quorum_.role() != Role::leader) node_.probe(fetch_outlived_leader);
   return quorum_.answer_fetch(request);
 }
 

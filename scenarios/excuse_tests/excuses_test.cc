@@ -14,8 +14,10 @@
 #include "harness/run/runner.h"
 #include "harness/scenario/hazard_watch.h"
 #include "harness/scenario/run_facts.h"
+#include "models/connect/facts.h"
 #include "scenarios/excuse_tests/excuse_case.h"
 #include "scenarios/gossip/gossip_kit.h"
+#include "scenarios/platform/hazards/hazards.h"
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/services_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
@@ -24,6 +26,8 @@ namespace logquake::scenario::excuse_tests {
 namespace {
 
 const std::vector<ExcuseByUnitTests> by_unit_tests{
+    {"hazard.zombie-fencing-timeout", "FencingTimeout, IsAHazardOfKafka3",
+     "FencingTimeout, IsNoHazardOfKafka4"},
     {"zookeeper.local-read", "ZookeeperConsistentReads, MayBeStale",
      "ZookeeperConsistentReads, ShowTheSessionsOwnWrites"},
     {"zookeeper.deposed-sync", "ZookeeperSyncs, AreExcusedAtADeposedLeader",
@@ -263,6 +267,19 @@ TEST_P(KnownHazards, AreNamedOnlyWithTheirEvidence) {
 
 INSTANTIATE_TEST_SUITE_P(Catalogue, KnownHazards,
                          ::testing::Range<std::size_t>(0, hazard_cases().size()));
+
+bool explains_a_fencing_timeout(bool is_kafka_3) {
+  const connect::TaskFailed failed{.connector = "source",
+                                   .reason = "Failed to perform zombie fencing: REQUEST_TIMED_OUT"};
+  std::vector<std::unique_ptr<Checker>> watches;
+  watches.push_back(hazards::of_connectors(is_kafka_3).make());
+  Findings unused("");
+  watches.front()->on_fact({.type = &sim::fact_type<connect::TaskFailed>, .fact = &failed}, unused);
+  return is_explained("9 rows never arrived: task source-0 is FAILED: " + failed.reason, watches);
+}
+
+TEST(FencingTimeout, IsAHazardOfKafka3) { EXPECT_TRUE(explains_a_fencing_timeout(true)); }
+TEST(FencingTimeout, IsNoHazardOfKafka4) { EXPECT_FALSE(explains_a_fencing_timeout(false)); }
 
 TEST(ExcuseCatalogue, HasTwoTestsForEachEntry) {
   std::string unit_tests;

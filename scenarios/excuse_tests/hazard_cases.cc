@@ -20,6 +20,7 @@ std::vector<ExcuseCase> hazard_cases() {
       {"hazard.stray-replica", {"groups-wide-swarm", 401100}, no_deletion},
       {"hazard.stray-replica", {"groups-wide-swarm", 3399}, no_fault},
       {"hazard.flipped-offset", {"replication-wide-swarm", 100094}, no_fault},
+      {"hazard.flipped-epoch", {"replication-wide-swarm", 53300208}, no_fault},
       {"hazard.dropped-write", {"replication-wide-swarm", 400403}, no_fault},
       {"hazard.epoch-of-dead-candidate",
        {"kraft-swarm", 62650},
@@ -30,10 +31,7 @@ std::vector<ExcuseCase> hazard_cases() {
            [](auto& fact) { fact.epoch = kafka::BrokerEpoch(1); })},
       {"hazard.alter-before-blocking-snapshot",
        {"cdc-wide-swarm", 90000245},
-       without<database::TableAltered>()},
-      {"hazard.zombie-fencing-timeout",
-       {"exactly-once-sources-swarm", 61094},
-       without<connect::TaskFailed>()}};
+       without<database::TableAltered>()}};
 }
 
 }  // namespace logquake::scenario::excuse_tests

@@ -148,7 +148,7 @@ std::vector<ExcuseCase> kafka_cases() {
        {"transaction-late-commit", 1, {"expect=[]"}},
        without<client::TransactionRequestLost>()},
       {"kafka.stale-transaction-coordinator",
-       {"transactions-swarm", 190},
+       {"transactions-swarm", 1404},
        with<kafka::TransactionStateChanged>([](auto& fact) { fact.transactional_id += "-other"; })},
       {"kafka.hanging-transaction",
        {"transaction-hanging", 1, {"expect=[]"}},

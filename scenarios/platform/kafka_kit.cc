@@ -9,6 +9,7 @@
 #include "models/broker/replication_defects.h"
 #include "models/broker/replication_probes.h"
 #include "models/broker/transaction_defects.h"
+#include "models/broker/transaction_probes.h"
 #include "models/client/defects.h"
 #include "models/client/probes.h"
 #include "models/client/transaction_defects.h"
@@ -20,6 +21,7 @@
 #include "models/database/wire/message_title.h"
 #include "models/groups/consumer_group_defects.h"
 #include "models/kraft/defects.h"
+#include "models/kraft/probes.h"
 #include "models/protocol/message_title.h"
 #include "models/protocol/probes.h"
 #include "models/zookeeper/defects.h"
@@ -92,19 +94,22 @@ class KafkaKit : public Kit {
   std::vector<sim::Probe> probes() const override {
     return concatenated<sim::Probe>(
         zookeeper::quorum_probes, kafka::log_probes, kafka::replication_probes, kafka::group_probes,
-        kafka::client_probes, database::database_probes, connect::connect_probes);
+        kafka::transaction_probes, kafka::kraft::kraft_probes, kafka::client_probes,
+        database::database_probes, connect::connect_probes);
   }
   std::vector<std::string> fact_kinds() const override { return kafka_fact_kinds(); }
   report::Threads threads() const override { return kafka_threads(); }
   std::vector<sim::YieldSite> yield_sites() const override {
     return concatenated<sim::YieldSite>(
         zookeeper::quorum_yield_sites, kafka::log_yield_sites, kafka::replication_yield_sites,
-        kafka::group_yield_sites, database::database_yield_sites, connect::connect_yield_sites);
+        kafka::group_yield_sites, kafka::consumer_group_yield_sites, kafka::transaction_yield_sites,
+        kafka::kraft::kraft_yield_sites, database::database_yield_sites,
+        connect::connect_yield_sites);
   }
   std::vector<sim::BuggifySite> buggify_sites() const override {
-    return concatenated<sim::BuggifySite>(kafka::protocol_buggify_sites,
-                                          kafka::replication_buggify_sites,
-                                          kafka::client_buggify_sites);
+    return concatenated<sim::BuggifySite>(
+        kafka::protocol_buggify_sites, kafka::replication_buggify_sites,
+        kafka::transaction_buggify_sites, kafka::client_buggify_sites);
   }
   std::vector<Choice> roles() const override {
     return {{"leader-of:PARTITION", "the partition's leader, as in leader-of:orders-0"},

@@ -442,7 +442,9 @@ void Controller::tell_newcomers(OrdersOf& orders, const std::set<BrokerId>& newc
       for (const BrokerId newcomer : newcomers) {
         const TopicPartition partition{topic, index};
         const bool is_deletion = deleting_.contains(topic);
-        if (contains(replicas, newcomer) && !is_deletion)
+        // The deletion waits for a reassignment, which needs its leader and its new replicas.
+        const bool is_moving = !assignment.adding.empty() || !assignment.removing.empty();
+        if (contains(replicas, newcomer) && (!is_deletion || is_moving))
           add_leader_and_isr(orders, newcomer, partition, false);
         add_metadata(orders, newcomer, partition, is_deletion);
       }

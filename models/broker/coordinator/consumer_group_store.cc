@@ -5,6 +5,7 @@
 
 #include "models/broker/coordinator/group_offsets.h"
 #include "models/broker/coordinator/group_store.h"
+#include "models/broker/probes.h"
 #include "models/groups/consumer_group_defects.h"
 #include "models/protocol/internal_topics.h"
 
@@ -53,6 +54,7 @@ void GroupStore::start_writer(const Place& place, const std::shared_ptr<Consumer
   log->last_error = ErrorCode::none;
   node_.spawn("store-consumer-group", [this, place, log] {
     while (log->is_writing) {
+      node_.yield(before_consumer_group_write);
       log->last_error = write_changes(place, *log);
       log->is_writing =
           log->last_error == ErrorCode::none && log->replicated_changes < log->changes;
@@ -93,7 +95,10 @@ ErrorCode GroupStore::await_saved(const Place& place) {
   saved_.wait_until([&] { return log->replicated_changes >= changes || !log->is_writing; },
                     config_.offsets_commit_timeout);
   const auto error = offset_commit_error(log->last_error);
-  if (topic_.find(place.term) == nullptr) return ErrorCode::not_coordinator;
+  if (topic_.find(place.term) == nullptr) {
+    node_.probe(unloaded_while_saving);
+    return ErrorCode::not_coordinator;
+  }
   if (log->replicated_changes >= changes) return ErrorCode::none;
   if (error == ErrorCode::invalid_commit_offset_size) return ErrorCode::unknown_server_error;
   return error == ErrorCode::not_coordinator ? error : ErrorCode::coordinator_not_available;

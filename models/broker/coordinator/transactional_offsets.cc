@@ -5,6 +5,7 @@
 
 #include "models/broker/coordinator/group_offsets.h"
 #include "models/broker/group_facts.h"
+#include "models/broker/probes.h"
 
 namespace logquake::kafka {
 
@@ -75,6 +76,7 @@ OffsetCommitResponse GroupOffsets::commit_in_transaction(const OffsetCommitReque
   GroupEntry* entry = groups_.find(place);
   if (entry != nullptr) --entry->transactional_appends;
   if (!base || entry == nullptr) {
+    node_.probe(transactional_commit_failed);
     fail_all(base ? ErrorCode::not_coordinator : offset_commit_error(base.error().code));
     return response;
   }

@@ -7,6 +7,7 @@
 #include "models/broker/cluster_facts.h"
 #include "models/kraft/defects.h"
 #include "models/kraft/facts.h"
+#include "models/kraft/probes.h"
 #include "models/protocol/raft_voters.h"
 #include "models/protocol/wire/stored_value.h"
 #include "sim/base/hash.h"
@@ -222,7 +223,11 @@ ControllerReply KraftServer::handle(const sim::Payload& request) {
     return end < 0 || !active_ || active_epoch_ != epoch;
   };
   raft_.changed().wait_until([&] { return is_deposed() || applied_end_ >= end; });
-  if (is_deposed()) return {ErrorCode::not_controller};
+  node_.yield(before_controller_answer);
+  if (is_deposed()) {
+    if (end >= 0) node_.probe(deposed_while_writing);
+    return {ErrorCode::not_controller};
+  }
   reply.metadata_end = changed_end_;
   return reply;
 }

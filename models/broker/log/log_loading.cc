@@ -78,7 +78,8 @@ Outcome<> Log::load(const LogStart& start) {
                           .log_end = log_end_,
                           .high_watermark = high_watermark_,
                           .recovered = !start.was_clean,
-                          .folder = folder_});
+                          .folder = folder_,
+                          .latest_epoch = latest_epoch().value_or(LeaderEpoch(-1))});
   return {};
 }
 

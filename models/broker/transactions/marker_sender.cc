@@ -5,6 +5,7 @@
 
 #include "models/broker/transaction_defects.h"
 #include "models/broker/transaction_facts.h"
+#include "models/broker/transaction_probes.h"
 #include "models/protocol/by_topic.h"
 
 namespace logquake::kafka {
@@ -33,6 +34,7 @@ bool MarkerSender::send(const std::string& id, const TransactionState& state,
   auto left = state.partitions;
   while (is_wanted() && send_once(id, marker, left)) {
     if (left.empty()) return true;
+    node_.probe(txn_marker_retried);
     node_.sleep_for(50ms);  // chosen: Kafka retries at once, which would only add events
   }
   return false;

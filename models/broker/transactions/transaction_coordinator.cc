@@ -4,10 +4,15 @@
 
 #include "models/broker/transaction_defects.h"
 #include "models/broker/transaction_facts.h"
+#include "models/broker/transaction_probes.h"
 #include "models/protocol/internal_topics.h"
 
 namespace logquake::kafka {
 namespace {
+
+struct TimeoutMistakes {
+  bool never_aborts;
+};
 
 struct StoreMistakes {
   bool does_not_wait;
@@ -46,8 +51,10 @@ TransactionCoordinator::TransactionCoordinator(sim::Node& node, const BrokerConf
                   [this](const TopicPartition&, LeaderEpoch, Shard& shard) {
                     for (const auto& [id, entry] : shard) {
                       const auto& state = entry.state;
-                      if (state.is_preparing())
+                      if (state.is_preparing()) {
+                        node_.probe(txn_loaded_while_preparing);
                         node_.record(TransactionMarkerRepeated{id, state.producer_id, state.epoch});
+                      }
                       take_effect(id, state);
                     }
                   },
@@ -126,6 +133,7 @@ Outcome<ProducerId> TransactionCoordinator::fresh_id_for(const std::string& id, 
   if (!entry && !(may_be_new && entry.is(ErrorCode::invalid_producer_id_mapping)))
     return entry.error();
   if (entry && !(*entry)->state.is_exhausted()) return no_producer_id;
+  if (entry) node_.probe(txn_epoch_exhausted);
   const auto fresh = producer_ids_.handle({});
   if (fresh.error_code != ErrorCode::none) return Error{fresh.error_code};
   return fresh.producer_id;
@@ -155,10 +163,12 @@ InitProducerIdResponse TransactionCoordinator::init(const std::string& id,
   if (!fresh) return {.error_code = fresh.error().code};
   if (const auto error = topic_.check(partition_of(id)); error != ErrorCode::none)
     return {.error_code = error};
-  const auto step =
-      rules_for(topic_.at(partition_of(id))[id], *fresh)
-          .init({request.producer_id, request.producer_epoch}, request.transaction_timeout_ms);
+  const auto rules = rules_for(topic_.at(partition_of(id))[id], *fresh);
+  auto step =
+      rules.init({request.producer_id, request.producer_epoch}, request.transaction_timeout_ms);
   if (!step.next) return {.error_code = step.error};
+  if (rules.state.producer_id == no_producer_id && node_.buggify(epoch_near_limit))
+    step.next->epoch = ProducerEpoch(INT16_MAX - 3);
   if (step.next->is_preparing())
     node_.record(TransactionAbortForced{id, step.next->producer_id, false});
   if (const auto error = perform(id, step); error != ErrorCode::none) return {.error_code = error};
@@ -219,7 +229,12 @@ ErrorCode TransactionCoordinator::store(const std::string& id,
                                                   : config_.request_timeout;
   const auto appended =
       topic_.append(term, {transaction_record(id, next, version, now())}, timeout);
-  if (topic_.find(term) == nullptr) return ErrorCode::not_coordinator;
+  node_.yield(between_state_write_and_use);
+  if (!appended) node_.probe(txn_store_failed);
+  if (topic_.find(term) == nullptr) {
+    node_.probe(txn_unloaded_while_storing);
+    return ErrorCode::not_coordinator;
+  }
   auto& shard = topic_.at(term.partition);
   shard.at(id).is_pending = false;
   if (appended.is(ErrorCode::not_leader_or_follower) || appended.is(ErrorCode::kafka_storage_error))
@@ -260,7 +275,10 @@ void TransactionCoordinator::complete(Term term, const std::string& id,
   const auto is_wanted = [&] {
     return topic_.find(term) != nullptr && partition_of(id) == term.partition;
   };
-  if (!markers_.send(id, state, term.loaded_in, is_wanted)) return;
+  node_.yield(before_markers);
+  if (!markers_.send(id, state, term.loaded_in, is_wanted))
+    return node_.probe(txn_markers_abandoned);
+  node_.yield(between_markers_and_completion);
   while (is_wanted() && store(id, rules_for({state}).completed()) != ErrorCode::none)
     node_.sleep_for(100ms);
 }
@@ -270,7 +288,8 @@ void TransactionCoordinator::abort_if_timed_out(const std::string& id) {
   const auto entry = find(id);
   if (!fresh || !entry) return;
   const auto rules = rules_for(**entry, *fresh);
-  if (!rules.has_timed_out()) return;
+  const TimeoutMistakes mistakes{.never_aborts = node_.has(timeout_ignored)};
+  if (!rules.has_timed_out() || mistakes.never_aborts) return;
   node_.record(TransactionAbortForced{id, rules.state.producer_id, true});
   (void)store(id, rules.fenced());  // the next scan tries again
 }

@@ -72,6 +72,9 @@ TransactionStep TransactionRules::init(ProducerIdentity given, std::int32_t time
 
 ErrorCode TransactionRules::admit(ProducerIdentity producer) const {
   if (is_pending && cluster_has_v2) return ErrorCode::concurrent_transactions;
+  // After an exhausted epoch the producer has its next id before the markers are written.
+  if (state.is_preparing() && producer.id == state.next_id)
+    return ErrorCode::concurrent_transactions;
   if (producer.id != state.producer_id) return ErrorCode::invalid_producer_id_mapping;
   if (producer.epoch != state.epoch) return ErrorCode::producer_fenced;
   return is_pending || state.is_preparing() ? ErrorCode::concurrent_transactions : ErrorCode::none;

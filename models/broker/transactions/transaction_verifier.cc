@@ -1,6 +1,16 @@
 #include "models/broker/transactions/transaction_verifier.h"
 
+#include "models/broker/transaction_defects.h"
+#include "models/broker/transaction_probes.h"
+
 namespace logquake::kafka {
+namespace {
+
+struct VerifierMistakes {
+  bool verifies_nothing;
+};
+
+}  // namespace
 
 TransactionVerifier::TransactionVerifier(sim::Node& node, const BrokerConfig& config,
                                          const MetadataImage& metadata)
@@ -13,7 +23,9 @@ Outcome<AppendConditions> TransactionVerifier::admit(const std::string& id,
                                                      const wire::BatchHeader& header,
                                                      Partition& partition, bool is_v2) {
   if (!partition.replica().is_leader()) return Error{ErrorCode::not_leader_or_follower};
-  if (!is_v2 && !config_.transactions.verifies_partitions) return AppendConditions{};
+  const VerifierMistakes mistakes{.verifies_nothing = node_.has(verification_skipped)};
+  if (!is_v2 && (!config_.transactions.verifies_partitions || mistakes.verifies_nothing))
+    return AppendConditions{};
   const auto& transactions = partition.log().transactions();
   const auto epoch = partition.log().producers().epoch_of(header.producer_id);
   const bool is_kafka_4 = config_.release.is_kafka_4();
@@ -32,9 +44,11 @@ Outcome<AppendConditions> TransactionVerifier::admit(const std::string& id,
   const Instant deadline = node_.now() + 100ms;
   auto error = ask(transaction);
   while (is_v2 && error == ErrorCode::concurrent_transactions && node_.now() < deadline) {
+    node_.probe(txn_verification_retried);
     node_.sleep_for(20ms);
     error = ask(transaction);
   }
+  node_.yield(after_verification);
   // Under v2 the marker of the previous transaction often arrives meanwhile. A marker of this one raises the epoch, so no guard is needed.
   if (error == ErrorCode::none) return is_v2 ? AppendConditions{.is_v2 = true} : conditions;
   if (error == ErrorCode::producer_fenced) return Error{ErrorCode::invalid_producer_epoch};

@@ -3,6 +3,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "models/broker/facts.h"
@@ -32,6 +33,12 @@ class OrdersFitLives : public SelectiveChecker {
       note_registration(registered->broker);
     } else if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
       latest_ = std::max(latest_, created->zxid);
+      // A topic that is marked for deletion has no more elections, so a dead leader keeps its epoch.
+      constexpr std::string_view marks = "/admin/delete_topics/";
+      if (created->path.starts_with(marks))
+        std::erase_if(elections_, [&](const auto& each) {
+          return is_partition_of(each.first, created->path.substr(marks.size()));
+        });
       // A controller may see the registration before the broker has its answer.
       const auto broker = std::find_if(unregistered_.begin(), unregistered_.end(), [&](auto id) {
         return created->path == kafka::znode::broker(id);

@@ -38,6 +38,11 @@ class EverySendEnds : public SelectiveChecker {
       end(failed->client, {failed->session, failed->send}, event.at, findings);
     } else if (const auto* started = event.as<client::ProducerStarted>()) {
       tell_forgotten(started->client, "its producer was closed", findings);
+    } else if (const auto* exited = event.as<sim::NodeExited>()) {
+      // An application that exits on a fatal error does not wait for its other sends.
+      for (auto& [name, producer] : producers_) {
+        if (producer.node == exited->node) producer.open.clear();
+      }
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {
       if (!is_excuse(*struck)) return;
       for (const auto& [name, producer] : producers_) {

@@ -22,7 +22,7 @@ std::vector<Pending> pending_transactions(const TransactionLog& log, const Clust
     pending.push_back({format("{} has an open transaction of {} since offset {}", open.partition,
                               open.transaction->client, open.first),
                        "K-INV-91",
-                       open.is_ongoing ? "it has not timed out yet"
+                       open.is_ongoing ? "its coordinator has not aborted it"
                                        : "its coordinator does not have it as ongoing",
                        std::string(pending_transaction), open.partition});
   }

@@ -35,6 +35,13 @@ inline constexpr Excuse flipped_offset{
     .when = "after a bit flip, a broker loaded a log with offsets that no replica had written",
     .covers = "the truncation of that replica",
     .harms = {report::Harm::divergence}};
+inline constexpr Excuse flipped_epoch{
+    .name = "hazard.flipped-epoch",
+    .clause = "K-INV-80",
+    .allowed_by = "a damaged disk",
+    .when = "after a bit flip, a broker loaded a leader epoch that no leader has had",
+    .covers = "that partition, whose ISR stays incomplete",
+    .harms = {report::Harm::outage}};
 inline constexpr Excuse dropped_write{
     .name = "hazard.dropped-write",
     .clause = "K-ANO-3",
@@ -72,9 +79,10 @@ inline constexpr Excuse short_fencing_timeout{
     .covers = "the rows that the failed tasks have not delivered",
     .harms = {report::Harm::outage}};
 
-inline constexpr std::array of_hazards{
-    &unseen_growth,         &offset_of_deleted_topic, &stray_replica,
-    &flipped_offset,        &dropped_write,           &epoch_of_dead_candidate,
-    &replaced_registration, &altered_before_snapshot, &short_fencing_timeout};
+inline constexpr std::array of_hazards{&unseen_growth,           &offset_of_deleted_topic,
+                                       &stray_replica,           &flipped_offset,
+                                       &flipped_epoch,           &dropped_write,
+                                       &epoch_of_dead_candidate, &replaced_registration,
+                                       &altered_before_snapshot, &short_fencing_timeout};
 
 }  // namespace logquake::scenario::excuses

@@ -29,7 +29,9 @@ class ReplicaHazards : public HazardWatch {
     } else if (const auto* loaded = event.as<kafka::LogLoaded>()) {
       note_log(*loaded, event.id);
     } else if (const auto* led = event.as<kafka::BecameLeader>()) {
-      partitions_[led->partition].leader = led->leader;
+      auto& partition = partitions_[led->partition];
+      partition.leader = led->leader;
+      partition.epoch = std::max(partition.epoch, led->epoch);
     } else if (const auto* deleted = event.as<kafka::ReplicaDeleted>()) {
       auto& partition = partitions_[deleted->partition];
       partition.logs.erase(deleted->broker);
@@ -54,6 +56,7 @@ class ReplicaHazards : public HazardWatch {
                 {deletion}};
       }
       if (partition.flipped && clause == "K-INV-17") return partition.flipped;
+      if (partition.flipped_epoch && clause == "K-INV-80") return partition.flipped_epoch;
       if (clause == "K-ANO-3" && partition.holes.contains(partition.leader))
         return partition.holes.at(partition.leader);
     }
@@ -68,6 +71,8 @@ class ReplicaHazards : public HazardWatch {
     std::map<kafka::BrokerId, sim::EventId> strays;
     std::map<kafka::BrokerId, Grant> holes;
     Grant flipped;
+    kafka::LeaderEpoch epoch{};  // the highest that had a leader
+    Grant flipped_epoch;
   };
 
   void note_fault(const sim::FaultStruck& struck, sim::EventId id) {
@@ -88,6 +93,14 @@ class ReplicaHazards : public HazardWatch {
                                   "no checksum covers",
                                   loaded.broker),
                            {flips_.at(loaded.broker), id}};
+    }
+    if (flips_.contains(loaded.broker) && loaded.latest_epoch > partition.epoch) {
+      partition.flipped_epoch = {
+          &excuses::flipped_epoch,
+          format("a bit flip on broker {} raised an epoch in its leader-epoch-checkpoint, so the "
+                 "leader answers its fetches with OFFSET_OUT_OF_RANGE",
+                 loaded.broker),
+          {flips_.at(loaded.broker), id}};
     }
     if (drops_.contains(loaded.broker)) {
       partition.holes[loaded.broker] = {

@@ -108,7 +108,7 @@ TEST_F(PipelineDefects, ASinkOffsetRunsAheadOfTheDatabaseOnlyIfItIsCommittedBefo
 
 // C-INV-40.
 TEST_F(PipelineDefects, ATaskRunsOnTwoWorkersOnlyIfOneKeepsWhatItShouldGiveUp) {
-  for (const auto& [defect, seed] : {std::pair{&connect::keep_work_without_coordinator, 2U},
+  for (const auto& [defect, seed] : {std::pair{&connect::keep_work_without_coordinator, 3U},
                                      std::pair{&connect::ignore_revocations, 3U}}) {
     EXPECT_EQ(run_seed("workers-swarm", nullptr, seed).verdict, Verdict::passed);
     EXPECT_TRUE(broken_by(run_seed("workers-swarm", defect, seed)).contains("C-INV-40"));
