@@ -154,6 +154,7 @@ constexpr auto all_clauses = std::to_array<Clause>({
     Clause{"K-LOG-49",
            "After a restart a broker remembers only an idempotent producer's last batch, so "
            "earlier batches may be duplicated."},
+    Clause{"K-OFS-5", "An offset commit is acknowledged only after its record is replicated."},
     Clause{"K-OFS-7",
            "The offsets of an empty group expire after offsets.retention.minutes; "
            "auto.offset.reset then applies."},

@@ -8,14 +8,18 @@
 
 namespace logquake::scenario {
 
-void DiskDamage::on_fact(const sim::TraceEvent& event) {
+bool DiskDamage::is_lie(const sim::FaultStruck& fault) {
   constexpr std::array<std::string_view, 3> lies{"bit_rot", "lost_write", "misdirected_write"};
+  return std::ranges::find(lies, fault.fault) != lies.end();
+}
+
+void DiskDamage::on_fact(const sim::TraceEvent& event) {
   if (const auto* lost = event.as<sim::NodeLostDisk>()) {
     lost_.insert(lost->node);
   } else if (event.as<database::Recovered>() != nullptr) {
     lost_.erase(std::string(event.node_name));
   } else if (const auto* fault = event.as<sim::FaultStruck>()) {
-    if (std::find(lies.begin(), lies.end(), fault->fault) != lies.end()) lies_.push_back(*fault);
+    if (is_lie(*fault)) lies_.push_back(*fault);
   }
 }
 

@@ -16,6 +16,8 @@ namespace logquake::scenario {
 /// been synced before is still there.
 class DiskDamage {
  public:
+  /// Whether the fault changes data on a disk without an error.
+  static bool is_lie(const sim::FaultStruck& fault);
   /// After the fact has been judged: a database that has recovered has shown what it lacks.
   void on_fact(const sim::TraceEvent& event);
   /// Whether the machine's disk has not what it says, or was lost and not read since.

@@ -4,6 +4,7 @@ logquake_library(kafka_system
     checkers/answers_in_time.cc
     checkers/catalog.cc
     checkers/committed_offsets_exist.cc
+    checkers/commits_are_replicated.cc
     checkers/consumer_groups.cc
     checkers/controller_epochs.cc
     checkers/controllers_take_turns.cc
@@ -27,12 +28,14 @@ logquake_library(kafka_system
     checkers/sequences_go_on.cc
     checkers/zookeeper_promises.cc
     kafka_subsystem.cc
+    ledger/partition_owners.cc
     ledger/partition_records.cc
     ledger/processing_order.cc
     ledger/readers.cc
     ledger/record_fates.cc
     ledger/send_times.cc
     ledger/topic_reader.cc
+    ledger/topic_reader_causes.cc
     ledger/topics.cc
     plan/admin_orders.cc
     plan/bootstrap_servers.cc
@@ -45,6 +48,7 @@ logquake_library(kafka_system
     views/cluster_view.cc
     views/reader_positions.cc
     views/quorum_view.cc
+    plan/planned_brokers.cc
     plan/release_reader.cc
     checkers/kraft_elections.cc
     checkers/kraft_metadata.cc

@@ -42,6 +42,12 @@ if(LOGQUAKE_BUILD_TESTS)
     set_tests_properties(program.ReportsItsMemoryLimit PROPERTIES
       PASS_REGULAR_EXPRESSION "exhausted its memory of 200 MiB" LABELS scenario)
   endif()
+  # Each probe is behind a wait that a change of role has interrupted, or at a counter's limit.
+  foreach(swarm transactions-swarm kraft-swarm consumer-protocol-swarm)
+    add_test(NAME program.ReachesItsProbes.${swarm}
+      COMMAND logquake hunt ${swarm} --seeds 1..120 --jobs 1 --require-probes --out probes-${swarm})
+    set_tests_properties(program.ReachesItsProbes.${swarm} PROPERTIES LABELS "scenario;slow" TIMEOUT 1200)
+  endforeach()
   add_test(NAME program.CompletesInBash
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/completion_test.sh $<TARGET_FILE:logquake>)
   add_test(NAME program.FindsItsCommit COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/commit_test.sh ${CMAKE_COMMAND})
@@ -100,5 +106,5 @@ endif()
 if(LOGQUAKE_BUILD_TESTS)
   add_test(NAME program.LedgerAloneExcusesNoFurtherBug
     COMMAND program_test --gtest_also_run_disabled_tests --gtest_filter=HarmBounds.DISABLED_*)
-  set_tests_properties(program.LedgerAloneExcusesNoFurtherBug PROPERTIES LABELS "scenario;release" TIMEOUT 1800)
+  set_tests_properties(program.LedgerAloneExcusesNoFurtherBug PROPERTIES LABELS "scenario;slow" TIMEOUT 1800)
 endif()

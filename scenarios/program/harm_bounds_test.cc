@@ -79,17 +79,12 @@ TEST_F(HarmBounds, TheSwarmsHaveTheirStoredTotals) {
                               totals);
 }
 
-// Run under the label `release`.
+// Run under the label `slow`.
 TEST_F(HarmBounds, DISABLED_TheLedgerAloneExcusesNoFurtherBug) {
-  // The named event did happen to those records, but the bug brought it about. Only checkers see that.
-  const std::set<std::string> known{
-      "connect.forget-dead-letters",       "consumer.commit-before-delivery",
-      "consumer.keep-revoked-partitions",  "db.autoinc-persist-off",
-      "elr.unclean-shutdown-ignored",      "group.accept-stale-generation",
-      "group.assigns-unrevoked",           "group.epochs-unstored",
-      "offsets.acknowledge-before-append", "offsets.default-expire-as-value",
-      "offsets.expire-when-unstable",      "producer.renumber-after-lost-answer",
-      "streams.assign-task-twice",         "streams.cache-stays-dirty"};
+  // These duplicates lie between a commit and a crash, as their cause says. The bug only moves the
+  // commit or the crash.
+  const std::set<std::string> known{"consumer.commit-before-delivery", "group.epochs-unstored",
+                                    "streams.cache-stays-dirty"};
   std::set<std::string> excused;
   for (const auto& question : paper_.questions) {
     const auto broken = load(question.scenario, {question.defect});

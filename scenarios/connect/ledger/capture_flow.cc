@@ -192,7 +192,8 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
   };
   // The reads of a blocking snapshot have the position of the stream.
   if (source_->cdc &&
-      (std::ranges::any_of(reads, is_queried) || reads.front()->fact < source_->signalled))
+      (std::ranges::any_of(reads, is_queried) || reads.front()->fact < source_->signalled ||
+       reads.back()->commit <= source_->signalled_commit))
     return twice(
         "a snapshot",
         "a snapshot read rows that had already been captured, or that were also streamed after it");
@@ -208,6 +209,8 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
     return grant ? twice(std::string(grant.excuse->allowed_by), grant.why)
                  : twice("", "the exactly-once source committed them twice");
   }
+  if (source_->has_ignored_offset)
+    return twice("", "a task started before the source offset that was stored");
   if (reads.front()->life != reads.back()->life || source_->may_overlap) {
     return twice("at-least-once source offsets",
                  "after a restart the connector read again from its last stored offset");
@@ -222,6 +225,14 @@ Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
   if (change.removes()) {
     if (!was_read) return replaced();
     return unseen_delete(change.fact);
+  }
+  if (was_read && mode == "incrementing" && change.kind == KeyChange::Kind::insert) {
+    const bool is_given = !source_->server->history(table_).has_counter_gone_back;
+    return {
+        Column::stale, is_given ? "mode=incrementing" : "",
+        format("{} the ids of deleted rows, which the polling query had passed",
+               is_given ? "they were inserted with" : "after a restart AUTO_INCREMENT gave them"),
+        change.fact};
   }
   if (was_read && mode == "incrementing")
     return {Column::stale, "mode=incrementing", "the polling query cannot see updates",

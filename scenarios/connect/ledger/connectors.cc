@@ -8,6 +8,7 @@
 #include "sim/base/ascii.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -131,12 +132,16 @@ void Connectors::on_source_fact(const sim::TraceEvent& event) {
   } else if (auto* started = of(event.as<connect::TaskStarted>())) {
     ++started->lives;
     started->started_on = event.node;
+  } else if (event.as<connect::TaskStopped>() || event.as<connect::TaskFailed>()) {
+    lose_letters_of(event.node);
   } else if (auto* interrupted = of(event.as<connect::CaptureInterrupted>())) {
     ++interrupted->lives;
   } else if (const auto* status = event.as<connect::StatusWritten>(); of(status) && !status->task) {
     of(status)->is_at_rest = status->status == "PAUSED" || status->status == "STOPPED";
   } else if (auto* signalled = of(event.as<connect::TableSnapshotted>())) {
     signalled->signalled = event.id;
+    if (signalled->server != nullptr)
+      signalled->signalled_commit = signalled->server->last_commit();
   } else if (const auto* taken = event.as<connect::SnapshotTaken>(); of(taken)) {
     auto& source = *of(taken);
     // After an aborted snapshot this is the first one, so no change falls between two.
@@ -148,7 +153,41 @@ void Connectors::on_source_fact(const sim::TraceEvent& event) {
     auto& source = *of(began);
     const bool is_placed = source.server != nullptr && !began->file.empty() && !source.has_moved();
     source.reached = is_placed ? source.server->commit_before({began->file, began->position}) : 0;
+  } else {
+    on_offset_fact(event);
   }
+}
+
+void Connectors::on_offset_fact(const sim::TraceEvent& event) {
+  const auto of = [this](const auto* fact) {
+    return fact == nullptr ? nullptr : find(fact->connector);
+  };
+  if (const auto* stored = event.as<connect::SourceOffsetsCommitted>(); of(stored)) {
+    of(stored)->offsets.store(*stored);
+  } else if (const auto* loaded = event.as<connect::SourceOffsetLoaded>(); of(loaded)) {
+    auto& source = *of(loaded);
+    const bool may_be_overwritten =
+        loaded->source_offset != "null" && (source.may_overlap || source.has_late_writes);
+    source.has_ignored_offset |= source.offsets.is_outdated(*loaded, event.node) &&
+                                 !may_be_overwritten && source.transactions == nullptr &&
+                                 !may_have_lost_offsets();
+  } else if (event.as<connect::Assigned>() != nullptr) {
+    for (auto& [name, source] : connectors_) source.offsets.assign(event.node);
+  } else if (auto* failed = of(event.as<connect::OffsetCommitFailed>())) {
+    failed->has_late_writes = true;
+  } else if (auto* cancelled = of(event.as<connect::TaskCancelled>())) {
+    cancelled->has_late_writes = true;
+  }
+}
+
+bool Connectors::may_have_lost_offsets() const {
+  const auto& history = topics_.history();
+  const auto& logs = history.logs().partitions();
+  return !logs.contains(offsets_topic_ + "-0") || std::ranges::any_of(logs, [&](const auto& each) {
+    return is_partition_of(each.first, offsets_topic_) &&
+           (history.excuse(each.first) != nullptr ||
+            history.excuse_from(each.first, {}) != nullptr);
+  });
 }
 
 void Connectors::on_sink_fact(const sim::TraceEvent& event) {
@@ -179,12 +218,22 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
       sink->put_again[begun->partition].insert(offset);
   } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
     skipped_[{skipped->connector, skipped->partition}].insert(skipped->offset);
+    auto outcome = outcome_of_skip(*skipped, find(skipped->connector), event.id);
+    if (skipped->has_dead_letter) {
+      open_letters_[{skipped->connector, skipped->partition, skipped->offset}] = {event.node,
+                                                                                  outcome};
+      outcome.allowed_by.clear();
+      outcome.why += ", but writes nothing to its dead letter queue";
+    }
     visit(*skipped, [&](TopicReader& reader, Records records) {
-      reader.drop(records, skipped->offset,
-                  outcome_of_skip(*skipped, find(skipped->connector), event.id));
+      reader.drop(records, skipped->offset, outcome);
     });
   } else if (const auto* letter = event.as<connect::DeadLetterAnswered>()) {
-    if (!letter->error.empty()) return;
+    const auto open = open_letters_.extract({letter->connector, letter->partition, letter->offset});
+    if (!letter->error.empty()) {
+      if (open) lose_letter(open.key(), open.mapped().outcome);
+      return;
+    }
     visit(*letter, [&](TopicReader& reader, Records records) {
       reader.drop(records, letter->offset,
                   {Column::removed, "errors.deadletterqueue.topic.name",
@@ -195,12 +244,33 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
   }
 }
 
+void Connectors::lose_letter(const Letter& letter, Outcome why) {
+  const auto& [connector, partition, offset] = letter;
+  why.why += "; the write to the dead letter queue did not succeed";
+  if (const auto* sink = find(connector))
+    readers_.visit(sink->group(), partition,
+                   [&, at = offset](TopicReader& reader, const PartitionRecords& records) {
+                     reader.drop(records, at, why);
+                   });
+}
+
+// A sink does not wait for the dead letters of converters and transformations (C-ERR-4).
+void Connectors::lose_letters_of(sim::NodeId worker) {
+  for (const auto& [letter, open] : open_letters_) {
+    if (open.worker == worker) lose_letter(letter, open.outcome);
+  }
+  std::erase_if(open_letters_, [worker](const auto& each) { return each.second.worker == worker; });
+}
+
 void Connectors::on_other_fact(const sim::TraceEvent& event) {
   if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
     for (const auto& [name, sink] : connectors_) {
       if (sink.placed.is_source() || sink.group() != assigned->group) continue;
       for (const auto& partition : assigned->partitions) reader_of(sink, partition.topic);
     }
+  } else if (event.as<sim::NodeCrashed>() || event.as<sim::NodeLostPower>() ||
+             event.as<sim::NodeExited>()) {
+    lose_letters_of(event.node);
   } else if (const auto* asked = event.as<database::LogRequested>()) {
     for (auto& [name, source] : connectors_) {
       if (source.cdc && source.cdc->server_id == asked->reader && !asked->refusal.empty())

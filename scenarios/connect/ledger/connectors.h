@@ -6,12 +6,14 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "models/cluster.h"
 #include "models/connect/cdc/cdc_settings.h"
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
+#include "scenarios/connect/ledger/stored_offsets.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/database/ledger/databases.h"
@@ -66,8 +68,13 @@ struct Connector {
   std::map<std::string, TableReads> tables;
   std::vector<std::int64_t> snapshots;  // the last commit that each of them holds
   std::int64_t reached = 0;             // the commit that it has got to in the binary log
+  std::int64_t signalled_commit = -1;   // the last that a signalled snapshot has seen
   bool has_committed = false;           // a transaction
   std::string refusal;                  // of its request for the binary log
+  StoredOffsets offsets;
+  bool has_late_writes = false;  // a commit timed out, or a cancelled task may still commit
+  bool has_ignored_offset =
+      false;  // a task started before its stored offset, and nothing explains it
   // Of a sink.
   std::optional<Instant> first_put;
   std::set<std::string> tables_with_other_keys;  // in which an upsert changed another row
@@ -86,6 +93,8 @@ class Connectors {
       : cluster_(cluster), topics_(topics), readers_(readers), databases_(databases) {}
 
   void on_fact(const sim::TraceEvent& event);
+  /// Only workers write to that topic. Without this call, source offsets may go back at any time.
+  void rely_on_offsets_in(std::string topic) { offsets_topic_ = std::move(topic); }
   const std::map<std::string, Connector>& all() const { return connectors_; }
   TopicReader& reader_of(const Connector& sink, const std::string& topic);
   /// Whether a row's record is in that topic, so that its records must not be forgotten.
@@ -93,12 +102,22 @@ class Connectors {
 
  private:
   using Handler = void (Connectors::*)(const sim::TraceEvent&);
+  using Letter =
+      std::tuple<std::string, std::string, std::int64_t>;  // connector, partition, offset
+  struct OpenLetter {
+    sim::NodeId worker;
+    Outcome outcome;  // if the write fails
+  };
 
   static Handler handler_of(const sim::TraceEvent& event);
   void configure(const connect::ConnectorConfigured& fact, sim::EventId id);
   void on_source_fact(const sim::TraceEvent& event);
   void on_sink_fact(const sim::TraceEvent& event);
   void on_other_fact(const sim::TraceEvent& event);
+  void on_offset_fact(const sim::TraceEvent& event);
+  bool may_have_lost_offsets() const;
+  void lose_letter(const Letter& letter, Outcome why);
+  void lose_letters_of(sim::NodeId worker);
   void read(const connect::RecordRead& fact, sim::EventId id);
   RowRead* read_by_query(Connector& source, const connect::RecordRead& fact);
   RowRead* read_from_log(Connector& source, const connect::RecordRead& fact);
@@ -118,6 +137,8 @@ class Connectors {
   std::map<sim::EventId, RowRead*> open_;  // that Kafka has not answered
   CachedMap<std::pair<std::string, std::string>, std::string> table_names_;  // by source partition
   std::set<std::string> row_topics_;
+  std::string offsets_topic_;
+  std::map<Letter, OpenLetter> open_letters_;  // dead letters that Kafka has not answered
   /// Records that a sink went on without, by connector and partition: its put() does not hold them.
   std::map<std::pair<std::string, std::string>, std::set<std::int64_t>> skipped_;
 };

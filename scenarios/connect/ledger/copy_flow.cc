@@ -180,6 +180,8 @@ class Comparison {
       return Outcome{Column::duplicated, std::move(allowed_by), std::move(why)};
     };
     const auto mode = "insert.mode=" + sink_.setting("insert.mode", "insert");
+    if (source_.has_ignored_offset)
+      return twice("", "a task started before the source offset that was stored");
     if (versions > 1 || !history.older.empty() || history.lost_commit)
       return twice(mode, "each version of a row is inserted as a new row");
     if (has_other_writers(key))

@@ -6,6 +6,7 @@
 #include "models/database/storage/engine.h"
 #include "scenarios/database/views/logged_changes.h"
 #include "sim/base/hot.h"
+#include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {
@@ -57,10 +58,26 @@ void Server::on_fact(const sim::TraceEvent& event, bool has_disk_faults) {
   }
 }
 
+void Server::compare_counters() {
+  const auto running = engine();
+  if (!running || last_loss_) return;
+  for (const auto& [name, table] : running->tables()) {
+    const auto history = tables_.find(name);
+    const auto* key = table->schema().primary_key();
+    if (history == tables_.end() || history->second.was_emptied || history->second.was_redefined ||
+        key == nullptr || key->columns.size() != 1 ||
+        table->schema().auto_increment_column() != key->columns.front())
+      continue;
+    for (const auto& [id, row] : history->second.keys)
+      history->second.has_counter_gone_back |= parse_number<std::uint64_t>(id) >= table->next_id();
+  }
+}
+
 void Server::on_definition(const sim::TraceEvent& event) {
   if (const auto* started = event.as<database::ServerStarted>()) {
     engine_ = started->engine;
     flush_log_at_commit_ = started->flush_log_at_commit;
+    compare_counters();
   } else if (const auto* recovered = event.as<database::Recovered>()) {
     const auto allowed_by = flush_log_at_commit_ != 1
                                 ? format("innodb_flush_log_at_trx_commit={}", flush_log_at_commit_)

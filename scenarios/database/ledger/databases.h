@@ -43,6 +43,7 @@ struct TableHistory {
   std::map<std::int64_t, std::int64_t> changed{};  // rows, by commit
   bool was_redefined = false;                      // by ALTER TABLE or RENAME TABLE
   bool was_emptied = false;
+  bool has_counter_gone_back = false;  // AUTO_INCREMENT, in a restart that lost no commit
 };
 
 /// A table as it is now, read from the server's storage engine.
@@ -93,6 +94,7 @@ class Server {
   void change(const std::string& table, const std::string& key, KeyChange change,
               const database::RowImage* before);
   void lose_commits_after(std::int64_t commit, const Outcome& why);
+  void compare_counters();
   void on_definition(const sim::TraceEvent& event);
 
   std::string name_;

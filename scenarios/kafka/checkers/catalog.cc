@@ -15,6 +15,7 @@
 #include "scenarios/kafka/checkers/consumer_groups.h"
 #include "scenarios/kafka/checkers/kraft_metadata.h"
 #include "scenarios/kafka/checkers/transactions_are_atomic.h"
+#include "scenarios/kafka/plan/planned_brokers.h"
 
 namespace logquake::scenario {
 namespace {
@@ -85,25 +86,13 @@ CheckerFactory read_answers(TableReader& parameters, const ClusterDraft&) {
   return answers_come_in_time(times);
 }
 
-kafka::BrokerConfig brokers_of(const ClusterPlan& plan) {
-  const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
-  const auto broker = kafka::BrokerConfig::of_release(
-      plan.cluster.release, properties ? *properties : kafka::Properties{});
-  return broker ? *broker : kafka::BrokerConfig{};
-}
-
 CheckerFactory watch_sequences(const ClusterPlan& plan) {
   // Brokers count from the records' timestamps, and the clocks of producers may be behind.
   return sequences_go_on(brokers_of(plan).producer_id_expiration / 2);
 }
 
 CheckerFactory watch_group_offsets(const ClusterPlan& plan) {
-  // One broker may have its own retention, and their clocks are not quite the same.
-  const bool are_alike = std::ranges::none_of(
-      plan.cluster.own_broker_properties,
-      [](const auto& own) { return own.second.find("offsets.retention") != std::string::npos; });
-  return group_offsets_are_kept_for(are_alike ? brokers_of(plan).offsets_retention / 2
-                                              : Duration{});
+  return group_offsets_are_kept_for(least_offsets_retention(plan));
 }
 
 CheckerFactory watch_removals(const ClusterPlan& plan) {
@@ -245,6 +234,9 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      "K-INV-62, 64: only the current generation can commit, and offsets never expire early or "
      "during a rebalance",
      has_brokers, watch_group_offsets},
+    {"commits-are-replicated",
+     "K-OFS-5: an offset commit is in __consumer_offsets and replicated when it is acknowledged",
+     has_brokers, without_arguments<commits_are_replicated>},
     {.name = "commits-survive",
      .about = "K-INV-62: a member never starts below its group's committed offset",
      .applies = has_brokers,

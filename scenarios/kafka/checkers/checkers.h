@@ -157,6 +157,9 @@ CheckerFactory every_send_ends(const std::vector<ProduceWorkload>& applications)
 /// moment.
 CheckerFactory committed_offsets_exist();
 
+/// K-OFS-5: a commit is answered only when its record is below the high watermark.
+CheckerFactory commits_are_replicated();
+
 /// K-INV-64: a position is stored only for a member of the group's own generation. K-INV-62,
 /// K-OFS-7: no position expires while its group rebalances.
 CheckerFactory group_offsets_are_kept();

@@ -103,6 +103,8 @@ class PartitionRecords {
   std::int16_t replicas = 0;
   std::int16_t last_acks = 0;  // of the last produce request that the leader answered
   bool has_retries = false;
+  bool has_sequence_gap = false;     // a simulated producer had a reason to raise its epoch
+  bool survives_power_loss = false;  // with eligible leader replicas, until a last-resort election
   bool has_reused_offsets = false;
   bool is_deleted = false;
   bool follows_deleted = false;  // an earlier topic had this name

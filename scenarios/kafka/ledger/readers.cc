@@ -1,5 +1,6 @@
 #include "scenarios/kafka/ledger/readers.h"
 
+#include "models/broker/consumer_group_facts.h"
 #include "models/broker/group_facts.h"
 #include "models/broker/request_faults.h"
 #include "models/client/member_facts.h"
@@ -67,9 +68,11 @@ inline void Readers::read_fact(const sim::TraceEvent& event) {
                                 topics_.history().transactions().current(sent->session)->began);
     });
   } else if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
-    if (admitted->generation >= kafka::Generation{0}) return;
+    const bool is_of_member = admitted->generation >= kafka::Generation{0};
+    if (is_of_member && admitted->generation == admitted->group_generation) return;
     if (!by_group_.contains(admitted->group)) return;
-    for (auto* each : by_group_.at(admitted->group)) each->note_reset();
+    for (auto* each : by_group_.at(admitted->group))
+      is_of_member ? each->note_stale_commit() : each->note_reset();
   } else {
     read_member_fact(event);
   }
@@ -89,16 +92,21 @@ void Readers::read_member_fact(const sim::TraceEvent& event) {
   } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
     for (const auto& partition : assigned->partitions)
       visit(assigned->group, to_string(partition),
-            [](TopicReader& reader, Records records) { reader.assign(records); });
+            [&](TopicReader& reader, Records records) { reader.assign(records, *assigned); });
+  } else if (const auto* revoked = event.as<kafka::client::PartitionsRevoked>()) {
+    for (const auto& partition : revoked->partitions)
+      visit(revoked->group, to_string(partition),
+            [&](TopicReader& reader, Records records) { reader.revoke(records, *revoked); });
   } else if (const auto* exceeded = event.as<kafka::client::PollIntervalExceeded>()) {
     if (!by_group_.contains(exceeded->group)) return;
     for (auto* each : by_group_.at(exceeded->group)) each->exceed_poll_interval();
   } else if (const auto* expired = event.as<kafka::OffsetExpired>()) {
-    visit(expired->group, expired->partition,
-          [](TopicReader& reader, Records records) { reader.drop_offset(records, true); });
+    visit(expired->group, expired->partition, [&](TopicReader& reader, Records records) {
+      reader.expire_offset(records, expired->group_state.ends_with("Rebalance"));
+    });
   } else if (const auto* deleted = event.as<kafka::OffsetDeleted>()) {
     visit(deleted->group, deleted->partition,
-          [](TopicReader& reader, Records records) { reader.drop_offset(records, false); });
+          [](TopicReader& reader, Records records) { reader.drop_offset(records); });
   } else if (const auto* injected = event.as<kafka::RequestFailed>()) {
     if (injected->error != kafka::ErrorCode::offset_out_of_range) return;
     for (const auto& [group, readers] : by_group_) {
@@ -108,6 +116,27 @@ void Readers::read_member_fact(const sim::TraceEvent& event) {
     for (const auto& [group, readers] : by_group_) {
       for (auto* each : readers) each->note_pause();
     }
+  } else {
+    read_eviction(event);
+  }
+}
+
+void Readers::read_eviction(const sim::TraceEvent& event) {
+  const auto evict = [this](const std::string& group, const std::string& member) {
+    if (!by_group_.contains(group)) return;
+    for (auto* each : by_group_.at(group)) each->evict(member);
+  };
+  if (const auto* removed = event.as<kafka::GroupMemberRemoved>()) {
+    evict(removed->group, removed->member);
+  } else if (const auto* replaced = event.as<kafka::GroupMemberReplaced>()) {
+    evict(replaced->group, replaced->before);
+  } else if (const auto* updated = event.as<kafka::ConsumerGroupUpdated>()) {
+    if (!by_group_.contains(updated->group)) return;
+    std::set<std::string> members;
+    for (const auto& share : updated->members) members.insert(share.member);
+    for (auto* each : by_group_.at(updated->group)) each->set_members(members);
+  } else if (event.as<kafka::GroupsLoaded>() != nullptr) {
+    for (const auto& [group, readers] : by_group_) evict(group, "");
   }
 }
 

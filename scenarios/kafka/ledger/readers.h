@@ -43,6 +43,7 @@ class Readers {
   void note_commits();
   void read_fact(const sim::TraceEvent& event);
   void read_member_fact(const sim::TraceEvent& event);
+  void read_eviction(const sim::TraceEvent& event);
   Topics& topics_;
   std::deque<TopicReader> readers_;
   CachedMap<std::string, std::vector<TopicReader*>> by_group_;

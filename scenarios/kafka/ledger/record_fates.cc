@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "models/protocol/wire/record_batch.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "sim/disk/disk.h"
 #include "sim/node.h"
@@ -226,6 +227,9 @@ Outcome RecordFates::why_lost(RecordNumber number) const {
   }
   if (excuse == nullptr) return lost("", "they are missing from the leader's log");
   if (records_->replicas == 1) return lost("replication.factor=1", excuse->why);
+  if (records_->survives_power_loss && record.was_committed && record.in_sync > 1 &&
+      excuse->entry == &excuses::unsynced_power_loss)
+    return lost("", "an eligible leader replica lacked them: " + excuse->why);
   if (record.in_sync == 1) return lost("min.insync.replicas=1", excuse->why);
   return lost(excuse->clause.starts_with("K-REP-3") ? "a leader that missed an election"
                                                     : "power loss before fsync",
@@ -241,6 +245,10 @@ Outcome RecordFates::why_stored_twice(RecordNumber number) const {
             copy.fact};
   }
   if (record.producer != copy.producer) {
+    const bool has_same_id = record.producer / 0x10000 == copy.producer / 0x10000;
+    if (has_same_id && record.session != 0 && !record.transaction && !records_->has_sequence_gap)
+      return {Column::duplicated, "", "the producer raised its epoch although no batch had failed",
+              copy.fact};
     return {Column::duplicated, "a new producer id or epoch",
             "they were sent again under another producer id or epoch, which idempotence does not "
             "cover",

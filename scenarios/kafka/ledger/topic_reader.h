@@ -5,8 +5,10 @@
 #include <deque>
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "scenarios/kafka/ledger/partition_owners.h"
 #include "scenarios/kafka/ledger/record_fates.h"
 
 namespace logquake::scenario::ledger {
@@ -52,16 +54,23 @@ class TopicReader {
     progress_of(records).unanswered.insert(offset);
   }
   /// The machine of the latest trace event has been assigned the partition.
-  void assign(const PartitionRecords& records);
+  void assign(const PartitionRecords& records, const kafka::client::PartitionsAssigned& fact);
+  void revoke(const PartitionRecords& records, const kafka::client::PartitionsRevoked& fact) {
+    progress_of(records).owners.revoke({topics_->node(), fact.client}, fact.member);
+  }
+  /// The coordinator no longer has that member; with an empty name, it may have none of them.
+  void evict(const std::string& member);
+  /// The members of a KIP-848 group; those that it had before are evicted.
+  void set_members(std::set<std::string> members);
+  /// The coordinator has accepted a commit from an earlier generation.
+  void note_stale_commit() { has_stale_commit_ = true; }
   /// That machine has exceeded max.poll.interval.ms.
   void exceed_poll_interval();
   /// The present node's process was frozen, and runs again.
   void note_pause();
-  /// The coordinator has expired or deleted the committed offset.
-  void drop_offset(const PartitionRecords& records, bool has_expired) {
-    progress_of(records).acknowledged = 0;
-    progress_of(records).has_expired = has_expired;
-  }
+  /// The coordinator has deleted the committed offset.
+  void drop_offset(const PartitionRecords& records) { progress_of(records).acknowledged = 0; }
+  void expire_offset(const PartitionRecords& records, bool is_rebalancing);
   /// An administrator has set the group's offsets.
   void note_reset() { was_reset_ = true; }
 
@@ -115,7 +124,7 @@ class TopicReader {
     std::string why;  // as in client::PositionSet
     sim::EventId fact;
     std::int64_t committed = 0;  // as acknowledged before the member got the partition
-    bool is_unfounded = false;   // auto.offset.reset acted although the group had a valid offset
+    std::string_view objection;  // why no correct group does this; empty if one may
     bool follows_expiry = false;
   };
   struct Progress {
@@ -123,7 +132,10 @@ class TopicReader {
     RecordNumber first = 0;     // of marks
     std::int64_t position = 0;  // it will not come back for anything below this offset
     std::vector<Jump> jumps;
+    PartitionOwners owners;
     bool has_committed = false;
+    Instant first_commit{};
+    bool has_expired_early = false;
     bool has_expired = false;                       // its committed offset, since the last jump
     std::int64_t stored = 0;                        // the last commit at the coordinator
     std::int64_t acknowledged = 0;                  // the last commit that a member was told of
@@ -137,6 +149,8 @@ class TopicReader {
     Grant inexact;  // why a transaction so far may not have been atomic
   };
 
+  std::string_view objection_to(const PartitionRecords& records, const Progress& progress,
+                                bool is_reset) const;
   bool has_valid_offset(const PartitionRecords& records, const Progress& progress) const;
   void count_processed(const PartitionRecords& records, std::int64_t offset);
   Progress& progress_of(const PartitionRecords& records);
@@ -158,6 +172,9 @@ class TopicReader {
   report::Flow retired_;
   std::int64_t before_ = 0;  // acknowledged records that were retired before this reader was known
   bool was_reset_ = false;
+  bool has_stale_commit_ = false;
+  std::set<std::string> members_;
+  std::set<std::string> evicted_;  // an assignment may reach a member after its eviction
   std::uint32_t turns_ = 0;
 };
 

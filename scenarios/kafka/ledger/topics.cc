@@ -1,12 +1,16 @@
 #include "scenarios/kafka/ledger/topics.h"
 
 #include <algorithm>
+#include <array>
 
 #include "models/broker/facts.h"
+#include "models/broker/kraft/metadata_state.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/common/disk_damage.h"
 #include "scenarios/common/served_facts.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/faults/clock_faults.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {
@@ -25,6 +29,7 @@ PartitionRecords* Topics::partition(const std::string& name) {
     known->second = &partitions_.emplace_back(partitions_.size(), name);
     known->second->producer_expiry = producer_expiry_;
     known->second->created = now_;
+    known->second->survives_power_loss = has_eligible_leaders_;
     known->second->follows_deleted = once_deleted_.contains(known->second->topic);
   }
   return known->second;
@@ -78,7 +83,13 @@ inline void Topics::read_fact(const sim::TraceEvent& event) {
     if (auto* records = partition(outside->partition))
       records->acknowledge_batch(outside->offset.value(), records->last_acks);
   } else if (const auto* retried = event.as<kafka::client::BatchRetried>()) {
-    if (auto* records = partition(to_string(retried->partition))) records->has_retries = true;
+    auto* records = partition(to_string(retried->partition));
+    if (records == nullptr) return;
+    records->has_retries = true;
+    records->has_sequence_gap |= retried->error == kafka::ErrorCode::out_of_order_sequence_number ||
+                                 retried->error == kafka::ErrorCode::unknown_producer_id;
+  } else if (const auto* changed = event.as<kafka::kraft::MetadataChanged>()) {
+    if (has_eligible_leaders_) note_elections(*changed);
   } else if (event.type->level >= sim::Level::debug) {
     on_replication_fact(event);
   }
@@ -101,6 +112,10 @@ void Topics::on_replication_fact(const sim::TraceEvent& event) {
     return;
   } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
     sends_.fail(*failed, event.at);
+    // One failed batch makes the producer raise its epoch for all partitions.
+    for (auto& records : partitions_) records.has_sequence_gap = true;
+  } else if (const auto* struck = event.as<sim::FaultStruck>()) {
+    note_fault(*struck);
   } else if (const auto* shrank = event.as<kafka::IsrShrank>()) {
     note_isr(*shrank);
   } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
@@ -124,6 +139,27 @@ void Topics::on_replication_fact(const sim::TraceEvent& event) {
   } else if (const auto* exited = event.as<sim::NodeExited>()) {
     end_process(exited->node);
   }
+}
+
+// Steps (3) and (4) of K-REP-63 elect a replica that may lack committed records.
+void Topics::note_elections(const kafka::kraft::MetadataChanged& fact) {
+  for (const auto& [id, after] : fact.after->partitions) {
+    const auto before = fact.before->partitions.find(id);
+    if (before == fact.before->partitions.end() || after.leader == kafka::no_broker ||
+        kafka::kraft::has(before->second.isr, after.leader) ||
+        kafka::kraft::has(before->second.elr, after.leader))
+      continue;
+    if (auto* records = partition(to_string(id))) records->survives_power_loss = false;
+  }
+}
+
+void Topics::note_fault(const sim::FaultStruck& fault) {
+  constexpr std::array of_clocks{sim::ClockStep::key, sim::ClockDrift::key, sim::ClockOffset::key,
+                                 sim::ClockSmear::key};
+  if (std::ranges::find(of_clocks, fault.fault) != of_clocks.end()) offsets_retention_ = {};
+  if (!DiskDamage::is_lie(fault)) return;
+  has_eligible_leaders_ = false;  // the broker cannot know what its disk has lost
+  for (auto& records : partitions_) records.survives_power_loss = false;
 }
 
 void Topics::before_removal(const sim::TraceEvent& event) {

@@ -6,10 +6,12 @@
 #include <set>
 #include <string>
 
+#include "models/kraft/facts.h"
 #include "scenarios/kafka/ledger/partition_records.h"
 #include "scenarios/kafka/ledger/send_times.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/base/cached_map.h"
+#include "sim/trace/kernel_facts.h"
 #include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
 
@@ -26,6 +28,11 @@ class Topics {
   void leave_out(const std::string& topic);
   const std::set<std::string>& internal() const { return internal_; }
   void set_producer_expiry(Duration expiry) { producer_expiry_ = expiry; }
+  /// No committed offset expires sooner. Zero where that is not known, as after a clock fault.
+  Duration offsets_retention() const { return offsets_retention_; }
+  void set_offsets_retention(Duration least) { offsets_retention_ = least; }
+  /// KIP-966: a replica that lost records in a power failure is elected only as a last resort.
+  void use_eligible_leaders() { has_eligible_leaders_ = true; }
 
   /// Null for an internal topic.
   PartitionRecords* partition(const std::string& name);
@@ -48,6 +55,8 @@ class Topics {
   void before_removal(const sim::TraceEvent& event);
   void mark(const std::string& name, kafka::BrokerId broker, std::int64_t from, std::int64_t to,
             bool StoredRecord::*flag);
+  void note_elections(const kafka::kraft::MetadataChanged& fact);
+  void note_fault(const sim::FaultStruck& fault);
   void end_process(const std::string& node);
 
   std::set<std::string> internal_;
@@ -57,6 +66,8 @@ class Topics {
   std::set<std::string> once_deleted_;
   SendTimes sends_;
   Duration producer_expiry_{};
+  Duration offsets_retention_{};
+  bool has_eligible_leaders_ = false;
   Instant now_{};
   sim::NodeId node_{};
   sim::SharedView<CleanHistory> history_;

@@ -6,6 +6,7 @@
 #include "scenarios/common/served_facts.h"
 #include "scenarios/connect/ledger/copy_flow.h"
 #include "scenarios/connect/ledger/row_times.h"
+#include "scenarios/kafka/plan/planned_brokers.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
@@ -114,6 +115,13 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan)
       obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())),
       leads_to_(plan.leads_to) {
   topics_.set_producer_expiry(producer_expiry_of(plan.cluster));
+  if (!plan.is_served && plan.commands.empty()) {
+    auto worker = read_properties(plan.cluster.connect_properties).values();
+    connectors_.rely_on_offsets_in(
+        worker.try_emplace("offset.storage.topic", "connect-offsets").first->second);
+  }
+  topics_.set_offsets_retention(least_offsets_retention(plan));
+  if (plan.cluster.release.features.eligible_leader_replicas) topics_.use_eligible_leaders();
   for (const auto& server : plan.cluster.databases)
     databases_.add(server.node, plan.cluster.connect_workers > 0 || may_have_leads_to(plan));
   int member = 0;
@@ -435,6 +443,8 @@ std::vector<report::Flow> Ledger::idle_connectors() const {
   }
   return flows;
 }
+
+Instant Ledger::now() const { return simulation_.now(); }
 
 std::string Ledger::obstacle_of(const Connector& connector) const {
   const auto& name = connector.placed.name;

@@ -36,6 +36,7 @@ class Ledger {
   std::vector<report::Flow> idle_connectors() const;
   std::vector<LeadsToResult> judge_leads_to(bool has_settled);
   const std::set<std::string>& left_out_topics() const { return topics_.internal(); }
+  Instant now() const;
   bool has_programs() const { return !programs_.processes().all().empty(); }
 
  private:

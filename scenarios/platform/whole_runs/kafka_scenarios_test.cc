@@ -214,6 +214,20 @@ TEST_F(KafkaScenarios, UpdatesAndDeletesNeverArriveAndTheRunSaysWhy) {
   EXPECT_NE(std::find(clauses.begin(), clauses.end(), "C-JSO-71"), clauses.end());
 }
 
+TEST_F(KafkaScenarios, ARowThatIsInsertedWithADeletedIdIsNotCalledAnUpdate) {
+  const std::string insert = "workload.2.statement=insert into users values (15 + {n}, 'again')";
+  const auto report =
+      run_seed(load(LOGQUAKE_SOURCE_DIR "/scenarios/library/defects/reused-ids.toml",
+                    {.sets = {insert, "expect=[]"}}),
+               1);
+
+  EXPECT_EQ(report.verdict, Verdict::passed) << told(report);
+  const auto& causes = report.flows.front().causes;
+  EXPECT_TRUE(std::ranges::any_of(causes, [](const auto& cause) {
+    return cause.why.starts_with("they were inserted with the ids of deleted rows");
+  }));
+}
+
 TEST_F(KafkaScenarios, RecordsOfOneKeyAreReadInOrderAlthoughBrokersCrash) {
   const auto scenario = load("keyed-order");
   for (std::uint64_t seed = 1; seed <= 3; ++seed) {

@@ -1,0 +1,175 @@
+// Why a reader skipped a record, or processed it again.
+#include <algorithm>
+
+#include "scenarios/kafka/ledger/topic_reader.h"
+
+namespace logquake::scenario::ledger {
+
+std::string_view TopicReader::objection_to(const PartitionRecords& records,
+                                           const Progress& progress, bool is_reset) const {
+  if (progress.owners.is_shared() && topics_->loss_of_offsets() == nullptr)
+    return "two members of the group had the partition at once";
+  if (has_stale_commit_) return "the coordinator accepted a commit from an earlier generation";
+  if (is_reset && progress.has_expired && progress.has_expired_early)
+    return "the group's committed offset expired before offsets.retention.minutes had passed";
+  if (is_reset && has_valid_offset(records, progress))
+    return "the consumer reset its position although it was valid";
+  return {};
+}
+
+// Whether the member had a position or a committed offset, and no event has invalidated it.
+bool TopicReader::has_valid_offset(const PartitionRecords& records,
+                                   const Progress& progress) const {
+  const auto& history = topics_->history();
+  const auto inherited = progress.inherited.find(topics_->node());
+  const bool has_commit = progress.acknowledged > 0 && inherited != progress.inherited.end() &&
+                          inherited->second > 0 && topics_->loss_of_offsets() == nullptr;
+  if (!has_commit && !progress.positioned.contains(topics_->node())) return false;
+  const auto logs = history.logs().partitions().find(records.name);
+  return logs != history.logs().partitions().end() && !logs->second.start_beyond(kafka::Offset{}) &&
+         history.excuse(records.name) == nullptr && !records.follows_deleted && !was_reset_ &&
+         !may_be_out_of_range;
+}
+
+Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber number,
+                                     bool has_settled) const {
+  const auto& records = fates.records();
+  const auto& record = records[number];
+  const bool is_fetched = seen(records, number).is_fetched;
+  if (is_fetched && !has_settled) return pending("they are being processed");
+  if (fates[number] == Fate::compacted) return fates.why_compacted(number);
+  if (fates[number] == Fate::deleted)
+    return {Column::lost, "topic deletion", "the topic was deleted before they were read"};
+  const auto progress = partitions_.find(records.id);
+  const bool is_passed = progress != partitions_.end() && record.offset < progress->second.position;
+  if (const auto end = fates.log_end(); is_passed && end && progress->second.position > *end &&
+                                        fates[number] == Fate::in_log && !is_fetched)
+    return pending("the group is beyond the end of the truncated log, and has yet to rewind");
+  auto passed = is_passed ? why_passed_over(fates, number) : pending("they have not been read yet");
+  if (fates[number] != Fate::expired || (is_passed && !passed.allowed_by.empty())) return passed;
+  return {Column::lost, "retention", "retention deleted them before they were read", record.fact};
+}
+
+Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber number) const {
+  const auto& records = fates.records();
+  const auto& record = records[number];
+  for (const auto& jump : partitions_.at(records.id).jumps) {
+    if (record.offset < jump.from || record.offset >= jump.to) continue;
+    if (!jump.objection.empty()) return {Column::lost, "", std::string(jump.objection), jump.fact};
+    // Where retention came first, the reset only follows it.
+    if (jump.why == "latest" && fates[number] != Fate::expired) {
+      return {Column::lost, "auto.offset.reset=latest",
+              "the group had no committed offset and started at the end of the log", jump.fact};
+    }
+    if (jump.why == "seek")
+      return {Column::removed, "seek()", "the application skipped them", jump.fact};
+  }
+  if (seen(records, number).is_fetched && !options_.commits_early.empty()) {
+    return {Column::lost, options_.commits_early,
+            "their offsets were committed before they were processed", record.fact};
+  }
+  // The replica that it fetched from had compacted them; the present leader has not.
+  if (record.was_compacted) return fates.why_compacted(number);
+  // A consumer detects a truncation by leader epochs. It cannot if the leader kept its epoch, or if it
+  // has its position from a commit or a seek, which may have no epoch.
+  const auto is_blind = [&record](const Jump& jump) {
+    return jump.to > record.offset && jump.why != "truncation";
+  };
+  for (auto old = record.replaces; old >= records.begin(); old = records[old].replaces) {
+    const bool is_undetectable = records[old].epoch >= record.epoch ||
+                                 topics_->history().tear(records.name).excuse ||
+                                 std::ranges::any_of(partitions_.at(records.id).jumps, is_blind);
+    auto lost = fates.why_lost(old);
+    if (is_undetectable && !lost.allowed_by.empty()) {
+      return {Column::lost, std::move(lost.allowed_by),
+              "the log was truncated, and the group was already past their offsets", record.fact};
+    }
+  }
+  // After two unclean elections the record of an older epoch may be back. A consumer that has read
+  // its replacement rewinds only to where the older epoch ends.
+  const bool has_rewound = std::ranges::any_of(
+      partitions_.at(records.id).jumps,
+      [&](const Jump& jump) { return jump.why == "truncation" && jump.to > record.offset; });
+  for (auto other = records.latest_at(record.offset); has_rewound && other > number;
+       other = records[other].replaces) {
+    if (!seen(records, other).is_fetched || fates[other] != Fate::lost) continue;
+    if (auto lost = fates.why_lost(other); !lost.allowed_by.empty()) {
+      return {Column::lost, std::move(lost.allowed_by),
+              "the log was truncated, and the group was already past their offsets", record.fact};
+    }
+  }
+  // The lost log may have had a transaction marker at that offset.
+  const auto* loss = topics_->history().excuse_from(records.name, kafka::Offset(record.offset));
+  if (loss != nullptr && loss->entry != nullptr && topics_->history().transactions().is_used() &&
+      std::ranges::any_of(partitions_.at(records.id).jumps, is_blind)) {
+    return {Column::lost, std::string(loss->entry->allowed_by),
+            "the log was truncated, and the group was already past their offsets", record.fact};
+  }
+  if (records.follows_deleted) {
+    return {Column::lost, "topic deletion",
+            "the group kept its position from the deleted topic of the same name", record.fact};
+  }
+  if (was_reset_ && std::ranges::any_of(partitions_.at(records.id).jumps, is_blind))
+    return {Column::removed, "an offset reset", "an administrator moved the group past them"};
+  return {Column::lost, "", "the group moved past their offsets without processing them",
+          record.fact};
+}
+
+// The first jump only sets the start. A repeat needs a later one that goes back far enough.
+Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t offset) const {
+  const auto& progress = partitions_.at(records.id);
+  if (progress.owners.was_read_after_revocation())
+    return {Column::duplicated, "", "a member went on reading a partition that it had revoked"};
+  for (auto at = progress.jumps.size(); at-- > 0;) {
+    const auto& jump = progress.jumps[at];
+    if (jump.to > offset || progress.jumps.size() == 1) continue;
+    if (!jump.objection.empty())
+      return {Column::duplicated, "", std::string(jump.objection), jump.fact};
+    if (jump.why == "committed" && offset < jump.committed) return why_resumed_early(records, jump);
+    const bool is_from_commit =
+        jump.why == "committed" || (jump.why == "earliest" && !progress.has_committed);
+    if (is_from_commit && offset < progress.timed_out_below) {
+      return {Column::duplicated, "max.poll.interval.ms",
+              "a member did not poll again within max.poll.interval.ms, and lost its partitions "
+              "before it could commit",
+              jump.fact};
+    }
+    if (jump.why == "committed" || jump.why == "seek") {
+      return {Column::duplicated, "at-least-once offset commits",
+              "after a restart or a rebalance the group read again from its last committed offset",
+              jump.fact};
+    }
+    if (jump.why == "earliest" && !progress.has_committed) {
+      return {Column::duplicated, "at-least-once offset commits",
+              "after a restart or a rebalance the group read them again, because it had not "
+              "committed yet",
+              jump.fact};
+    }
+    if (jump.why == "truncation")
+      return {Column::duplicated, "log truncation",
+              "the consumer rewound after the log was truncated", jump.fact};
+    if (jump.follows_expiry) {
+      return {Column::duplicated, "offsets.retention.minutes",
+              "the group's committed offset expired, so it read them again", jump.fact};
+    }
+    return {Column::duplicated, "auto.offset.reset=" + jump.why,
+            "the group had no valid committed offset, and read them again", jump.fact};
+  }
+  return {Column::duplicated, "", "they were processed again although the consumer never rewound"};
+}
+
+// At-least-once delivery repeats only what comes after the last acknowledged commit.
+Outcome TopicReader::why_resumed_early(const PartitionRecords& records, const Jump& jump) const {
+  if (const auto* loss = topics_->loss_of_offsets())
+    return {Column::duplicated, "a loss in __consumer_offsets",
+            "the group's last commits were lost: " + loss->why, jump.fact};
+  // A commit that got no answer, or a transaction's, takes effect only when a coordinator loads it.
+  if (partitions_.at(records.id).unanswered.contains(jump.to) ||
+      topics_->history().transactions().is_used() || records.follows_deleted)
+    return {Column::duplicated, "at-least-once offset commits",
+            "a late commit set the group's offset back", jump.fact};
+  return {Column::duplicated, "",
+          "the group read them again although it had committed their offsets", jump.fact};
+}
+
+}  // namespace logquake::scenario::ledger

@@ -1,0 +1,22 @@
+#include "scenarios/kafka/plan/planned_brokers.h"
+
+#include <algorithm>
+
+namespace logquake::scenario {
+
+kafka::BrokerConfig brokers_of(const ClusterPlan& plan) {
+  const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
+  const auto broker = kafka::BrokerConfig::of_release(
+      plan.cluster.release, properties ? *properties : kafka::Properties{});
+  return broker ? *broker : kafka::BrokerConfig{};
+}
+
+// One broker may have its own retention, and their clocks are not quite the same.
+Duration least_offsets_retention(const ClusterPlan& plan) {
+  const bool are_alike = std::ranges::none_of(
+      plan.cluster.own_broker_properties,
+      [](const auto& own) { return own.second.find("offsets.retention") != std::string::npos; });
+  return are_alike ? brokers_of(plan).offsets_retention / 2 : Duration{};
+}
+
+}  // namespace logquake::scenario
