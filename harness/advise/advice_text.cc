@@ -24,8 +24,7 @@ struct Entry {
 std::string headline_of(const Advice& advice) {
   const auto* start = advice.complete ? "" : "INCOMPLETE. ";
   if (advice.harms.empty()) return format("No harm found in {}.", counted(advice.seeds, "run"));
-  const auto fixes = advice.fixes.empty() ? "No verified change"
-                                          : counted(std::ssize(advice.fixes), "verified change");
+  const auto fixes = counted(std::ssize(advice.fixes), "verified change");
   std::vector<std::string> left;
   for (const auto& harm : advice.harms) {
     if (harm.after + harm.fresh.value_or(0) > 0) left.push_back(title_of(harm.kind));
@@ -33,7 +32,8 @@ std::string headline_of(const Advice& advice) {
   if (left.empty())
     return format("{}{}. No harm remains in {} runs.", start, fixes,
                   advice.seeds + advice.fresh_seeds);
-  return format("{}{}. What remains: {}.", start, fixes, joined(left));
+  if (advice.fixes.empty()) return format("{}No fix found for: {}.", start, joined(left));
+  return format("{}{}. No fix found for: {}.", start, fixes, joined(left));
 }
 
 std::vector<std::vector<std::string>> table_of(const Advice& advice) {

@@ -72,7 +72,8 @@ void add_configuration_notes(const HuntReport& report, std::size_t at,
 
 std::vector<std::string> comparison_notes(const HuntReport& report) {
   std::vector<std::string> notes{
-      "Unavailable time is the mean per run. Latency is the median of the slowest write or flow."};
+      "Unavailable time is the mean per run. Latency is the median; with several flows, that of "
+      "the slowest."};
   if (report.counts.violated + report.counts.crashed > 0)
     notes.emplace_back(
         "A run ends at its first violation, so the figures of failed runs may be too low.");

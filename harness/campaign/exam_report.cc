@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "reports/plain_text.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -44,6 +45,7 @@ std::string clause_text(const ExamAnswer& answer) {
 std::string campaigns_text(const ExamAnswer& answer) {
   const auto found = std::count_if(answer.campaigns.begin(), answer.campaigns.end(),
                                    [](const ExamCampaign& each) { return each.found; });
+  if (answer.campaigns.size() == 1) return found == 1 ? "yes" : "no";
   return format("{} of {}", found, answer.campaigns.size());
 }
 
@@ -192,8 +194,9 @@ std::string to_json(const ExamReport& report) {
 
 std::string to_markdown(const ExamReport& report, std::string_view machine) {
   const auto cpu = report.cpu ? format(" or {} CPU seconds", seconds_text(*report.cpu)) : "";
-  auto text = format("{}. {} campaigns, at most {} seeds{} each; medians.\n{}\n", machine,
-                     report.campaigns, report.seeds, cpu, exam_summary(report));
+  auto text =
+      format("{}. {} per bug, of at most {} seeds{}; medians.\n{}\n", machine,
+             report::counted(report.campaigns, "hunt"), report.seeds, cpu, exam_summary(report));
   text +=
       "| Injected bug | Scenario | Found | Seeds | CPU seconds | Steps | Rule "
       "|\n|---|---|---|---|---|---|---|\n";

@@ -145,9 +145,8 @@ std::string idle_lines(std::vector<HuntFailure> idle) {
       others += idle[at].count;
       continue;
     }
-    text +=
-        format("  idle in {} runs (random faults left nothing to check), first in seed {}: {}\n",
-               idle[at].count, idle[at].first.seed, idle[at].first.message);
+    text += format("  idle in {} runs (nothing to check), first in seed {}: {}\n", idle[at].count,
+                   idle[at].first.seed, idle[at].first.message);
   }
   if (others == 0) return text;
   return text + format("  idle in {} more runs, for {} rarer reasons; see hunt.jsonl\n", others,

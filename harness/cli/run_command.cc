@@ -274,7 +274,8 @@ int check_command(const Settings& settings, const Catalog& catalog) {
   if (const auto covers = covers_of(*scenario); scenario->document.find(covers_key) != nullptr)
     print(report::readable_lines(report::covers_list(covers), "  "));
   constexpr std::size_t columns = 106;  // chosen: with its indent as wide as reports
-  std::string promises = "promises:";
+  auto promises =
+      format("{} will run:", report::counted(std::ssize(scenario->checkers), "checker"));
   for (const auto& checker : scenario->checkers) promises += " " + checker.name;
   print("  " + report::wrapped(promises, columns, "    "));
   const auto settings_drawn = drawn_settings(scenario->swarm, seed);

@@ -65,8 +65,11 @@ void Patience::report_slow_recovery(Instant now, Findings& findings) const {
   findings.breach({stalled_->clause, report::Harm::outage,
                    format("recovery took {} after healing: {}", report::rounded_text(now - healed_),
                           stalled_->line)},
-                  {timeout_->excuse, format("{} can make a client wait for {}", timeout_->setting,
-                                            report::rounded_text(timeout_->length))});
+                  {timeout_->excuse,
+                   format("{} can make a client wait for {}", timeout_->setting,
+                          report::rounded_text(timeout_->length)),
+                   {},
+                   "a wait for " + timeout_->setting});
 }
 
 std::optional<Pending> Patience::stalled_sink() const {

@@ -48,8 +48,11 @@ std::string_view code_of(Colour colour) {
   return "0";
 }
 
+/// "K-INV-1" of "K-INV-1 (precondition: ...)": the message says the rest in plain words.
+std::string rule_of(const std::string& clause) { return clause.substr(0, clause.find(" (")); }
+
 std::string clause_suffix(const std::string& clause) {
-  return clause.empty() ? std::string() : format(" ({})", readable(clause));
+  return clause.empty() ? std::string() : format(" ({})", readable(rule_of(clause)));
 }
 
 class TextWriter {
@@ -206,7 +209,8 @@ class TextWriter {
     if (!report_.doubts.empty()) return report_.doubts.front();
     if (report_.verdict != Verdict::violated || report_.violations.empty()) return report_.stop;
     const auto& first = report_.violations.front();
-    return first.clause.empty() ? first.message : format("{}: {}", first.clause, first.message);
+    return first.clause.empty() ? first.message
+                                : format("{}: {}", rule_of(first.clause), first.message);
   }
 
   std::string defects() const {
@@ -274,7 +278,10 @@ class TextWriter {
   void promises() {
     std::vector<const Promise*> held;
     for (const auto& promise : report_.promises) {
-      if (!is_broken(promise)) held.push_back(&promise);
+      const bool has_loss = std::ranges::any_of(report_.anomalies, [&](const Anomaly& anomaly) {
+        return anomaly.checker == promise.checker && anomaly.harm == Harm::loss;
+      });
+      if (!is_broken(promise) && !has_loss) held.push_back(&promise);
     }
     if (held.empty()) return;
     section("Invariants that held");

@@ -303,9 +303,10 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
   if (const auto& damage = server.log_damage()) return missed(damage->allowed_by, damage->why);
   // A row that was read before the only snapshot was in one whose transaction never committed.
   if ((snapshots.size() > 1 || (is_initial && was_read)) && change.commit <= snapshots.back())
-    return missed(mode == "initial" ? "a restart before the snapshot's offset was stored"
-                                    : "snapshot.mode=" + mode,
-                  "they happened between two snapshots");
+    return missed(
+        mode == "initial" ? "a restart before the snapshot's offset was stored"
+                          : "snapshot.mode=" + mode,
+        "Debezium took a new snapshot after a restart, and never sent the changes in between");
   const auto* transactions = source_->transactions;
   if (const auto torn =
           transactions == nullptr ? Grant{} : transactions->why_torn(source_->placed.name))

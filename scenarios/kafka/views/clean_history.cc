@@ -239,11 +239,16 @@ void CleanHistory::lead(const kafka::BecameLeader& fact) {
   if (taken.empty()) return;
   auto why = std::exchange(partition.replicas[fact.leader].miscounted, nullptr);
   if (why == nullptr) {
-    why = std::make_shared<const Excuse>(
-        Excuse::by(excuses::unsynced_power_loss,
-                   format("broker {} lost unsynced records below offset {} in a power failure and "
-                          "was elected leader before it had fetched them again",
-                          fact.leader, std::prev(taken.end())->second.last_offset + 1)));
+    const auto end = std::prev(taken.end())->second.last_offset + 1;
+    why = std::make_shared<const Excuse>(Excuse::by(
+        excuses::unsynced_power_loss,
+        partition.replicas.size() == 1
+            ? format("the only replica, on broker {}, lost power before it had synced the records "
+                     "below offset {}",
+                     fact.leader, end)
+            : format("broker {} lost unsynced records below offset {} in a power failure and "
+                     "was elected leader before it had fetched them again",
+                     fact.leader, end)));
   }
   partition.lose(taken, why);
   partition.lost_at = now_;
