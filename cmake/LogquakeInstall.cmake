@@ -43,19 +43,7 @@ configure_package_config_file(cmake/logquakeConfig.cmake.in ${PROJECT_BINARY_DIR
   INSTALL_DESTINATION ${package_dir})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/logquakeConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
 install(FILES ${PROJECT_BINARY_DIR}/logquakeConfig.cmake ${PROJECT_BINARY_DIR}/logquakeConfigVersion.cmake
-  DESTINATION ${package_dir} COMPONENT development)
-
-# cpack makes one Debian package of it all.
-set(CPACK_GENERATOR DEB)
-set(CPACK_PACKAGE_CONTACT "the logquake project")
-set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR})
-set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_PACKAGE_SECTION devel)
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-# What models of one's own are compiled with.
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "cmake, g++, libboost-context-dev, libcli11-dev, libfmt-dev, libisal-dev, liblz4-dev, \
-libpcre2-dev, libsnappy-dev, libspdlog-dev, libtomlplusplus-dev, libyaml-dev, libzstd-dev, nettle-dev, nlohmann-json3-dev, zlib1g-dev")
-include(CPack)
+  cmake/LogquakeLibraries.cmake DESTINATION ${package_dir} COMPONENT development)
 
 # The examples are built as a user builds them: against an installed package.
 if(LOGQUAKE_BUILD_TESTS)

@@ -2,6 +2,21 @@
 # gain little from it: docs/validation.md has the figures.
 option(LOGQUAKE_OPTIMISE_ALL "Compile every library with the flags of the build type" OFF)
 
+if(LOGQUAKE_OPTIMISE_ALL)
+  add_compile_definitions(LOGQUAKE_OPTIMISE_ALL)
+endif()
+
+# Profile-guided optimisation with GCC. Both steps need the same build directory, because profiles lie next to objects.
+set(LOGQUAKE_PROFILE "" CACHE STRING "generate: build the program that writes a profile; use: optimise with it")
+if(LOGQUAKE_PROFILE STREQUAL generate)
+  add_compile_options(-fprofile-generate)
+  add_link_options(-fprofile-generate)
+elseif(LOGQUAKE_PROFILE STREQUAL use)
+  # Workers are forked, so counts from before the fork are inconsistent with those after it.
+  add_compile_options(-fprofile-use -fprofile-correction -Wno-missing-profile)
+  add_link_options(-fprofile-use)
+endif()
+
 # These run for every event and keep the flags of the build type.
 set(LOGQUAKE_PER_EVENT base sim protocol)
 # ZooKeeper hunts spend most of their time in these, and lose more than others at -O1.
@@ -44,6 +59,13 @@ function(logquake_link_for_speed program)
       connect_system engine reports)
     target_link_libraries(${program} PRIVATE logquake::${name})
   endforeach()
+  if(LOGQUAKE_STATIC)
+    # As fast as mimalloc in a hunt, and Debian has it as a static library.
+    target_link_libraries(${program} PRIVATE logquake_external::jemalloc)
+    target_compile_definitions(${program} PRIVATE LOGQUAKE_STATIC)
+    target_link_options(${program} PRIVATE -static LINKER:--gc-sections,--build-id,-u,malloc)
+    return()
+  endif()
   # A faster allocator, if there is one. Sanitizers bring their own.
   find_library(LOGQUAKE_MIMALLOC mimalloc)
   if(LOGQUAKE_MIMALLOC AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")

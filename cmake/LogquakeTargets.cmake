@@ -1,6 +1,6 @@
 # What every target of the house shares, so that each folder's CMakeLists.txt says only what is its own.
 
-# Warnings are errors for us (the presets switch LOGQUAKE_WERROR on), not for those who build us as a part.
+# Warnings are errors for us (LOGQUAKE_WERROR, in CI and the debug presets), not for users.
 add_library(logquake_warnings INTERFACE)
 add_library(logquake::warnings ALIAS logquake_warnings)
 target_compile_options(logquake_warnings INTERFACE
@@ -21,6 +21,8 @@ target_compile_options(logquake_warnings INTERFACE
   "$<$<CXX_COMPILER_ID:GNU>:SHELL:--param ggc-min-heapsize=786432>"
   # Runs must agree bit for bit whatever the compiler: no fused multiply-add.
   -ffp-contract=off
+  # ... and whatever the processor: char is unsigned on arm64.
+  -fsigned-char
   $<$<BOOL:${LOGQUAKE_WERROR}>:-Werror>)
 
 # The presets compile many files as one (CMAKE_UNITY_BUILD), for most of the work is to read the same headers and to
@@ -55,6 +57,13 @@ function(logquake_use_prelude target name)
   endif()
 endfunction()
 logquake_prelude(logquake_prelude prelude.h fmt::fmt)
+logquake_prelude(logquake_prelude_for_scenarios prelude_for_scenarios.h fmt::fmt)
+function(logquake_use_scenario_prelude)
+  foreach(name connect_system database_system init interpreters kafka_scenarios kafka_system program_traffic
+      queue_system remedies services_kit services_system streams_system user_programs)
+    logquake_use_prelude(logquake_${name} logquake_prelude_for_scenarios)
+  endforeach()
+endfunction()
 if(LOGQUAKE_BUILD_TESTS)
   logquake_prelude(logquake_prelude_for_tests prelude_for_tests.h fmt::fmt GTest::gtest)
   if(LOGQUAKE_PRELUDES)
@@ -95,6 +104,8 @@ function(logquake_embeds source name file)
   logquake_apart(${source})
   set_property(SOURCE ${source} APPEND PROPERTY COMPILE_DEFINITIONS ${name}="${path}")
   set_property(SOURCE ${source} APPEND PROPERTY OBJECT_DEPENDS ${path})
+  # Link-time optimisation would part the assembler's labels from the code that uses them.
+  set_property(SOURCE ${source} APPEND PROPERTY COMPILE_OPTIONS -fno-lto)
 endfunction()
 
 # Lets a library's users include its headers as the project does itself: "sim/base/id.h"; others than the project also
@@ -139,6 +150,11 @@ function(logquake_test name)
     return()
   endif()
   cmake_parse_arguments(TEST "" "LABEL" "SOURCES;LIBRARIES" ${ARGN})
+  foreach(source IN LISTS TEST_SOURCES)
+    get_filename_component(source ${source} ABSOLUTE)
+    file(RELATIVE_PATH source ${PROJECT_SOURCE_DIR} ${source})
+    set_property(GLOBAL APPEND_STRING PROPERTY LOGQUAKE_TEST_SOURCES "${source} ${name}\n")
+  endforeach()
   if(TARGET ${name}_test)
     target_sources(${name}_test PRIVATE ${TEST_SOURCES})
     target_link_libraries(${name}_test PRIVATE ${TEST_LIBRARIES})
@@ -170,4 +186,10 @@ function(logquake_test name)
       DISCOVERY_TIMEOUT 60
       PROPERTIES LABELS ${TEST_LABEL} TIMEOUT 600)
   endif()
+endfunction()
+
+# For `./check FOLDER`: each test source, and the test program that it is a part of.
+function(logquake_write_test_folders)
+  get_property(sources GLOBAL PROPERTY LOGQUAKE_TEST_SOURCES)
+  file(WRITE ${PROJECT_BINARY_DIR}/test-sources.txt "${sources}")
 endfunction()

@@ -33,12 +33,12 @@ give_up() {
   exit 125
 }
 
-# The packages of cmake/debian-packages.txt; with "all" or "zookeeper" also those of its own lines.
+# wanted_packages [MARK...]: the unmarked packages of cmake/debian-packages.txt, and those with these marks.
 wanted_packages() {
   sed -e 's/#.*//' cmake/debian-packages.txt | while read -r first second; do
     case "$first" in
       '') ;;
-      *:) if [ "${1:-}:" = "$first" ]; then echo "$second"; fi ;;
+      *:) if [[ " $* " == *" ${first%:} "* ]]; then echo "$second"; fi ;;
       *) echo "$first" ;;
     esac
   done
@@ -56,15 +56,28 @@ as_root() {
   fi
 }
 
-# Installs the wanted packages that are missing, and nothing else.
+# The command that installs the program's libraries on a distribution without apt-get.
+other_packages() {
+  local names
+  # shellcheck disable=SC1091
+  names=$(. /etc/os-release 2>/dev/null && echo "${ID:-} ${ID_LIKE:-}")
+  case " $names " in
+    *" fedora "* | *" rhel "*) grep '^dnf ' docs/installing.md ;;
+    *" arch "*) grep '^pacman ' docs/installing.md ;;
+    *) echo "(your distribution's names for) $(wanted_packages | tr '\n' ' ')" ;;
+  esac
+}
+
+# install_packages [MARK...]: installs the wanted packages that are missing, and nothing else.
 install_packages() {
   if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
-    say "this is no Debian machine: taking for granted that these are installed:"
-    say "$(wanted_packages "${1:-}" | tr '\n' ' ')"
+    say "There is no apt-get, so nothing is installed. If the build lacks something, install as root:"
+    say "  $(other_packages)"
+    if [ $# -gt 0 ]; then say "Debian's names of all that this command needs: $(wanted_packages "$@" | tr '\n' ' ')"; fi
     return
   fi
   local missing="" package
-  for package in $(wanted_packages "${1:-}"); do
+  for package in $(wanted_packages "$@"); do
     is_installed "$package" || missing="$missing $package"
   done
   if [ -z "$missing" ]; then
@@ -78,32 +91,54 @@ install_packages() {
     give_up "apt-get could not install:$missing"
 }
 
-# bare_debian FOLDER [debootstrap's options]: the least that is a Debian 12, with this machine's way to its packages.
+# bare_debian FOLDER CODENAME [debootstrap's options]: a minimal Debian, with this machine's way to its packages.
 bare_debian() {
   local mirror
   # shellcheck disable=SC2016  # apt-get's own words
   mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Codename: bookworm' | head -n 1)
-  as_root debootstrap --variant=minbase "${@:2}" bookworm "$1" "$mirror" &&
+  as_root debootstrap --variant=minbase "${@:3}" "$2" "$1" "$mirror" &&
     as_root cp -r /etc/apt/apt.conf.d "$1/etc/apt/"
 }
 
-# How many compilers fit: one a core, and 2.5 GB of memory each.
+# Installs the tools of packaging/tools.txt, and sets $python_tools to their folder.
+use_python_tools() {
+  local tools=$PWD/build/python-tools
+  if ! cmp -s packaging/tools.txt "$tools/tools.txt"; then
+    /usr/bin/python3 -m venv --clear "$tools" && "$tools/bin/pip" install --quiet -r packaging/tools.txt &&
+      cp packaging/tools.txt "$tools/" || return 1
+  fi
+  python_tools=$tools/bin
+  export python_tools
+}
+
+# Installs conda-forge's GCC and actionlint, and sets $conda_tools to their folder. Fails without micromamba.
+use_conda_tools() {
+  conda_tools=$PWD/build/conda-tools/bin
+  export conda_tools
+  [ -x "$conda_tools/actionlint" ] || {
+    command -v micromamba >/dev/null &&
+      micromamba create --quiet --yes --prefix "${conda_tools%/bin}" --channel conda-forge gxx_linux-64 actionlint
+  }
+}
+
+# How many compilers fit: one a core, and 3.2 GB of memory each.
 jobs() {
   local cores memory fitting
   cores=$(nproc 2>/dev/null || echo 1)
   memory=$(awk '/^MemAvailable:/ {print $2}' /proc/meminfo 2>/dev/null || true)
-  fitting=$((${memory:-5000000} / 2500000))
+  fitting=$((${memory:-6400000} / 3200000))
   [ "$fitting" -ge 1 ] || fitting=1
   if [ "$cores" -lt "$fitting" ]; then echo "$cores"; else echo "$fitting"; fi
 }
 
+# configure PRESET [cmake's options]
 configure() {
   if command -v ccache >/dev/null; then export CMAKE_CXX_COMPILER_LAUNCHER=ccache; fi
-  cmake --preset "$1" >"build/$1.configure.log" 2>&1 || {
+  cmake --preset "$@" >"build/$1.configure.log" 2>&1 || {
     cat "build/$1.configure.log"
     return 1
   }
-  say "configured build/$1"
+  say "configured the preset $1"
 }
 
 # build PRESET [TARGET...]

@@ -54,7 +54,7 @@ set_target_properties(logquake_sim PROPERTIES EXPORT_NAME sim)
 logquake_public_headers(logquake_sim)
 target_link_libraries(logquake_sim
   PUBLIC logquake::base
-  PRIVATE Boost::context lz4 spdlog::spdlog logquake::warnings)
+  PRIVATE Boost::context logquake_external::lz4 spdlog::spdlog logquake::warnings)
 
 # For the tests of models, ours and users': the one part of sim that knows GoogleTest.
 add_library(logquake_sim_testing INTERFACE)

@@ -289,7 +289,6 @@ constexpr std::array<Door, 25> doors{{
     {"boost/container/", "sim/base/small_vector.h scenarios/kafka/views/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},
     {"fmt/", "sim/base/format.h", false},
-    {"isa-l/", "sim/base/hash.cc", false},
     {"nettle/", "models/security/scram.cc", false},
     {"pcre2.h", "sim/base/regex.cc", false},
     {"xxhash.h", "sim/base/hash.cc", false},
@@ -308,7 +307,8 @@ constexpr std::array<Door, 25> doors{{
     {"benchmark/", "benchmarks/", false},
     {"valgrind/", "sim/schedule/fiber.cc", false},
     {"zlib.h",
-     "harness/run/program_journal.cc reports/html/deflate.cc models/protocol/wire/compression.cc",
+     "sim/base/crc.cc harness/run/program_journal.cc reports/html/deflate.cc "
+     "models/protocol/wire/compression.cc",
      true},
     {"lz4.h", "models/protocol/wire/compression.cc sim/disk/file_bytes.cc", false},
     {"lz4frame.h", "models/protocol/wire/compression.cc", false},

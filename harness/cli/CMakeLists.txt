@@ -2,6 +2,7 @@
 add_library(logquake_cli
   branch_command.cc
   advise_command.cc
+  bundled_files.cc
   clauses.cc
   command_line.cc
   command_table.cc
@@ -48,6 +49,7 @@ logquake_test(cli
   SOURCES
     branch_command_test.cc
     clauses_test.cc
+    bundled_files_test.cc
     command_line_test.cc
     diff_command_test.cc
     hunt_command_test.cc

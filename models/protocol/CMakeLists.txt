@@ -27,7 +27,7 @@ set_target_properties(logquake_protocol PROPERTIES EXPORT_NAME protocol)
 logquake_public_headers(logquake_protocol)
 target_link_libraries(logquake_protocol
   PUBLIC logquake::sim
-  PRIVATE ZLIB::ZLIB lz4 snappy zstd logquake::warnings)
+  PRIVATE ZLIB::ZLIB logquake_external::lz4 logquake_external::snappy logquake_external::zstd logquake::warnings)
 
 logquake_test(protocol
   SOURCES

@@ -5,7 +5,7 @@ logquake_library(security
     scram.cc
     security_config.cc
   PUBLIC logquake::protocol
-  PRIVATE nettle)
+  PRIVATE logquake_external::nettle)
 
 logquake_test(protocol
   SOURCES

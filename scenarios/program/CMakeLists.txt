@@ -1,12 +1,3 @@
-# The program `logquake`: the command line with all kits.
-add_executable(logquake main.cc)
-target_compile_definitions(logquake PRIVATE LOGQUAKE_LIBRARY_FOLDER="${PROJECT_SOURCE_DIR}/scenarios/library")
-logquake_link_for_speed(logquake)
-target_link_libraries(logquake PRIVATE logquake::cli logquake::gossip_kit logquake::services_kit logquake::zookeeper_scenarios
-  logquake::init logquake::warnings)
-# So that a watchdog can name the functions that never end.
-set_target_properties(logquake PROPERTIES ENABLE_EXPORTS ON)
-
 # The commit for --version is looked up in every build. A new one recompiles one line and relinks only the program.
 set(commit_source ${CMAKE_CURRENT_BINARY_DIR}/commit.cc)
 add_custom_target(logquake_commit
@@ -15,9 +6,45 @@ add_custom_target(logquake_commit
   BYPRODUCTS ${commit_source}
   COMMENT "Looking up the commit"
   VERBATIM)
-add_dependencies(logquake logquake_commit)
-target_sources(logquake PRIVATE ${commit_source})
 logquake_apart(${commit_source})
+
+# The program `logquake`: the command line with all kits. The two targets differ in where its scenarios are.
+add_executable(logquake source_library.cc)
+target_compile_definitions(logquake PRIVATE LOGQUAKE_LIBRARY_FOLDER="${PROJECT_SOURCE_DIR}/scenarios/library")
+add_executable(logquake_self_contained bundled_library.cc)
+set_target_properties(logquake_self_contained PROPERTIES
+  OUTPUT_NAME logquake RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/self-contained)
+foreach(program logquake logquake_self_contained)
+  target_sources(${program} PRIVATE main.cc ${commit_source})
+  add_dependencies(${program} logquake_commit)
+  logquake_link_for_speed(${program})
+  target_link_libraries(${program} PRIVATE logquake::cli logquake::gossip_kit logquake::services_kit
+    logquake::zookeeper_scenarios logquake::init logquake::warnings)
+  if(NOT LOGQUAKE_STATIC)
+    # So that a watchdog can name the functions that never end.
+    set_target_properties(${program} PROPERTIES ENABLE_EXPORTS ON)
+  endif()
+endforeach()
+if(LOGQUAKE_PROFILE STREQUAL generate)
+  target_sources(logquake_self_contained PRIVATE profile_exit.cc)
+  logquake_apart(profile_exit.cc)
+  target_link_options(logquake_self_contained PRIVATE LINKER:--wrap=_exit)
+endif()
+
+set(bundle ${CMAKE_CURRENT_BINARY_DIR}/bundle.tar)
+file(GLOB_RECURSE bundled CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}
+  ${PROJECT_SOURCE_DIR}/scenarios/library/* ${PROJECT_SOURCE_DIR}/scenarios/lessons/* ${PROJECT_SOURCE_DIR}/docs/spec/*)
+list(TRANSFORM bundled PREPEND ${PROJECT_SOURCE_DIR}/ OUTPUT_VARIABLE bundled_paths)
+add_custom_command(OUTPUT ${bundle}
+  COMMAND ${CMAKE_COMMAND} -E tar cf ${bundle} --format=gnutar --mtime=2026-01-01 ${bundled}
+  DEPENDS ${bundled_paths}
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+  COMMENT "Bundling scenarios, lessons and the specification"
+  VERBATIM)
+logquake_embeds(bundled_library.cc LOGQUAKE_BUNDLE ${bundle})
+if(SKBUILD)
+  install(TARGETS logquake_self_contained DESTINATION ${SKBUILD_SCRIPTS_DIR})
+endif()
 
 # The program writes its own man page and completion scripts.
 if(LOGQUAKE_INSTALL AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize" AND NOT CMAKE_CROSSCOMPILING)
@@ -48,6 +75,11 @@ if(LOGQUAKE_BUILD_TESTS)
       COMMAND logquake hunt ${swarm} --seeds 1..120 --jobs 1 --require-probes --out probes-${swarm})
     set_tests_properties(program.ReachesItsProbes.${swarm} PROPERTIES LABELS "scenario;slow" TIMEOUT 1200)
   endforeach()
+  if(CMAKE_BUILD_TYPE STREQUAL Release)
+    add_test(NAME program.HasNoOversizedFunction
+      COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/function_size_test.sh $<TARGET_FILE:logquake>)
+    set_tests_properties(program.HasNoOversizedFunction PROPERTIES LABELS unit)
+  endif()
   add_test(NAME program.CompletesInBash
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/completion_test.sh $<TARGET_FILE:logquake>)
   add_test(NAME program.FindsItsCommit COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/commit_test.sh ${CMAKE_COMMAND})

@@ -9,7 +9,19 @@
 #include "scenarios/init/init.h"
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/services_kit.h"
+#include "scenarios/program/own_library.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
+
+#ifdef LOGQUAKE_STATIC
+#include <nss.h>
+
+// jemalloc reserves ever larger address ranges by default, and --memory limits the address space.
+extern "C" {
+const char* malloc_conf = "narenas:1,retain:false";
+// jemalloc lacks this function, and that of glibc would bring the rest of its allocator along.
+int mallopt(int /*option*/, int /*value*/) { return 0; }
+}
+#endif
 
 #ifdef LOGQUAKE_HAS_MIMALLOC
 #include <mimalloc.h>
@@ -41,6 +53,10 @@ int main(int argc, char** argv) {
       },
       nullptr);
 #endif
+#ifdef LOGQUAKE_STATIC
+  // The other sources in nsswitch.conf are shared libraries of the host's glibc.
+  __nss_configure_lookup("hosts", "files dns");
+#endif
 
   logquake::scenario::Catalog catalog;
   catalog.add(logquake::scenario::kafka_kit());
@@ -48,6 +64,6 @@ int main(int argc, char** argv) {
   catalog.add(logquake::scenario::services_kit());
   catalog.add(logquake::scenario::gossip_kit());
   catalog.set_drafter(logquake::scenario::init::draft_scenario);
-  logquake::scenario::add_library_folders(catalog, LOGQUAKE_LIBRARY_FOLDER);
+  logquake::scenario::add_own_library(catalog);
   return logquake::scenario::run_command_line(argc, argv, catalog, logquake_commit);
 }

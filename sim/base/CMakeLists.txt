@@ -4,6 +4,7 @@ add_library(logquake_base
   check.cc
   describe.cc
   display_width.cc
+  crc.cc
   hash.cc
   properties_text.cc
   ratio.cc
@@ -20,7 +21,8 @@ add_library(logquake_base
 add_library(logquake::base ALIAS logquake_base)
 set_target_properties(logquake_base PROPERTIES EXPORT_NAME base)
 logquake_public_headers(logquake_base)
-target_link_libraries(logquake_base PUBLIC fmt::fmt PRIVATE isal pcre2-8 logquake::warnings)
+target_link_libraries(logquake_base PUBLIC fmt::fmt
+  PRIVATE logquake_external::pcre2 logquake_external::xxhash ZLIB::ZLIB logquake::warnings)
 
 logquake_test(base
   SOURCES

@@ -5,7 +5,8 @@
 // everywhere doubles the compile time, so a profile chooses: all that a hot function calls in its
 // library is inlined into it, except other hot functions and format(). Mark no function that
 // reaches much rarely used code: it costs compile time and fiber stack.
-#if defined(__OPTIMIZE__) && !defined(__clang__)
+// The shipped program leaves inlining to the compiler and its profile.
+#if defined(__OPTIMIZE__) && !defined(__clang__) && !defined(LOGQUAKE_OPTIMISE_ALL)
 #define LOGQUAKE_HOT [[gnu::flatten, gnu::noinline]]
 #else
 #define LOGQUAKE_HOT

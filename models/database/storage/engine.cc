@@ -56,7 +56,7 @@ SqlStatus Engine::kill(std::uint32_t connection, bool only_query) {
   return {};
 }
 
-LOGQUAKE_HOT void Engine::state_changes(const Transaction& transaction, CommitNumber number) {
+void Engine::state_changes(const Transaction& transaction, CommitNumber number) {
   for (const RowChange& change : transaction.changes) {
     const Table& table = *find(change.table);
     const std::string name = table.schema().full_name();
@@ -379,7 +379,7 @@ std::map<std::string, RowImage> Engine::committed_rows(const Table& table) const
   return rows;
 }
 
-LOGQUAKE_HOT RowImage Engine::image_of(const Table& table, const Row& row) const {
+RowImage Engine::image_of(const Table& table, const Row& row) const {
   const std::vector<Column>& columns = table.schema().columns;
   RowImage image(columns.size());
   for (std::size_t i = 0; i < columns.size(); ++i) {

@@ -53,7 +53,7 @@ std::vector<std::string> Table::owners(std::size_t index, const std::string& uni
   return {found->second.begin(), found->second.end()};
 }
 
-LOGQUAKE_HOT void Table::push(const std::string& key, Version version) {
+void Table::push(const std::string& key, Version version) {
   if (version.row) enter_unique(key, *version.row);
   if (schema_.primary_key() == nullptr && key >= row_number_key(next_row_number_)) {
     // Recovery brings keys along: later rows must not meet them.
