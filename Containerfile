@@ -1,15 +1,13 @@
-# logquake in a container; `docker` or `podman`:
+# Builds logquake from source, for this machine's processor; with `docker` or `podman`:
 #
 #   docker build -t logquake -f Containerfile .
 #   docker run --rm -v "$PWD:/work" logquake run users-table-to-replica --seed 1
 FROM debian:12 AS build
 COPY . /logquake
 WORKDIR /logquake
-RUN bash -c '. cmake/machine.sh; install_packages; mkdir -p build; configure release && build release installed'
-RUN cpack --config build/release/CPackConfig.cmake -B build/package
+RUN bash -c '. cmake/machine.sh && install_packages static && mkdir -p build && configure dist && build dist'
 
-FROM debian:12
-COPY --from=build /logquake/build/package/ /package/
-RUN apt-get update && apt-get install -y --no-install-recommends /package/logquake_*.deb && rm -rf /package
+FROM scratch
+COPY --from=build /logquake/build/dist/self-contained/logquake /usr/bin/logquake
 WORKDIR /work
-ENTRYPOINT ["logquake"]
+ENTRYPOINT ["/usr/bin/logquake"]

@@ -1,0 +1,35 @@
+# A tag such as v0.4.0 makes a draft release with the files of .ci/release. A maintainer publishes it.
+name: release
+on:
+  push:
+    tags: ['v*']
+permissions:
+  contents: read
+jobs:
+  build:
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    container:
+      image: debian:12
+      options: --privileged  # the tests mount /proc in bare roots
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v4
+        with: {fetch-depth: 0}
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: The tag is the project's version
+        run: grep -F "project(logquake VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
+      - run: ./check --release
+      - uses: actions/upload-artifact@v4
+        with: {name: packages, path: build/packages}
+  draft:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with: {name: packages, path: packages}
+      - run: gh release create "$GITHUB_REF_NAME" packages/* --repo "$GITHUB_REPOSITORY" --draft --verify-tag --generate-notes
+        env:
+          GH_TOKEN: ${{ github.token }}
