@@ -1,4 +1,4 @@
-// The worlds that are measured: W1 to W5 of docs/validation.md, the same shapes as the peers'.
+// The worlds that are measured: W1 to W5.
 #pragma once
 
 #include <cstdint>

@@ -234,11 +234,11 @@ TEST(Settings, AcceptTheFilesThatKafkaShips) {
 
 TEST(Settings, AreDocumented) {
   const std::string mark = "<!-- generated from here on -->\n";
-  const auto page = text_of("/docs/supported.md");
+  const auto page = text_of("/docs/generated/settings.md");
   const auto at = page.find(mark);
   ASSERT_NE(at, std::string::npos);
 
-  sim::testing::expect_golden(source + "/docs/supported.md",
+  sim::testing::expect_golden(source + "/docs/generated/settings.md",
                               page.substr(0, at) + mark + settings_page());
 }
 

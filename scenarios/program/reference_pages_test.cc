@@ -106,11 +106,13 @@ std::string with_tables(const std::string& path, const std::map<std::string, std
 
 TEST(ReferencePages, ListEveryKeyAndWorkload) {
   const std::string path = LOGQUAKE_SOURCE_DIR "/docs/scenario-file.md";
+  const std::string keys = LOGQUAKE_SOURCE_DIR "/docs/generated/scenario-keys.md";
 
   sim::testing::expect_golden(
-      path,
-      with_tables(path, {{"common", overview_table("Key", common_keys())},
-                         {"tables", key_tables("Table", of_all_kits(&Kit::keys))},
+      path, with_tables(path, {{"common", overview_table("Key", common_keys())}}));
+  sim::testing::expect_golden(
+      keys,
+      with_tables(keys, {{"tables", key_tables("Table", of_all_kits(&Kit::keys))},
                          {"workloads", key_tables("Workload", of_all_kits(&Kit::workloads))}}));
 }
 
@@ -131,7 +133,6 @@ TEST(ReferencePages, ListEveryFaultRoleAndAction) {
 }
 
 TEST(ReferencePages, ListEveryCheckerAndAllowedAnomaly) {
-  const std::string path = LOGQUAKE_SOURCE_DIR "/docs/invariants.md";
   auto checkers = common_checkers();
   for (const auto& checker : of_all_kits(&Kit::checkers)) checkers.push_back(checker);
   std::vector<const Excuse*> entries;
@@ -143,10 +144,13 @@ TEST(ReferencePages, ListEveryCheckerAndAllowedAnomaly) {
   std::vector<Choice> classes;
   for (const auto& bar : bars_of(entries)) classes.push_back({bar.name, bar.about});
 
-  sim::testing::expect_golden(path,
-                              with_tables(path, {{"classes", overview_table("Class", classes)},
-                                                 {"checkers", key_tables("Checker", checkers)},
-                                                 {"excuses", excuse_table(entries)}}));
+  const auto expect_table = [](const char* page, const char* name, const std::string& table) {
+    const auto path = format("{}/docs/{}", LOGQUAKE_SOURCE_DIR, page);
+    sim::testing::expect_golden(path, with_tables(path, {{name, table}}));
+  };
+  expect_table("invariants.md", "classes", overview_table("Class", classes));
+  expect_table("generated/checkers.md", "checkers", key_tables("Checker", checkers));
+  expect_table("generated/allowed-anomalies.md", "excuses", excuse_table(entries));
 }
 
 }  // namespace
