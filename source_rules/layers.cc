@@ -279,7 +279,7 @@ struct Door {
   bool in_tests;
 };
 
-constexpr std::array<Door, 25> doors{{
+constexpr std::array<Door, 24> doors{{
     {"librdkafka/", "conformance/clients/ examples/", false},
     {"boost/asio", "harness/serve/ scenarios/user_programs/workloads/", false},
     {"boost/beast/",

@@ -50,7 +50,8 @@ bool restore_file(const fs::path& path, std::string_view content) {
   if (const auto size = fs::file_size(path, trouble); !trouble && (size > 0 || content.empty()))
     return true;
   fs::create_directories(path.parent_path(), trouble);
-  auto partial = path.string() + ".XXXXXX";  // containers with one cache have equal process ids
+  // Not named after the process id, which is equal in containers that share a cache.
+  auto partial = path.string() + "." + std::string(6, 'X');
   const int file = ::mkstemp(partial.data());
   if (file < 0) return false;
   const bool is_whole = ::write(file, content.data(), content.size()) == std::ssize(content);

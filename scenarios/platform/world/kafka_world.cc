@@ -256,9 +256,11 @@ std::vector<report::Timing> KafkaWorld::timings(const std::vector<report::Flow>&
 std::vector<Outage> KafkaWorld::outages(const std::vector<report::Timing>& timings) const {
   const auto& troubles = cluster_.client_troubles();
   auto all = ledger::client_outages(troubles, ledger_->left_out_topics());
+  // A command or a real client may stop a flow on purpose, so there no stall counts as unending.
+  const auto end = plan_.is_served || !plan_.commands.empty() ? Instant::max() : ledger_->now();
   for (auto more :
        {application_troubles_->outages(), ledger::statement_outages(databases_.clients()),
-        ledger::long_stalls(timings, troubles, ledger_->now())})
+        ledger::long_stalls(timings, troubles, end)})
     std::ranges::move(more, std::back_inserter(all));
   return all;
 }
