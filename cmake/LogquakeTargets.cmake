@@ -41,10 +41,10 @@ else()
 endif()
 option(LOGQUAKE_PRELUDES "Precompile what nearly every file includes" ${preludes_by_default})
 
-# GCC 13 and later set this by optimisation level, and refuse a precompiled header that has another setting.
+# GCC 13 and later set these by optimisation level, and refuse a precompiled header that has another setting.
 if(LOGQUAKE_PRELUDES AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13
     AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
-  add_compile_options(-munroll-only-small-loops)
+  add_compile_options(-munroll-only-small-loops -mvzeroupper)
 endif()
 
 # Makes a prelude for targets with the same options: logquake_prelude(NAME HEADER LIBRARIES...).

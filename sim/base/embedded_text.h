@@ -7,12 +7,12 @@
 
 /// Defines `function`, which returns the text of the file at `path`, a literal. In a source of its
 /// own; the build must know that the object depends on the file (logquake_embeds() in the
-/// CMakeLists.txt).
+/// CMakeLists.txt). The labels are hidden, because on arm64 the GOT gives local labels a wrong address.
 #define LOGQUAKE_EMBED(function, path)                                                         \
   asm(".pushsection .rodata\n" #function "_begins: .incbin \"" path "\"\n" #function           \
       "_ends: .byte 0\n.popsection\n");                                                        \
-  extern "C" const char function##_begins[];                                                   \
-  extern "C" const char function##_ends[];                                                     \
+  extern "C" [[gnu::visibility("hidden")]] const char function##_begins[];                     \
+  extern "C" [[gnu::visibility("hidden")]] const char function##_ends[];                       \
   std::string_view function() {                                                                \
     return {function##_begins, static_cast<std::size_t>(function##_ends - function##_begins)}; \
   }
