@@ -17,6 +17,8 @@
 namespace logquake::scenario {
 namespace {
 
+constexpr std::string_view deletion_marks = "/admin/delete_topics/";
+
 class OrdersFitLives : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
@@ -34,16 +36,19 @@ class OrdersFitLives : public SelectiveChecker {
     } else if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
       latest_ = std::max(latest_, created->zxid);
       // A topic that is marked for deletion has no more elections, so a dead leader keeps its epoch.
-      constexpr std::string_view marks = "/admin/delete_topics/";
-      if (created->path.starts_with(marks))
-        std::erase_if(elections_, [&](const auto& each) {
-          return is_partition_of(each.first, created->path.substr(marks.size()));
-        });
+      if (created->path.starts_with(deletion_marks)) {
+        const auto& topic = *marked_.insert(created->path.substr(deletion_marks.size())).first;
+        std::erase_if(elections_,
+                      [&](const auto& each) { return is_partition_of(each.first, topic); });
+      }
       // A controller may see the registration before the broker has its answer.
       const auto broker = std::find_if(unregistered_.begin(), unregistered_.end(), [&](auto id) {
         return created->path == kafka::znode::broker(id);
       });
       if (broker != unregistered_.end()) note_registration(*broker);
+    } else if (const auto* deleted = event.as<zookeeper::ZnodeDeleted>()) {
+      if (deleted->path.starts_with(deletion_marks))
+        marked_.erase(deleted->path.substr(deletion_marks.size()));
     } else if (const auto* controller = event.as<kafka::ControllerElected>()) {
       takes_over_.insert(controller->broker);
     } else if (const auto* changed = event.as<kafka::LiveBrokersChanged>()) {
@@ -51,8 +56,9 @@ class OrdersFitLives : public SelectiveChecker {
       if (takes_over_.erase(changed->controller) == 0) return;
       for (const auto broker : changed->live) found_alive_[broker] = latest_;
     } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
-      auto& elections = elections_[elected->partition];
-      elections[elected->epoch] = event.id;
+      // A reassignment still raises the epoch of a marked topic, and keeps its dead leader.
+      if (!marked_.contains(topic_of(elected->partition)))
+        elections_[elected->partition][elected->epoch] = event.id;
     } else if (const auto* became = event.as<kafka::BecameLeader>()) {
       ++orders_;
       judge(*became, findings);
@@ -95,6 +101,7 @@ class OrdersFitLives : public SelectiveChecker {
   std::map<kafka::BrokerId, zookeeper::Zxid> found_alive_;
   zookeeper::Zxid latest_;
   std::map<std::string, std::map<kafka::LeaderEpoch, sim::EventId>> elections_;
+  std::set<std::string> marked_;  // topics, for deletion
   std::int64_t orders_ = 0;
 };
 

@@ -113,5 +113,18 @@ TEST(OrdersFitLives, GoesByItsEpochWhereNoServerHasToldOfARegistration) {
   EXPECT_EQ(broken_by(21), Clauses{"K-CTL-9"}) << "the controller has found an earlier life";
 }
 
+TEST(OrdersFitLives, AllowsADeadLeaderOnlyWhileItsTopicIsMarkedForDeletion) {
+  zookeeper::ZnodeCreated marked;
+  zookeeper::ZnodeDeleted unmarked;
+  marked.path = unmarked.path = "/admin/delete_topics/t";
+  Witness witness(orders_fit_lives());
+
+  witness.state(marked).state(elected(1, 1)).state(started()).state(registered(1));
+  EXPECT_EQ(witness.state(became(1, 1)).broken(), Clauses{});
+
+  witness.state(unmarked).state(elected(1, 2)).state(started()).state(registered(1));
+  EXPECT_EQ(witness.state(became(1, 2)).broken(), Clauses{"K-CTL-9"});
+}
+
 }  // namespace
 }  // namespace logquake::scenario::orders_fit_lives_test

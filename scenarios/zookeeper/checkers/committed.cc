@@ -223,8 +223,13 @@ class Committed : public Checker {
                     event.node_name, established.epoch, hex_of(lost->zxid)),
              {lost->fact}, findings);
     }
-    const auto holders = holders_of(established.zxid);
-    if (established.zxid != Zxid() && !ensemble_.is_quorum(holders)) {
+    // Zxid 0x200000000 is no transaction: it stands for the history that epoch 2 began with.
+    const auto start = epoch_starts_.find(epoch_of(established.zxid));
+    const bool is_start = counter_of(established.zxid) == 0 && start != epoch_starts_.end();
+    const auto last = is_start ? start->second : established.zxid;
+    epoch_starts_[established.epoch] = last;
+    const auto holders = holders_of(last);
+    if (last != Zxid() && !ensemble_.is_quorum(holders)) {
       broken("Z-INV-11", established.zxid,
              format("{} becomes leader with a history up to zxid {}, which is not durable on a "
                     "quorum (synced by {})",
@@ -263,6 +268,7 @@ class Committed : public Checker {
   std::map<std::int64_t, std::int64_t> counted_;  // epoch -> the last counter committed in it
   std::optional<Leader> leader_;                  // of the highest epoch so far
   std::map<std::string, sim::EventId> cut_off_;   // whose history a leader cuts, and since when
+  std::map<std::int64_t, Zxid> epoch_starts_;     // the last transaction before each epoch
   std::vector<LostDisk> lost_disks_;
 };
 

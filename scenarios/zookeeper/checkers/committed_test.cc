@@ -211,5 +211,18 @@ TEST(ZookeeperCommitted, IsWhatAStandaloneServersClientsWereTold) {  // Z-INV-6
   EXPECT_EQ(recovered_to(6), Clauses{"Z-INV-6"});
 }
 
+TEST(ZookeeperCommitted, TakesTheStartOfAnEpochForTheHistoryBeforeIt) {  // Z-INV-11
+  const auto leads_from = [](zookeeper::Zxid zxid) {
+    return both_committed()
+        .establish("b", 2, z(1, 2))
+        .on("c", recovery(zxid))
+        .establish("c", 3, zxid)
+        .broken();
+  };
+
+  EXPECT_EQ(leads_from(z(2, 0)), Clauses{});
+  EXPECT_EQ(leads_from(z(2, 1)), Clauses{"Z-INV-11"});
+}
+
 }  // namespace
 }  // namespace logquake::scenario
