@@ -41,6 +41,10 @@ ElectionEffects Election::receive(const Notification& heard, Instant now) {
     if (asks) effects.sends.emplace_back(heard.sender, current());  // Z-EL-9
     return effects;
   }
+  // The scheduler may delay the timer's task every time. At the longest wait, a peer with the same
+  // period would then restart the wait forever, and never get this server's vote (Z-EL-5).
+  if (phase_ == Phase::collecting && wait_ == settings_.max_wait && now > deadline_)
+    broadcast(effects);
   // An observer's round moves no voter, and a voter answers it whatever it says: the two would
   // answer each other for ever.
   if (asks && heard.vote.election_epoch < logical_clock_ && !is_observer())

@@ -465,5 +465,13 @@ TEST_F(ObserverElection, JoinsNoRound) {  // Z-EL-2, Z-EL-10
   EXPECT_EQ(observer.logical_clock(), 2);
 }
 
+TEST(Election, RepeatsItsVoteIfAMessageComesAfterTheLongestWait) {  // Z-EL-5
+  auto election = looking_server(2, 5);
+  for (int round = 0; round < 10; ++round) election.expire(election.deadline(), true);
+
+  EXPECT_TRUE(is_silent(election.receive(looking(1, vote(1)), election.deadline() - 1ms)));
+  EXPECT_EQ(election.receive(looking(1, vote(1)), election.deadline() + 1ms).sends.size(), 4u);
+}
+
 }  // namespace
 }  // namespace logquake::zookeeper::election_test
