@@ -307,6 +307,14 @@ inline constexpr Excuse stale_transaction_coordinator{
         "previous transaction",
     .covers = "an error that aborts the transaction or closes the producer; no data",
     .harms = {Harm::outage}};
+inline constexpr Excuse unreplicated_transaction_state{
+    .name = "kafka.unreplicated-transaction-state",
+    .clause = "N-K15",
+    .allowed_by = "two transaction coordinator failovers",
+    .when =
+        "a new coordinator acted on a state above the high watermark, which its successor lacks",
+    .covers = "the atomicity of that transaction",
+    .harms = {Harm::loss, Harm::duplicates, Harm::outage}};
 inline constexpr Excuse hanging_transaction{
     .name = "kafka.hanging-transaction",
     .clause = "N-K02",
@@ -346,6 +354,7 @@ inline constexpr std::array of_kafka{&acks_1,
                                      &compacted_end,
                                      &late_transaction_request,
                                      &stale_transaction_coordinator,
+                                     &unreplicated_transaction_state,
                                      &hanging_transaction,
                                      &failed_write,
                                      &fatal_error,

@@ -348,7 +348,11 @@ Grant CleanHistory::loss_under(const TransactionLog::Transaction& transaction) c
       return {partition.latest->entry,
               format("{} has lost records: {}", name, partition.latest->why)};
   }
-  return {};
+  if (!transaction.state_rolled_back) return {};
+  return {&excuses::unreplicated_transaction_state,
+          "a new transaction coordinator acted on an unreplicated state, and failed before its "
+          "successor had it",
+          {*transaction.state_rolled_back}};
 }
 
 Grant CleanHistory::grant_for(const TransactionLog::Transaction& transaction) const {

@@ -60,7 +60,9 @@ void TransactionLog::on_fact(const sim::TraceEvent& event) {
     rewind(found->second, leads->epoch_start);
     advance(found->second, leads->leader, leads->high_watermark);
   } else if (const auto* changed = event.as<kafka::TransactionStateChanged>()) {
-    note_state(*changed);
+    note_state(*changed, event.id);
+  } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
+    forget_deleted(*moved, event.at);
   } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
     deleting->erase_from(partitions_);
   } else if (const auto ended = TopicIncarnation::ended_at(event)) {
@@ -153,9 +155,49 @@ void TransactionLog::rewind(Partition& partition, kafka::Offset end) {
   }
 }
 
-void TransactionLog::note_state(const kafka::TransactionStateChanged& fact) {
+// Keeps memory in step with retention. The ledger asks about deleted records for ten more minutes.
+void TransactionLog::forget_deleted(const kafka::LogStartMoved& fact, Instant now) {
+  const auto found = partitions_.find(fact.partition);
+  if (found == partitions_.end() || now - found->second.deleted_at < 15min) return;
+  auto& partition = found->second;
+  auto end = std::exchange(partition.deleted_below, fact.log_start);
+  end = std::min(end, first_open(fact.partition).value_or(end));
+  partition.deleted_at = now;
+  const auto is_deleted = [end](const auto& each) { return each.second.last < end; };
+  std::erase_if(partition.committed, is_deleted);
+  for (auto& [broker, log] : partition.replicas) std::erase_if(log, is_deleted);
+  std::erase_if(partition.writers, [end](const auto& each) { return each.first.second < end; });
+  std::erase_if(by_epoch_, [](const auto& each) {
+    return each.second->is_v2 && each.second.use_count() == 1;
+  });
+}
+
+// A coordinator reports a change once it is replicated, but loads up to its log end (N-K15).
+void TransactionLog::note_loaded_state(const kafka::TransactionStateChanged& known,
+                                       const kafka::TransactionStateChanged& loaded,
+                                       sim::EventId id) {
+  const auto is_loaded = [&loaded](const kafka::TransactionStateChanged& state) {
+    return state.to == loaded.to && state.producer_epoch == loaded.producer_epoch &&
+           state.partitions == loaded.partitions;
+  };
+  if (is_loaded(known)) return;
+  const auto& replicated =
+      replicated_states_.try_emplace(loaded.transactional_id, known).first->second;
+  if (!is_loaded(replicated)) return;
+  const auto simulated = by_epoch_.find({loaded.producer_id, loaded.producer_epoch});
+  const auto real = of_real_clients_.find(loaded.producer_id);
+  if (simulated != by_epoch_.end()) simulated->second->state_rolled_back = id;
+  if (real != of_real_clients_.end()) real->second->state_rolled_back = id;
+}
+
+void TransactionLog::note_state(const kafka::TransactionStateChanged& fact, sim::EventId id) {
   auto& known = states_[fact.transactional_id];
   if (fact.coordinator_epoch < known.coordinator_epoch) return;
+  if (fact.coordinator_epoch > known.coordinator_epoch) {
+    note_loaded_state(known, fact, id);
+  } else {
+    replicated_states_.erase(fact.transactional_id);
+  }
   known = fact;
   const auto real = of_real_clients_.find(fact.producer_id);
   if (real == of_real_clients_.end()) return;

@@ -35,6 +35,8 @@ class TransactionLog {
     bool has_aborted_batch = false;
     std::set<std::string> partitions{};
     std::vector<kafka::client::TransactionOffsetSent> offsets{};
+    /// When a coordinator loaded an older state than the one that its predecessor had loaded.
+    std::optional<sim::EventId> state_rolled_back{};
   };
   enum class Visibility : std::uint8_t { plain, open, committed, aborted, marker };
   struct Batch {
@@ -87,6 +89,8 @@ class TransactionLog {
     std::map<kafka::ProducerId, std::vector<kafka::Offset>> open;
     kafka::Offset end{};  // of what is committed
     kafka::LeaderEpoch led_in{-1};
+    kafka::Offset deleted_below{};  // a log start, and since when it has been one
+    Instant deleted_at{};
   };
 
   void read_fact(const sim::TraceEvent& event);
@@ -94,7 +98,10 @@ class TransactionLog {
   void append(const kafka::BatchAppended& fact, const sim::TraceEvent& event);
   void advance(Partition& partition, kafka::BrokerId leader, kafka::Offset end);
   static void rewind(Partition& partition, kafka::Offset end);
-  void note_state(const kafka::TransactionStateChanged& fact);
+  void note_state(const kafka::TransactionStateChanged& fact, sim::EventId id);
+  void note_loaded_state(const kafka::TransactionStateChanged& known,
+                         const kafka::TransactionStateChanged& loaded, sim::EventId id);
+  void forget_deleted(const kafka::LogStartMoved& fact, Instant now);
   void decide(const std::shared_ptr<Transaction>& transaction, bool Transaction::*outcome);
 
   bool is_used_ = false;
@@ -105,6 +112,8 @@ class TransactionLog {
   std::map<kafka::ProducerId, std::shared_ptr<Transaction>> of_real_clients_;
   LateRequests late_;
   std::map<std::string, kafka::TransactionStateChanged> states_;
+  /// The last replicated state of each id for which a new coordinator has loaded a later one.
+  std::map<std::string, kafka::TransactionStateChanged> replicated_states_;
   std::vector<std::shared_ptr<const Transaction>> decided_;
   std::vector<std::shared_ptr<const Transaction>> committed_;
   std::shared_ptr<const Transaction> last_appended_;
