@@ -83,8 +83,7 @@ TEST_F(HarmBounds, TheSwarmsHaveTheirStoredTotals) {
 TEST_F(HarmBounds, DISABLED_TheLedgerAloneExcusesNoFurtherBug) {
   // These duplicates lie between a commit and a crash, as their cause says. The bug only moves the
   // commit or the crash.
-  const std::set<std::string> known{"consumer.commit-before-delivery", "group.epochs-unstored",
-                                    "streams.cache-stays-dirty"};
+  const std::set<std::string> known{"consumer.commit-before-delivery", "streams.cache-stays-dirty"};
   std::set<std::string> excused;
   for (const auto& question : paper_.questions) {
     const auto broken = load(question.scenario, {question.defect});

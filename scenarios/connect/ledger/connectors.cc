@@ -144,7 +144,9 @@ void Connectors::on_source_fact(const sim::TraceEvent& event) {
       signalled->signalled_commit = signalled->server->last_commit();
   } else if (const auto* taken = event.as<connect::SnapshotTaken>(); of(taken)) {
     auto& source = *of(taken);
-    // After an aborted snapshot this is the first one, so no change falls between two.
+    if (source.transactions != nullptr && source.started_on != event.node)
+      return;  // a fenced zombie
+               // After an aborted snapshot this is the first one, so no change falls between two.
     if (source.transactions != nullptr && !source.has_committed) source.snapshots.clear();
     if (source.server != nullptr)
       source.snapshots.push_back(

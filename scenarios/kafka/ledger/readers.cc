@@ -134,7 +134,10 @@ void Readers::read_eviction(const sim::TraceEvent& event) {
     if (!by_group_.contains(updated->group)) return;
     std::set<std::string> members;
     for (const auto& share : updated->members) members.insert(share.member);
-    for (auto* each : by_group_.at(updated->group)) each->set_members(members);
+    for (auto* each : by_group_.at(updated->group)) {
+      each->set_members(members);
+      each->note_epoch(*updated);
+    }
   } else if (event.as<kafka::GroupsLoaded>() != nullptr) {
     for (const auto& [group, readers] : by_group_) evict(group, "");
   }

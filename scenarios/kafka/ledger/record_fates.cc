@@ -74,10 +74,16 @@ bool RecordFates::find_in_files(sim::Simulation& simulation, kafka::BrokerId bro
   const auto find_records = [&](const auto& view) {
     const auto& header = view.header;
     const auto is_same = [&](RecordNumber each) { return records[each].crc == header.crc; };
+    // A deposed leader may have appended the same batch at overlapping offsets.
+    const auto is_of_epoch = [&](RecordNumber each) {
+      return is_same(each) && records[each].epoch == header.partition_leader_epoch.value();
+    };
     const auto base = header.base_offset.value();
     if (records.find(header.last_offset().value(), is_same) != no_record) {
-      for (auto offset = std::max(base, start); offset <= header.last_offset().value(); ++offset)
-        found(records.find(offset, is_same), fate);
+      for (auto offset = std::max(base, start); offset <= header.last_offset().value(); ++offset) {
+        const auto exact = records.find(offset, is_of_epoch);
+        found(exact != no_record ? exact : records.find(offset, is_same), fate);
+      }
       return true;
     }
     const auto batch = kafka::wire::decode(view.bytes);  // compaction has rewritten it

@@ -39,6 +39,7 @@ LOGQUAKE_HOT void TopicReader::fetch(const PartitionRecords& records,
   mark.is_fetched_again = std::exchange(mark.is_fetched, true);
   auto& progress = progress_of(records);
   progress.fetched[topics_->node()] = offset + 1;
+  progress.last_read = topics_->now();
   progress.owners.fetch(topics_->node(), fact.client);
 }
 
@@ -56,6 +57,7 @@ void TopicReader::set_position(const PartitionRecords& records,
   // A Streams task that starts again within its assignment resets its position itself.
   if (options_.kind != "stream") progress.positioned.insert(topics_->node());
   progress.position = fact.offset.value();
+  progress.last_read = topics_->now();
   progress.uncommitted.erase(topics_->node());
 }
 
@@ -98,11 +100,23 @@ void TopicReader::set_members(std::set<std::string> members) {
   members_ = std::move(members);
 }
 
+// A member learns an epoch only after it is replicated. An empty group may be deleted, and start anew.
+void TopicReader::note_epoch(const kafka::ConsumerGroupUpdated& fact) {
+  // A mixed group may become a classic one in between, whose changes are not reported here.
+  has_had_classic_member_ |= std::ranges::any_of(fact.members, &kafka::ConsumerShare::is_classic);
+  if (has_had_classic_member_ || fact.loaded_in < coordinator_epoch_) return;
+  const bool is_failover = std::exchange(coordinator_epoch_, fact.loaded_in) < fact.loaded_in;
+  has_forgotten_epoch_ |= is_failover && fact.assignment_epoch < assigned_epoch_;
+  assigned_epoch_ = fact.members.empty() ? 0 : std::min(assigned_epoch_, fact.assignment_epoch);
+}
+
 void TopicReader::assign(const PartitionRecords& records,
                          const kafka::client::PartitionsAssigned& fact) {
   auto& progress = progress_of(records);
   progress.owners.assign({topics_->node(), fact.client}, fact.member);
   if (evicted_.contains(fact.member)) progress.owners.evict(fact.member);
+  if (members_.contains(fact.member))
+    assigned_epoch_ = std::max(assigned_epoch_, fact.generation.value());
   progress.inherited[topics_->node()] = progress.acknowledged;
   progress.positioned.erase(topics_->node());
 }

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/broker/consumer_group_facts.h"
 #include "scenarios/kafka/ledger/partition_owners.h"
 #include "scenarios/kafka/ledger/record_fates.h"
 
@@ -62,6 +63,8 @@ class TopicReader {
   void evict(const std::string& member);
   /// The members of a KIP-848 group; those that it had before are evicted.
   void set_members(std::set<std::string> members);
+  /// The assignment epoch of a KIP-848 group, as its coordinator has it.
+  void note_epoch(const kafka::ConsumerGroupUpdated& fact);
   /// The coordinator has accepted a commit from an earlier generation.
   void note_stale_commit() { has_stale_commit_ = true; }
   /// That machine has exceeded max.poll.interval.ms.
@@ -135,6 +138,7 @@ class TopicReader {
     PartitionOwners owners;
     bool has_committed = false;
     Instant first_commit{};
+    Instant last_read{};  // a fetched record or a new position
     bool has_expired_early = false;
     bool has_expired = false;                       // its committed offset, since the last jump
     std::int64_t stored = 0;                        // the last commit at the coordinator
@@ -173,6 +177,10 @@ class TopicReader {
   std::int64_t before_ = 0;  // acknowledged records that were retired before this reader was known
   bool was_reset_ = false;
   bool has_stale_commit_ = false;
+  bool has_forgotten_epoch_ = false;
+  bool has_had_classic_member_ = false;
+  std::int32_t assigned_epoch_ = 0;  // the highest that a member of the KIP-848 group was given
+  kafka::LeaderEpoch coordinator_epoch_{-1};
   std::set<std::string> members_;
   std::set<std::string> evicted_;  // an assignment may reach a member after its eviction
   std::uint32_t turns_ = 0;

@@ -9,6 +9,8 @@ std::string_view TopicReader::objection_to(const PartitionRecords& records,
                                            const Progress& progress, bool is_reset) const {
   if (progress.owners.is_shared() && topics_->loss_of_offsets() == nullptr)
     return "two members of the group had the partition at once";
+  if (has_forgotten_epoch_ && topics_->loss_of_offsets() == nullptr)
+    return "a new coordinator had forgotten the epochs of the group's members";
   if (has_stale_commit_) return "the coordinator accepted a commit from an earlier generation";
   if (is_reset && progress.has_expired && progress.has_expired_early)
     return "the group's committed offset expired before offsets.retention.minutes had passed";
@@ -46,6 +48,9 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
                                         fates[number] == Fate::in_log && !is_fetched)
     return pending("the group is beyond the end of the truncated log, and has yet to rewind");
   auto passed = is_passed ? why_passed_over(fates, number) : pending("they have not been read yet");
+  if (is_passed && passed.allowed_by.empty() && record.replaces != no_record &&
+      fates[number] == Fate::in_log && progress->second.last_read < record.at)
+    return pending("the log was truncated, and the group has not read the partition since");
   if (fates[number] != Fate::expired || (is_passed && !passed.allowed_by.empty())) return passed;
   return {Column::lost, "retention", "retention deleted them before they were read", record.fact};
 }

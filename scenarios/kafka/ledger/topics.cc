@@ -31,6 +31,11 @@ PartitionRecords* Topics::partition(const std::string& name) {
     known->second->created = now_;
     known->second->survives_power_loss = has_eligible_leaders_;
     known->second->follows_deleted = once_deleted_.contains(known->second->topic);
+    // A batch that was retried against the deleted topic is stored in its successor.
+    known->second->has_retries = known->second->follows_deleted &&
+                                 std::ranges::any_of(partitions_, [&name](const auto& each) {
+                                   return each.name == name && each.has_retries;
+                                 });
   }
   return known->second;
 }

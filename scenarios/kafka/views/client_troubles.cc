@@ -141,7 +141,8 @@ void ClientTroubles::on_transaction_fact(const sim::TraceEvent& event) {
     const std::string node(event.node_name);
     fencings_.erase(id);
     for (const auto& [other, its_id] : ids_) {
-      if (its_id == id && other != node)
+      // A Connect task takes its id along to another worker, so that its zombie is fenced.
+      if (its_id == id && other != node && !node.starts_with("connect-"))
         fencings_[id] = {"a shared transactional.id",
                          format("{} and {} have the same transactional.id, {}", other, node, id),
                          event.id};

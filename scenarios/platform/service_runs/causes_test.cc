@@ -187,5 +187,20 @@ restart.node = "counter-1"
   EXPECT_EQ(columns_to(run, "streams counter"), "21: 1 once, 20 lost (auto.offset.reset=latest)");
 }
 
+TEST(RareRuns, HaveACauseForEachHarm) {
+  const auto trouble_of = [](const char* swarm, std::uint64_t seed) {
+    return Played(swarm, {}, {}, seed).trouble();
+  };
+
+  EXPECT_EQ(trouble_of("exactly-once-sources-swarm", 53400321), "")
+      << "sinks without a coordinator";
+  EXPECT_EQ(trouble_of("exactly-once-sources-swarm", 53500224), "") << "a zombie's snapshot";
+  EXPECT_EQ(trouble_of("groups-wide-swarm", 53400109), "") << "one batch from two leaders";
+  EXPECT_EQ(trouble_of("groups-wide-swarm", 53400232), "") << "a retry across a topic's deletion";
+  EXPECT_EQ(trouble_of("consumer-protocol-swarm", 53200225), "")
+      << "a blocked group on a truncated log";
+  EXPECT_EQ(trouble_of("transactions-swarm", 53400366), "") << "a broker that registers late";
+}
+
 }  // namespace
 }  // namespace logquake::scenario::runs

@@ -88,6 +88,7 @@ class Operator {
 
   void create(const kafka::NewTopic& topic) {
     begin(format("is creating topic {}", topic.name));
+    bool has_waited = false;
     ask_the_cluster([&](kafka::Admin& admin) {
       const auto created = admin.create_topic(topic);
       if (created || created.is(kafka::ErrorCode::topic_already_exists)) return true;
@@ -95,6 +96,10 @@ class Operator {
       // The latter: the controller has lost its session just then, and a person tries again.
       if (kafka::is_retriable(created.error().code) ||
           created.is(kafka::ErrorCode::stale_broker_epoch))
+        return false;
+      // The controller may know of the last broker later than the broker that listed it.
+      if (created.is(kafka::ErrorCode::invalid_replication_factor) &&
+          topic.replication <= plan_.brokers && !std::exchange(has_waited, true))
         return false;
       progress_.refused = format("create topic {}: {}", topic.name, progress_.trouble);
       return true;

@@ -197,9 +197,33 @@ class DeadEnds : PlatformAtEnd {
       const auto closed =
           Reason::by(*excuse->entry, format("{} accepts no writes: {}", partition, excuse->why));
       of_refused_rows(partition, closed);
+      of_sinks_without_coordinator(partition, closed);
       of_captures(topic_of(partition), closed);
       closed_.try_emplace(topic_of(partition), closed);
       block(closed);
+    }
+  }
+
+  // A group cannot finish a rebalance while its offsets partition accepts no writes.
+  void of_sinks_without_coordinator(const std::string& partition, const Reason& reason) {
+    const auto is_blocked = [&](const std::string& topic) {
+      return std::ranges::any_of(plan.sinks, [&](const CopyingSink& sink) {
+        return sink.tables.contains(topic) &&
+               view.coordinates(partition, "connect-" + sink.connector);
+      });
+    };
+    for (const auto& [read, line] : view.sinks_behind(plan.folded_topics)) {
+      if (is_blocked(topic_of(read))) explain_partition(pending_sink, read, reason);
+    }
+    for (const auto& table : rows) {
+      std::int64_t count = 0;
+      const auto is_in_kafka = [&table](const std::string& key) {
+        return !table->source().at(key).places.empty();
+      };
+      if (is_blocked(table->topic()) &&
+          std::ranges::all_of(table->missing(std::numeric_limits<std::size_t>::max(), count),
+                              is_in_kafka))
+        explain(*table, reason);
     }
   }
 
