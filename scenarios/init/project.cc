@@ -104,7 +104,23 @@ bool runs(const Deployment& deployment, Role role, std::string_view resource) {
 
 Project::Project(const std::string& folder, Draft& draft) {
   std::vector<std::string> terraform;
-  for (const auto& name : candidate_files(folder, draft, terraform)) read(folder, name, draft);
+  constexpr std::uintmax_t most_mib = 128;
+  std::uintmax_t bytes_left = most_mib << 20;
+  std::vector<std::string> unread;
+  for (const auto& name : candidate_files(folder, draft, terraform)) {
+    std::error_code error;
+    const auto size = fs::file_size(fs::path(folder) / name, error);
+    if (!error && size > bytes_left) {
+      unread.push_back(name);
+      continue;
+    }
+    bytes_left -= error ? 0 : size;
+    read(folder, name, draft);
+  }
+  if (!unread.empty())
+    draft.skipped(
+        format("{}{}: init reads at most {} MiB; run it in a smaller folder", unread.front(),
+               unread.size() > 1 ? format(" and {} more", unread.size() - 1) : "", most_mib));
   std::ranges::sort(terraform);
   for (const auto& name : terraform) {
     Problems ignored("");
