@@ -22,6 +22,7 @@ logquake_library(kafka_scenarios
     validate/validate_tables.cc
     validate/validate_topics.cc
     hazards/connector_hazards.cc
+    hazards/deletion_hazards.cc
     hazards/group_hazards.cc
     hazards/kraft_hazards.cc
     hazards/replica_hazards.cc

@@ -115,6 +115,7 @@ std::vector<CheckerFactory> hazard_watches(const ClusterSettings& cluster) {
   if (cluster.brokers == 0) return {};
   std::vector watches{hazards::of_groups(), hazards::of_replicas(),
                       cluster.release.features.kraft ? hazards::of_kraft() : forgotten_history()};
+  if (!cluster.release.features.kraft) watches.push_back(hazards::of_deletions());
   if (cluster.connect_workers > 0)
     watches.push_back(hazards::of_connectors(!cluster.release.is_kafka_4()));
   return watches;

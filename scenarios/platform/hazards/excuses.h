@@ -28,6 +28,14 @@ inline constexpr Excuse stray_replica{
     .when = "a broker kept a replica through a reassignment and the deletion of its topic",
     .covers = "that partition of a new topic with the same name",
     .harms = {report::Harm::divergence, report::Harm::outage}};
+inline constexpr Excuse stuck_deletion{
+    .name = "hazard.deletion-during-reassignment",
+    .clause = "K-CTL-17",
+    .allowed_by = "topic deletion during a reassignment",
+    .when =
+        "a topic's deletion waits for a reassignment, whose leader restarted and got no new epoch",
+    .covers = "the replicas and readers of that topic",
+    .harms = {report::Harm::outage}};
 inline constexpr Excuse flipped_offset{
     .name = "hazard.flipped-offset",
     .clause = "K-INV-17",
@@ -79,10 +87,10 @@ inline constexpr Excuse short_fencing_timeout{
     .covers = "the rows that the failed tasks have not delivered",
     .harms = {report::Harm::outage}};
 
-inline constexpr std::array of_hazards{&unseen_growth,           &offset_of_deleted_topic,
-                                       &stray_replica,           &flipped_offset,
-                                       &flipped_epoch,           &dropped_write,
-                                       &epoch_of_dead_candidate, &replaced_registration,
-                                       &altered_before_snapshot, &short_fencing_timeout};
+inline constexpr std::array of_hazards{
+    &unseen_growth,           &offset_of_deleted_topic, &stray_replica,
+    &stuck_deletion,          &flipped_offset,          &flipped_epoch,
+    &dropped_write,           &epoch_of_dead_candidate, &replaced_registration,
+    &altered_before_snapshot, &short_fencing_timeout};
 
 }  // namespace logquake::scenario::excuses

@@ -9,6 +9,7 @@ namespace logquake::scenario::hazards {
 
 CheckerFactory of_groups();
 CheckerFactory of_replicas();
+CheckerFactory of_deletions();
 CheckerFactory of_kraft();
 /// `has_short_fencing_timeout`: the release has KAFKA-16047.
 CheckerFactory of_connectors(bool has_short_fencing_timeout);
