@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "reports/plain_text.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::report {
@@ -73,6 +74,7 @@ std::vector<HarmTotal> outcome_of(const RunReport& report) {
     // The ledger counts neither failed sends nor a program's crashes, which have units of their own.
     if (anomaly.unit.empty() && std::ranges::count(in_ledger, *anomaly.harm) > 0) continue;
     const auto unit = !anomaly.unit.empty()           ? anomaly.unit
+                      : !anomaly.item.empty()         ? anomaly.item
                       : anomaly.checker == "liveness" ? "stall"
                                                       : anomaly.checker + " finding";
     add(*anomaly.harm, unit, anomaly.count, anomaly.allowed_by, anomaly.is_program_bug());
@@ -134,8 +136,13 @@ std::string blame_text(const HarmTotal& total) {
 std::string passed_text(const std::vector<HarmTotal>& outcome, std::int64_t runs) {
   if (outcome.empty()) return "PASSED";
   const auto& first = outcome.front();
-  auto text = format("PASSED, with {}: {}. --forbid {} fails on it.", blame_text(first),
-                     amount_text(first, runs), name_of(first.harm));
+  const auto title = title_of(first.harm);
+  const bool is_allowed = first.by_program == 0;
+  auto text = format(
+      "{}{}: {}. PASSED, because {}; --forbid {} fails on it.",
+      first.harm == Harm::outage ? "OUTAGE" : upper_case(title),
+      is_allowed ? "" : blame_text(first).substr(title.size()), amount_text(first, runs),
+      is_allowed ? "this configuration allows it" : "nothing forbids it", name_of(first.harm));
   for (std::size_t at = 1; at < outcome.size(); ++at)
     text += format(" Also {}: {}.",
                    outcome[at].by_program > 0 ? blame_text(outcome[at])

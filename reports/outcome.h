@@ -50,7 +50,7 @@ std::string_view title_of(Harm harm);
 /// "data loss that this configuration allows", "data loss from a bug in your program".
 std::string blame_text(const HarmTotal& total);
 
-/// "PASSED", or "PASSED, with data loss that this configuration allows: 12 rows (acks=1).
+/// "PASSED", or "DATA LOSS: 12 rows (acks=1). PASSED, because this configuration allows it;
 /// --forbid loss fails on it." and a further sentence for each other harm.
 std::string passed_text(const std::vector<HarmTotal>& outcome, std::int64_t runs = 0);
 

@@ -60,6 +60,8 @@ struct Anomaly {
   std::vector<std::string> scopes{};
   bool is_internal = false;  // about the platform's own topics, not about the user's data
   std::string unit{};        // what `count` counts, "failed send"; empty: findings of the checker
+  /// The same for harm that the ledger may count too, which then wins: "overwritten record".
+  std::string item{};
 
   /// Whether the user's program is at fault, and not a setting.
   bool is_program_bug() const { return excuse.starts_with("program."); }

@@ -103,4 +103,4 @@ def test_shows_data_loss(page: LivePage, forbid: list[str], tmp_path: pathlib.Pa
             page.wait_for("#verdict.amber", r"(?s)so far.*data loss: 1 acknowledged record \(acks=1")
             page.save("loss")
             platform.end()
-            page.wait_for("#verdict.amber", r"Final verdict\s+PASSED, with data loss")
+            page.wait_for("#verdict.amber", r"Final verdict\s+DATA LOSS")

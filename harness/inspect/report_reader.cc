@@ -95,6 +95,7 @@ void read_lists(const Json& json, report::RunReport& report) {
     anomaly.at("scopes").get_to(read.scopes);
     anomaly.at("internal").get_to(read.is_internal);
     read.unit = anomaly.value("unit", read.unit);
+    read.item = anomaly.value("item", read.item);
   }
   json.at("pending").get_to(report.pending);
   for (const auto& flow : json.value("flows", Json::array()))

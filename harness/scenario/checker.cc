@@ -46,7 +46,8 @@ void Findings::breach(Breach breach, const Grant& grant) {
                                                       : grant.allowed_by,
                .scopes = std::move(breach.scopes),
                .is_internal = is_internal,
-               .unit = std::move(breach.unit)});
+               .unit = std::move(breach.unit),
+               .item = std::move(breach.item)});
 }
 
 void Findings::add_anomaly(report::Anomaly anomaly) {

@@ -55,6 +55,7 @@ struct Breach {
   std::int64_t count = 1;
   std::vector<sim::EventId> facts{};
   std::string unit{};  // see report::Anomaly
+  std::string item{};  // likewise
 };
 
 }  // namespace logquake::scenario

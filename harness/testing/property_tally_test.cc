@@ -39,8 +39,9 @@ TEST(PropertyTally, AddsUpTheHarmOfItsCases) {
   for (const auto& each : {lossy, lossy, case_that_is(report::Verdict::passed)}) tally.add(each);
 
   EXPECT_EQ(tally.text(),
-            "PASSED, with data loss that this configuration allows: 6 records in 2 of 3 runs "
-            "(acks=1). --forbid loss fails on it. 3 cases judged");
+            "DATA LOSS: 6 records in 2 of 3 runs "
+            "(acks=1). PASSED, because this configuration allows it; --forbid loss fails on it. 3 "
+            "cases judged");
 }
 
 }  // namespace

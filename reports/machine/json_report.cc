@@ -74,6 +74,7 @@ Json anomalies_of(const RunReport& report) {
                        {"scopes", anomaly.scopes},
                        {"internal", anomaly.is_internal}});
     if (!anomaly.unit.empty()) out.back()["unit"] = anomaly.unit;
+    if (!anomaly.item.empty()) out.back()["item"] = anomaly.item;
   }
   return out;
 }

@@ -43,7 +43,7 @@ process_crash = { node = "leader-of:orders-0" }
     EXPECT_NE(text.find(part), std::string::npos) << part << "\nin\n" << text.substr(0, 2000);
   }
 
-  const std::string allowed_ = "PASSED, with data loss that this configuration allows: ";
+  const std::string allowed_ = "DATA LOSS: ";
 };
 
 TEST_F(Headline, OfARunHasTheLossAndItsSetting) {
@@ -52,9 +52,10 @@ TEST_F(Headline, OfARunHasTheLossAndItsSetting) {
   EXPECT_EQ(answer.code, 0);
   expect_in(answer.out, allowed_);
   EXPECT_LT(answer.out.find("Data flows"), answer.out.find("Timeline"));
-  expect_in(testing::content_of("r/report.html"), "data loss that this configuration allows");
+  expect_in(testing::content_of("r/report.html"), "this configuration allows");
   const auto result = nlohmann::json::parse(testing::content_of("r/result.json"));
-  expect_in(result.at("headline"), "(acks=1). --forbid loss fails on it.");
+  expect_in(result.at("headline"),
+            "(acks=1). PASSED, because this configuration allows it; --forbid loss fails on it.");
   EXPECT_EQ(result.at("harms").at(0).at("harm"), "loss");
   EXPECT_FALSE(result.at("flows").empty());
   EXPECT_EQ(ask({"run", "./lossy.toml", "--seed", "1", "--out", "r", "--forbid", "loss"}).code, 1);
@@ -66,7 +67,7 @@ TEST_F(Headline, OfAHuntAddsUpItsRuns) {
   EXPECT_EQ(answer.code, 0);
   expect_in(answer.out, allowed_);
   for (const auto* file : {"h/summary.md", "h/junit.xml", "h/hunt.json"}) {
-    expect_in(testing::content_of(file), "data loss that this configuration allows");
+    expect_in(testing::content_of(file), "this configuration allows");
     expect_in(testing::content_of(file), "in 3 of 3 runs (acks=1)");
   }
 }

@@ -97,7 +97,7 @@ fault = [{ at = "20s", process_crash.node = "consumer-1" }, { at = "190s", resta
 )");
 
   EXPECT_PRED2(has, headline_of(run),
-               "duplicates that this configuration allows: 20 acknowledged records "
+               "DUPLICATES: 20 acknowledged records "
                "(offsets.retention.minutes)");
 }
 
