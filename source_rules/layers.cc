@@ -294,7 +294,7 @@ constexpr std::array<Door, 24> doors{{
     {"xxhash.h", "sim/base/hash.cc", false},
     {"nlohmann/",
      "reports/machine/json_report.cc reports/story/field_values.cc reports/html/page_data.cc "
-     "models/connect/data/json.cc "
+     "models/connect/data/json.cc sim/base/json_text.cc "
      "models/broker/zookeeper/zookeeper_schema.cc "
      "harness/ scenarios/",
      true},

@@ -1,11 +1,12 @@
 // advice.json and its schema.
 #include "harness/advise/advice.h"
 #include "harness/document/json_fields.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario::advice {
 
 std::string json_of(const Advice& advice) {
-  return OrderedJson::parse(json_line(advice)).dump(2) + "\n";
+  return printed_json(parsed_json<OrderedJson>(json_line(advice)), 2) + "\n";
 }
 
 std::string_view json_schema() {

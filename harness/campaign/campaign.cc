@@ -13,6 +13,7 @@
 #include "reports/run_report.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/json_text.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -213,7 +214,7 @@ std::string to_line(const Campaign& campaign) {
               {"shard", {{"index", campaign.shard.index}, {"count", campaign.shard.count}}},
               {"scenarios", scenarios}};
   if (campaign.guided) out["guided"] = true;
-  return out.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return printed_json(out);
 }
 
 Result<Campaign> parse_campaign(std::string_view line) {

@@ -9,6 +9,7 @@
 
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -189,7 +190,7 @@ std::string to_json(const ExamReport& report) {
                        {"set", answer.scenario.sets},
                        {"campaigns", campaigns}});
   }
-  return answers.dump(2) + "\n";
+  return printed_json(answers, 2) + "\n";
 }
 
 std::string to_markdown(const ExamReport& report, std::string_view machine) {

@@ -11,6 +11,7 @@
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -351,7 +352,7 @@ std::string to_json(const HuntReport& report) {
                     {"probes", probes},
                     {"scenarios", scenarios_of(report)},
                     {"coverage", coverage_of(report)}};
-  return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return printed_json(out, 2) + "\n";
 }
 
 std::string to_text(const HuntReport& report, bool names_coverage) {

@@ -13,6 +13,7 @@
 #include "harness/document/text_files.h"
 #include "harness/inspect/stored_files.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -47,7 +48,7 @@ Result<ShardResult> read_shard(const std::string& directory) {
   }
   ShardResult shard{directory, std::move(*log), std::move(*text), {}, secrets};
   const auto report = read_hunt_file(directory, "hunt.json");
-  const auto json = nlohmann::json::parse(report ? *report : std::string(), nullptr, false);
+  const auto json = json_or_discarded<nlohmann::json>(report ? *report : std::string());
   if (json.is_object() && json.contains("seconds") && json.at("seconds").is_number()) {
     const auto milliseconds = json.at("seconds").get<double>() * 1000;
     if (milliseconds >= 0 && milliseconds < 1e12) {

@@ -15,6 +15,7 @@
 #include "reports/plain_text.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -103,7 +104,7 @@ std::string as_json(const Explanation& explanation) {
   json["checkers"] = explanation.checkers;
   json["defects"] = explanation.defects;
   json["bars"] = explanation.bars;
-  return json.dump(2) + "\n";
+  return printed_json(json, 2) + "\n";
 }
 
 std::vector<Item> items_with(std::string_view word, const std::vector<Item>& items) {

@@ -23,6 +23,7 @@
 #include "harness/scenario/default_mix.h"
 #include "reports/machine/json_report.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -47,7 +48,7 @@ Result<std::string> failure_of_hunt(const std::string& folder) {
   const auto path = folder + "/hunt.json";
   const auto text = read_hunt_file(folder, "hunt.json");
   if (!text) return text.error();
-  const auto report = Json::parse(*text, nullptr, false);
+  const auto report = json_or_discarded<Json>(*text);
   if (!report.is_object() || !report.contains("failures"))
     return Error{ErrorCode::corrupt, format("{}: expected a hunt's report", path)};
   for (const auto& failure : report["failures"]) {

@@ -20,6 +20,7 @@
 #include "reports/plain_text.h"
 #include "reports/text/text_report.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -60,7 +61,7 @@ std::string verdict_text(const report::RunReport& report, const Catalog& catalog
 std::string control_address(const std::string& at) {
   const auto path = at.empty() ? std::string(serving) : at;
   Problems ignored(path);
-  auto ready = nlohmann::json::parse(read_text_file(path, ignored).value_or(""), nullptr, false);
+  auto ready = json_or_discarded<nlohmann::json>(read_text_file(path, ignored).value_or(""));
   if (ready.is_object() && ready["control"].is_string()) return ready["control"].get<std::string>();
   return at.empty() ? format("127.0.0.1:{}", usual_control_port) : at;
 }

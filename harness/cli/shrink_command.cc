@@ -18,6 +18,7 @@
 #include "harness/shrink/shrink.h"
 #include "harness/shrink/shrunk_story.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -72,7 +73,7 @@ std::string to_json(const Shrunk& shrunk, const std::string& directory) {
                            {"cpu_seconds", static_cast<double>(shrunk.cpu / 1ms) / 1000},
                            {"seconds", static_cast<double>(shrunk.wall / 1ms) / 1000},
                            {"taken", shrunk.taken}};
-  return out.dump(2, ' ', false, OrderedJson::error_handler_t::replace) + "\n";
+  return printed_json(out, 2) + "\n";
 }
 
 ShrinkRequest request_for(const Arguments& arguments, const Scenario& scenario) {

@@ -16,6 +16,7 @@
 #include "harness/document/whole_json.h"
 #include "reports/run_report.h"
 #include "sim/base/describe.h"
+#include "sim/base/json_text.h"
 #include "sim/base/time.h"
 
 namespace logquake::scenario {
@@ -105,7 +106,7 @@ class JsonReader {
  private:
   static void read(const OrderedJson& json, report::Harm& value) {
     const auto harm = report::harm_named(json.get<std::string>());
-    if (!harm) throw std::out_of_range("harm: " + json.dump() + " is not a known value");
+    if (!harm) throw std::out_of_range("harm: " + printed_json(json) + " is not a known value");
     value = *harm;
   }
 
@@ -154,7 +155,7 @@ std::string json_line(T value) {
   OrderedJson out;
   JsonWriter writer(out);
   value.io(writer);
-  return out.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
+  return printed_json(out);
 }
 
 /// Throws std::exception where the line is none of a T.

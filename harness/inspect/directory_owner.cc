@@ -4,6 +4,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <sstream>
 #include <vector>
 
 #include "harness/document/document.h"
@@ -12,6 +13,7 @@
 #include "harness/inspect/directory_claim.h"
 #include "harness/inspect/stored_journal.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -33,7 +35,9 @@ std::string first_line_in(const fs::path& file) {
 
 nlohmann::json json_in(const fs::path& file) {
   if (!is_plain_file(file)) return {};
-  return nlohmann::json::parse(std::ifstream(file), nullptr, false);
+  std::ostringstream text;
+  text << std::ifstream(file).rdbuf();
+  return json_or_discarded<nlohmann::json>(text.view());
 }
 
 bool is_stamped(const nlohmann::json& json) {
@@ -66,7 +70,7 @@ std::set<std::string> own_names_in(const fs::path& directory) {
                                     title.find(" breaks ") != std::string::npos))
       names.insert("story.md");
   } else if (is_stamped(
-                 nlohmann::json::parse(first_line_in(directory / "hunt.jsonl"), nullptr, false))) {
+                 json_or_discarded<nlohmann::json>(first_line_in(directory / "hunt.jsonl")))) {
     for (const std::string name :
          {"hunt.jsonl", "timings.jsonl", "hunt.json", "hunt.html", "junit.xml", "summary.md"})
       names.insert({name, name + ".new"});
@@ -77,8 +81,8 @@ std::set<std::string> own_names_in(const fs::path& directory) {
     int number = 1;
     while (add_scenario_files(directory, format("example-{}.toml", number), names)) ++number;
     return names;
-  } else if (is_stamped(nlohmann::json::parse(first_line_in(directory / advice_runs_file), nullptr,
-                                              false))) {
+  } else if (is_stamped(
+                 json_or_discarded<nlohmann::json>(first_line_in(directory / advice_runs_file)))) {
     return {std::string(advice_runs_file)};
   } else if (first_line_in(directory / journal).starts_with("logquake journal")) {
     names = {journal, "verdict.json", std::string(program_journal_file)};

@@ -11,6 +11,7 @@
 #include "harness/document/table_reader.h"
 #include "harness/scenario/kit_choice.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -303,7 +304,8 @@ void settle_names(OrderedJson& views, Problems& problems) {
   };
   const auto settle = [&problems](OrderedJson& column, const OrderedJson& columns) {
     const auto at = std::find(columns.begin(), columns.end(), column);
-    if (at == columns.end()) problems.add({}, format("no view has a column {}", column.dump()));
+    if (at == columns.end())
+      problems.add({}, format("no view has a column {}", printed_json(column)));
     column = at - columns.begin();
   };
   for (auto& view : views) {
@@ -337,7 +339,7 @@ Result<report::PageViews> read_views(std::string_view toml) {
     settle_names(all, problems);
   }
   if (!problems.empty()) return Error{ErrorCode::invalid_argument, problems.to_text()};
-  views.json = all.dump();
+  views.json = printed_json(all);
   return views;
 }
 

@@ -8,6 +8,7 @@
 #include "harness/document/whole_json.h"
 #include "reports/machine/schema.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -159,7 +160,7 @@ void add_field(std::string_view name, const nlohmann::ordered_json& value, std::
   } else if (value.is_null()) {
     line += '-';
   } else {
-    line += value.is_string() ? value.get<std::string>() : value.dump();
+    line += value.is_string() ? value.get<std::string>() : printed_json(value);
   }
 }
 
@@ -173,7 +174,7 @@ std::string line_of(const nlohmann::ordered_json& fields) {
 /// Nothing for an event of the kernel.
 std::optional<sim::RecordedFact> read_fact(std::string_view line) {
   // Ordered, so that the fields come back in the order of their description.
-  const auto json = nlohmann::ordered_json::parse(line);
+  const auto json = parsed_json<nlohmann::ordered_json>(line);
   if (json.contains("event")) return std::nullopt;
   for (const auto* key : {"id", "cause", "at_ns"}) expect_whole_numbers(json.at(key));
   sim::RecordedFact fact;
@@ -186,13 +187,13 @@ std::optional<sim::RecordedFact> read_fact(std::string_view line) {
   fact.sentence = json.at("sentence").get<std::string>();
   fact.subject = json.value("subject", std::string());
   fact.state = json.value("state", std::string());
-  fact.fields_json = json.at("fields").dump();
+  fact.fields_json = printed_json(json.at("fields"));
   fact.fields_line = line_of(json.at("fields"));
   return fact;
 }
 
 sim::RecordedMessage read_message(std::string_view line) {
-  const auto json = Json::parse(line);
+  const auto json = parsed_json<Json>(line);
   for (const auto* key : {"id", "sent_ns", "at_ns", "connection"})
     expect_whole_numbers(json.at(key));
   return {.id = sim::EventId(json.at("id").get<std::int64_t>()),

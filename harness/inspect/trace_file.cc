@@ -13,6 +13,7 @@
 #include "reports/plain_text.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -94,7 +95,7 @@ void end_trace_of_dead_run(const std::string& path) {
 void count_trace_of_dead_run(const std::string& path, report::RunReport& report) {
   LinesFromTheEnd lines(path);
   auto line = lines.next();
-  const auto last = nlohmann::json::parse(line.value_or(""), nullptr, false);
+  const auto last = json_or_discarded<nlohmann::json>(line.value_or(""));
   if (!last.is_object()) return;
   report.events = last.value("id", std::int64_t{0});
   report.simulated = Duration(last.value("at_ns", std::int64_t{0}));

@@ -3,6 +3,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "sim/base/json_text.h"
+
 namespace logquake::scenario {
 namespace {
 
@@ -20,7 +22,7 @@ std::string spelt(std::string_view value) {
 }  // namespace
 
 Phrasebook::Phrasebook(std::string_view json) {
-  const auto phrases = nlohmann::ordered_json::parse(json);
+  const auto phrases = parsed_json<nlohmann::ordered_json>(json);
   for (const auto& [pattern, translation] : phrases.items())
     phrases_.push_back({pieces_of(pattern), pieces_of(translation.get<std::string>())});
 }

@@ -9,6 +9,7 @@
 #include "harness/serve/port_wishes.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -54,7 +55,7 @@ std::string Addresses::json() const {
     machine = {{"protocol", door.protocol}, {"host", host}, {"port", port}};
     for (const auto& [name, value] : door.details) machine[name] = value;
   }
-  return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+  return printed_json(all) + "\n";
 }
 
 std::string Addresses::environment() const {

@@ -11,6 +11,7 @@
 #include "sim/base/ascii.h"
 #include "sim/base/display_width.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -241,8 +242,8 @@ std::string Control::state_json() const {
                               {"fault", told.is_fault}});
   }
   verdict_.request();
-  state["verdict"] = Json::parse(verdict_.json());
-  return state.dump(-1, ' ', false, Json::error_handler_t::replace);
+  state["verdict"] = parsed_json<Json>(verdict_.json());
+  return printed_json(state);
 }
 
 }  // namespace logquake::scenario

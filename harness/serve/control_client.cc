@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -45,7 +46,7 @@ Result<ControlReply> call_control(const std::string& address, const std::string&
   if (!trouble) boost::beast::http::read(socket, buffer, response, trouble);
   if (trouble)
     return Error{ErrorCode::corrupt, format("no answer from {}: {}", where, trouble.message())};
-  auto body = nlohmann::json::parse(response.get().body(), nullptr, false);
+  auto body = json_or_discarded<nlohmann::json>(response.get().body());
   if (!body.is_object() || !body["code"].is_number_integer() || !body["said"].is_string())
     return Error{ErrorCode::corrupt, format("the server at {} is not `logquake serve`", where)};
   return ControlReply{body["code"].get<int>(), body["said"].get<std::string>()};

@@ -11,6 +11,7 @@
 #include "harness/serve/endpoint/site_check.h"
 #include "harness/serve/live_page.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 
@@ -100,8 +101,7 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
 
   void reply(unsigned status, const ControlReply& said) {
     const nlohmann::ordered_json body{{"code", said.code}, {"said", said.said}};
-    answer(status, "application/json",
-           body.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n");
+    answer(status, "application/json", printed_json(body) + "\n");
   }
 
   void answer(unsigned status, std::string_view type, std::string_view body) {

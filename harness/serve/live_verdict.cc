@@ -12,6 +12,7 @@
 #include "reports/outcome.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -39,7 +40,7 @@ std::string verdict_as_json(std::string_view name, const std::string& headline,
   const Json verdict{
       {"name", name},         {"final", is_final},  {"milliseconds", run.simulated / 1ms},
       {"headline", headline}, {"details", details}, {"flows", flows}};
-  return verdict.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return printed_json(verdict);
 }
 
 /// Only for a forked copy: asking for the flows changes the ledger, and reads every log.

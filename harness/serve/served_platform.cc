@@ -13,6 +13,7 @@
 
 #include "harness/serve/control_client.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -22,7 +23,7 @@ nlohmann::json read_object(std::FILE* file, int until) {
   std::string text;
   for (int c = std::fgetc(file); c != EOF && c != until; c = std::fgetc(file))
     text += static_cast<char>(c);
-  auto json = nlohmann::json::parse(text, nullptr, false);
+  auto json = json_or_discarded<nlohmann::json>(text);
   return json.is_object() ? json : nlohmann::json::object();
 }
 

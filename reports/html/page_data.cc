@@ -17,6 +17,7 @@
 #include "reports/story/ways.h"
 #include "sim/base/base64.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::report {
 namespace {
@@ -76,8 +77,7 @@ class Packer {
     pack_fields();
     pack_ways();
     pack_messages();
-    const auto header =
-        header_json().dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    const auto header = printed_json(header_json());
     std::string bytes;
     for (std::size_t at = 0; at < 4; ++at)
       bytes += static_cast<char>(header.size() >> (8 * at) & 0xff);
@@ -284,7 +284,7 @@ class Packer {
             {"texts", texts_.all()},
             {"kinds", kinds_json()},
             {"templates", templates_json()},
-            {"views", Json::parse(views_.json)},
+            {"views", parsed_json<Json>(views_.json)},
             {"threads", threads_json()},
             {"faults", faults_json()},
             {"promises", promises_json()},
@@ -320,7 +320,8 @@ class Packer {
 
   Json lesson_json() const {
     if (head_.lesson == nullptr) return nullptr;
-    return Json::parse(json_of(*head_.lesson, [this](sim::EventId fact) { return row_of(fact); }));
+    return parsed_json<Json>(
+        json_of(*head_.lesson, [this](sim::EventId fact) { return row_of(fact); }));
   }
 
   Json thinned_json() const {

@@ -8,6 +8,7 @@
 #include "sim/base/ascii.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::report {
 namespace {
@@ -174,7 +175,7 @@ std::string json_report(const RunReport& report) {
     change["other_scenario"] = then->has_other_scenario;
     change["message"] = change_text(report);
   }
-  return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return printed_json(out, 2) + "\n";
 }
 
 std::string trace_line(const sim::RecordedFact& fact) {

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 
 namespace logquake::report {
 namespace {
@@ -66,7 +67,7 @@ std::optional<std::string> without_plain_escapes(std::string_view text) {
 std::string FieldValue::text() const {
   const auto inside = json.substr(1, json.size() - 2);
   if (auto plain = without_plain_escapes(inside)) return *plain;
-  const auto parsed = nlohmann::json::parse(json, nullptr, false);
+  const auto parsed = json_or_discarded<nlohmann::json>(json);
   return parsed.is_string() ? parsed.get<std::string>() : std::string(inside);
 }
 

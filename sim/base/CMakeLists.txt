@@ -6,6 +6,7 @@ add_library(logquake_base
   display_width.cc
   crc.cc
   hash.cc
+  json_text.cc
   properties_text.cc
   ratio.cc
   regex.cc
@@ -18,11 +19,15 @@ add_library(logquake_base
   text.cc
   time.cc
   timestamp_text.cc)
+if(NOT LOGQUAKE_OPTIMISE_ALL)
+  set_source_files_properties(json_text.cc
+    PROPERTIES COMPILE_OPTIONS $<IF:$<CONFIG:Debug>,-O0,-O1> SKIP_PRECOMPILE_HEADERS ON)
+endif()
 add_library(logquake::base ALIAS logquake_base)
 set_target_properties(logquake_base PROPERTIES EXPORT_NAME base)
 logquake_public_headers(logquake_base)
 target_link_libraries(logquake_base PUBLIC fmt::fmt
-  PRIVATE logquake_external::pcre2 logquake_external::xxhash ZLIB::ZLIB logquake::warnings)
+  PRIVATE logquake_external::pcre2 logquake_external::xxhash nlohmann_json::nlohmann_json ZLIB::ZLIB logquake::warnings)
 
 logquake_test(base
   SOURCES

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/format.h"
+#include "sim/base/json_text.h"
 #include "sim/base/text.h"
 
 namespace logquake::kafka::znode {
@@ -15,7 +16,7 @@ using Json = nlohmann::ordered_json;
 // An ordered object finds a key by linear search, and a topic has one key per partition.
 using ParsedJson = nlohmann::json;
 
-ParsedJson parse(std::string_view text) { return ParsedJson::parse(text, nullptr, false); }
+ParsedJson parse(std::string_view text) { return json_or_discarded<ParsedJson>(text); }
 
 std::optional<std::int64_t> integer(const ParsedJson& json, const char* name) {
   const auto found = json.is_object() ? json.find(name) : json.end();
@@ -151,7 +152,7 @@ std::string write_broker(const BrokerEndpoint& endpoint, WallTime now) {
   json["host"] = endpoint.host;
   json["version"] = 5;
   json["timestamp"] = millis(now);
-  return json.dump();
+  return printed_json(json);
 }
 
 std::optional<BrokerEndpoint> read_broker(std::string_view text) {
@@ -169,7 +170,7 @@ std::string write_controller(BrokerId id, WallTime now) {
   json["brokerid"] = id.value();
   json["timestamp"] = millis(now);
   json["kraftControllerEpoch"] = -1;
-  return json.dump();
+  return printed_json(json);
 }
 
 std::optional<BrokerId> read_controller(std::string_view text) {
@@ -190,7 +191,7 @@ std::string write_topic(const TopicAssignment& assignment) {
   json["topic_id"] = base64_of(assignment.topic_id);
   json["adding_replicas"] = lists_of(assignment.adding);
   json["version"] = 3;
-  return json.dump();
+  return printed_json(json);
 }
 
 std::optional<TopicAssignment> read_topic(std::string_view text) {
@@ -239,7 +240,7 @@ std::string write_isr_change(const std::vector<TopicPartition>& partitions) {
   for (const auto& changed : partitions) {
     json["partitions"].push_back(Json{{"topic", changed.topic}, {"partition", changed.partition}});
   }
-  return json.dump();
+  return printed_json(json);
 }
 
 std::vector<TopicPartition> read_isr_change(std::string_view text) {
@@ -256,7 +257,7 @@ std::vector<TopicPartition> read_isr_change(std::string_view text) {
 }
 
 std::string write_directory_failure(BrokerId broker) {
-  return Json{{"version", 1}, {"broker", broker.value()}, {"event", 1}}.dump();
+  return printed_json(Json{{"version", 1}, {"broker", broker.value()}, {"event", 1}});
 }
 
 std::optional<BrokerId> read_directory_failure(std::string_view text) {
@@ -269,7 +270,7 @@ std::string write_config(const std::map<std::string, std::string>& config) {
   json["version"] = 1;
   json["config"] = Json::object();
   for (const auto& [name, value] : config) json["config"][name] = value;
-  return json.dump();
+  return printed_json(json);
 }
 
 std::optional<std::map<std::string, std::string>> read_config(std::string_view text) {
@@ -288,7 +289,7 @@ std::string write_config_change(std::string_view entity_path) {
   Json json;
   json["version"] = 2;
   json["entity_path"] = entity_path;
-  return json.dump();
+  return printed_json(json);
 }
 
 std::optional<std::string> read_config_change(std::string_view text) {
@@ -299,7 +300,7 @@ std::string write_cluster_id(std::string_view id) {
   Json json;
   json["version"] = "1";
   json["id"] = id;
-  return json.dump();
+  return printed_json(json);
 }
 
 std::optional<std::string> read_cluster_id(std::string_view text) {
@@ -312,7 +313,7 @@ std::string write_producer_ids(const ProducerIdBlock& block) {
   json["broker"] = block.broker.value();
   json["block_start"] = format("{}", block.first);
   json["block_end"] = format("{}", block.last);
-  return json.dump();
+  return printed_json(json);
 }
 
 std::optional<ProducerIdBlock> read_producer_ids(std::string_view text) {
