@@ -9,4 +9,5 @@
 #include "models/client/facts.h"
 #include "models/cluster.h"
 #include "models/connect/facts.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "sim/trace/kernel_facts.h"

@@ -7,6 +7,7 @@ logquake_library(scenario_common
     key_choices.cc
     nodes.cc
     outcome.cc
+    plan/leads_to.cc
     rhythm.cc
     settings_text.cc
   PUBLIC logquake::engine logquake::cluster)

@@ -10,19 +10,19 @@
 #include "harness/document/table_reader.h"
 #include "harness/scenario/checker.h"
 #include "harness/scenario/choice.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
-template <class Plan, class Draft>
 struct CheckerRow {
   std::string_view name;   // as in `checker = "..."`, and the factory's
   std::string_view about;  // the rules that it checks, and the invariant in one sentence
   /// Whether it runs without an [[expect]], and how it is made then; both null if it never does.
-  bool (*applies)(const Plan&) = nullptr;
-  CheckerFactory (*make)(const Plan&) = nullptr;
+  bool (*applies)(const KafkaPlan&) = nullptr;
+  CheckerFactory (*make)(const KafkaPlan&) = nullptr;
   /// The other keys of its [[expect]], and their reader. Without a reader `make` is used.
   std::vector<KeyChoice> (*keys)() = nullptr;
-  CheckerFactory (*read)(TableReader& parameters, const Draft& plan) = nullptr;
+  CheckerFactory (*read)(TableReader& parameters, KafkaPlan& plan) = nullptr;
 };
 
 /// Adapts a factory without parameters to CheckerRow::make or CheckerRow::read.
@@ -31,18 +31,19 @@ CheckerFactory without_arguments(Ignored&...) {
   return factory();
 }
 
-template <class Plan, class Draft>
 struct CheckerTable {
-  std::span<const CheckerRow<Plan, Draft>> rows;  // findings are reported in this order
+  std::span<const CheckerRow> rows;  // findings are reported in this order
 
-  void list(std::vector<Choice>& choices) const {
+  std::vector<Choice> list() const {
+    std::vector<Choice> choices;
     for (const auto& row : rows) {
       choices.push_back({std::string(row.name), std::string(row.about),
                          row.keys == nullptr ? std::vector<KeyChoice>{} : row.keys()});
     }
+    return choices;
   }
 
-  void add_defaults(const Plan& plan, std::vector<CheckerFactory>& factories) const {
+  void add_defaults(const KafkaPlan& plan, std::vector<CheckerFactory>& factories) const {
     for (const auto& row : rows) {
       if (row.applies != nullptr && row.applies(plan)) factories.push_back(row.make(plan));
     }
@@ -50,7 +51,7 @@ struct CheckerTable {
 
   /// Nothing where the table has no such checker, or the plan nothing for it to check.
   std::optional<CheckerFactory> read(std::string_view name, TableReader& parameters,
-                                     const Draft& plan) const {
+                                     KafkaPlan& plan) const {
     for (const auto& row : rows) {
       if (row.name != name) continue;
       if (row.read != nullptr) return row.read(parameters, plan);

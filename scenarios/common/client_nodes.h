@@ -20,8 +20,7 @@ std::int64_t sum_done(const Loads& loads);
 
 class ClientNodes {
  public:
-  template <class Plan, class Draft>
-  ClientNodes(const WorkloadSpec<Plan, Draft>& type, const Plan& plan)
+  ClientNodes(const WorkloadType& type, const KafkaPlan& plan)
       : prefix_(type.client), unit_(type.counts), programs_(type.clients(plan)) {}
 
   /// Adds the nodes "producer-1", "producer-2" ...

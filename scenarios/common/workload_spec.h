@@ -9,6 +9,7 @@
 #include "harness/document/table_reader.h"
 #include "harness/scenario/choice.h"
 #include "scenarios/common/database_users.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/common/progress.h"
 
 namespace logquake::scenario {
@@ -16,8 +17,7 @@ namespace logquake::scenario {
 /// Makes the program of one client, which tells how far it has come.
 using LoadClient = std::function<sim::Program(std::shared_ptr<Progress>)>;
 
-template <class Plan, class Draft>
-struct WorkloadSpec {
+struct WorkloadType {
   std::string name;   // as `type = "..."` has it: "produce"
   std::string about;  // one sentence
   std::vector<KeyChoice> keys;
@@ -27,9 +27,11 @@ struct WorkloadSpec {
   bool is_awaited = true;
   bool needs_cluster = true;
   /// Adds a [[workload]] to the plan.
-  void (*read)(TableReader& parameters, Draft& plan, DatabaseUsers& users);
+  void (*read)(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users);
   /// Everybody whom the plan has of this type, in order. The plan must outlive them.
-  std::vector<LoadClient> (*clients)(const Plan& plan);
+  std::vector<LoadClient> (*clients)(const KafkaPlan& plan);
+
+  Choice choice() const { return {name, about, keys}; }
 };
 
 }  // namespace logquake::scenario

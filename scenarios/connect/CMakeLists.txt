@@ -13,7 +13,6 @@ logquake_library(connect_system
     checkers/table_is_fold.cc
     checkers/tasks_resume.cc
     checkers/tasks_run_once.cc
-    connect_subsystem.cc
     ledger/capture_flow.cc
     ledger/connectors.cc
     ledger/copy_flow.cc
@@ -28,6 +27,7 @@ logquake_library(connect_system
     plan/row_route.cc
     plan/row_route_reader.cc
     plan/unstated_routes.cc
+    system.cc
     validate/topic_forecast.cc
     views/captured_changes.cc
     views/carried_value.cc

@@ -8,12 +8,12 @@ logquake_library(database_system
     checkers/row_versions.cc
     checkers/tables_equal_log.cc
     checkers/transactions_survive.cc
-    database_subsystem.cc
     ledger/databases.cc
     ledger/replica_flows.cc
     plan/database_reader.cc
     plan/database_trial.cc
     plan/replica_reader.cc
+    system.cc
     validate/load_rehearsal.cc
     views/logged_changes.cc
     views/replica_lag.cc

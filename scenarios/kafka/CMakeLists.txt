@@ -27,7 +27,6 @@ logquake_library(kafka_system
     checkers/sends_end.cc
     checkers/sequences_go_on.cc
     checkers/zookeeper_promises.cc
-    kafka_subsystem.cc
     ledger/partition_owners.cc
     ledger/partition_records.cc
     ledger/processing_order.cc
@@ -42,6 +41,7 @@ logquake_library(kafka_system
     plan/broker_reader.cc
     plan/client_settings.cc
     plan/cluster_reader.cc
+    system.cc
     validate/cluster_rehearsal.cc
     views/clean_history.cc
     views/client_troubles.cc

@@ -2,18 +2,15 @@
 logquake_library(kafka_scenarios
   SOURCES
     attacks.cc
-    fact_kinds.cc
-    kafka_checkers.cc
-    kafka_keys.cc
     kafka_kit.cc
-    kafka_setup.cc
-    kafka_workloads.cc
     ledger/client_outages.cc
     ledger/leads_to_flow.cc
     ledger/leads_to_items.cc
     ledger/ledger.cc
-    plan/leads_to.cc
+    platform_kit.cc
+    platform_setup.cc
     swarm_targets.cc
+    system.cc
     validate/kafka_rehearsal.cc
     validate/validate_commands.cc
     validate/validate_connectors.cc
@@ -33,6 +30,7 @@ logquake_library(kafka_scenarios
     world/dead_ends.cc
     world/idle_load.cc
     world/kafka_world.cc
+    world/platform_world.cc
   PUBLIC logquake::connect_system logquake::program_traffic
   PRIVATE logquake::config logquake::interpreters logquake::remedies logquake::zookeeper_scenarios)
 logquake_embed(logquake_kafka_scenarios threads.toml kafka_threads_toml)
@@ -40,10 +38,7 @@ logquake_embed(logquake_kafka_scenarios views.toml kafka_views_toml)
 
 logquake_library(services_kit
   SOURCES
-    services_keys.cc
     services_kit.cc
-    services_setup.cc
-    world/services_world.cc
   PUBLIC logquake::kafka_scenarios logquake::queue_system logquake::services_system logquake::streams_system
   PRIVATE logquake::program_traffic logquake::user_programs)
 

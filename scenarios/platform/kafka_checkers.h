@@ -9,7 +9,7 @@
 #include "harness/document/table_reader.h"
 #include "harness/scenario/checker.h"
 #include "harness/scenario/choice.h"
-#include "scenarios/platform/plan/kafka_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 

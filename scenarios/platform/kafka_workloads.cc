@@ -39,9 +39,9 @@ std::vector<Choice> kafka_workloads() {
   return choices;
 }
 
-WorkloadType sql_load() { return on_whole_plan<sql_workload_spec>(); }
-WorkloadType produce_load() { return on_whole_plan<produce_workload_spec>(); }
-WorkloadType consume_load() { return on_whole_plan<consume_workload_spec>(); }
-WorkloadType command_load() { return on_whole_plan<command_workload_spec>(); }
+WorkloadType sql_load() { return on_whole_plan<sql_load>(); }
+WorkloadType produce_load() { return on_whole_plan<produce_load>(); }
+WorkloadType consume_load() { return on_whole_plan<consume_load>(); }
+WorkloadType command_load() { return on_whole_plan<command_load>(); }
 
 }  // namespace logquake::scenario

@@ -12,13 +12,13 @@
 
 #include "scenarios/platform/kafka_setup.h"
 #include "scenarios/platform/services_keys.h"
-#include "scenarios/platform/world/services_world.h"
-#include "scenarios/program_traffic/program_traffic.h"
+#include "scenarios/platform/world/platform_world.h"
+#include "scenarios/program_traffic/system.h"
 #include "scenarios/queue/queue_subsystem.h"
 #include "scenarios/services/services_subsystem.h"
 #include "scenarios/streams/streams_subsystem.h"
 #include "scenarios/user_programs/plan/program_reader.h"
-#include "scenarios/user_programs/programs_subsystem.h"
+#include "scenarios/user_programs/system.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

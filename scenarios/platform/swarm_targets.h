@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/scenario/kit.h"
-#include "scenarios/platform/plan/kafka_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 

@@ -9,7 +9,7 @@ logquake_library(program_traffic
     checkers/zombie_writes.cc
     ledger/program_records.cc
     program_attacks.cc
-    program_traffic.cc
+    system.cc
     views/activity.cc
     views/consumer_lag.cc
     views/processes.cc
@@ -17,7 +17,7 @@ logquake_library(program_traffic
     wire/sql_observer.cc
     world/catch_up.cc
     world/traffic_world.cc
-  PUBLIC logquake::database_system logquake::kafka_system)
+  PUBLIC logquake::database_system logquake::kafka_system logquake::user_programs)
 
 logquake_test(systems
   SOURCES

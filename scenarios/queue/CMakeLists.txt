@@ -5,6 +5,7 @@ logquake_library(queue_system
     checkers/queue_against_log.cc
     ledger/queue_flows.cc
     queue_subsystem.cc
+    system.cc
     workloads/queue_clients.cc
     world/queue_world.cc
   PUBLIC logquake::kafka_system logquake::queue)

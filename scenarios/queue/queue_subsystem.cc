@@ -35,9 +35,9 @@ std::map<std::string, std::string> texts_by_name(TableReader& table, std::string
   return texts;
 }
 
-class QueueFamily : public Family {
+class QueuePart : public Part {
  public:
-  explicit QueueFamily(TableReader& root) {
+  explicit QueuePart(TableReader& root) {
     auto& cluster = plan_.cluster;
     std::int64_t nodes = root.has("queue") || root.has("exchange") ? 1 : 0;
     if (auto table = root.table("rabbitmq")) {
@@ -203,8 +203,6 @@ class QueueFamily : public Family {
 
 }  // namespace
 
-std::unique_ptr<Family> queue_family(TableReader& root) {
-  return std::make_unique<QueueFamily>(root);
-}
+std::unique_ptr<Part> queue_family(TableReader& root) { return std::make_unique<QueuePart>(root); }
 
 }  // namespace logquake::scenario

@@ -8,6 +8,6 @@
 
 namespace logquake::scenario {
 
-std::unique_ptr<Family> queue_family(TableReader& root);
+std::unique_ptr<Part> queue_family(TableReader& root);
 
 }  // namespace logquake::scenario

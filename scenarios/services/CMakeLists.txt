@@ -10,6 +10,7 @@ logquake_library(services_system
     plan/service_reader.cc
     plan/statement_trial.cc
     services_subsystem.cc
+    system.cc
     views/handled_records.cc
     workloads/visitors.cc
     world/apps_world.cc

@@ -38,9 +38,9 @@ std::vector<std::string> read_expected_rows(TableReader& table) {
   return rows;
 }
 
-class AppsFamily : public Family {
+class AppsPart : public Part {
  public:
-  AppsFamily(TableReader& root, const ClusterPlan& kafka, const NamedHandlers& handlers)
+  AppsPart(TableReader& root, const KafkaPlan& kafka, const NamedHandlers& handlers)
       : trial_(kafka) {
     plan_.bootstrap_servers = addresses_text(Cluster(kafka.cluster).bootstrap_servers());
     read_services(root, kafka, handlers, trial_, plan_);
@@ -220,9 +220,9 @@ class AppsFamily : public Family {
 
 }  // namespace
 
-std::unique_ptr<Family> apps_family(TableReader& root, const ClusterPlan& kafka,
-                                    const NamedHandlers& handlers) {
-  return std::make_unique<AppsFamily>(root, kafka, handlers);
+std::unique_ptr<Part> apps_family(TableReader& root, const KafkaPlan& kafka,
+                                  const NamedHandlers& handlers) {
+  return std::make_unique<AppsPart>(root, kafka, handlers);
 }
 
 }  // namespace logquake::scenario

@@ -3,13 +3,13 @@
 
 #include <memory>
 
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/kafka/world/family.h"
 #include "scenarios/services/plan/apps_plan.h"
 
 namespace logquake::scenario {
 
-std::unique_ptr<Family> apps_family(TableReader& root, const ClusterPlan& kafka,
-                                    const NamedHandlers& handlers);
+std::unique_ptr<Part> apps_family(TableReader& root, const KafkaPlan& kafka,
+                                  const NamedHandlers& handlers);
 
 }  // namespace logquake::scenario

@@ -11,6 +11,7 @@ logquake_library(streams_system
     ledger/streams_flows.cc
     plan/streams_plan.cc
     streams_subsystem.cc
+    system.cc
     views/committed_work.cc
     views/task_lives.cc
     workloads/records_workload.cc

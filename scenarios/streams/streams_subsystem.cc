@@ -41,7 +41,7 @@ std::function<streams::Topology()> read_topology(TableReader& table, std::string
   return {};
 }
 
-void read_streams_settings(TableReader& table, const ClusterPlan& kafka,
+void read_streams_settings(TableReader& table, const KafkaPlan& kafka,
                            streams::StreamsConfig& config) {
   const auto text = settings_text(table, "properties");
   const auto path = table.path() + ".properties";
@@ -118,9 +118,9 @@ std::optional<RecordsWorkload::Line> line_in(std::string_view text) {
       {data(rest.substr(0, colon)), data(rest.substr(colon + 1, at - colon - 1)), *time}};
 }
 
-class StreamsFamily : public Family {
+class StreamsPart : public Part {
  public:
-  StreamsFamily(TableReader& root, const ClusterPlan& kafka, const NamedTopologies& named)
+  StreamsPart(TableReader& root, const KafkaPlan& kafka, const NamedTopologies& named)
       : kafka_(kafka) {
     for (auto& table : root.tables("streams")) {
       StreamsApplication application;
@@ -251,15 +251,15 @@ class StreamsFamily : public Family {
     return has_exactly_once() ? on_committed_work(checker) : checker;
   }
 
-  ClusterPlan kafka_;
+  const KafkaPlan& kafka_;
   StreamsPlan plan_;
 };
 
 }  // namespace
 
-std::unique_ptr<Family> streams_family(TableReader& root, const ClusterPlan& kafka,
-                                       const NamedTopologies& topologies) {
-  return std::make_unique<StreamsFamily>(root, kafka, topologies);
+std::unique_ptr<Part> streams_family(TableReader& root, const KafkaPlan& kafka,
+                                     const NamedTopologies& topologies) {
+  return std::make_unique<StreamsPart>(root, kafka, topologies);
 }
 
 }  // namespace logquake::scenario

@@ -3,13 +3,13 @@
 
 #include <memory>
 
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/kafka/world/family.h"
 #include "scenarios/streams/plan/streams_plan.h"
 
 namespace logquake::scenario {
 
-std::unique_ptr<Family> streams_family(TableReader& root, const ClusterPlan& kafka,
-                                       const NamedTopologies& topologies);
+std::unique_ptr<Part> streams_family(TableReader& root, const KafkaPlan& kafka,
+                                     const NamedTopologies& topologies);
 
 }  // namespace logquake::scenario

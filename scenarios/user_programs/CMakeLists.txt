@@ -4,7 +4,7 @@ logquake_library(user_programs
     checkers/program_exits.cc
     plan/program_reader.cc
     program_keys.cc
-    programs_subsystem.cc
+    system.cc
     views/assertion_line.cc
     workloads/http_workload.cc
     world/address_book.cc

@@ -1,7 +1,7 @@
 // The descriptions of the scenario keys for programs.
 #include <vector>
 
-#include "scenarios/user_programs/programs_subsystem.h"
+#include "scenarios/user_programs/system.h"
 
 namespace logquake::scenario {
 

@@ -20,13 +20,13 @@
 namespace logquake::scenario {
 namespace {
 
-bool has_connect(const ConnectPlan& plan) { return plan.cluster.connect_workers > 0; }
-bool has_workers(const ConnectPlan& plan) { return plan.cluster.connect_workers > 1; }
-bool has_captures(const ConnectPlan& plan) { return !captures_of(plan).empty(); }
+bool has_connect(const KafkaPlan& plan) { return plan.cluster.connect_workers > 0; }
+bool has_workers(const KafkaPlan& plan) { return plan.cluster.connect_workers > 1; }
+bool has_captures(const KafkaPlan& plan) { return !captures_of(plan).empty(); }
 
-bool has_exactly_once(const ConnectPlan& plan) { return has_exactly_once_sources(plan.cluster); }
+bool has_exactly_once(const KafkaPlan& plan) { return has_exactly_once_sources(plan.cluster); }
 
-CheckerFactory watch_drops(const ConnectPlan& plan) {
+CheckerFactory watch_drops(const KafkaPlan& plan) {
   std::set<std::string> tolerant;
   auto bodies = plan.operations.connectors;
   bodies.insert(bodies.end(), plan.typed_connectors.begin(), plan.typed_connectors.end());
@@ -38,7 +38,7 @@ CheckerFactory watch_drops(const ConnectPlan& plan) {
   return no_silent_drop(std::move(tolerant));
 }
 
-CheckerFactory watch_restarts(const ConnectPlan& plan) {
+CheckerFactory watch_restarts(const KafkaPlan& plan) {
   auto settings = read_properties(plan.cluster.connect_properties).values();
   settings.try_emplace("offset.storage.topic", "connect-offsets");
   settings.try_emplace("config.storage.topic", "connect-configs");
@@ -54,7 +54,7 @@ std::vector<KeyChoice> route_keys() {
 
 std::vector<KeyChoice> mirror_keys() { return {route_keys()[0], route_keys()[1]}; }
 
-CheckerFactory read_rows_converge(TableReader& parameters, const ConnectDraft& plan) {
+CheckerFactory read_rows_converge(TableReader& parameters, KafkaPlan& plan) {
   plan.routes.push_back(read_row_route(parameters, plan));
   return rows_converge(plan.routes.back());
 }
@@ -69,7 +69,7 @@ std::vector<KeyChoice> patience_key() {
                    "the longest allowed time from Kafka's acknowledgement to the offset commit")};
 }
 
-constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft>>({
+constexpr auto checker_rows = std::to_array<CheckerRow>({
     {"source-offsets-are-covered",
      "C-INV-20: a source offset is stored only after Kafka has acknowledged its records",
      has_connect, without_arguments<source_offsets_are_covered>},
@@ -85,7 +85,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
      has_connect, without_arguments<failures_are_explained>},
     {"changes-are-captured",
      "C-INV-15: every row change in a binary log reaches Kafka at least once", has_captures,
-     [](const ConnectPlan& plan) { return changes_are_captured(captures_of(plan)); }},
+     [](const KafkaPlan& plan) { return changes_are_captured(captures_of(plan)); }},
     {"tasks-run-once",
      "C-INV-40: each worker runs only its assigned tasks, and stops them when it loses its group",
      has_workers, without_arguments<tasks_run_once>},
@@ -101,7 +101,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
      .about = "C-SRC-4: a source offset is stored soon after Kafka acknowledges its record",
      .keys = patience_key,
      .read =
-         [](TableReader& parameters, const ConnectDraft&) {
+         [](TableReader& parameters, KafkaPlan&) {
            return source_offsets_are_stored(parameters.duration("within", source_offset_patience));
          }},
     {.name = "table-is-the-fold",
@@ -109,7 +109,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
               "tombstone",
      .keys = fold_keys,
      .read =
-         [](TableReader& parameters, const ConnectDraft& plan) {
+         [](TableReader& parameters, KafkaPlan& plan) {
            plan.folded_topics.push_back(parameters.required_text("topic"));
            const auto table = parameters.required_text("table");
            return on_primary(table_is_fold(plan.folded_topics.back(), table), table, plan);
@@ -119,7 +119,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
               "source table",
      .keys = mirror_keys,
      .read =
-         [](TableReader& parameters, const ConnectDraft& plan) {
+         [](TableReader& parameters, KafkaPlan& plan) {
            auto mirror = read_mirror(parameters, plan);
            plan.folded_topics.push_back(mirror.topic);
            return table_is_mirrored(std::move(mirror));
@@ -133,6 +133,6 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ConnectPlan, ConnectDraft
 
 }  // namespace
 
-CheckerTable<ConnectPlan, ConnectDraft> connect_checker_table() { return {checker_rows}; }
+CheckerTable connect_checker_table() { return {checker_rows}; }
 
 }  // namespace logquake::scenario

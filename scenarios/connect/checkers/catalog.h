@@ -2,10 +2,10 @@
 #pragma once
 
 #include "scenarios/common/checker_table.h"
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
-CheckerTable<ConnectPlan, ConnectDraft> connect_checker_table();
+CheckerTable connect_checker_table();
 
 }  // namespace logquake::scenario

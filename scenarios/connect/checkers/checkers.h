@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/mirror.h"
 #include "scenarios/connect/plan/row_route.h"
 

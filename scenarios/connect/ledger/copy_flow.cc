@@ -4,6 +4,7 @@
 #include <span>
 
 #include "models/database/storage/engine.h"
+#include "scenarios/connect/plan/row_route.h"
 #include "scenarios/connect/views/row_images.h"
 #include "sim/base/cached_map.h"
 #include "sim/base/contains.h"

@@ -1,5 +1,6 @@
 #include "scenarios/connect/ledger/query_answer.h"
 
+#include "scenarios/connect/plan/row_route.h"
 #include "scenarios/connect/views/query_rows.h"
 
 namespace logquake::scenario::ledger {

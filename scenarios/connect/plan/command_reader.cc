@@ -53,7 +53,7 @@ std::optional<std::pair<std::string, AdminOrder>> order_of(const TypedCommand& c
 }
 
 /// What it posts is no part of the plan, and what it steers is the typist's affair from then on.
-void prepare_for_curl(const TypedCommand& command, const ConnectDraft& plan) {
+void prepare_for_curl(const TypedCommand& command, KafkaPlan& plan) {
   constexpr std::string_view connectors = "/connectors/";
   const auto call = read_curl(command);
   if (call.problem) return;
@@ -129,7 +129,7 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
   return std::move(read.commands);
 }
 
-void read_invoked_commands(const Value& document, const ConnectDraft& plan, Problems& problems) {
+void read_invoked_commands(const Value& document, KafkaPlan& plan, Problems& problems) {
   const Value* faults = document.find("fault");
   if (faults == nullptr || !faults->is(Value::Kind::list)) return;
   for (const auto& fault : faults->elements()) {
@@ -149,7 +149,7 @@ void read_invoked_commands(const Value& document, const ConnectDraft& plan, Prob
   }
 }
 
-void prepare_for(const std::vector<TypedCommand>& commands, const ConnectDraft& plan) {
+void prepare_for(const std::vector<TypedCommand>& commands, KafkaPlan& plan) {
   std::multimap<std::string, AdminOrder> orders;
   for (const auto& command : commands) {
     if (command.tool == "curl") prepare_for_curl(command, plan);

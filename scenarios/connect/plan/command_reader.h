@@ -8,7 +8,7 @@
 
 #include "harness/document/table_reader.h"
 #include "models/tools/typed_commands.h"
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
@@ -26,9 +26,9 @@ std::vector<std::string> values_of(const kafka::tools::TypedCommand& command,
 /// What `invoke` calls to have one typed at the operator's terminal.
 inline constexpr std::string_view run_command_action = "run-command";
 /// Reads those of the scenario's faults, and prepares for them.
-void read_invoked_commands(const Value& document, const ConnectDraft& plan, Problems& problems);
+void read_invoked_commands(const Value& document, KafkaPlan& plan, Problems& problems);
 
 /// As prepare_for() of admin_orders.h does for what `invoke` has done.
-void prepare_for(const std::vector<kafka::tools::TypedCommand>& commands, const ConnectDraft& plan);
+void prepare_for(const std::vector<kafka::tools::TypedCommand>& commands, KafkaPlan& plan);
 
 }  // namespace logquake::scenario

@@ -69,8 +69,7 @@ void judge(const PlacedConnector& connector, const std::string& usual_name,
 }
 
 // Connect creates topics with settings such as topic.creation.default.min.insync.replicas.
-void note_created_topics(const std::map<std::string, std::string>& settings,
-                         const ConnectDraft& plan) {
+void note_created_topics(const std::map<std::string, std::string>& settings, KafkaPlan& plan) {
   for (const auto& [name, value] : settings) {
     const auto in_sync =
         name.ends_with(".min.insync.replicas") ? number_value<int>(value) : std::nullopt;
@@ -82,7 +81,7 @@ void note_created_topics(const std::map<std::string, std::string>& settings,
 
 }  // namespace
 
-void read_connect(TableReader& root, const ConnectDraft& plan) {
+void read_connect(TableReader& root, KafkaPlan& plan) {
   auto table = root.table("connect");
   if (!table) return;
   plan.cluster.connect_workers = static_cast<int>(table->integer("workers", 1, 1, most_workers));
@@ -123,7 +122,7 @@ void read_connect(TableReader& root, const ConnectDraft& plan) {
   }
 }
 
-void let_in(const PlacedConnector& connector, const ConnectDraft& plan, DatabaseUsers& users,
+void let_in(const PlacedConnector& connector, KafkaPlan& plan, DatabaseUsers& users,
             Problems& problems) {
   const auto login = connector.login();
   if (!login) return;
@@ -134,7 +133,7 @@ void let_in(const PlacedConnector& connector, const ConnectDraft& plan, Database
   }
 }
 
-void read_connectors(TableReader& root, const ConnectDraft& plan, DatabaseUsers& users) {
+void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
   for (auto& table : root.tables("connector")) {
     const auto text = table.placed_text("json");
     const auto name = table.text("name", format("connector-{}", plan.operations.names.size() + 1));
@@ -155,7 +154,7 @@ void read_connectors(TableReader& root, const ConnectDraft& plan, DatabaseUsers&
   }
 }
 
-std::string server_of_connector(const ConnectPlan& plan, const std::string& connector) {
+std::string server_of_connector(const KafkaPlan& plan, const std::string& connector) {
   const auto& names = plan.operations.names;
   const auto at = static_cast<std::size_t>(std::ranges::find(names, connector) - names.begin());
   if (!plan.has_replicas || at == names.size()) return {};
@@ -165,7 +164,7 @@ std::string server_of_connector(const ConnectPlan& plan, const std::string& conn
   return server ? server->host : std::string();
 }
 
-RowRoute with_servers(RowRoute route, const ConnectPlan& plan) {
+RowRoute with_servers(RowRoute route, const KafkaPlan& plan) {
   if (!plan.has_replicas) return route;
   for (const auto& body : plan.operations.connectors) {
     const auto connector = posted_connector(body);

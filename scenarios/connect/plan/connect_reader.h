@@ -5,26 +5,26 @@
 
 #include "harness/document/table_reader.h"
 #include "scenarios/common/database_users.h"
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/placed_connector.h"
 
 namespace logquake::scenario {
 
-void read_connect(TableReader& root, const ConnectDraft& plan);  // [connect]
+void read_connect(TableReader& root, KafkaPlan& plan);  // [connect]
 
-void read_connectors(TableReader& root, const ConnectDraft& plan,
+void read_connectors(TableReader& root, KafkaPlan& plan,
                      DatabaseUsers& users);  // [[connector]]
 
 /// Makes the database server that the connector means answer to its host, user and password.
-void let_in(const PlacedConnector& connector, const ConnectDraft& plan, DatabaseUsers& users,
+void let_in(const PlacedConnector& connector, KafkaPlan& plan, DatabaseUsers& users,
             Problems& problems);
 
 /// The server at which that connector logs in; empty where the plan has no replica, for then a
 /// table's name says it.
-std::string server_of_connector(const ConnectPlan& plan, const std::string& connector);
+std::string server_of_connector(const KafkaPlan& plan, const std::string& connector);
 
 /// The route with the servers of its source and its sink.
-RowRoute with_servers(RowRoute route, const ConnectPlan& plan);
+RowRoute with_servers(RowRoute route, const KafkaPlan& plan);
 
 /// Whether distributed workers run with exactly.once.source.support=enabled.
 bool has_exactly_once_sources(const ClusterSettings& cluster);

@@ -9,6 +9,7 @@
 #include "models/connect/transforms/new_record_state.h"
 #include "scenarios/connect/plan/connect_reader.h"
 #include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/connect/plan/row_route.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -16,8 +17,7 @@
 namespace logquake::scenario {
 namespace {
 
-std::optional<PlannedCapture> capture_by(const PlacedConnector& connector,
-                                         const ConnectPlan& plan) {
+std::optional<PlannedCapture> capture_by(const PlacedConnector& connector, const KafkaPlan& plan) {
   if (!connector.is_log_based() || !connector.is_started) return std::nullopt;
   auto settings = connect::CdcSettings::of(connector.config);
   if (!settings) return std::nullopt;  // that is told
@@ -27,7 +27,7 @@ std::optional<PlannedCapture> capture_by(const PlacedConnector& connector,
 }
 
 /// The connector as the last command that configures it leaves it.
-PlacedConnector as_last_configured(PlacedConnector connector, const ConnectPlan& plan) {
+PlacedConnector as_last_configured(PlacedConnector connector, const KafkaPlan& plan) {
   for (const auto& body : plan.typed_connectors) {
     auto typed = posted_connector(body);
     if (typed.name == connector.name && capture_by(typed, plan)) connector = std::move(typed);
@@ -117,7 +117,7 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
 
 }  // namespace
 
-std::vector<PlannedCapture> captures_of(const ConnectPlan& plan) {
+std::vector<PlannedCapture> captures_of(const KafkaPlan& plan) {
   std::vector<PlannedCapture> captures;
   for (const auto& body : plan.operations.connectors) {
     auto capture = capture_by(posted_connector(body), plan);
@@ -127,7 +127,7 @@ std::vector<PlannedCapture> captures_of(const ConnectPlan& plan) {
   return captures;
 }
 
-Mirror read_mirror(TableReader& parameters, const ConnectPlan& plan) {
+Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan) {
   Mirror mirror{parameters.required_text("from"), parameters.required_text("to")};
   const auto dot = mirror.from.find('.');
   const auto database = mirror.from.substr(0, dot);

@@ -4,15 +4,15 @@
 #include <vector>
 
 #include "harness/document/table_reader.h"
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/mirror.h"
 
 namespace logquake::scenario {
 
 /// Of the plan's connectors those that read a binary log.
-std::vector<PlannedCapture> captures_of(const ConnectPlan& plan);
+std::vector<PlannedCapture> captures_of(const KafkaPlan& plan);
 
 /// Reads `from` and `to`, and finds the two connectors between them.
-Mirror read_mirror(TableReader& parameters, const ConnectPlan& plan);
+Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan);
 
 }  // namespace logquake::scenario

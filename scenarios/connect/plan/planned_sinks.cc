@@ -12,7 +12,7 @@ namespace logquake::scenario {
 namespace {
 
 /// A consumer hears of a topic that it has not asked for by name only when its metadata is old.
-Duration metadata_age(const PlacedConnector& sink, const ConnectPlan& plan) {
+Duration metadata_age(const PlacedConnector& sink, const KafkaPlan& plan) {
   constexpr std::int64_t usual = 300'000;      // Apache Kafka 3.7.0, metadata.max.age.ms
   constexpr std::int64_t longest = 3'600'000;  // chosen: who asks for more says how long to wait
   auto age = sink.value("consumer.override.metadata.max.age.ms");
@@ -24,7 +24,7 @@ Duration metadata_age(const PlacedConnector& sink, const ConnectPlan& plan) {
 
 }  // namespace
 
-std::set<std::string> topics_beside_sources(const ConnectPlan& plan) {
+std::set<std::string> topics_beside_sources(const KafkaPlan& plan) {
   std::set<std::string> topics;
   for (const auto& topic : plan.operations.topics) topics.insert(topic.name);
   for (const auto& producer : plan.produce) topics.insert(producer.topic);
@@ -40,7 +40,7 @@ std::set<std::string> topics_beside_sources(const ConnectPlan& plan) {
   return topics;
 }
 
-std::vector<PlacedConnector> posted_connectors(const ConnectPlan& plan,
+std::vector<PlacedConnector> posted_connectors(const KafkaPlan& plan,
                                                const DatabaseTrial& databases) {
   std::vector<PlacedConnector> connectors;
   for (const auto& body : plan.operations.connectors) connectors.push_back(posted_connector(body));
@@ -48,7 +48,7 @@ std::vector<PlacedConnector> posted_connectors(const ConnectPlan& plan,
   return connectors;
 }
 
-void plan_sinks(const ConnectDraft& plan, const DatabaseTrial& databases) {
+void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases) {
   plan.sinks.clear();
   for (const auto& connector : posted_connectors(plan, databases)) {
     const bool has_pattern = !connector.value("topics.regex").empty();

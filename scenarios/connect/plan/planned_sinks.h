@@ -6,18 +6,18 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/placed_connector.h"
 
 namespace logquake::scenario {
 
 /// The scenario's own topics, and those that its loads write to.
-std::set<std::string> topics_beside_sources(const ConnectPlan& plan);
+std::set<std::string> topics_beside_sources(const KafkaPlan& plan);
 /// The plan's connectors, with the topics that their patterns match.
-std::vector<PlacedConnector> posted_connectors(const ConnectPlan& plan,
+std::vector<PlacedConnector> posted_connectors(const KafkaPlan& plan,
                                                const DatabaseTrial& databases);
 
 /// Fills in the plan's `sinks`, `topic_discovery` and `capture_delay`, once all connectors and loads are read.
-void plan_sinks(const ConnectDraft& plan, const DatabaseTrial& databases);
+void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases);
 
 }  // namespace logquake::scenario

@@ -8,13 +8,14 @@
 #include "scenarios/connect/plan/connect_reader.h"
 #include "scenarios/connect/plan/mirror_reader.h"
 #include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/connect/plan/row_route.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
 
 /// "; did you mean shop.items or copy.items?"
-std::string in_a_database(const std::string& table, const ConnectPlan& plan) {
+std::string in_a_database(const std::string& table, const KafkaPlan& plan) {
   std::string names;
   for (const auto& server : plan.cluster.databases) {
     for (const auto& database : server.databases)
@@ -25,7 +26,7 @@ std::string in_a_database(const std::string& table, const ConnectPlan& plan) {
 
 }  // namespace
 
-RowRoute read_row_route(TableReader& parameters, const ConnectPlan& plan) {
+RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan) {
   RowRoute route;
   route.from = parameters.required_text("from");
   route.to = parameters.required_text("to");

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "harness/document/table_reader.h"
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/row_route.h"
 
 namespace logquake::scenario {
 
 /// Reads `from`, `to` and `key`; tables that the scenario does not have are problems, and so are
 /// rows that no connector could carry.
-RowRoute read_row_route(TableReader& parameters, const ConnectPlan& plan);
+RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan);
 
 }  // namespace logquake::scenario

@@ -10,6 +10,7 @@
 #include "scenarios/connect/plan/connect_reader.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/planned_sinks.h"
+#include "scenarios/connect/plan/row_route.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -105,7 +106,7 @@ bool keeps_rows_apart(const PlacedConnector& sink, const std::string& key) {
 }
 
 /// The connectors that run from the start, with settings that do not matter to rows.
-std::vector<PlacedConnector> plain_connectors(const ConnectPlan& plan,
+std::vector<PlacedConnector> plain_connectors(const KafkaPlan& plan,
                                               const DatabaseTrial& databases) {
   auto plain = posted_connectors(plan, databases);
   std::erase_if(plain, [&](const PlacedConnector& connector) {
@@ -117,7 +118,7 @@ std::vector<PlacedConnector> plain_connectors(const ConnectPlan& plan,
 
 }  // namespace
 
-std::vector<RowRoute> unstated_routes(const ConnectPlan& plan, const DatabaseTrial& databases) {
+std::vector<RowRoute> unstated_routes(const KafkaPlan& plan, const DatabaseTrial& databases) {
   std::vector<RowRoute> routes;
   const auto connectors = plain_connectors(plan, databases);
   for (const auto& source : connectors) {
@@ -141,8 +142,7 @@ std::vector<RowRoute> unstated_routes(const ConnectPlan& plan, const DatabaseTri
   return routes;
 }
 
-std::vector<SinkTable> uncompared_tables(const ConnectPlan& plan,
-                                         const std::vector<RowRoute>& more) {
+std::vector<SinkTable> uncompared_tables(const KafkaPlan& plan, const std::vector<RowRoute>& more) {
   std::vector<SinkTable> tables;
   for (const auto& sink : plan.sinks) {
     for (const auto& [topic, table] : sink.tables) {

@@ -22,8 +22,7 @@ std::string value_in(const std::map<std::string, std::string>& config, const std
 
 }  // namespace
 
-TopicForecast::TopicForecast(const ConnectPlan& plan,
-                             const std::vector<PlacedConnector>& connectors,
+TopicForecast::TopicForecast(const KafkaPlan& plan, const std::vector<PlacedConnector>& connectors,
                              const DatabaseTrial& databases) {
   if (plan.cluster.brokers == 0) return;
   const auto config = kafka::BrokerConfig::of_release(

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/database/plan/database_trial.h"
 
@@ -24,7 +24,7 @@ struct ExpectedTopic {
 class TopicForecast {
  public:
   /// `databases` has the tables that source connectors may read.
-  TopicForecast(const ConnectPlan& plan, const std::vector<PlacedConnector>& connectors,
+  TopicForecast(const KafkaPlan& plan, const std::vector<PlacedConnector>& connectors,
                 const DatabaseTrial& databases);
 
   const std::map<std::string, ExpectedTopic>& topics() const { return topics_; }

@@ -10,6 +10,7 @@
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/jdbc/jdbc_url.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/connect/plan/row_route.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"

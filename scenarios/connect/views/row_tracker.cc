@@ -5,6 +5,7 @@
 
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/values/schema.h"
+#include "scenarios/connect/plan/row_route.h"
 #include "scenarios/connect/views/row_images.h"
 #include "scenarios/connect/views/skip_reasons.h"
 #include "scenarios/database/views/table_place.h"

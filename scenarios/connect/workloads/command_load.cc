@@ -22,7 +22,7 @@ std::vector<KeyChoice> command_keys() {
                        "how long a command that never exits runs before Ctrl-C stops it")};
 }
 
-void read_terminal(TableReader& parameters, const ConnectDraft& plan, DatabaseUsers& users) {
+void read_terminal(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
   CommandWorkload workload{.cluster = plan.cluster};
   parameters.required_text("run");
   workload.commands = read_commands(parameters.placed_text("run"), parameters.path() + ".run",
@@ -41,7 +41,7 @@ void read_terminal(TableReader& parameters, const ConnectDraft& plan, DatabaseUs
   plan.commands.push_back(std::move(workload));
 }
 
-std::vector<LoadClient> terminals(const ConnectPlan& plan) {
+std::vector<LoadClient> terminals(const KafkaPlan& plan) {
   std::vector<LoadClient> clients;
   for (const auto& workload : plan.commands) {
     clients.emplace_back([&workload](std::shared_ptr<Progress> progress) {
@@ -53,7 +53,7 @@ std::vector<LoadClient> terminals(const ConnectPlan& plan) {
 
 }  // namespace
 
-WorkloadSpec<ConnectPlan, const ConnectDraft> command_workload_spec() {
+WorkloadType command_load() {
   return {.name = "commands",
           .about = "runs Kafka's command-line tools and curl in a simulated terminal",
           .keys = command_keys(),

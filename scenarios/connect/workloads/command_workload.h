@@ -8,9 +8,9 @@
 
 #include "models/cluster.h"
 #include "models/tools/typed_commands.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/common/workload_spec.h"
-#include "scenarios/connect/plan/connect_plan.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
@@ -37,6 +37,6 @@ void run_command(sim::Node& node, const kafka::tools::TypedCommand& command,
 /// Goes on with the next command where its machine was down meanwhile.
 sim::Program command_client(CommandWorkload workload, std::shared_ptr<Progress> progress);
 
-WorkloadSpec<ConnectPlan, const ConnectDraft> command_workload_spec();
+WorkloadType command_load();
 
 }  // namespace logquake::scenario

@@ -24,12 +24,12 @@ std::string line_of_missing(const RowTracker& rows, const std::string& first, st
                 count == 1 ? "" : "s", route.from, route.key, first);
 }
 
-ConnectWorld::ConnectWorld(sim::Simulation& simulation, const ConnectPlan& plan,
+ConnectWorld::ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan,
                            const ClusterWorld& cluster)
     : simulation_(simulation),
       plan_(plan),
       view_(cluster.view()),
-      terminals_(command_workload_spec(), plan),
+      terminals_(command_load(), plan),
       obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())) {
   if (!plan.operations.connectors.empty()) listening(simulation, copies_);
   if (!plan.sinks.empty()) listening(simulation, sink_pace_);

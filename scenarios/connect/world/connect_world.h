@@ -11,7 +11,7 @@
 
 #include "harness/scenario/kit.h"
 #include "scenarios/common/client_nodes.h"
-#include "scenarios/connect/plan/connect_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/views/captured_changes.h"
 #include "scenarios/connect/views/copy_work.h"
 #include "scenarios/connect/views/obstacles.h"
@@ -33,7 +33,7 @@ std::string line_of_missing(const RowTracker& rows, const std::string& first, st
 
 class ConnectWorld : public World {
  public:
-  ConnectWorld(sim::Simulation& simulation, const ConnectPlan& plan, const ClusterWorld& cluster);
+  ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan, const ClusterWorld& cluster);
 
   void start_load() override { terminals_.start(simulation_); }
   bool load_done() const override { return are_finished(terminals()); }
@@ -72,7 +72,7 @@ class ConnectWorld : public World {
   void add_roles();
 
   sim::Simulation& simulation_;
-  ConnectPlan plan_;
+  const KafkaPlan& plan_;
   const ClusterView& view_;
   ClientNodes terminals_;
   std::shared_ptr<const Obstacles> obstacles_;

@@ -13,15 +13,15 @@
 namespace logquake::scenario {
 namespace {
 
-bool has_databases(const DatabasePlan& plan) { return !plan.cluster.databases.empty(); }
-bool has_replicas(const DatabasePlan& plan) { return plan.has_replicas; }
-bool has_binary_logs(const DatabasePlan& plan) {
+bool has_databases(const KafkaPlan& plan) { return !plan.cluster.databases.empty(); }
+bool has_replicas(const KafkaPlan& plan) { return plan.has_replicas; }
+bool has_binary_logs(const KafkaPlan& plan) {
   return std::ranges::any_of(plan.cluster.databases, [](const auto& server) {
     return server_settings_of(server).binlog.has_value();
   });
 }
 
-constexpr auto checker_rows = std::to_array<CheckerRow<DatabasePlan, DatabaseDraft>>({
+constexpr auto checker_rows = std::to_array<CheckerRow>({
     {"committed-transactions-survive", "C-DB-62: a durable commit survives crash recovery",
      has_databases, without_arguments<committed_transactions_survive>},
     {"rows-follow-their-versions",
@@ -43,7 +43,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<DatabasePlan, DatabaseDra
      .about = "C-DB-15: a table never reuses the id of an earlier row",
      .keys = table_key,
      .read =
-         [](TableReader& parameters, const DatabaseDraft& plan) {
+         [](TableReader& parameters, KafkaPlan& plan) {
            const auto table = parameters.required_text("table");
            return on_primary(ids_are_new(table), table, plan);
          }},
@@ -51,14 +51,13 @@ constexpr auto checker_rows = std::to_array<CheckerRow<DatabasePlan, DatabaseDra
 
 }  // namespace
 
-CheckerTable<DatabasePlan, DatabaseDraft> database_checker_table() { return {checker_rows}; }
+CheckerTable database_checker_table() { return {checker_rows}; }
 
 std::vector<KeyChoice> table_key() {
   return {text_key("table", needed_key, "the table, `database.table`")};
 }
 
-CheckerFactory on_primary(CheckerFactory checker, const std::string& table,
-                          const DatabaseDraft& plan) {
+CheckerFactory on_primary(CheckerFactory checker, const std::string& table, KafkaPlan& plan) {
   const auto* server = server_of(plan.cluster, table.substr(0, table.find('.')));
   if (!plan.has_replicas || server == nullptr) return checker;
   return on_server(std::move(checker), table, server->node);

@@ -5,16 +5,15 @@
 #include <vector>
 
 #include "scenarios/common/checker_table.h"
-#include "scenarios/database/plan/database_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
-CheckerTable<DatabasePlan, DatabaseDraft> database_checker_table();
+CheckerTable database_checker_table();
 
 /// The `table` key of an [[expect]].
 std::vector<KeyChoice> table_key();
 /// Hides the replicas' copies of `table` from the checker.
-CheckerFactory on_primary(CheckerFactory checker, const std::string& table,
-                          const DatabaseDraft& plan);
+CheckerFactory on_primary(CheckerFactory checker, const std::string& table, KafkaPlan& plan);
 
 }  // namespace logquake::scenario

@@ -32,7 +32,7 @@ void check_server_settings(TableReader& table, const ClusterDatabaseServer& serv
 
 }  // namespace
 
-void read_databases(TableReader& root, const DatabaseDraft& plan, DatabaseUsers& users,
+void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
                     DatabaseTrial& trial) {
   auto& servers = plan.cluster.databases;
   const auto server_in = [&servers](TableReader& table) {

@@ -41,7 +41,7 @@ void judge_replica(TableReader& table, const ClusterDatabaseServer& replica,
 
 }  // namespace
 
-void read_replicas(TableReader& root, const DatabaseDraft& plan) {
+void read_replicas(TableReader& root, KafkaPlan& plan) {
   auto& servers = plan.cluster.databases;
   for (auto& table : root.tables("replica")) {
     ClusterDatabaseServer replica;

@@ -4,11 +4,11 @@
 #include <string>
 
 #include "harness/scenario/kit.h"
-#include "scenarios/database/plan/database_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
 /// [[replica]], once the databases are read.
-void read_replicas(TableReader& root, const DatabaseDraft& plan);
+void read_replicas(TableReader& root, KafkaPlan& plan);
 
 }  // namespace logquake::scenario

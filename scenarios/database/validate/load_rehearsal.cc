@@ -42,7 +42,7 @@ std::vector<Statement> statements_of(const Value& table, const std::string& path
   return statements;
 }
 
-std::vector<Load> loads_of(const DatabasePlan& plan, const Value& document,
+std::vector<Load> loads_of(const KafkaPlan& plan, const Value& document,
                            const DatabaseTrial& databases) {
   std::vector<Load> loads;
   const auto* workloads = document.find("workload");
@@ -96,7 +96,7 @@ std::string name_meant(const database::SqlError& error, const std::string& datab
 
 }  // namespace
 
-void rehearse_loads(const DatabasePlan& plan, const Value& document, DatabaseTrial& databases,
+void rehearse_loads(const KafkaPlan& plan, const Value& document, DatabaseTrial& databases,
                     const MadeBySink& is_made_by_a_sink, Problems& problems) {
   std::vector<Statement> refused;
   for (auto& load : loads_of(plan, document, databases)) {

@@ -76,7 +76,7 @@ std::vector<std::string> statements_in(TableReader& parameters) {
   return statements;
 }
 
-void read_sql(TableReader& parameters, const DatabaseDraft& plan, DatabaseUsers& users) {
+void read_sql(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
   SqlWorkload workload;
   auto& connection = workload.connection;
   connection.database = parameters.required_text("database");
@@ -118,7 +118,7 @@ void read_sql(TableReader& parameters, const DatabaseDraft& plan, DatabaseUsers&
   plan.sql.push_back(std::move(workload));
 }
 
-std::vector<LoadClient> sql_clients(const DatabasePlan& plan) {
+std::vector<LoadClient> sql_clients(const KafkaPlan& plan) {
   std::vector<LoadClient> clients;
   for (const auto& workload : plan.sql) {
     clients.emplace_back([&workload](std::shared_ptr<Progress> progress) {
@@ -130,7 +130,7 @@ std::vector<LoadClient> sql_clients(const DatabasePlan& plan) {
 
 }  // namespace
 
-WorkloadSpec<DatabasePlan, const DatabaseDraft> sql_workload_spec() {
+WorkloadType sql_load() {
   return {.name = "sql",
           .about = "a database client executes a round of SQL statements at a fixed interval",
           .keys = sql_keys(),

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "models/database/client/database_client.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/common/rhythm.h"
 #include "scenarios/common/workload_spec.h"
-#include "scenarios/database/plan/database_plan.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/trace/fact.h"
@@ -35,6 +35,6 @@ struct ChangeAnswered {
 /// client. A statement that the server refuses counts as failed and is not repeated.
 sim::Program sql_client(SqlWorkload workload, std::shared_ptr<Progress> progress);
 
-WorkloadSpec<DatabasePlan, const DatabaseDraft> sql_workload_spec();
+WorkloadType sql_load();
 
 }  // namespace logquake::scenario

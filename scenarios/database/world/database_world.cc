@@ -9,10 +9,10 @@
 
 namespace logquake::scenario {
 
-DatabaseWorld::DatabaseWorld(sim::Simulation& simulation, const DatabasePlan& plan)
+DatabaseWorld::DatabaseWorld(sim::Simulation& simulation, const KafkaPlan& plan)
     : simulation_(simulation),
       plan_(plan),
-      clients_(sql_workload_spec(), plan),
+      clients_(sql_load(), plan),
       vanished_clients_(sim::SharedView<VanishedClients>().fed_by(simulation.trace())) {
   if (plan.has_replicas) replicas_ = sim::SharedView<ReplicaLag>().fed_by(simulation.trace());
 }

@@ -10,7 +10,7 @@
 #include "harness/scenario/kit.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/common/operator_plan.h"
-#include "scenarios/database/plan/database_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/database/views/replica_lag.h"
 #include "scenarios/database/views/vanished_clients.h"
 
@@ -18,7 +18,7 @@ namespace logquake::scenario {
 
 class DatabaseWorld : public World {
  public:
-  DatabaseWorld(sim::Simulation& simulation, const DatabasePlan& plan);
+  DatabaseWorld(sim::Simulation& simulation, const KafkaPlan& plan);
 
   void start_load() override { clients_.start(simulation_); }
   bool load_done() const override { return are_finished(clients()); }
@@ -38,7 +38,7 @@ class DatabaseWorld : public World {
 
  private:
   sim::Simulation& simulation_;
-  DatabasePlan plan_;
+  const KafkaPlan& plan_;
   ClientNodes clients_;
   Instant healed_at_{};
   std::shared_ptr<const VanishedClients> vanished_clients_;

@@ -20,17 +20,17 @@
 namespace logquake::scenario {
 namespace {
 
-bool has_brokers(const ClusterPlan& plan) { return plan.cluster.brokers > 0; }
-bool has_kraft(const ClusterPlan& plan) {
+bool has_brokers(const KafkaPlan& plan) { return plan.cluster.brokers > 0; }
+bool has_kraft(const KafkaPlan& plan) {
   return has_brokers(plan) && plan.cluster.release.features.kraft;
 }
-bool has_zookeeper(const ClusterPlan& plan) { return has_brokers(plan) && !has_kraft(plan); }
-bool has_only_simulated_clients(const ClusterPlan& plan) {
+bool has_zookeeper(const KafkaPlan& plan) { return has_brokers(plan) && !has_kraft(plan); }
+bool has_only_simulated_clients(const KafkaPlan& plan) {
   return has_brokers(plan) && !plan.is_served;
 }
 
 template <CheckerFactory (*factory)(DurabilityProfile)>
-CheckerFactory by_durability(const ClusterPlan& plan) {
+CheckerFactory by_durability(const KafkaPlan& plan) {
   return factory(plan.durability);
 }
 
@@ -65,7 +65,7 @@ class Unrequested : public SelectiveChecker {
 };
 
 template <auto make>
-CheckerFactory by_default(const ClusterPlan& plan) {
+CheckerFactory by_default(const KafkaPlan& plan) {
   CheckerFactory factory;
   if constexpr (std::is_invocable_v<decltype(make)>) {
     factory = make();
@@ -78,7 +78,7 @@ CheckerFactory by_default(const ClusterPlan& plan) {
   return factory;
 }
 
-CheckerFactory read_answers(TableReader& parameters, const ClusterDraft&) {
+CheckerFactory read_answers(TableReader& parameters, KafkaPlan&) {
   AnswerTimes times;
   times.to_producers = parameters.duration("to_producers", times.to_producers, 1ms);
   times.in_peace = parameters.duration("in_peace", times.in_peace, 1ms);
@@ -86,21 +86,21 @@ CheckerFactory read_answers(TableReader& parameters, const ClusterDraft&) {
   return answers_come_in_time(times);
 }
 
-CheckerFactory watch_sequences(const ClusterPlan& plan) {
+CheckerFactory watch_sequences(const KafkaPlan& plan) {
   // Brokers count from the records' timestamps, and the clocks of producers may be behind.
   return sequences_go_on(brokers_of(plan).producer_id_expiration / 2);
 }
 
-CheckerFactory watch_group_offsets(const ClusterPlan& plan) {
+CheckerFactory watch_group_offsets(const KafkaPlan& plan) {
   return group_offsets_are_kept_for(least_offsets_retention(plan));
 }
 
-CheckerFactory watch_removals(const ClusterPlan& plan) {
+CheckerFactory watch_removals(const KafkaPlan& plan) {
   const bool are_alike = plan.cluster.own_broker_properties.empty();
   return removals_are_allowed(are_alike ? brokers_of(plan).producer_id_expiration / 2 : Duration{});
 }
 
-CheckerFactory read_recovery(TableReader& parameters, const ClusterDraft& plan) {
+CheckerFactory read_recovery(TableReader& parameters, KafkaPlan& plan) {
   if (!has_brokers(plan)) parameters.fail("checker", "\"recovers-in-time\" needs a [cluster]");
   const auto broker = brokers_of(plan);
   // Connect and Streams have the default, or a shorter one.
@@ -117,7 +117,7 @@ CheckerFactory read_recovery(TableReader& parameters, const ClusterDraft& plan) 
        2 * session});
 }
 
-CheckerFactory watch_shares(const ClusterPlan& plan) {
+CheckerFactory watch_shares(const KafkaPlan& plan) {
   std::map<std::string, std::optional<EvenGroup>> alike;
   for (const auto& each : plan.consume) {
     const auto config = kafka::parse_consumer_config(each.workload.config);
@@ -134,23 +134,23 @@ CheckerFactory watch_shares(const ClusterPlan& plan) {
   return shares_are_even(std::move(groups));
 }
 
-bool has_simulated_groups(const ClusterPlan& plan) {
+bool has_simulated_groups(const KafkaPlan& plan) {
   return has_only_simulated_clients(plan) && !plan.consume.empty();
 }
 
-bool has_static_members(const ClusterPlan& plan) {
+bool has_static_members(const KafkaPlan& plan) {
   return std::ranges::any_of(plan.consume, [](const ConsumerGroupPlan& group) {
     return group.workload.config.contains("group.instance.id");
   });
 }
 
 /// For a checker that a scenario may ask for even where it does not run by default.
-template <CheckerFactory (*make)(const ClusterPlan&)>
-CheckerFactory on_request(TableReader&, const ClusterDraft& plan) {
+template <CheckerFactory (*make)(const KafkaPlan&)>
+CheckerFactory on_request(TableReader&, KafkaPlan& plan) {
   return make(plan);
 }
 
-CheckerFactory read_replacements(TableReader& parameters, const ClusterDraft& plan) {
+CheckerFactory read_replacements(TableReader& parameters, KafkaPlan& plan) {
   if (!has_static_members(plan)) {
     parameters.fail("checker",
                     "\"replaced-members-stay-gone\" needs a consumer with a group.instance.id");
@@ -158,13 +158,13 @@ CheckerFactory read_replacements(TableReader& parameters, const ClusterDraft& pl
   return replaced_members_stay_gone();
 }
 
-CheckerFactory read_offsets_exist(TableReader& parameters, const ClusterDraft& plan) {
+CheckerFactory read_offsets_exist(TableReader& parameters, KafkaPlan& plan) {
   if (!has_brokers(plan))
     parameters.fail("checker", "\"committed-offsets-exist\" needs a [cluster]");
   return committed_offsets_exist();
 }
 
-constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft>>({
+constexpr auto checker_rows = std::to_array<CheckerRow>({
     {"acked-records-survive",
      "K-INV-1: every acknowledged record is in the log of every later leader", has_brokers,
      by_durability<acked_records_survive>},
@@ -172,7 +172,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      "K-INV-50 to 53, 92, 93: a transaction is committed whole if its producer committed it, and "
      "read_committed consumers see nothing else",
      has_brokers,
-     [](const ClusterPlan& plan) {
+     [](const KafkaPlan& plan) {
        return transactions_are_atomic(brokers_of(plan).transactions.verifies_partitions);
      }},
     {"replicas-agree", "K-INV-2, 10, 11, 17: the logs of a partition's replicas do not diverge",
@@ -196,7 +196,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
     {"metadata-is-consistent",
      "K-INV-30 to 32, 85, 86: the KRaft quorum keeps what it commits, and no fenced or unclean "
      "broker can be elected",
-     has_kraft, [](const ClusterPlan& plan) { return metadata_is_consistent(brokers_of(plan)); }},
+     has_kraft, [](const KafkaPlan& plan) { return metadata_is_consistent(brokers_of(plan)); }},
     {"transaction-states-are-stored",
      "K-INV-50: a transaction changes its state only after that record, and completes only "
      "after its markers, are replicated",
@@ -210,7 +210,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      "K-REP-26, K-INV-4, 5, 6, 8, 16, 20: at every acknowledgement, commit and ISR change, the "
      "required replicas really have the records",
      has_brokers,
-     [](const ClusterPlan& plan) {
+     [](const KafkaPlan& plan) {
        if (plan.is_served) return promises_hold_when_made(DurabilityProfile{}, {});
        return promises_hold_when_made(plan.durability, plan.own_min_insync);
      }},
@@ -224,12 +224,12 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
     {"consumer-groups-reconcile",
      "K-INV-94, 95, 96, 97, 98, 99: a KIP-848 group gives each partition to one member at a time, "
      "reaches a balanced target and keeps its epochs",
-     [](const ClusterPlan& plan) {
+     [](const KafkaPlan& plan) {
        return has_brokers(plan) && plan.cluster.release.features.consumer_groups;
      },
      without_arguments<consumer_groups_reconcile>},
     {"every-send-ends", "K-PRD-13: every send succeeds or fails within delivery.timeout.ms",
-     has_brokers, [](const ClusterPlan& plan) { return every_send_ends(plan.produce); }},
+     has_brokers, [](const KafkaPlan& plan) { return every_send_ends(plan.produce); }},
     {"group-offsets-are-kept",
      "K-INV-62, 64: only the current generation can commit, and offsets never expire early or "
      "during a rebalance",
@@ -240,8 +240,8 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
     {.name = "commits-survive",
      .about = "K-INV-62: a member never starts below its group's committed offset",
      .applies = has_brokers,
-     .make = [](const ClusterPlan&) { return commits_survive(false); },
-     .read = [](TableReader&, const ClusterDraft&) { return commits_survive(true); }},
+     .make = [](const KafkaPlan&) { return commits_survive(false); },
+     .read = [](TableReader&, KafkaPlan&) { return commits_survive(true); }},
     {"zookeeper-writes-survive", "Z-INV-6: an acknowledged ZooKeeper write survives recovery",
      has_zookeeper, without_arguments<acknowledged_writes_survive>},
     {"zookeeper-events-come-first",
@@ -302,7 +302,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      .about =
          "K-INV-18, 40, 41: the records of a key are read once, in the order sent, and unchanged",
      .read =
-         [](TableReader&, const ClusterDraft& plan) {
+         [](TableReader&, KafkaPlan& plan) {
            plan.judges_order = true;
            return order_per_key(plan.durability);
          }},
@@ -310,7 +310,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
      .about = "K-ANO-1, 3, 4, 7, 11, 14, K-INV-43, 66, 69: what the clients observed matches what "
               "a fresh consumer reads at the end",
      .read =
-         [](TableReader& parameters, const ClusterDraft& plan) {
+         [](TableReader& parameters, KafkaPlan& plan) {
            plan.reads_in_the_end = plan.cluster.brokers > 0;
            if (!plan.reads_in_the_end) parameters.fail("checker", "\"history\" needs a [cluster]");
            return client_history();
@@ -319,6 +319,6 @@ constexpr auto checker_rows = std::to_array<CheckerRow<ClusterPlan, ClusterDraft
 
 }  // namespace
 
-CheckerTable<ClusterPlan, ClusterDraft> kafka_checker_table() { return {checker_rows}; }
+CheckerTable kafka_checker_table() { return {checker_rows}; }
 
 }  // namespace logquake::scenario

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "scenarios/common/checker_table.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
-CheckerTable<ClusterPlan, ClusterDraft> kafka_checker_table();
+CheckerTable kafka_checker_table();
 
 }  // namespace logquake::scenario

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 

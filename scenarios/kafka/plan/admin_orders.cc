@@ -49,7 +49,7 @@ std::multimap<std::string, AdminOrder> orders_in(const Value& document) {
   return orders;
 }
 
-void prepare_for(const std::multimap<std::string, AdminOrder>& orders, const ClusterDraft& plan) {
+void prepare_for(const std::multimap<std::string, AdminOrder>& orders, KafkaPlan& plan) {
   auto& durability = plan.durability;
   for (const auto& [action, order] : orders) {
     constexpr auto keep_topics = std::to_array<std::string_view>(

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "harness/document/value.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "sim/base/result.h"
 #include "sim/base/text.h"
 
@@ -38,6 +38,6 @@ std::multimap<std::string, AdminOrder> orders_in(const Value& document);
 
 /// Takes note of it: brokers must follow settings that change, and nothing is safer than at its
 /// least safe moment.
-void prepare_for(const std::multimap<std::string, AdminOrder>& orders, const ClusterDraft& plan);
+void prepare_for(const std::multimap<std::string, AdminOrder>& orders, KafkaPlan& plan);
 
 }  // namespace logquake::scenario

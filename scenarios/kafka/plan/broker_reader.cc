@@ -42,7 +42,7 @@ std::vector<std::string> without_rack(const ClusterSettings& cluster) {
 
 }  // namespace
 
-void read_racks(TableReader& cluster, const ClusterDraft& plan) {
+void read_racks(TableReader& cluster, KafkaPlan& plan) {
   const auto racks = cluster.integer("racks", 0, 0, most_brokers);
   for (int number = 1; racks > 0 && number <= plan.cluster.brokers; ++number) {
     plan.cluster.own_broker_properties[number] =
@@ -50,7 +50,7 @@ void read_racks(TableReader& cluster, const ClusterDraft& plan) {
   }
 }
 
-void read_brokers(TableReader& root, const ClusterDraft& plan) {
+void read_brokers(TableReader& root, KafkaPlan& plan) {
   auto& cluster = plan.cluster;
   auto tables = root.tables("broker");
   if (tables.empty()) return;

@@ -48,7 +48,7 @@ void read_zookeeper(TableReader& table, ClusterSettings& cluster) {
 
 }  // namespace
 
-void read_cluster(TableReader& root, const ClusterDraft& plan) {
+void read_cluster(TableReader& root, KafkaPlan& plan) {
   auto table = root.table("cluster");
   if (!table) return;
   auto& cluster = plan.cluster;
@@ -77,7 +77,7 @@ void read_cluster(TableReader& root, const ClusterDraft& plan) {
   plan.most_min_insync = config->topic_defaults.min_insync_replicas;
 }
 
-void read_topics(TableReader& root, const ClusterDraft& plan) {
+void read_topics(TableReader& root, KafkaPlan& plan) {
   auto& durability = plan.durability;
   for (auto& table : root.tables("topic")) {
     kafka::NewTopic topic;

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "harness/document/table_reader.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
-void read_cluster(TableReader& root, const ClusterDraft& plan);  // [cluster]
+void read_cluster(TableReader& root, KafkaPlan& plan);  // [cluster]
 
-void read_topics(TableReader& root, const ClusterDraft& plan);  // [[topic]]
+void read_topics(TableReader& root, KafkaPlan& plan);  // [[topic]]
 
 }  // namespace logquake::scenario

@@ -4,7 +4,7 @@
 
 namespace logquake::scenario {
 
-kafka::BrokerConfig brokers_of(const ClusterPlan& plan) {
+kafka::BrokerConfig brokers_of(const KafkaPlan& plan) {
   const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
   const auto broker = kafka::BrokerConfig::of_release(
       plan.cluster.release, properties ? *properties : kafka::Properties{});
@@ -12,7 +12,7 @@ kafka::BrokerConfig brokers_of(const ClusterPlan& plan) {
 }
 
 // One broker may have its own retention, and their clocks are not quite the same.
-Duration least_offsets_retention(const ClusterPlan& plan) {
+Duration least_offsets_retention(const KafkaPlan& plan) {
   const bool are_alike = std::ranges::none_of(
       plan.cluster.own_broker_properties,
       [](const auto& own) { return own.second.find("offsets.retention") != std::string::npos; });

@@ -42,8 +42,8 @@ void fail_setting(const Value& table, Container container, std::string_view sett
   problems.add(place_under(table, key), why);
 }
 
-void rehearse_groups(const ClusterPlan& plan, const kafka::BrokerConfig& config,
-                     const Value& cluster, Problems& problems) {
+void rehearse_groups(const KafkaPlan& plan, const kafka::BrokerConfig& config, const Value& cluster,
+                     Problems& problems) {
   constexpr std::string_view setting = "offsets.topic.replication.factor";
   const int replicas = config.offsets_topic_replication_factor;
   const bool has_sink =
@@ -58,7 +58,7 @@ void rehearse_groups(const ClusterPlan& plan, const kafka::BrokerConfig& config,
       problems);
 }
 
-void rehearse_transactions(const ClusterPlan& plan, const kafka::BrokerConfig& config,
+void rehearse_transactions(const KafkaPlan& plan, const kafka::BrokerConfig& config,
                            const Value& cluster, Problems& problems) {
   constexpr std::string_view setting = "transaction.state.log.replication.factor";
   const int replicas = config.transaction_topic_replication_factor;
@@ -79,7 +79,7 @@ void rehearse_transactions(const ClusterPlan& plan, const kafka::BrokerConfig& c
 }
 
 /// A worker makes its three topics before it does anything else.
-void rehearse_worker(const ClusterPlan& plan, const Value& connect, Problems& problems) {
+void rehearse_worker(const KafkaPlan& plan, const Value& connect, Problems& problems) {
   const auto properties = read_properties(plan.cluster.connect_properties);
   for (const auto* store : {"config", "offset", "status"}) {
     const auto setting = format("{}.storage.replication.factor", store);
@@ -96,7 +96,7 @@ void rehearse_worker(const ClusterPlan& plan, const Value& connect, Problems& pr
 
 }  // namespace
 
-void rehearse_topics(const ClusterPlan& plan, const Value& document, Problems& problems) {
+void rehearse_topics(const KafkaPlan& plan, const Value& document, Problems& problems) {
   const auto* cluster = document.find("cluster");
   const auto config = kafka::BrokerConfig::of_release(
       plan.cluster.release, read_properties(plan.cluster.broker_properties).values());

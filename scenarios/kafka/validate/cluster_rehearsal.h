@@ -3,12 +3,12 @@
 
 #include "harness/document/problems.h"
 #include "harness/document/value.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
 /// Tells which [[topic]] the brokers would refuse, and which groups they could never serve.
 /// `document` has the places.
-void rehearse_topics(const ClusterPlan& plan, const Value& document, Problems& problems);
+void rehearse_topics(const KafkaPlan& plan, const Value& document, Problems& problems);
 
 }  // namespace logquake::scenario

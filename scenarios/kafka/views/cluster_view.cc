@@ -38,12 +38,31 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
       // After a loss in the transaction log, a later marker can commit an abandoned transaction.
       // Its old offsets do not move the running consumer, so they are no consumer lag.
       const std::pair key(each.group, to_string(each.partition));
-      auto& newest = newest_transactions_[key];
-      if (transaction->began < newest) continue;
-      newest = transaction->began;
-      transacted_[key] = each.offset;
+      auto& commits = commits_[key];
+      if (transaction->began < commits.newest_transaction) continue;
+      commits.newest_transaction = transaction->began;
+      // A coordinator that finds the marker while it loads reports no commit.
+      commits.offset = transacted_[key] = each.offset;
     }
   }
+}
+
+// Two kinds of lower offsets make no running consumer read again: a commit that it has given up, and
+// those of an old transaction whose marker __consumer_offsets has lost.
+void ClusterView::note_commit(const kafka::OffsetCommitted& commit) {
+  auto& known = commits_.of(commit.group, commit.partition);
+  const auto is_of_offsets = [](const auto& loss) {
+    return is_partition_of(loss.first, kafka::offsets_topic);
+  };
+  const bool may_resurface =
+      known.newest_transaction != sim::EventId() && std::ranges::any_of(losses_, is_of_offsets);
+  if (commit.offset > known.offset || !(known.given_up.contains(commit.offset) || may_resurface))
+    known.offset = commit.offset;
+}
+
+kafka::Offset ClusterView::committed(const std::string& group, const std::string& partition) const {
+  const auto found = commits_.find(std::pair(group, partition));
+  return found == commits_.end() ? kafka::Offset{} : found->second.offset;
 }
 
 inline void ClusterView::read_fact(const sim::TraceEvent& event) {
@@ -214,7 +233,14 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
   if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
     auto& next = delivered_.of(reader(*delivered), to_string(delivered->partition));
     next = std::max(next, delivered->offset + 1);
+  } else if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
+    note_commit(*commit);
+  } else if (const auto* failed = event.as<kafka::client::OffsetCommitFailed>()) {
+    commits_.of(failed->group, to_string(failed->partition)).given_up.insert(failed->offset);
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
+    // A failed commit may appear after a failover (K-INV-62), which only its next reader reports.
+    if (set->why == "committed" || set->why == "latest")
+      commits_.of(set->group, to_string(set->partition)).offset = set->offset;
     auto& transacted = transacted_[{set->group, to_string(set->partition)}];
     if (set->why != "seek") transacted = std::max(transacted, set->offset);
     // A sink that goes back passes through older states of its tables.

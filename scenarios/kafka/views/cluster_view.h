@@ -75,6 +75,8 @@ class ClusterView {
   /// The same for a group that reads again whatever its transactions have not committed.
   kafka::Offset committed_in_transactions(const std::string& group,
                                           const std::string& partition) const;
+  /// The offset from which the group has yet to commit.
+  kafka::Offset committed(const std::string& group, const std::string& partition) const;
   /// Below which offset a sink has put the partition's records, or left them out.
   kafka::Offset put(const std::string& partition) const;
   /// What sinks have yet to put of these topics: a line for each partition.
@@ -92,6 +94,7 @@ class ClusterView {
 
  private:
   void note_commits();
+  void note_commit(const kafka::OffsetCommitted& commit);
   /// A leader took over with less than was committed.
   struct Loss {
     std::set<kafka::BrokerId> rewritten;          // whose logs are not what they were before
@@ -143,7 +146,12 @@ class ClusterView {
   std::set<kafka::BrokerId> in_office_;  // as they believe: a paused one may be wrong
   DoomedTopics doomed_;
   std::map<std::pair<std::string, std::string>, kafka::Offset> transacted_;
-  std::map<std::pair<std::string, std::string>, sim::EventId> newest_transactions_;
+  struct Commits {
+    kafka::Offset offset{};
+    std::set<kafka::Offset> given_up;  // by the consumer
+    sim::EventId newest_transaction{};
+  };
+  CachedMap<std::pair<std::string, std::string>, Commits> commits_;  // by group and partition
   sim::SharedView<TransactionLog> transactions_;
 };
 

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/document/document.h"
-#include "scenarios/platform/plan/kafka_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 namespace {

@@ -67,8 +67,7 @@ void read_copying(TableReader& parameters, const ClusterSettings& cluster,
 }
 
 /// The checkers follow topics by name, so the declared topics that a ^regex matches are named too.
-void name_matched_topics(TableReader& parameters, const ClusterDraft& plan,
-                         ConsumeWorkload& workload) {
+void name_matched_topics(TableReader& parameters, KafkaPlan& plan, ConsumeWorkload& workload) {
   for (const auto& name : std::vector(workload.topics)) {
     if (!name.starts_with('^')) continue;
     const auto pattern = kafka::TopicPattern::parse(name);
@@ -83,7 +82,7 @@ void name_matched_topics(TableReader& parameters, const ClusterDraft& plan,
   }
 }
 
-void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers&) {
+void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   ConsumerGroupPlan group;
   const auto properties = read_properties(settings_text(parameters, "properties").text);
   const auto* written = properties.find("group.id");
@@ -122,7 +121,7 @@ void read_group(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers
   plan.consume.push_back(std::move(group));
 }
 
-std::vector<LoadClient> members(const ClusterPlan& plan) {
+std::vector<LoadClient> members(const KafkaPlan& plan) {
   std::vector<LoadClient> clients;
   for (const auto& group : plan.consume) {
     for (int member = 0; member < group.members; ++member) {
@@ -136,7 +135,7 @@ std::vector<LoadClient> members(const ClusterPlan& plan) {
 
 }  // namespace
 
-WorkloadSpec<ClusterPlan, const ClusterDraft> consume_workload_spec() {
+WorkloadType consume_load() {
   return {.name = "consume",
           .about = "the members of a consumer group read topics",
           .keys = consume_keys(),

@@ -7,9 +7,9 @@
 
 #include "models/client/config.h"
 #include "models/protocol/ids.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/common/workload_spec.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/trace/fact.h"
@@ -32,6 +32,6 @@ struct RecordProcessed {
 /// Polls until its node dies; counts the records it was given.
 sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> progress);
 
-WorkloadSpec<ClusterPlan, const ClusterDraft> consume_workload_spec();
+WorkloadType consume_load();
 
 }  // namespace logquake::scenario

@@ -51,7 +51,7 @@ std::vector<std::string> list_in(TableReader& parameters, std::string_view key) 
   return texts;
 }
 
-void read_produce(TableReader& parameters, const ClusterDraft& plan, DatabaseUsers&) {
+void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   ProduceWorkload workload;
   workload.topic = parameters.required_text("topic");
   workload.after = parameters.duration("after", workload.after);
@@ -79,7 +79,7 @@ void read_produce(TableReader& parameters, const ClusterDraft& plan, DatabaseUse
   plan.produce.push_back(std::move(workload));
 }
 
-std::vector<LoadClient> producers(const ClusterPlan& plan) {
+std::vector<LoadClient> producers(const KafkaPlan& plan) {
   std::vector<LoadClient> clients;
   for (const auto& workload : plan.produce) {
     clients.emplace_back([&workload](std::shared_ptr<Progress> progress) {
@@ -91,7 +91,7 @@ std::vector<LoadClient> producers(const ClusterPlan& plan) {
 
 }  // namespace
 
-WorkloadSpec<ClusterPlan, const ClusterDraft> produce_workload_spec() {
+WorkloadType produce_load() {
   return {.name = "produce",
           .about = "a producer sends records with unique values to a topic at a fixed interval",
           .keys = produce_keys(),

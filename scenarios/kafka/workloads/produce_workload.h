@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "models/client/config.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/common/workload_spec.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
@@ -17,6 +17,6 @@ namespace logquake::scenario {
 /// Sends, waits at the end until everything is acknowledged or given up.
 sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> progress);
 
-WorkloadSpec<ClusterPlan, const ClusterDraft> produce_workload_spec();
+WorkloadType produce_load();
 
 }  // namespace logquake::scenario

@@ -22,7 +22,7 @@
 
 namespace logquake::scenario {
 
-std::vector<std::string> consumer_nodes(const ClusterPlan& plan) {
+std::vector<std::string> consumer_nodes(const KafkaPlan& plan) {
   std::vector<std::string> nodes;
   for (const auto& group : plan.consume) {
     for (int member = 0; member < group.members; ++member)
@@ -31,12 +31,12 @@ std::vector<std::string> consumer_nodes(const ClusterPlan& plan) {
   return nodes;
 }
 
-ClusterWorld::ClusterWorld(sim::Simulation& simulation, const ClusterPlan& plan)
+ClusterWorld::ClusterWorld(sim::Simulation& simulation, const KafkaPlan& plan)
     : simulation_(simulation),
       plan_(plan),
-      producers_(produce_workload_spec(), plan),
-      consumers_(consume_workload_spec(), plan),
-      view_(listening(simulation, std::make_shared<ClusterView>())),
+      producers_(produce_load(), plan),
+      consumers_(consume_load(), plan),
+      view_(sim::SharedView<ClusterView>().fed_by(simulation.trace())),
       permitted_losses_(sim::SharedView<CleanHistory>().fed_by(simulation.trace())),
       stuck_followers_(listening(simulation, std::make_shared<StuckFollowers>())),
       inherited_assignments_(listening(simulation, std::make_shared<InheritedShares>())),
@@ -110,7 +110,7 @@ void ClusterWorld::stop_load() {
 namespace {
 
 /// In the order of consumer_nodes().
-std::vector<std::string> groups_of_consumers(const ClusterPlan& plan) {
+std::vector<std::string> groups_of_consumers(const KafkaPlan& plan) {
   std::vector<std::string> groups;
   for (const auto& group : plan.consume)
     groups.insert(groups.end(), static_cast<std::size_t>(group.members),

@@ -12,7 +12,7 @@
 
 #include "harness/scenario/kit.h"
 #include "scenarios/common/client_nodes.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/client_troubles.h"
 #include "scenarios/kafka/views/cluster_view.h"
@@ -43,13 +43,13 @@ inline constexpr std::string_view unfinished_final_read =
     "a fresh consumer has not yet read all records";
 
 /// The names of the consumers' nodes, group after group: "consumer-1" ...
-std::vector<std::string> consumer_nodes(const ClusterPlan& plan);
+std::vector<std::string> consumer_nodes(const KafkaPlan& plan);
 
 class QuorumView;
 
 class ClusterWorld : public World {
  public:
-  ClusterWorld(sim::Simulation& simulation, const ClusterPlan& plan);
+  ClusterWorld(sim::Simulation& simulation, const KafkaPlan& plan);
 
   void start_load() override;
   bool load_done() const override { return are_finished(producers()); }
@@ -99,10 +99,10 @@ class ClusterWorld : public World {
   std::optional<Hopeless> dead_end_of_group(const std::string& group, const Pending& pending) const;
 
   sim::Simulation& simulation_;
-  ClusterPlan plan_;
+  const KafkaPlan& plan_;
   ClientNodes producers_;
   ClientNodes consumers_;
-  std::shared_ptr<ClusterView> view_;
+  std::shared_ptr<const ClusterView> view_;
   std::shared_ptr<const CleanHistory> permitted_losses_;
   std::shared_ptr<const StuckFollowers> stuck_followers_;
   std::shared_ptr<const InheritedShares> inherited_assignments_;

@@ -8,7 +8,7 @@
 
 namespace logquake::scenario {
 
-std::optional<Timeout> longest_timeout_of(const ClusterPlan& plan) {
+std::optional<Timeout> longest_timeout_of(const KafkaPlan& plan) {
   if (plan.cluster.brokers == 0) return std::nullopt;
   // Connect, listeners and Streams have these defaults: a lost JoinGroup is waited for during
   // max.poll.interval.ms and 5 s more, and stale metadata is kept for metadata.max.age.ms.

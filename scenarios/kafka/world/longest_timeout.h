@@ -5,11 +5,11 @@
 #include <optional>
 
 #include "harness/scenario/kit.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
 /// Nothing for a scenario without a cluster.
-std::optional<Timeout> longest_timeout_of(const ClusterPlan& plan);
+std::optional<Timeout> longest_timeout_of(const KafkaPlan& plan);
 
 }  // namespace logquake::scenario

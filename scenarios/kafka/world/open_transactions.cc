@@ -15,7 +15,7 @@ namespace logquake::scenario {
 
 constexpr std::string_view pending_transaction = "transaction";
 
-std::vector<Pending> pending_transactions(const TransactionLog& log, const ClusterPlan& plan) {
+std::vector<Pending> pending_transactions(const TransactionLog& log, const KafkaPlan& plan) {
   std::vector<Pending> pending;
   for (const auto& open : log.open()) {
     if (plan.is_served && open.is_ongoing) continue;  // a real client's timeout can be 15 minutes
@@ -43,7 +43,7 @@ bool is_open_transaction_of(const Pending& pending, const std::string& client,
          });
 }
 
-std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const ClusterPlan& plan,
+std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const KafkaPlan& plan,
                                            const std::vector<Pending>& pending) {
   std::vector<Hopeless> found;
   if (!history.transactions().is_used()) return found;

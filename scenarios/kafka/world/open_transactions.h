@@ -7,12 +7,12 @@
 
 namespace logquake::scenario {
 
-std::vector<Pending> pending_transactions(const TransactionLog& log, const ClusterPlan& plan);
+std::vector<Pending> pending_transactions(const TransactionLog& log, const KafkaPlan& plan);
 /// Those of `pending` that wait for a transaction which Kafka itself would leave hanging.
 /// Whether `pending` is a transaction that this client has open.
 bool is_open_transaction_of(const Pending& pending, const std::string& client,
                             const TransactionLog& log);
-std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const ClusterPlan& plan,
+std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const KafkaPlan& plan,
                                            const std::vector<Pending>& pending);
 
 }  // namespace logquake::scenario

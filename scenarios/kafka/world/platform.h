@@ -20,6 +20,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/client_troubles.h"
 #include "scenarios/kafka/views/cluster_view.h"
+#include "sim/injector.h"
 #include "sim/simulation.h"
 #include "sim/trace/shared_view.h"
 
@@ -41,6 +42,9 @@ class Platform {
   /// `world` has put brokers and databases on the simulation.
   Platform(sim::Simulation& on, const World& world);
 
+  /// Nodes that are added from now on also wait for that world.
+  void wait_for(const World& world) { worlds_.push_back(&world); }
+
   /// Adds a machine whose program begins when topics and tables are there.
   void add_node(const std::string& name, sim::Program program) const;
   /// Adds "GROUP-n", which does a load and then rests.
@@ -61,32 +65,19 @@ class Platform {
   std::optional<Hopeless> dead_end_of(const std::string& group,
                                       const std::vector<std::string>& nodes,
                                       const std::set<std::string>& gone) const;
-  bool has_open_transactions() const { return !watch_->view.transactions().open().empty(); }
+  bool has_open_transactions() const { return !view_->transactions().open().empty(); }
   /// Whether brokers, connectors and their loads have nothing left to do.
   bool is_at_rest() const;
   /// Where listeners and applications enter the ledger; null on a world that keeps none.
   ledger::Readers* readers() const;
-  bool has_had_faults() const { return watch_->has_had_faults; }
+  bool has_had_faults() const { return !simulation.injector().struck().empty(); }
 
   sim::Simulation& simulation;
 
  private:
-  struct Watch {
-    void on_fact(const sim::TraceEvent& event);
-    bool has_resurfaced(const kafka::OffsetCommitted& commit) const;
-
-    ClusterView view;
-    sim::SharedView<CleanHistory> history;
-    // By group and partition.
-    std::map<std::pair<std::string, std::string>, std::int64_t> committed;
-    std::map<std::pair<std::string, std::string>, std::int64_t> handled;
-    std::set<std::tuple<std::string, std::string, std::int64_t>> given_up;
-    std::set<std::tuple<std::string, std::string, std::int64_t>> transacted;
-    bool has_had_faults = false;
-  };
-
-  const World& world_;
-  std::shared_ptr<Watch> watch_;
+  std::vector<const World*> worlds_;  // the servers' first
+  std::shared_ptr<const ClusterView> view_;
+  std::map<std::pair<std::string, std::string>, std::int64_t> handled_;  // by group and partition
   std::shared_ptr<const ClientTroubles> client_troubles_;
   std::shared_ptr<bool> is_ready_ = std::make_shared<bool>(false);
   std::map<std::string, int> clients_;

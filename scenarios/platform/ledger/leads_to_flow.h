@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/common/plan/leads_to.h"
 #include "scenarios/database/ledger/databases.h"
 #include "scenarios/kafka/ledger/readers.h"
-#include "scenarios/platform/plan/leads_to.h"
 #include "scenarios/program_traffic/ledger/program_records.h"
 #include "scenarios/program_traffic/views/awaited_outputs.h"
 

@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/ledger/capture_flow.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/database/ledger/replica_flows.h"
 #include "scenarios/platform/ledger/leads_to_flow.h"
-#include "scenarios/platform/plan/kafka_plan.h"
 
 namespace logquake::scenario::ledger {
 

@@ -4,8 +4,8 @@
 
 #include "harness/document/problems.h"
 #include "harness/document/value.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/database/plan/database_trial.h"
-#include "scenarios/platform/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 

@@ -7,10 +7,10 @@
 
 #include "harness/document/problems.h"
 #include "harness/document/value.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/validate/topic_forecast.h"
 #include "scenarios/database/plan/database_trial.h"
-#include "scenarios/platform/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
-#include "scenarios/platform/plan/kafka_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "sim/base/fields.h"
 
 namespace logquake::scenario {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/connect/views/captured_changes.h"
 #include "scenarios/connect/views/obstacles.h"
@@ -19,7 +20,6 @@
 #include "scenarios/kafka/views/replica_logs.h"
 #include "scenarios/kafka/views/stuck_followers.h"
 #include "scenarios/kafka/world/cluster_world.h"
-#include "scenarios/platform/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 

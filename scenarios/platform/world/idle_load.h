@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/connect/views/copy_work.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/kafka/views/cluster_view.h"
-#include "scenarios/platform/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 

@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "harness/scenario/composite_world.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/world/connect_world.h"
 #include "scenarios/database/world/database_world.h"
 #include "scenarios/kafka/world/cluster_world.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/platform/ledger/client_outages.h"
-#include "scenarios/platform/plan/kafka_plan.h"
 #include "scenarios/platform/views/platform_sight.h"
 
 namespace logquake::scenario {

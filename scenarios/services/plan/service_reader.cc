@@ -30,7 +30,7 @@ Enum one_of(TableReader& table, std::string_view key, const std::vector<std::str
 
 class ServiceReader {
  public:
-  ServiceReader(const ClusterPlan& kafka, const NamedHandlers& handlers, StatementTrial& trial,
+  ServiceReader(const KafkaPlan& kafka, const NamedHandlers& handlers, StatementTrial& trial,
                 AppsPlan& plan)
       : kafka_(kafka), handlers_(handlers), trial_(trial), plan_(plan) {}
 
@@ -248,7 +248,7 @@ class ServiceReader {
     return lock;
   }
 
-  ClusterPlan kafka_;
+  const KafkaPlan& kafka_;
   const NamedHandlers& handlers_;
   StatementTrial& trial_;
   AppsPlan& plan_;
@@ -269,7 +269,7 @@ std::string missing_endpoint(const AppsPlan& plan, const std::string& service,
                 suggestion(service + path, known));
 }
 
-void read_services(TableReader& root, const ClusterPlan& kafka, const NamedHandlers& handlers,
+void read_services(TableReader& root, const KafkaPlan& kafka, const NamedHandlers& handlers,
                    StatementTrial& trial, AppsPlan& plan) {
   ServiceReader reader(kafka, handlers, trial, plan);
   for (auto& table : root.tables("service")) reader.read(table);

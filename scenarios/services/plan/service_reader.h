@@ -8,7 +8,7 @@
 
 namespace logquake::scenario {
 
-void read_services(TableReader& root, const ClusterPlan& kafka, const NamedHandlers& handlers,
+void read_services(TableReader& root, const KafkaPlan& kafka, const NamedHandlers& handlers,
                    StatementTrial& trial, AppsPlan& plan);
 
 /// Why nobody answers that; empty where somebody does.

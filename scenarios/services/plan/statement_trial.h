@@ -8,14 +8,14 @@
 
 #include "harness/document/table_reader.h"
 #include "models/database/client/database_client.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/database/plan/database_trial.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
 
 namespace logquake::scenario {
 
 class StatementTrial {
  public:
-  explicit StatementTrial(const ClusterPlan& kafka) : kafka_(kafka) {}
+  explicit StatementTrial(const KafkaPlan& kafka) : kafka_(kafka) {}
 
   /// How to reach the database that `key` names; nothing, and a problem, where there is none such.
   std::optional<database::ConnectionSettings> database_in(TableReader& table,
@@ -24,7 +24,7 @@ class StatementTrial {
   std::string refusal(const std::string& database, std::string sql);
 
  private:
-  ClusterPlan kafka_;
+  const KafkaPlan& kafka_;
   std::unique_ptr<DatabaseTrial> trial_;  // made when it is first needed
 };
 

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "models/cluster.h"
-#include "scenarios/connect/plan/connect_plan.h"
-#include "scenarios/database/plan/database_plan.h"
-#include "scenarios/kafka/plan/cluster_plan.h"
-#include "scenarios/platform/plan/leads_to.h"
+#include "scenarios/common/plan/cluster_plan.h"
+#include "scenarios/common/plan/connect_plan.h"
+#include "scenarios/common/plan/database_plan.h"
+#include "scenarios/common/plan/leads_to.h"
 
 namespace logquake::scenario {
 
@@ -53,7 +53,7 @@ struct KafkaPlan {
 
   /// Whether curl keeps that connector from doing what the scenario has set it up for.
   bool is_taken_over(const std::string& connector) const {
-    return ConnectPlan(*this).is_taken_over(connector);
+    return halted.contains(connector) || operations.steered.contains(connector);
   }
 };
 

@@ -1,4 +1,4 @@
-#include "scenarios/platform/plan/leads_to.h"
+#include "scenarios/common/plan/leads_to.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "scenarios/kafka/plan/cluster_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/kafka/world/family.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/plan/program_plan.h"
@@ -17,12 +17,7 @@ using ProgramTrafficFacts = traffic::Facts;
 /// until its interpreter is destroyed.
 std::vector<Door> observed_doors(std::vector<Door> doors);
 
-/// Does nothing without programs. Of `root` it reads `settle` and which checkers are expected. Its
-/// world must come after the platform and the programs: it starts to wait when they have settled.
-std::unique_ptr<Family> program_traffic_family(const TableReader& root,
-                                               const std::vector<ProgramPlan>& programs,
-                                               const ClusterPlan& plan);
-
-std::vector<Choice> program_traffic_checkers();
+/// It must follow programs_system(): its world starts to wait when the programs have settled.
+System program_traffic_system();
 
 }  // namespace logquake::scenario

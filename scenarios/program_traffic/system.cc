@@ -1,4 +1,4 @@
-#include "scenarios/program_traffic/program_traffic.h"
+#include "scenarios/program_traffic/system.h"
 
 #include <algorithm>
 #include <array>
@@ -7,10 +7,13 @@
 #include <string_view>
 #include <utility>
 
+#include "harness/scenario/thread_reader.h"
 #include "scenarios/program_traffic/checkers/checkers.h"
+#include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/program_attacks.h"
 #include "scenarios/program_traffic/wire/observer.h"
 #include "scenarios/program_traffic/world/traffic_world.h"
+#include "scenarios/user_programs/system.h"
 
 namespace logquake::scenario {
 namespace {
@@ -61,11 +64,12 @@ traffic::CatchUp::Options catch_up_options(const Value& root) {
   return options;
 }
 
-class TrafficFamily : public Family {
+class TrafficPart : public Part {
  public:
-  TrafficFamily(const Value& root, std::vector<ProgramPlan> programs, const ClusterPlan& plan)
+  TrafficPart(const Value& root, std::vector<ProgramPlan> programs, const KafkaPlan& plan)
       : programs_(std::move(programs)), plan_(plan), options_(catch_up_options(root)) {}
 
+  Stage stage() const override { return Stage::programs; }
   bool add_workload(const std::string& /*type*/, TableReader& /*parameters*/) override {
     return false;
   }
@@ -103,7 +107,7 @@ class TrafficFamily : public Family {
   }
 
   std::vector<ProgramPlan> programs_;
-  ClusterPlan plan_;
+  const KafkaPlan& plan_;
   traffic::CatchUp::Options options_;
 };
 
@@ -121,17 +125,25 @@ std::vector<Door> observed_doors(std::vector<Door> doors) {
   return doors;
 }
 
-std::unique_ptr<Family> program_traffic_family(const TableReader& root,
-                                               const std::vector<ProgramPlan>& programs,
-                                               const ClusterPlan& plan) {
-  return std::make_unique<TrafficFamily>(root.table_value(), programs, plan);
-}
-
-std::vector<Choice> program_traffic_checkers() {
+System program_traffic_system() {
+  const auto read = [](TableReader& root, SharedSetup& setup) {
+    setup.doors = [plain = setup.doors] { return observed_doors(plain()); };
+    return std::make_unique<TrafficPart>(root.table_value(), programs_in(setup), setup.plan);
+  };
+  const auto follow_fetches = [](report::Threads& threads) {
+    const auto fetches =
+        threads_in(R"(record."traffic.fetched" = ["partition", "offset..last_offset"])");
+    std::ranges::find(threads.threads, "record", &report::Thread::name)
+        ->named_by.push_back(fetches.threads.front().named_by.front());
+  };
   std::vector<Choice> choices;
   for (const auto& each : traffic_checkers)
     choices.push_back({std::string(each.name), std::string(each.about)});
-  return choices;
+  return {.read = read,
+          .checkers = std::move(choices),
+          .excuses = list_of(excuses::of_programs),
+          .facts = sim::shapes_of<ProgramTrafficFacts>,
+          .threads = follow_fetches};
 }
 
 }  // namespace logquake::scenario

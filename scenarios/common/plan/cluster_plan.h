@@ -9,7 +9,6 @@
 #include "models/client/config.h"
 #include "models/cluster.h"
 #include "scenarios/common/operator_plan.h"
-#include "scenarios/common/plan_access.h"
 
 namespace logquake::scenario {
 
@@ -68,39 +67,5 @@ struct ConsumerGroupPlan {
   int members = 1;
   bool is_awaited = true;  // healed, it must read everything
 };
-
-/// See plan_access.h; KafkaPlan documents the fields.
-template <template <class> class Ref>
-struct ClusterFields {
-  template <class Whole, class = decltype(std::declval<Whole>().produce)>
-  ClusterFields(Whole&& whole)
-      : cluster(whole.cluster),
-        produce(whole.produce),
-        consume(whole.consume),
-        operations(whole.operations),
-        durability(whole.durability),
-        most_min_insync(whole.most_min_insync),
-        own_min_insync(whole.own_min_insync),
-        sends_bytes(whole.sends_bytes),
-        is_administered(whole.is_administered),
-        is_served(whole.is_served),
-        reads_in_the_end(whole.reads_in_the_end),
-        judges_order(whole.judges_order) {}
-
-  Ref<ClusterSettings> cluster;
-  Ref<std::vector<ProduceWorkload>> produce;
-  Ref<std::vector<ConsumerGroupPlan>> consume;
-  Ref<OperatorPlan> operations;
-  Ref<DurabilityProfile> durability;
-  Ref<int> most_min_insync;
-  Ref<std::map<std::string, int>> own_min_insync;
-  Ref<bool> sends_bytes;
-  Ref<bool> is_administered;
-  Ref<bool> is_served;
-  Ref<bool> reads_in_the_end;
-  Ref<bool> judges_order;
-};
-using ClusterPlan = ClusterFields<ReadOnly>;
-using ClusterDraft = ClusterFields<Writable>;
 
 }  // namespace logquake::scenario

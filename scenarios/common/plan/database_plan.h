@@ -7,7 +7,6 @@
 
 #include "models/cluster.h"
 #include "models/database/client/database_client.h"
-#include "scenarios/common/plan_access.h"
 
 namespace logquake::scenario {
 
@@ -22,23 +21,5 @@ struct SqlWorkload {
   std::int64_t count = 0;  // of rounds; zero: until told to stop
   Duration think{};        // between the statements of a round: transactions stay open so long
 };
-
-/// See plan_access.h; KafkaPlan documents the fields.
-template <template <class> class Ref>
-struct DatabaseFields {
-  template <class Whole, class = decltype(std::declval<Whole>().sql)>
-  DatabaseFields(Whole&& whole)
-      : cluster(whole.cluster),
-        sql(whole.sql),
-        has_replicas(whole.has_replicas),
-        replica_delay(whole.replica_delay) {}
-
-  Ref<ClusterSettings> cluster;
-  Ref<std::vector<SqlWorkload>> sql;
-  Ref<bool> has_replicas;
-  Ref<Duration> replica_delay;
-};
-using DatabasePlan = DatabaseFields<ReadOnly>;
-using DatabaseDraft = DatabaseFields<Writable>;
 
 }  // namespace logquake::scenario

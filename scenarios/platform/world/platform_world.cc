@@ -1,4 +1,4 @@
-#include "scenarios/platform/world/services_world.h"
+#include "scenarios/platform/world/platform_world.h"
 
 #include <algorithm>
 #include <string>
@@ -7,6 +7,7 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/platform/world/dead_ends.h"
+#include "scenarios/platform/world/kafka_world.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -22,32 +23,17 @@ bool waits_behind(const std::string& partition, const Pending& waiting) {
          ((is_streams || waiting.clause == "S-INV-52") && topic == kafka::offsets_topic);
 }
 
-/// What simulated applications and their final checks wait for.
-class KafkaAndPrograms : public CompositeWorld, public HasReaders {
+class PlatformWorld : public CompositeWorld {
  public:
-  explicit KafkaAndPrograms(World& kafka) : kafka_(kafka) { add(kafka); }
-  using CompositeWorld::add;
-  ledger::Readers& readers() const override { return dynamic_cast<HasReaders&>(kafka_).readers(); }
-
- private:
-  World& kafka_;
-};
-
-class ServicesWorld : public CompositeWorld {
- public:
-  ServicesWorld(sim::Simulation& simulation, const Setup& kafka, const Families& families)
-      : kafka_(kafka.build(simulation)), with_programs_(*kafka_), platform_(simulation, *kafka_) {
+  PlatformWorld(sim::Simulation& simulation, const SharedSetup& setup)
+      : kafka_(std::make_unique<KafkaWorld>(simulation, setup.plan)),
+        for_programs_(simulation, *kafka_),
+        for_applications_(simulation, *kafka_) {
     add(*kafka_);
-    programs_ = build(*families.programs, platform_);
-    if (programs_ != nullptr) {
-      with_programs_.add(*programs_);
-      if (auto* traffic = build(*families.program_traffic, platform_)) with_programs_.add(*traffic);
-      above_programs_.emplace(simulation, with_programs_);
-    }
-    for (const auto& family : families.all) {
-      if (family.get() != families.programs && family.get() != families.program_traffic)
-        build(*family, above_programs_ ? *above_programs_ : platform_);
-    }
+    build(setup, Part::Stage::programs, for_programs_);
+    if (!own_.empty()) programs_ = own_.front().get();
+    for (const auto& world : own_) for_applications_.wait_for(*world);
+    build(setup, Part::Stage::applications, for_applications_);
   }
 
   // Data that waits for a program which cannot be simulated is not lost.
@@ -94,28 +80,28 @@ class ServicesWorld : public CompositeWorld {
   Sight sight() const override { return kafka_->sight(); }
 
  private:
-  World* build(const Family& family, Platform& platform) {
-    auto world = family.build(platform);
-    if (!world) return nullptr;
-    add(*world);
-    return own_.emplace_back(std::move(world)).get();
+  void build(const SharedSetup& setup, Part::Stage stage, Platform& platform) {
+    for (const auto& part : setup.parts) {
+      if (auto world = part->stage() == stage ? part->build(platform) : nullptr)
+        add(*own_.emplace_back(std::move(world)));
+    }
   }
 
   bool has_failed_program() const { return programs_ != nullptr && !programs_->hopeless().empty(); }
 
   std::unique_ptr<World> kafka_;
-  KafkaAndPrograms with_programs_;
-  Platform platform_;
-  std::optional<Platform> above_programs_;
+  Platform for_programs_;
+  Platform for_applications_;
   World* programs_ = nullptr;
   std::vector<std::unique_ptr<World>> own_;
 };
 
 }  // namespace
 
-std::unique_ptr<World> services_world(sim::Simulation& simulation, const Setup& kafka,
-                                      const Families& families) {
-  return std::make_unique<ServicesWorld>(simulation, kafka, families);
+std::unique_ptr<World> platform_world(sim::Simulation& simulation, const SharedSetup& setup) {
+  if (setup.parts.back()->stage() == Part::Stage::servers)
+    return std::make_unique<KafkaWorld>(simulation, setup.plan);
+  return std::make_unique<PlatformWorld>(simulation, setup);
 }
 
 }  // namespace logquake::scenario

@@ -10,9 +10,10 @@
 
 namespace logquake::scenario {
 
-/// `doors` is called for each run, because doors hold state such as ACLs.
-std::unique_ptr<Family> programs_family(std::vector<ProgramPlan> programs,
-                                        std::function<std::vector<Door>()> doors);
+System programs_system();
+
+/// The [[program]] tables that this system has read.
+const std::vector<ProgramPlan>& programs_in(const SharedSetup& setup);
 
 Choice program_keys();
 Choice http_workload_keys();

@@ -1,4 +1,4 @@
-#include "scenarios/user_programs/programs_subsystem.h"
+#include "scenarios/user_programs/system.h"
 
 #include <algorithm>
 #include <optional>
@@ -9,6 +9,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/user_programs/checkers/program_checkers.h"
 #include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/plan/program_reader.h"
 #include "scenarios/user_programs/world/programs_world.h"
 #include "sim/base/suggestion.h"
 
@@ -16,10 +17,29 @@ namespace logquake::scenario {
 
 namespace {
 
-class ProgramsFamily : public Family {
+class ProgramsPart : public Part {
  public:
-  ProgramsFamily(std::vector<ProgramPlan> programs, std::function<std::vector<Door>()> doors)
-      : programs_(std::move(programs)), doors_(std::move(doors)) {}
+  ProgramsPart(TableReader& root, const SharedSetup& setup)
+      : programs_(read_programs(root, root.has("program") ? setup.doors() : std::vector<Door>())),
+        setup_(setup) {}
+
+  const std::vector<ProgramPlan>& programs() const { return programs_; }
+  Stage stage() const override { return Stage::programs; }
+
+  void rehearse(const Value& document, Problems& problems) const override {
+    const auto* faults = document.find("fault");
+    for (const auto& fault : faults == nullptr ? std::vector<Value>() : faults->elements()) {
+      const auto* invoke = fault.find("invoke");
+      const auto* action = invoke == nullptr ? nullptr : invoke->find("action");
+      if (action == nullptr || action->text() != "stop-program") continue;
+      const auto* argument = invoke->find("argument");
+      FaultTargets targets;
+      add_targets(targets);
+      const auto why =
+          targets.argument_problem(action->text(), argument == nullptr ? "" : argument->text());
+      if (!why.empty()) problems.add(invoke->place, "stop-program: " + why);
+    }
+  }
 
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type == "http") requests_.push_back(read_http_workload(parameters, programs_));
@@ -76,20 +96,43 @@ class ProgramsFamily : public Family {
   }
 
   std::unique_ptr<World> build(Platform& platform) const override {
-    return programs_.empty() ? nullptr : programs_world(programs_, requests_, doors_(), platform);
+    return programs_.empty() ? nullptr
+                             : programs_world(programs_, requests_, setup_.doors(), platform);
   }
 
  private:
   std::vector<ProgramPlan> programs_;
-  std::function<std::vector<Door>()> doors_;
+  const SharedSetup& setup_;
   std::vector<HttpWorkload> requests_;
 };
 
 }  // namespace
 
-std::unique_ptr<Family> programs_family(std::vector<ProgramPlan> programs,
-                                        std::function<std::vector<Door>()> doors) {
-  return std::make_unique<ProgramsFamily>(std::move(programs), std::move(doors));
+System programs_system() {
+  const auto read = [](TableReader& root, SharedSetup& setup) {
+    if (root.has("program")) setup.node_names.insert({"http", "kafka", "localhost", "outside"});
+    return std::make_unique<ProgramsPart>(root, setup);
+  };
+  return {
+      .read = read,
+      .named_table = "program",
+      .keys = {program_keys()},
+      .workloads = {http_workload_keys()},
+      .checkers = program_checkers(),
+      .actions =
+          {{"stop-program",
+            "argument: a [[program]] or one copy, \"billing-1\"; sends SIGTERM, then SIGKILL after "
+            "stop_grace, and restarts it"}},
+      .shrinkable = {{"program.*.copies"}},
+      .facts = sim::shapes_of<ProgramFacts>,
+      .import_configuration = [](Value& document, Problems& problems) {
+        resolve_program_directories(document, problems.file());
+      }};
+}
+
+const std::vector<ProgramPlan>& programs_in(const SharedSetup& setup) {
+  const auto own = std::ranges::find(setup.parts, Part::Stage::programs, &Part::stage);
+  return dynamic_cast<const ProgramsPart&>(**own).programs();
 }
 
 }  // namespace logquake::scenario

@@ -1,0 +1,84 @@
+// What one folder of scenarios/ adds to the platform. See docs/architecture.md.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "harness/scenario/subsystem.h"
+#include "scenarios/common/database_users.h"
+#include "scenarios/common/plan/kafka_plan.h"
+#include "sim/trace/fact_list.h"
+
+namespace logquake::scenario {
+
+class DatabaseTrial;
+class Platform;
+
+/// A system's part of one scenario. The functions mean the same as those of Setup.
+class Part : public Subsystem {
+ public:
+  /// A stage's nodes start when those of the earlier stages are ready.
+  enum class Stage : std::uint8_t { servers, programs, applications };
+  virtual Stage stage() const { return Stage::applications; }
+
+  virtual void finish(Problems& /*problems*/) {}
+  virtual void rehearse(const Value& /*document*/, Problems& /*problems*/) const {}
+  /// Null where the scenario does not use this system. Servers are placed by Cluster instead.
+  virtual std::unique_ptr<World> build(Platform& /*platform*/) const { return nullptr; }
+};
+
+/// What the parts of one scenario share. It outlives them.
+struct SharedSetup {
+  KafkaPlan plan;
+  DatabaseUsers users;
+  /// As their scripts have made them. Emptied before the first run, because a dump is large.
+  std::shared_ptr<DatabaseTrial> databases;
+  /// Makes the endpoints for real clients anew, because they hold state such as ACLs.
+  std::function<std::vector<Door>()> doors;
+  std::set<std::string> node_names;  // "feeder" for feeder-1: no application may have one of these
+  std::vector<std::unique_ptr<Part>> parts;  // that were read so far
+};
+
+/// The lists mean the same as those of Kit, which joins them in the order of its systems.
+struct System {
+  std::function<std::unique_ptr<Part>(TableReader& root, SharedSetup& setup)> read;
+  /// The table whose `name` also names nodes: "service".
+  std::string_view named_table{};
+
+  std::vector<Choice> keys{};
+  std::vector<std::string> file_keys{};
+  std::vector<Choice> workloads{};
+  std::vector<Choice> checkers{};
+  std::vector<Choice> roles{};
+  std::vector<Choice> actions{};
+  std::vector<Shrinkable> shrinkable{};
+  std::vector<const Excuse*> excuses{};
+  std::vector<sim::Defect> defects{};
+  std::vector<sim::Probe> probes{};
+  std::vector<sim::YieldSite> yield_sites{};
+  std::vector<sim::BuggifySite> buggify_sites{};
+
+  // Each may be null.
+  std::vector<sim::FactShape> (*facts)() = nullptr;
+  void (*threads)(report::Threads& all) = nullptr;
+  std::string (*views)() = nullptr;
+  std::optional<sim::MessageTitle> (*title_of)(const sim::Payload& message) = nullptr;
+  void (*import_configuration)(Value& document, Problems& problems) = nullptr;
+  std::vector<Remedy> (*remedies)(const Value& document, const Symptom& symptom) = nullptr;
+};
+
+/// The models' arrays, one after another.
+template <class First, class... More>
+std::vector<typename First::value_type> list_of(const First& first, const More&... more) {
+  std::vector<typename First::value_type> all(first.begin(), first.end());
+  (all.insert(all.end(), more.begin(), more.end()), ...);
+  return all;
+}
+
+}  // namespace logquake::scenario

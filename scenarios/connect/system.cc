@@ -1,0 +1,93 @@
+#include "scenarios/connect/system.h"
+
+#include <string>
+#include <vector>
+
+#include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/defects.h"
+#include "models/connect/facts.h"
+#include "models/connect/group_facts.h"
+#include "models/connect/jdbc/jdbc_facts.h"
+#include "models/connect/probes.h"
+#include "models/connect/registry/schema_registry.h"
+#include "models/connect/worker/message_title.h"
+#include "scenarios/common/key_choices.h"
+#include "scenarios/common/limits.h"
+#include "scenarios/common/server_part.h"
+#include "scenarios/connect/checkers/catalog.h"
+#include "scenarios/connect/excuses.h"
+#include "scenarios/connect/plan/command_reader.h"
+#include "scenarios/connect/plan/connect_reader.h"
+#include "scenarios/connect/workloads/command_workload.h"
+
+namespace logquake::scenario {
+namespace {
+
+class ConnectPart : public ServerPart {
+ public:
+  using ServerPart::ServerPart;
+
+  void add_targets(FaultTargets& targets) const override {
+    for (const auto& node : Cluster(plan().cluster).connect_nodes())
+      targets.nodes.push_back({node, "connect", {}});
+    if (plan().cluster.has_schema_registry)
+      targets.nodes.push_back({std::string(connect::registry_node), "registry", {"disk"}});
+    targets.roles.insert(targets.roles.end(), {"connect-leader", "connect-follower", "worker-of:"});
+  }
+
+  Duration further_settle() const override {
+    return plan().topic_discovery + plan().capture_delay + plan().lost_worker_delay;
+  }
+};
+
+std::unique_ptr<Part> read_connect_part(TableReader& root, SharedSetup& setup) {
+  read_connect(root, setup.plan);
+  read_invoked_commands(root.table_value(), setup.plan, root.problems());
+  read_connectors(root, setup.plan, setup.users);
+  return std::make_unique<ConnectPart>(setup, std::vector{command_load()}, connect_checker_table());
+}
+
+std::vector<Choice> connect_keys() {
+  const OperatorPlan operations;
+  return {
+      {"connect",
+       "[connect]: Kafka Connect workers, `connect-1` and so on",
+       {number_key("workers", 1, most_workers, "1", "number of workers"),
+        boolean_key("standalone", false,
+                    "whether the single worker runs as `connect-standalone`: offsets in a file, "
+                    "connectors in memory"),
+        file_key("properties", "connect-distributed.properties, or connect-standalone.properties"),
+        boolean_key("restarts_failed", operations.restarts_failed,
+                    "whether, after the workloads have ended and all faults have healed, an "
+                    "operator restarts FAILED connectors and tasks, and workers that read records "
+                    "which the config topic later lost")}},
+      {"connector",
+       "[[connector]]: a connector, posted to the worker before the workloads start",
+       {{"json", "a text, or a file's name", std::string(needed_key),
+         "the body of `POST /connectors` or of `PUT /connectors/NAME/config`, or the .properties "
+         "of a standalone worker"},
+        text_key("name", "connector-N", "the connector's name, if its configuration has none")}}};
+}
+
+}  // namespace
+
+System connect_system() {
+  return {.read = read_connect_part,
+          .keys = connect_keys(),
+          .file_keys = {"connect.properties", "connector.*.json", "workload.*.run"},
+          .workloads = {command_load().choice()},
+          .checkers = connect_checker_table().list(),
+          .roles = {{"connect-leader", "the leader of the Connect workers"},
+                    {"connect-follower", "the first Connect worker that is not the leader"},
+                    {"worker-of:TASK",
+                     "the Connect worker that runs the task, as in worker-of:my-sink-0"}},
+          .excuses = list_of(excuses::of_connect),
+          .defects = list_of(connect::connect_defects),
+          .probes = list_of(connect::connect_probes),
+          .yield_sites = list_of(connect::connect_yield_sites),
+          .facts = sim::shapes_of<connect::ConnectFacts, connect::WorkerGroupFacts,
+                                  connect::JdbcFacts, connect::CdcFacts>,
+          .title_of = connect::title_of};
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,84 @@
+#include "scenarios/database/system.h"
+
+#include <vector>
+
+#include "models/database/defects.h"
+#include "models/database/facts.h"
+#include "models/database/probes.h"
+#include "models/database/replication_facts.h"
+#include "models/database/wire/message_title.h"
+#include "scenarios/common/key_choices.h"
+#include "scenarios/common/limits.h"
+#include "scenarios/common/server_part.h"
+#include "scenarios/database/checkers/catalog.h"
+#include "scenarios/database/excuses.h"
+#include "scenarios/database/plan/database_reader.h"
+#include "scenarios/database/plan/replica_reader.h"
+#include "scenarios/database/workloads/sql_workload.h"
+
+namespace logquake::scenario {
+namespace {
+
+class DatabasePart : public ServerPart {
+ public:
+  using ServerPart::ServerPart;
+
+  void add_targets(FaultTargets& targets) const override {
+    for (const auto& server : plan().cluster.databases)
+      targets.nodes.push_back({server.node, "database", {}});
+  }
+
+  Duration further_settle() const override { return plan().replica_delay; }
+};
+
+std::unique_ptr<Part> read_database_part(TableReader& root, SharedSetup& setup) {
+  read_databases(root, setup.plan, setup.users, *setup.databases);
+  read_replicas(root, setup.plan);
+  return std::make_unique<DatabasePart>(setup, std::vector{sql_load()}, database_checker_table());
+}
+
+std::vector<Choice> database_keys() {
+  const ClusterDatabaseServer server;
+  return {
+      {"database",
+       "[[database]]: a database and its tables",
+       {text_key("name", needed_key, "the database's name"),
+        file_key("sql",
+                 "a schema or a whole dump, executed once before any client connects; `sql_file = "
+                 "\"dump.sql\"` names a file of up to 32 MiB"),
+        text_key("server", server.node,
+                 "the server's host name in JDBC URLs; the first server is also `localhost`"),
+        file_key("my_cnf",
+                 "the server's option file: time zone, character set, isolation, flushing, binary "
+                 "log; at most one per server"),
+        text_key("user", server.user,
+                 "a user who may log in to the server, in addition to those that the SQL creates"),
+        text_key("password", format("the connectors', else {}", server.password),
+                 "that user's password")}},
+      {"replica",
+       "[[replica]]: a database server that replicates from another by GTID, from its first start",
+       {text_key("of", server.node, "the primary server, which needs `log_bin`"),
+        text_key("server", "database-N", "the replica's host name in JDBC URLs"),
+        duration_key("delay", Duration{},
+                     "`MASTER_DELAY`: how long the replica delays each transaction"),
+        file_key("my_cnf",
+                 "the replica's option file: `read_only`, `log_slave_updates` and so on")}}};
+}
+
+}  // namespace
+
+System database_system() {
+  return {.read = read_database_part,
+          .keys = database_keys(),
+          .file_keys = {"database.*.sql", "database.*.my_cnf", "replica.*.my_cnf"},
+          .workloads = {sql_load().choice()},
+          .checkers = database_checker_table().list(),
+          .excuses = list_of(excuses::of_databases),
+          .defects = list_of(database::database_defects),
+          .probes = list_of(database::database_probes),
+          .yield_sites = list_of(database::database_yield_sites),
+          .facts = sim::shapes_of<database::DatabaseFacts, database::ReplicaFacts>,
+          .title_of = database::title_of};
+}
+
+}  // namespace logquake::scenario

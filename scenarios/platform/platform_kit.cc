@@ -1,0 +1,111 @@
+#include "scenarios/platform/platform_kit.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "harness/scenario/grants.h"
+#include "scenarios/platform/platform_setup.h"
+
+namespace logquake::scenario {
+namespace {
+
+class PlatformKit : public Kit {
+ public:
+  PlatformKit(PlatformName name, std::vector<Choice> keys, Systems systems)
+      : name_(name), keys_(std::move(keys)), systems_(std::move(systems)) {}
+
+  std::string_view name() const override { return name_.name; }
+  std::string_view about() const override { return name_.about; }
+  std::string_view extends() const override { return name_.extends; }
+  std::vector<Choice> keys() const override { return keys_; }
+  std::vector<std::string> file_keys() const override { return all(&System::file_keys); }
+  std::vector<Choice> workloads() const override { return all(&System::workloads); }
+  std::vector<Choice> checkers() const override { return all(&System::checkers); }
+  std::vector<Choice> roles() const override { return all(&System::roles); }
+  std::vector<Choice> actions() const override { return all(&System::actions); }
+  std::vector<Shrinkable> shrinkable() const override { return all(&System::shrinkable); }
+  std::vector<const Excuse*> excuses() const override { return all(&System::excuses); }
+  std::vector<sim::Defect> defects() const override { return all(&System::defects); }
+  std::vector<sim::Probe> probes() const override { return all(&System::probes); }
+  std::vector<sim::YieldSite> yield_sites() const override { return all(&System::yield_sites); }
+  std::vector<sim::BuggifySite> buggify_sites() const override {
+    return all(&System::buggify_sites);
+  }
+  std::vector<Bar> bars() const override { return bars_of(excuses()); }
+  std::vector<std::string> fact_kinds() const override {
+    return sim::kinds_of(facts_of(*systems_));
+  }
+
+  std::unique_ptr<Setup> read(TableReader& root) const override {
+    return std::make_unique<PlatformSetup>(systems_, root);
+  }
+
+  void import_configuration(Value& document, Problems& problems) const override {
+    for (const auto& system : *systems_) {
+      if (system.import_configuration != nullptr) system.import_configuration(document, problems);
+    }
+  }
+
+  report::Threads threads() const override {
+    report::Threads threads;
+    for (const auto& system : *systems_) {
+      if (system.threads != nullptr) system.threads(threads);
+    }
+    return threads;
+  }
+
+  std::string views() const override {
+    std::string toml;
+    for (const auto& system : *systems_) toml += system.views == nullptr ? "" : system.views();
+    return toml;
+  }
+
+  sim::MessageTitle title_of(const sim::Payload& message) const override {
+    for (const auto& system : *systems_) {
+      if (system.title_of == nullptr) continue;
+      if (auto title = system.title_of(message)) return std::move(*title);
+    }
+    return sim::title_by_fields(message);
+  }
+
+  std::vector<Remedy> remedies(const Value& document, const Symptom& symptom) const override {
+    std::vector<Remedy> found;
+    for (const auto& system : *systems_) {
+      if (system.remedies != nullptr)
+        std::ranges::move(system.remedies(document, symptom), std::back_inserter(found));
+    }
+    return found;
+  }
+
+ private:
+  template <class Item>
+  std::vector<Item> all(std::vector<Item> System::*list) const {
+    return from_all(*systems_, list);
+  }
+
+  PlatformName name_;
+  std::vector<Choice> keys_;
+  Systems systems_;
+};
+
+}  // namespace
+
+std::unique_ptr<Kit> platform_kit(PlatformName name, std::vector<System> own,
+                                  std::vector<System> inherited) {
+  auto keys = from_all(own, &System::keys);
+  std::ranges::move(own, std::back_inserter(inherited));
+  return std::make_unique<PlatformKit>(name, std::move(keys),
+                                       std::make_shared<std::vector<System>>(std::move(inherited)));
+}
+
+std::vector<sim::FactShape> facts_of(const std::vector<System>& systems) {
+  std::vector<sim::FactShape> all;
+  for (const auto& system : systems) {
+    if (system.facts != nullptr) std::ranges::move(system.facts(), std::back_inserter(all));
+  }
+  sim::sort_by_kind(all);
+  return all;
+}
+
+}  // namespace logquake::scenario

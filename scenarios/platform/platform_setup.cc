@@ -1,0 +1,129 @@
+#include "scenarios/platform/platform_setup.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "scenarios/database/plan/database_trial.h"
+#include "scenarios/kafka/views/topic_identity.h"
+#include "scenarios/kafka/world/longest_timeout.h"
+#include "scenarios/platform/kafka_workloads.h"
+#include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/platform/wire/doors.h"
+#include "scenarios/platform/world/platform_world.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+
+PlatformSetup::PlatformSetup(Systems systems, TableReader& root) : systems_(std::move(systems)) {
+  shared_->databases = std::make_shared<DatabaseTrial>();
+  shared_->doors = [&cluster = plan().cluster] { return doors_of(Cluster(cluster)); };
+  for (const auto& system : *systems_) shared_->parts.push_back(system.read(root, *shared_));
+  refuse_equal_names(root);
+}
+
+// Nodes are named after applications.
+void PlatformSetup::refuse_equal_names(TableReader& root) const {
+  if (std::ranges::none_of(*systems_,
+                           [&root](const System& each) { return root.has(each.named_table); }))
+    return;
+  FaultTargets servers;
+  for (const auto& part : shared_->parts) {
+    if (part->stage() == Part::Stage::servers) part->add_targets(servers);
+  }
+  auto taken = shared_->node_names;
+  for (const auto& target : servers.nodes) taken.emplace(topic_part(target.node));
+  for (const auto& type : workload_types()) taken.insert(type.client);
+  for (const auto& system : *systems_) {
+    const auto* list = root.table_value().find(system.named_table);
+    for (const auto& table : list == nullptr ? std::vector<Value>() : list->elements()) {
+      const auto* name = table.find("name");
+      if (name != nullptr && !taken.insert(name->text()).second)
+        root.problems().add(name->place,
+                            format("{}.name: other nodes are already named \"{}-1\" and so on",
+                                   system.named_table, name->text()));
+    }
+  }
+}
+
+void PlatformSetup::add_workload(const std::string& type, TableReader& parameters) {
+  for (const auto& part : shared_->parts) {
+    if (part->add_workload(type, parameters)) return;
+  }
+}
+
+std::optional<CheckerFactory> PlatformSetup::checker(const std::string& name,
+                                                     TableReader& parameters) {
+  const char* expected = " in this scenario";
+  for (std::size_t at = 0; at < systems_->size(); ++at) {
+    if (std::ranges::count((*systems_)[at].checkers, name, &Choice::name) == 0) continue;
+    auto& part = *shared_->parts[at];
+    if (std::optional<CheckerFactory> made; part.add_checker(name, parameters, made)) return made;
+    for (auto& standing : part.checkers()) {
+      if (standing.name == name) return standing;
+    }
+    if (part.stage() == Part::Stage::servers)
+      expected = ": expected the [cluster], [[database]] or [connect] that it applies to";
+  }
+  parameters.fail("checker", format("\"{}\" has nothing to check{}", name, expected));
+  return std::nullopt;
+}
+
+void PlatformSetup::finish(Problems& problems) {
+  for (const auto& part : shared_->parts) part->finish(problems);
+}
+
+void PlatformSetup::rehearse(const Value& document, Problems& problems) const {
+  for (const auto& part : shared_->parts) part->rehearse(document, problems);
+  shared_->databases = std::make_shared<DatabaseTrial>();
+}
+
+// Servers recover one after another, and applications at the same time.
+Duration PlatformSetup::further_settle() const {
+  Duration servers{};
+  Duration applications{};
+  for (const auto& part : shared_->parts) {
+    if (part->stage() == Part::Stage::servers) {
+      servers += part->further_settle();
+    } else {
+      applications = std::max(applications, part->further_settle());
+    }
+  }
+  return servers + applications;
+}
+
+std::optional<Timeout> PlatformSetup::longest_timeout() const { return longest_timeout_of(plan()); }
+
+std::vector<CheckerFactory> PlatformSetup::checkers() const {
+  std::vector<CheckerFactory> all;
+  for (const auto& part : shared_->parts)
+    std::ranges::move(part->checkers(), std::back_inserter(all));
+  // The first violation is the headline, and these compare the two ends of a pipeline.
+  std::stable_partition(all.begin(), all.end(), [](const CheckerFactory& each) {
+    return each.name == "rows-converge" || each.name == "order-per-key" ||
+           each.name == ledger::leads_to_name;
+  });
+  return all;
+}
+
+std::set<std::string> PlatformSetup::internal_scopes() const {
+  std::set<std::string> scopes;
+  for (const auto& topic : ledger::internal_topics(plan()))
+    scopes.insert(report::topic_scope(topic));
+  return scopes;
+}
+
+FaultTargets PlatformSetup::targets() const {
+  FaultTargets targets;
+  for (const auto& part : shared_->parts) part->add_targets(targets);
+  return targets;
+}
+
+std::vector<Door> PlatformSetup::doors() const { return doors_of(Cluster(plan().cluster)); }
+
+std::unique_ptr<World> PlatformSetup::build(sim::Simulation& simulation) const {
+  shared_->databases = std::make_shared<DatabaseTrial>();
+  return platform_world(simulation, *shared_);
+}
+
+}  // namespace logquake::scenario

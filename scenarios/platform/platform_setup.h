@@ -1,0 +1,42 @@
+// One scenario of a platform: the parts that its systems have read.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/common/system.h"
+
+namespace logquake::scenario {
+
+using Systems = std::shared_ptr<const std::vector<System>>;
+
+class PlatformSetup : public Setup {
+ public:
+  PlatformSetup(Systems systems, TableReader& root);
+
+  void add_workload(const std::string& type, TableReader& parameters) override;
+  std::optional<CheckerFactory> checker(const std::string& name, TableReader& parameters) override;
+  void finish(Problems& problems) override;
+  void rehearse(const Value& document, Problems& problems) const override;
+  Duration further_settle() const override;
+  std::optional<Timeout> longest_timeout() const override;
+  std::vector<CheckerFactory> checkers() const override;
+  std::set<std::string> internal_scopes() const override;
+  FaultTargets targets() const override;
+  std::vector<Door> doors() const override;
+  std::unique_ptr<World> build(sim::Simulation& simulation) const override;
+
+  const KafkaPlan& plan() const { return shared_->plan; }
+
+ private:
+  void refuse_equal_names(TableReader& root) const;
+
+  Systems systems_;
+  // On the heap, so that the parts' references survive a move.
+  std::unique_ptr<SharedSetup> shared_ = std::make_unique<SharedSetup>();
+};
+
+}  // namespace logquake::scenario

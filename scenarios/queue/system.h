@@ -1,0 +1,10 @@
+// RabbitMQ as a system of the platform.
+#pragma once
+
+#include "scenarios/common/system.h"
+
+namespace logquake::scenario {
+
+System queue_system();
+
+}  // namespace logquake::scenario
