@@ -4,7 +4,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -227,6 +229,13 @@ struct StatusWritten {
   std::string state() const;
 };
 
+/// The row that a polling source made a record of. For checkers alone, so not in the fingerprint.
+struct PolledRow {
+  std::string table;  // "shop.users"
+  /// A column's value as the database prints it; nothing if the query has no such column.
+  std::function<std::optional<std::string>(const std::string& column)> value_of;
+};
+
 /// A source task returned a record from poll.
 struct RecordRead {
   static constexpr std::string_view kind = "connect.record-read";
@@ -240,6 +249,7 @@ struct RecordRead {
   std::string table{};             // "shop.users", and
   std::string key{};               // the row in it, where the offset does not say which
   bool is_continued = false;       // the next poll begins with the same offset; for checkers alone
+  std::shared_ptr<const PolledRow> row{};
   LOGQUAKE_FIELDS(connector, task, topic, source_partition, source_offset, value, table, key);
   std::string sentence() const;
 };
@@ -390,6 +400,7 @@ struct SourceRecordSkipped {
   std::string by{};     // the transformation's alias, or the class
   std::string error{};  // that was tolerated; empty: a transformation dropped it, as it should
   sim::EventId read{};  // the record's RecordRead; not shown
+  std::shared_ptr<const PolledRow> row{};
   LOGQUAKE_FIELDS(connector, task, source_partition, source_offset, value, stage, by, error);
   std::string sentence() const;
 };

@@ -40,6 +40,7 @@ logquake_library(connect_system
     views/row_copies.cc
     views/row_images.cc
     views/row_tracker.cc
+    views/rows_in_kafka.cc
     views/skip_reasons.cc
     views/skipped_records.cc
     views/source_restarts.cc

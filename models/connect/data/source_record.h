@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,6 +13,8 @@
 #include "sim/trace/fact.h"
 
 namespace logquake::connect {
+
+struct PolledRow;
 
 /// Partition and offset are opaque maps of the connector's own (C-REF-4), in the order of members
 /// that goes into the offset topic's bytes (C-OFF-1).
@@ -30,6 +33,7 @@ struct SourceRecord {
   std::string table{};        // "shop.users", and
   std::string row_key{};      // the row that it tells of, as the database's facts name it
   bool is_continued = false;  // the next poll begins with the same offset (C-DBZ-93)
+  std::shared_ptr<const PolledRow> row{};
 };
 
 }  // namespace logquake::connect

@@ -6,6 +6,7 @@
 
 #include "models/connect/data/config_definition.h"
 #include "models/connect/data/decimal.h"
+#include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_types.h"
 #include "sim/base/format.h"
 
@@ -177,12 +178,12 @@ database::SqlResult<QueryStarted> JdbcTableQuerier::start_query(database::Databa
   if (!result.ok()) return result.error();
   auto schema = schema_of_columns(table_.table, result->columns, settings_.tiny_int_is_bit);
   if (!same_schema(schema, schema_)) schema_ = std::move(schema);
-  result_ = std::move(result).value();
+  result_ = std::make_shared<database::ResultSet>(std::move(result).value());
   if (settings_.reads_nothing) result_->rows.clear();
   next_row_ = 0;
 
   QueryStarted fact;
-  fact.table = settings_.query.empty() ? unquoted(table_) : std::string(own_query);
+  fact.table = table_name_ = settings_.query.empty() ? unquoted(table_) : std::string(own_query);
   fact.mode = name_of(settings_.mode);
   fact.after = fact.reached = offset_.after_incrementing();
   fact.rows = static_cast<std::int64_t>(result_->rows.size());
@@ -249,6 +250,11 @@ Result<SourceRecord> JdbcTableQuerier::take_record() {
   SourceRecord record;
   record.topic = settings_.topic_prefix + table_.table;
   record.value_schema = schema_;
+  const auto value_of = [result = result_, &row](const std::string& column) {
+    const auto at = place_of(result->columns, column);
+    return at ? std::optional(to_string(row[*at])) : std::nullopt;
+  };
+  record.row = std::make_shared<PolledRow>(PolledRow{table_name_, value_of});
   record.source_partition = source_partition();
   if (settings_.mode != SourceMode::bulk) {
     if (auto advanced = advance(row, fields.value()); !advanced.ok()) return advanced.error();

@@ -3,6 +3,7 @@
 // TimestampIncrementingTableQuerier, TimestampTableQuerier.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -64,7 +65,7 @@ class JdbcTableQuerier {
   /// Asks the table for what follows the offset. The answer stays open, with one snapshot, until
   /// end_query (C-JSO-22). Blocks. The fact lacks connector and task.
   database::SqlResult<QueryStarted> start_query(database::DatabaseClient& client);
-  bool is_querying() const { return result_.has_value(); }
+  bool is_querying() const { return result_ != nullptr; }
   /// What was taken up to here has been handed on: an error later leads back to this row
   /// (C-JSO-56).
   void pass_boundary() { committed_offset_ = offset_; }
@@ -86,7 +87,8 @@ class JdbcTableQuerier {
   QueryBounds bounds_;
   JdbcSourceOffset offset_;
   JdbcSourceOffset committed_offset_;
-  std::optional<database::ResultSet> result_;
+  std::shared_ptr<database::ResultSet> result_;  // records refer to their rows
+  std::string table_name_;                       // as in QueryStarted
   std::size_t next_row_ = 0;
   SchemaRef schema_;
 };

@@ -139,6 +139,7 @@ Status WorkerSourceTask::execute(SourceTask& task) {
       fact.table = record.table;
       fact.key = record.row_key;
       fact.is_continued = record.is_continued;
+      fact.row = record.row;
       record.read = node_.record(fact, asked);
     }
     if (mistakes_.commits_before_send) {
@@ -192,7 +193,8 @@ SourceRecordSkipped WorkerSourceTask::skipped(const SourceRecord& record) const 
           .source_partition = to_json_text(record.source_partition),
           .source_offset = to_json_text(record.source_offset),
           .value = to_text(record.value_schema, record.value),
-          .read = record.read};
+          .read = record.read,
+          .row = record.row};
 }
 
 // C-SRC-6: what is skipped here is never submitted, and so never moves the stored offset.

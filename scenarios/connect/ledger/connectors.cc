@@ -13,16 +13,6 @@
 namespace logquake::scenario::ledger {
 namespace {
 
-/// A field of a record's value as Connect prints it: "Struct{id=17,name=a}".
-std::optional<std::string_view> field_of(std::string_view value, const std::string& name) {
-  for (auto at = value.find(name); at != std::string_view::npos; at = value.find(name, at + 1)) {
-    const auto rest = value.substr(at + name.size());
-    if (at > 0 && (value[at - 1] == '{' || value[at - 1] == ',') && rest.starts_with('='))
-      return rest.substr(1, rest.find_first_of(",}") - 1);
-  }
-  return std::nullopt;
-}
-
 template <class Skipped>
 Outcome outcome_of_skip(const Skipped& skipped, const Connector* connector, sim::EventId fact) {
   if (skipped.error.empty()) {
@@ -316,20 +306,12 @@ void Connectors::read(const connect::RecordRead& fact, sim::EventId id) {
 }
 
 RowRead* Connectors::read_by_query(Connector& source, const connect::RecordRead& fact) {
-  // {"table":"users"}, {"protocol":"1","table":"mydb.users"} or {"query":"query"}.
-  auto& name = table_names_.of(fact.connector, fact.source_partition);
-  if (name.empty()) {
-    const auto json = connect::parse_json(fact.source_partition);
-    const auto* named = json ? json->find("table") : nullptr;
-    name = named != nullptr && named->text() ? *named->text() : connect::own_query;
-    if (named != nullptr && name.find('.') == std::string::npos)
-      name = source.placed.database() + "." + name;
-  }
-  auto& table = source.tables[name];
+  if (!fact.row) return nullptr;
+  auto& table = source.tables[fact.row->table];
   --table.unread;
   std::string key;
   for (const auto& column : table.key_columns) {
-    const auto part = field_of(fact.value, column);
+    const auto part = fact.row->value_of(column);
     if (!part) return nullptr;
     key.append(&column == &table.key_columns.front() ? "" : "-").append(*part);
   }

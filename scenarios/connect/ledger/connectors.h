@@ -135,7 +135,6 @@ class Connectors {
   sim::KindFilter kinds_;
   std::deque<RowRead> reads_;
   std::map<sim::EventId, RowRead*> open_;  // that Kafka has not answered
-  CachedMap<std::pair<std::string, std::string>, std::string> table_names_;  // by source partition
   std::set<std::string> row_topics_;
   std::string offsets_topic_;
   std::map<Letter, OpenLetter> open_letters_;  // dead letters that Kafka has not answered

@@ -273,5 +273,55 @@ invoke = { action = "grow-topic", argument = "orders partitions=3" }
   EXPECT_GT(run.count("client.record-delivered", "orders-2"), 0U);
 }
 
+TEST(CopiedRows, AreFollowedWhateverTheirKeysLookLike) {
+  constexpr auto keys =
+      std::to_array<std::pair<const char*, const char*>>({{"VARCHAR(50)", "'Kim, {n}'"},
+                                                          {"VARCHAR(50)", "'김}=,name={n}'"},
+                                                          {"DATE", "'2024-03-0{n}'"},
+                                                          {"DECIMAL(6,2)", "{n}.5"}});
+  for (const auto& [type, value] : keys) {
+    const Played run(one_broker + format(R"toml(
+[[database]]
+name = "shop"
+sql = "CREATE TABLE people (name {0} PRIMARY KEY, at TIMESTAMP(3) NOT NULL DEFAULT NOW(3))"
+[[database]]
+name = "copy"
+sql = "CREATE TABLE people (name {0} PRIMARY KEY, at DATETIME(3))"
+[connect]
+[[connector]]
+json = """
+name=source
+connector.class=JdbcSourceConnector
+connection.url=jdbc:mysql://localhost:3306/shop?user=root&password=secret
+table.whitelist=people
+mode=timestamp
+timestamp.column.name=at
+timestamp.delay.interval.ms=1000
+"""
+[[connector]]
+json = """
+name=sink
+connector.class=JdbcSinkConnector
+connection.url=jdbc:mysql://localhost:3306/copy?user=root&password=secret
+topics=people
+insert.mode=upsert
+pk.mode=record_value
+pk.fields=name
+"""
+[[workload]]
+type = "sql"
+database = "shop"
+count = 9
+statements = ["INSERT INTO people (name) VALUES ({1})"]
+)toml",
+                                         type, value),
+                     forbidding("loss"));
+
+    ASSERT_EQ(run.trouble(), "") << value;
+    EXPECT_EQ(run.report.flows.front().to, "table copy.people");
+    EXPECT_EQ(run.report.flows.front().delivered, 9) << value;
+  }
+}
+
 }  // namespace
 }  // namespace logquake::scenario::runs
