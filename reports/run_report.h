@@ -43,7 +43,8 @@ struct Violation {
   std::string message;
   Instant at{};
   std::vector<sim::EventId> facts;
-  std::string detail;  // lines to be shown as they are, below the message; may be empty
+  std::string detail;         // lines to be shown as they are, below the message; may be empty
+  bool is_forbidden = false;  // it has an excuse, which the scenario does not accept; not stored
 };
 
 /// What went against the naive expectation and is excused by a clause.

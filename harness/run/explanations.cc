@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "harness/run/flow_verdict.h"
 #include "harness/scenario/grants.h"
 #include "harness/scenario/hazard_watch.h"
 #include "sim/base/format.h"
@@ -20,7 +21,7 @@ report::Harm harm_of(const report::Violation& violation, const Excuse& excuse) {
 
 Grant hazard_behind(const report::Violation& violation, const CheckerDispatch& checkers) {
   // What the scenario forbids has a cause already.
-  if (violation.message.starts_with("forbidden by")) return {};
+  if (violation.is_forbidden || violation.checker == ledger_checker) return {};
   for (const auto& watcher : checkers.watchers) {
     const auto* watch = dynamic_cast<const HazardWatch*>(watcher.checker.get());
     if (auto grant = watch == nullptr ? Grant{} : watch->explain(violation)) return grant;
@@ -33,7 +34,7 @@ Grant hazard_behind(const report::Violation& violation, const CheckerDispatch& c
 std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
                                        const std::vector<Hopeless>& dead_ends, Findings& findings) {
   for (const auto& each : dead_ends) {
-    const auto explains = [&each](const Pending& one) { return one.line == each.pending; };
+    const auto explains = [&each](const Pending& one) { return each.explains(one); };
     const auto found = std::ranges::find_if(pending, explains);
     if (found == pending.end()) continue;
     const Pending waiting = *found;

@@ -100,7 +100,7 @@ const Pending* Patience::first_open(const std::vector<Pending>& pending) const {
   const auto hopeless = world_.hopeless();
   for (const auto& each : pending) {
     const auto is_final = [&each](const Hopeless& one) {
-      return one.pending == each.line && !one.is_only_late;
+      return one.explains(each) && !one.is_only_late;
     };
     if (std::ranges::none_of(hopeless, is_final)) return &each;
   }

@@ -272,5 +272,14 @@ TEST(RunDirectory, LeavesOtherPeoplesFilesAlone) {
   EXPECT_FALSE(std::filesystem::exists(path + "/result.json"));
 }
 
+TEST(DeadEnd, ExplainsWorkByKindAndSubjectWhateverItsWording) {
+  const auto end =
+      Hopeless{}.about({.line = "billing lags", .kind = "group", .subject = "billing"});
+
+  EXPECT_TRUE(end.explains({.line = "reworded", .kind = "group", .subject = "billing"}));
+  EXPECT_FALSE(end.explains({.line = "billing lags", .kind = "group", .subject = "audit"}));
+  EXPECT_TRUE(Hopeless{.pending = "billing lags"}.explains({.line = "billing lags"}));
+}
+
 }  // namespace
 }  // namespace logquake::scenario::runner_test

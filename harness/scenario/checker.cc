@@ -75,6 +75,7 @@ void Findings::forbidden_anomaly(std::string clause, const std::string& message,
     if (violations_.size() == most) return;
     same = folded_.emplace(std::pair(clause, message), Folded{violations_.size()}).first;
     violation(std::move(clause), {}, std::move(facts));
+    violations_.back().is_forbidden = true;
   }
   const auto all = same->second.count += count;
   violations_[same->second.violation].message = format("forbidden by this scenario: {}{}", message,

@@ -56,7 +56,23 @@ Hopeless dead_end(const Pending& pending, const Excuse& excuse, std::string why,
           .clause = std::string(excuse.clause),
           .why = std::move(why),
           .excuse = &excuse,
-          .scopes = std::move(scopes)};
+          .scopes = std::move(scopes),
+          .work = pending};
+}
+
+Hopeless Hopeless::about(const Pending& waiting) const {
+  auto same = *this;
+  same.pending = waiting.line;
+  same.work = waiting;
+  return same;
+}
+
+bool Hopeless::explains(const Pending& waiting) const {
+  // Plugins of earlier releases reuse a dead end by assigning `pending`.
+  if (!work || work->kind.empty() || work->line != pending) return pending == waiting.line;
+  return work->kind == waiting.kind && work->subject == waiting.subject &&
+         work->partition == waiting.partition && work->client == waiting.client &&
+         work->clause == waiting.clause;
 }
 
 std::vector<Bar> bars_of(const std::vector<const Excuse*>& excuses) {

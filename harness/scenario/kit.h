@@ -129,6 +129,8 @@ struct Pending {
   std::string kind{};
   std::string subject{};
   std::int64_t lag = 0;  // records, rows or transactions that are missing; zero where not counted
+  std::string partition{};  // that it waits in, where the subject does not say so
+  std::string client{};     // likewise, whose work it is
 };
 
 /// Something pending that, by the system's own rules, can never happen any more.
@@ -139,6 +141,12 @@ struct Hopeless {
   bool is_only_late = false;  // it would come after the time to converge: the run proves nothing
   const Excuse* excuse = nullptr;  // of the kit's catalogue; `clause` counts where there is none
   std::vector<std::string> scopes{};
+  std::optional<Pending> work{};  // see about()
+
+  /// The same dead end for that work.
+  Hopeless about(const Pending& waiting) const;
+  /// By kind and subject. Only work without a kind is known by its line.
+  bool explains(const Pending& waiting) const;
 };
 
 /// A time for which the models may wait by their settings, although all faults are healed.

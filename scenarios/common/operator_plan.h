@@ -21,6 +21,9 @@ namespace logquake::scenario {
 /// The operator's node.
 inline constexpr std::string_view operator_node = "operator-1";
 
+/// The Pending::kind of what the operator has yet to set up.
+inline constexpr std::string_view pending_setup = "setup";
+
 /// How the operator connects to the server.
 inline database::ConnectionSettings as_operator(const ClusterDatabaseServer& server) {
   constexpr Duration statement_patience = 30s;  // chosen: a person at the keyboard

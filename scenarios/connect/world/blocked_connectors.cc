@@ -23,8 +23,7 @@ std::vector<Hopeless> blocked_connectors(const ConnectWorld& world, const Cluste
     if (is_exactly_once &&
         (topic == worker->offset_topic.name || topic == worker->config_topic.name))
       return each.kind == pending_table || each.kind == pending_capture ||
-             each.kind == pending_sink || each.clause == "C-INV-31" ||
-             each.line.starts_with("the operator ");
+             each.kind == pending_sink || each.clause == "C-INV-31" || each.kind == pending_setup;
     if (each.kind == pending_sink) return each.subject == partition;
     return each.kind == pending_table && std::ranges::any_of(world.rows(), [&](const auto& rows) {
              return rows->topic() == topic &&

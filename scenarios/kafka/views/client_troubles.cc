@@ -122,7 +122,7 @@ std::optional<Hopeless> ClientTroubles::transaction_loop(const Pending& pending)
     const auto timeouts = transaction_timeouts_.find(id);
     // A client's name begins with that of its node.
     if (timeouts != transaction_timeouts_.end() && timeouts->second >= 2 &&
-        pending.line.find(format("open transaction of {}-", node)) != std::string::npos)
+        !pending.subject.empty() && pending.client.starts_with(node + "-"))
       return dead_end(
           pending, excuses::slow_transaction,
           format("each transaction of {} takes longer than transaction.timeout.ms", id));

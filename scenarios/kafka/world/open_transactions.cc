@@ -24,13 +24,21 @@ std::vector<Pending> pending_transactions(const TransactionLog& log, const Kafka
                        "K-INV-91",
                        open.is_ongoing ? "its coordinator has not aborted it"
                                        : "its coordinator does not have it as ongoing",
-                       std::string(pending_transaction), open.partition});
+                       std::string(pending_transaction),
+                       open.partition,
+                       0,
+                       {},
+                       open.transaction->client});
   }
   for (const auto& id : log.completing())
     pending.push_back({format("the markers of transactional id {} are not all written", id),
                        "K-INV-91",
                        {},
-                       std::string(pending_transaction)});
+                       std::string(pending_transaction),
+                       {},
+                       0,
+                       {},
+                       id});
   return pending;
 }
 

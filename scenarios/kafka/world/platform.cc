@@ -45,7 +45,7 @@ std::shared_ptr<Progress> Platform::add_client(
   return progress;
 }
 
-std::string Platform::behind(const std::string& group, const std::string& topic) const {
+std::optional<Pending> Platform::lag_of(const std::string& group, const std::string& topic) const {
   const auto& partitions = view_->partitions();
   for (auto at = partitions.lower_bound(topic);
        at != partitions.end() && at->first.starts_with(topic); ++at) {
@@ -55,8 +55,10 @@ std::string Platform::behind(const std::string& group, const std::string& topic)
     const auto done = std::max({state.log_start.value(), view_->committed(group, name).value(),
                                 handled == handled_.end() ? 0 : handled->second});
     if (view_->transactions().next_visible(name, kafka::Offset(done)) < state.log_end)
-      return format("group {} has committed offset {} of {} in {} (consumer lag {})", group, done,
-                    state.log_end, name, state.log_end.value() - done);
+      return Pending{
+          .line = format("group {} has committed offset {} of {} in {} (consumer lag {})", group,
+                         done, state.log_end, name, state.log_end.value() - done),
+          .partition = name};
   }
   return {};
 }

@@ -57,8 +57,12 @@ class Platform {
     return listener;
   }
 
-  /// A partition of the topic of which the group has not committed all; empty where there is none.
-  std::string behind(const std::string& group, const std::string& topic) const;
+  /// The line and the partition of the group's first consumer lag in the topic.
+  std::optional<Pending> lag_of(const std::string& group, const std::string& topic) const;
+  /// Only the line; empty without lag.
+  std::string behind(const std::string& group, const std::string& topic) const {
+    return lag_of(group, topic).value_or(Pending{}).line;
+  }
   /// Makes an offset count as the group's.
   void note_offset(const std::string& group, const std::string& partition, std::int64_t offset);
   /// Why the application on `nodes` never catches up as that group; `pending` is left empty.

@@ -174,7 +174,8 @@ std::vector<Pending> KafkaWorld::pending() const {
   else if (!operator_->is_ready)
     pending.push_back({"the operator " + operator_->task,
                        {},
-                       operator_->trouble + cluster_.client_troubles().last_worker_exit()});
+                       operator_->trouble + cluster_.client_troubles().last_worker_exit(),
+                       std::string(pending_setup)});
   // Causes come before their effects, because reports show the first lines.
   const auto append = [&](std::vector<Pending> more) {
     for (auto& each : more) explain(pending.emplace_back(std::move(each)));

@@ -18,7 +18,7 @@ namespace {
 bool waits_behind(const std::string& partition, const Pending& waiting) {
   const bool is_streams = waiting.clause == "S-INV-1" || waiting.clause == "S-INV-2";
   const auto topic = topic_part(partition);
-  return waiting.line.find(format(" in {} ", partition)) != std::string::npos ||
+  return (!partition.empty() && waiting.partition == partition) ||
          (is_streams && topic.ends_with("-changelog")) ||
          ((is_streams || waiting.clause == "S-INV-52") && topic == kafka::offsets_topic);
 }
@@ -60,17 +60,17 @@ class PlatformWorld : public CompositeWorld {
     for (std::size_t at = 0; cause != below.end() && at < own_.size(); ++at) {
       for (const auto& waiting : own_[at]->pending()) {
         if (waiting.clause == "S-INV-30") continue;  // RabbitMQ does not need Kafka
-        all.push_back(*cause);
-        all.back().pending = waiting.line;
+        all.push_back(cause->about(waiting));
         all.back().scopes.clear();
       }
     }
     for (const auto& open : kafka_->pending()) {
-      const auto hangs = std::ranges::find(below, open.line, &Hopeless::pending);
+      const auto hangs =
+          std::ranges::find_if(below, [&open](const auto& each) { return each.explains(open); });
       if (open.clause != "K-INV-91" || hangs == below.end() || cause != below.end()) continue;
       for (const auto& world : own_) {
         for (const auto& waiting : world->pending()) {
-          if (waits_behind(open.subject, waiting)) all.emplace_back(*hangs).pending = waiting.line;
+          if (waits_behind(open.subject, waiting)) all.push_back(hangs->about(waiting));
         }
       }
     }

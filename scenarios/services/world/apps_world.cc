@@ -229,7 +229,7 @@ class AppsWorld : public World {
       for (const auto& listener : service.listeners) {
         const auto end = platform_.dead_end_of(listener.group, service.nodes(), gone_);
         for (const auto& each : end ? unrest() : std::vector<Pending>()) {
-          if (each.subject == service.name) all.emplace_back(*end).pending = each.line;
+          if (each.subject == service.name) all.push_back(end->about(each));
         }
       }
       for (const auto& [job, handler] : service.jobs) {
@@ -314,8 +314,9 @@ class AppsWorld : public World {
           if (listener.group_on(node) == listener.group && node != service.nodes().front())
             continue;
           for (const auto& topic : listener.topics) {
-            if (auto line = platform_.behind(listener.group_on(node), topic); !line.empty())
-              all.push_back({std::move(line), "S-INV-52", trouble, "service", service.name});
+            if (const auto lag = platform_.lag_of(listener.group_on(node), topic))
+              all.push_back(
+                  {lag->line, "S-INV-52", trouble, "service", service.name, 0, lag->partition});
           }
         }
       }

@@ -107,7 +107,7 @@ class StreamsWorld : public World {
       if (!has_ended(application) && !fails) {
         const auto end = platform_.dead_end_of(application.id(), application.nodes(), gone_);
         for (std::size_t at = 0; end && at < lines.size(); ++at)
-          all.emplace_back(*end).pending = lines[at].line;
+          all.push_back(end->about(lines[at]));
         continue;
       }
       const auto why = fails ? failure->second : instances_->all[application.nodes().front()].why;
@@ -192,8 +192,8 @@ class StreamsWorld : public World {
     const auto& versions = sources_.at(application.id());
     for (const auto& topic :
          instances_->upgraded.contains(application.id()) ? versions.back() : versions.front()) {
-      if (auto line = platform_.behind(application.id(), topic); !line.empty())
-        all.push_back({std::move(line), "S-INV-2"});
+      if (const auto lag = platform_.lag_of(application.id(), topic))
+        all.push_back({lag->line, "S-INV-2", {}, "streams", application.id(), 0, lag->partition});
     }
   }
 
