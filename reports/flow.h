@@ -26,6 +26,7 @@ struct FlowCause {
   /// set for the lag of a group that the run does not wait for. Headlines leave such causes out.
   bool is_upstream = false;
   std::vector<sim::EventId> facts{};  // of one example
+  std::string entry{};  // the name of `allowed_by` in the catalogue of causes: "kafka.acks-1"
 };
 
 /// Each item that went in is in exactly one of the six columns.

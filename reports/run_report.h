@@ -63,6 +63,7 @@ struct Anomaly {
   std::string unit{};        // what `count` counts, "failed send"; empty: findings of the checker
   /// The same for harm that the ledger may count too, which then wins: "overwritten record".
   std::string item{};
+  std::string entry{};  // see FlowCause; not stored
 
   /// Whether the user's program is at fault, and not a setting.
   bool is_program_bug() const { return excuse.starts_with("program."); }

@@ -26,16 +26,17 @@ std::vector<Symptom> symptoms_of(const report::RunReport& report) {
       const bool is_pending = cause.harm == Harm::outage;
       if (!is_pending) in_ledger.push_back(kind_of(cause.harm));
       if (cause.is_upstream || (is_pending && report.verdict != report::Verdict::passed)) continue;
-      add_symptom(all, {kind_of(cause.harm), is_pending ? "ledger" : flow.kind,
-                        is_pending ? "undelivered data" : cause.allowed_by,
-                        flow.from + " -> " + flow.to, cause.why, flow.scopes, cause.count});
+      add_symptom(all,
+                  {kind_of(cause.harm), is_pending ? "ledger" : flow.kind,
+                   is_pending ? "undelivered data" : cause.allowed_by, flow.from + " -> " + flow.to,
+                   cause.why, flow.scopes, cause.count, cause.entry});
     }
   }
   for (const auto& anomaly : report.anomalies) {
     if (!anomaly.harm) continue;
     Symptom symptom{kind_of(*anomaly.harm), "checkers",      anomaly.allowed_by,
                     joined(anomaly.scopes), anomaly.message, anomaly.scopes,
-                    anomaly.count};
+                    anomaly.count,          anomaly.entry};
     if (anomaly.is_internal) symptom.kind = "internal-" + symptom.kind;
     if (!anomaly.unit.empty() || !contains(in_ledger, symptom.kind)) add_symptom(all, symptom);
   }

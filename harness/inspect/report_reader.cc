@@ -61,7 +61,7 @@ report::Flow read_flow(const Json& json) {
   for (const auto& cause : json.at("causes")) {
     flow.causes.push_back({named(every(report::Harm()), cause.at("harm")), cause.at("count"),
                            cause.at("allowed_by"), cause.at("why"), cause.at("upstream"),
-                           ids(cause.at("facts"))});
+                           ids(cause.at("facts")), cause.value("cause", "")});
   }
   return flow;
 }

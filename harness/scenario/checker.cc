@@ -47,7 +47,8 @@ void Findings::breach(Breach breach, const Grant& grant) {
                .scopes = std::move(breach.scopes),
                .is_internal = is_internal,
                .unit = std::move(breach.unit),
-               .item = std::move(breach.item)});
+               .item = std::move(breach.item),
+               .entry = std::string(grant.cause.empty() ? grant.excuse->name : grant.cause)});
 }
 
 void Findings::add_anomaly(report::Anomaly anomaly) {

@@ -42,6 +42,7 @@ struct Grant {
   std::string why{};                     // "broker 2 was elected although it was not in sync"
   std::vector<sim::EventId> evidence{};  // the facts of the cause
   std::string allowed_by{};  // the setting that acted, where that is more exact than the excuse's
+  std::string_view cause{};  // and its name in the kit's catalogue of causes
 
   explicit operator bool() const { return excuse != nullptr; }
 };

@@ -19,11 +19,24 @@ struct Symptom {
   std::string why{};    // of one example
   std::vector<std::string> scopes{};  // "topic=orders"
   std::int64_t count = 1;             // records or rows
+  std::string entry{};                // the name of `cause` in the catalogue of causes
 
   bool is_like(const Symptom& other) const {
     return kind == other.kind && stage == other.stage && cause == other.cause;
   }
-  LOGQUAKE_FIELDS(kind, stage, cause, where, why, scopes, count);
+  template <class Io>
+  void io(Io& field) {
+    field("kind", kind);
+    field("stage", stage);
+    field("cause", cause);
+    field("where", where);
+    field("why", why);
+    field("scopes", scopes);
+    field("count", count);
+    // The advice of earlier releases has none.
+    if constexpr (requires { field.unless_empty("entry", entry); })
+      field.unless_empty("entry", entry);
+  }
 };
 
 struct SettingChange {

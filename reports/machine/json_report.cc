@@ -88,6 +88,7 @@ Json flows_of(const RunReport& report) {
       causes.push_back({{"harm", name_of(cause.harm)},
                         {"count", cause.count},
                         {"allowed_by", cause.allowed_by},
+                        {"cause", cause.entry},
                         {"why", cause.why},
                         {"upstream", cause.is_upstream},
                         {"facts", ids(cause.facts)}});

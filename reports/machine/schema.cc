@@ -50,6 +50,7 @@ constexpr std::string_view result_schema = R"json({
         "pending": {"type": "integer"}, "removed": {"type": "integer", "description": "removed on purpose, for example by a filter or compaction"},
         "causes": {"type": "array", "items": {"type": "object", "properties": {
           "harm": {"type": "string"}, "count": {"type": "integer"}, "allowed_by": {"type": "string"},
+          "cause": {"type": "string", "description": "a name for allowed_by that does not change with its wording"},
           "why": {"type": "string"}, "facts": {"type": "array", "items": {"type": "integer"}},
           "upstream": {"type": "boolean", "description": "another flow counts the same items"}}}},
         "not_checked": {"type": "string", "description": "why this flow could not be checked; empty if the counts are valid"}}}},
@@ -87,6 +88,7 @@ constexpr std::string_view result_schema = R"json({
         "count": {"type": "integer", "minimum": 1},
         "harm": {"type": "string"}, "excuse": {"type": "string", "description": "see `logquake list excuses`"},
         "allowed_by": {"type": "string"}, "scopes": {"type": "array", "items": {"type": "string"}},
+        "unit": {"type": "string"}, "item": {"type": "string", "description": "either says what is counted"},
         "internal": {"type": "boolean", "description": "concerns internal topics only"},
         "facts": {"type": "array", "items": {"type": "integer"}}}}},
     "pending": {"type": "array", "items": {"type": "string"}},

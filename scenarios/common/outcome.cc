@@ -9,7 +9,8 @@ void count(report::Flow& flow, const Outcome& outcome, std::int64_t count) {
   if (count == 0) return;
   const auto add = [&](std::int64_t& column, Harm harm) {
     column += count;
-    report::FlowCause cause{harm, count, outcome.allowed_by, outcome.why, outcome.is_upstream};
+    auto cause = flow_cause(harm, outcome.allowed_by, outcome.why, {}, outcome.is_upstream);
+    cause.count = count;
     if (outcome.fact != sim::EventId()) cause.facts.push_back(outcome.fact);
     add_cause(flow, std::move(cause));
   };
@@ -28,6 +29,17 @@ void count(report::Flow& flow, const Outcome& outcome, std::int64_t count) {
     case Column::removed:
       return add(flow.removed, Harm::filtering);
   }
+}
+
+report::FlowCause flow_cause(report::Harm harm, AllowedBy allowed_by, std::string why,
+                             std::vector<sim::EventId> facts, bool is_upstream) {
+  return {harm,
+          1,
+          std::move(allowed_by.text),
+          std::move(why),
+          is_upstream,
+          std::move(facts),
+          std::string(allowed_by.entry)};
 }
 
 void add_cause(report::Flow& flow, report::FlowCause cause) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "reports/flow.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario::ledger {
 
@@ -13,7 +14,7 @@ enum class Column : std::uint8_t { delivered, duplicated, lost, stale, pending, 
 
 struct Outcome {
   Column column = Column::delivered;
-  std::string allowed_by{};  // empty: the ledger knows of no setting or fault that explains it
+  AllowedBy allowed_by{};  // empty: the ledger knows of no setting or fault that explains it
   std::string why{};
   sim::EventId fact{};
   bool is_upstream = false;  // see report::FlowCause
@@ -24,11 +25,14 @@ struct Outcome {
 };
 
 inline Outcome pending(std::string why) {
-  return {Column::pending, "the run ended first", std::move(why)};
+  return {Column::pending, causes::run_ended, std::move(why)};
 }
 
 /// Counts `count` items in the outcome's column, and under its cause.
 void count(report::Flow& flow, const Outcome& outcome, std::int64_t count = 1);
+/// Of one item.
+report::FlowCause flow_cause(report::Harm harm, AllowedBy allowed_by, std::string why,
+                             std::vector<sim::EventId> facts, bool is_upstream = false);
 /// For a harm that has no column of its own. Equal causes are added up.
 void add_cause(report::Flow& flow, report::FlowCause cause);
 /// Whether the run was waiting for items of that flow when it ended.

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/scenario/excuse.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario::excuses {
 
@@ -285,3 +286,38 @@ inline constexpr std::array of_connect{&failed_task,
                                        &dropped_delete};
 
 }  // namespace logquake::scenario::excuses
+
+// Causes that only the ledger names.
+namespace logquake::scenario::causes {
+
+inline constexpr CauseEntry newer_value{"connect.newer-value", "a newer value"};
+inline constexpr CauseEntry polling_source{"connect.polling-source", "a polling JDBC source"};
+inline constexpr CauseEntry timestamp_mode{"connect.timestamp-mode", "mode=timestamp"};
+inline constexpr CauseEntry snapshot{"connect.snapshot", "a snapshot"};
+inline constexpr CauseEntry snapshot_mode{"connect.snapshot-mode", "snapshot.mode"};
+inline constexpr CauseEntry changed_offsets{"connect.changed-offsets",
+                                            "a change of the source offsets"};
+inline constexpr CauseEntry at_least_once_offsets{"connect.at-least-once-offsets",
+                                                  "at-least-once source offsets"};
+inline constexpr CauseEntry emptied_table{"connect.emptied-table", "TRUNCATE or DROP TABLE"};
+inline constexpr CauseEntry skipped_operations{"connect.skipped-operations", "skipped.operations"};
+inline constexpr CauseEntry unlogged_rows{"connect.unlogged-rows",
+                                          "a foreign key's CASCADE, or sql_log_bin=0"};
+inline constexpr CauseEntry failover{"connect.failover", "a failover"};
+inline constexpr CauseEntry repeated_snapshot{"connect.repeated-snapshot",
+                                              "a restart before the snapshot's offset was stored"};
+inline constexpr CauseEntry reconfiguration{"connect.reconfiguration",
+                                            "a change of the connector's settings"};
+inline constexpr CauseEntry other_writer{"connect.other-writer", "another writer"};
+inline constexpr CauseEntry no_deletes{"connect.no-deletes", "delete.enabled=false"};
+inline constexpr CauseEntry altered_table{"connect.altered-table", "ALTER TABLE"};
+inline constexpr CauseEntry no_tombstone{"connect.no-tombstone", "the handling of deletes"};
+inline constexpr CauseEntry sink_restart{"connect.sink-restart", "a restart of the sink"};
+inline constexpr CauseEntry source_restart{"connect.source-restart", "a restart of the source"};
+inline constexpr CauseEntry split_row{"connect.split-row",
+                                      "records of one row in several partitions"};
+inline constexpr CauseEntry sink_key{"connect.sink-key", "pk.fields"};
+inline constexpr CauseEntry target_key{"connect.target-key", "the key of the target table"};
+inline constexpr CauseEntry dead_letter{"connect.dead-letter", "errors.deadletterqueue.topic.name"};
+
+}  // namespace logquake::scenario::causes

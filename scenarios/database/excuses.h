@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/scenario/excuse.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario::excuses {
 
@@ -100,3 +101,23 @@ inline constexpr std::array of_databases{
     &edited_replica,    &semi_sync_timeout, &lagging_failover,      &earlier_data};
 
 }  // namespace logquake::scenario::excuses
+
+// Causes that only the ledger names.
+namespace logquake::scenario::causes {
+
+inline constexpr CauseEntry unsynced_redo_log{"database.unsynced-redo-log",
+                                              "innodb_flush_log_at_trx_commit"};
+inline constexpr CauseEntry unsynced_binary_log{"database.unsynced-binary-log", "sync_binlog"};
+inline constexpr CauseEntry disk_fault{"database.disk-fault", "a disk fault"};
+inline constexpr CauseEntry reset_log{"database.reset-log", "a reset of the binary log"};
+inline constexpr CauseEntry lost_disk{"database.lost-disk", "a lost disk"};
+inline constexpr CauseEntry promoted_laggard{"database.promoted-laggard",
+                                             "a failover to a lagging replica"};
+inline constexpr CauseEntry stopped_replica{"database.stopped-replica", "STOP SLAVE"};
+inline constexpr CauseEntry failed_replica{"database.failed-replica",
+                                           "replication that stopped with an error"};
+inline constexpr CauseEntry diverged_replica{"database.diverged-replica",
+                                             "a replica that diverged from its primary"};
+inline constexpr CauseEntry unlogged_updates{"database.unlogged-updates", "log_slave_updates=OFF"};
+
+}  // namespace logquake::scenario::causes

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/scenario/excuse.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario::excuses {
 
@@ -365,3 +366,57 @@ inline constexpr std::array of_kafka{&acks_1,
                                      &slow_transaction};
 
 }  // namespace logquake::scenario::excuses
+
+// Causes that only the ledger names.
+namespace logquake::scenario::causes {
+
+inline constexpr CauseEntry acks_0{"kafka.acks-0", "acks=0"};
+inline constexpr CauseEntry single_replica{"kafka.single-replica", "replication.factor=1"};
+inline constexpr CauseEntry one_in_sync{"kafka.one-in-sync", "min.insync.replicas=1"};
+inline constexpr CauseEntry missed_election{"kafka.missed-election",
+                                            "a leader that missed an election"};
+inline constexpr CauseEntry aborted_transaction{"kafka.aborted-transaction",
+                                                "an aborted transaction"};
+inline constexpr CauseEntry new_producer_epoch{"kafka.new-producer-epoch",
+                                               "a new producer id or epoch"};
+inline constexpr CauseEntry expired_producer{"kafka.expired-producer",
+                                             "producer.id.expiration.ms or retention"};
+inline constexpr CauseEntry expired_tombstone{"kafka.expired-tombstone", "delete.retention.ms"};
+inline constexpr CauseEntry compaction{"kafka.compaction", "cleanup.policy=compact"};
+inline constexpr CauseEntry retry_without_state{
+    "kafka.retry-without-state", "a retry after the broker lost the producer's state"};
+inline constexpr CauseEntry expired_record{"kafka.expired-record", "retention"};
+inline constexpr CauseEntry seek{"kafka.seek", "seek()"};
+inline constexpr CauseEntry moved_offsets{"kafka.moved-offsets", "an offset reset"};
+inline constexpr CauseEntry at_least_once_commits{"kafka.at-least-once-commits",
+                                                  "at-least-once offset commits"};
+inline constexpr CauseEntry rewind_after_truncation{"kafka.rewind-after-truncation",
+                                                    "log truncation"};
+inline constexpr CauseEntry reused_offsets{"kafka.reused-offsets", "a truncated log"};
+inline constexpr CauseEntry begins_at_earliest{"kafka.begins-at-earliest",
+                                               "auto.offset.reset=earliest"};
+inline constexpr CauseEntry lost_offsets{"kafka.lost-offsets", "a loss in __consumer_offsets"};
+inline constexpr CauseEntry read_uncommitted{"kafka.read-uncommitted",
+                                             "isolation.level=read_uncommitted"};
+inline constexpr CauseEntry early_commit{"kafka.early-commit", "a commit before processing"};
+inline constexpr CauseEntry auto_commit{"kafka.auto-commit", "enable.auto.commit=true"};
+inline constexpr CauseEntry added_partitions{"kafka.added-partitions", "partitions were added"};
+inline constexpr CauseEntry split_key{"kafka.split-key", "one key in several partitions"};
+inline constexpr CauseEntry late_retry{"kafka.late-retry", "a retry"};
+inline constexpr CauseEntry rewind{"kafka.rewind", "a rebalance or a rewind"};
+inline constexpr CauseEntry client_error{"kafka.client-error", "the client's error"};
+inline constexpr CauseEntry long_transaction_timeout{"kafka.long-transaction-timeout",
+                                                     "transaction.max.timeout.ms"};
+inline constexpr CauseEntry single_offsets_replica{"kafka.single-offsets-replica",
+                                                   "offsets.topic.replication.factor=1"};
+inline constexpr CauseEntry shared_transactional_id{"kafka.shared-transactional-id",
+                                                    "a shared transactional.id"};
+inline constexpr CauseEntry shared_instance_id{"kafka.shared-instance-id",
+                                               "a shared group.instance.id"};
+inline constexpr CauseEntry large_record{"kafka.large-record", "max.message.bytes"};
+inline constexpr CauseEntry large_request{"kafka.large-request", "max.request.size"};
+inline constexpr CauseEntry expired_transactional_id{"kafka.expired-transactional-id",
+                                                     "transactional.id.expiration.ms"};
+inline constexpr CauseEntry too_few_in_sync{"kafka.too-few-in-sync", "min.insync.replicas"};
+
+}  // namespace logquake::scenario::causes

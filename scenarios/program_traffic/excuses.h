@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/scenario/excuse.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario::excuses {
 
@@ -64,3 +65,10 @@ inline constexpr std::array of_programs{&program_early_commit,   &program_lost_s
                                         &program_connection_leak};
 
 }  // namespace logquake::scenario::excuses
+
+// Causes that only the ledger names.
+namespace logquake::scenario::causes {
+
+inline constexpr CauseEntry program_exit{"program.exit", "an exit of your program"};
+
+}  // namespace logquake::scenario::causes

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/scenario/excuse.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario::excuses {
 
@@ -73,3 +74,26 @@ inline constexpr std::array of_queue{
     &unwritten_ack};
 
 }  // namespace logquake::scenario::excuses
+
+// Causes that only the ledger names.
+namespace logquake::scenario::causes {
+
+inline constexpr CauseEntry not_mandatory{"queue.not-mandatory", "mandatory=false"};
+inline constexpr CauseEntry no_confirms{"queue.no-confirms", "no publisher confirms"};
+inline constexpr CauseEntry unconfirmed_publish{"queue.unconfirmed-publish",
+                                                "an unconfirmed publish"};
+inline constexpr CauseEntry at_least_once_acks{"queue.at-least-once-acks",
+                                               "at-least-once acknowledgements"};
+inline constexpr CauseEntry enqueued_again{"queue.enqueued-again",
+                                           "dead-lettering or a node's recovery"};
+inline constexpr CauseEntry classic_queue{"queue.classic-queue", "a classic queue"};
+inline constexpr CauseEntry damaged_queue_disk{"queue.damaged-queue-disk", "a damaged disk"};
+inline constexpr CauseEntry auto_ack{"queue.auto-ack", "auto_ack=true"};
+inline constexpr CauseEntry purge{"queue.purge", "a purge"};
+inline constexpr CauseEntry overflow{"queue.overflow", "overflow=reject-publish"};
+inline constexpr CauseEntry dropped_message{"queue.dropped-message", "no dead_letter_exchange"};
+inline constexpr CauseEntry dead_letter_exchange{"queue.dead-letter-exchange",
+                                                 "dead_letter_exchange"};
+inline constexpr CauseEntry nack{"queue.nack", "a nack from RabbitMQ"};
+
+}  // namespace logquake::scenario::causes

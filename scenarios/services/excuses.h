@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/scenario/excuse.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario::excuses {
 
@@ -126,3 +127,12 @@ inline constexpr std::array of_services{
     &own_periods};
 
 }  // namespace logquake::scenario::excuses
+
+// Causes that only the ledger names.
+namespace logquake::scenario::causes {
+
+inline constexpr CauseEntry dead_letter_topic{"service.dead-letter-topic", "a dead letter topic"};
+inline constexpr CauseEntry no_dead_letter_topic{"service.no-dead-letter-topic",
+                                                 "a listener without a dead letter topic"};
+
+}  // namespace logquake::scenario::causes

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "harness/scenario/excuse.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario::excuses {
 
@@ -89,3 +90,11 @@ inline constexpr std::array of_streams{&counted_again,  &zombie_task,    &fallin
                                        &evicted_window, &reopened_window};
 
 }  // namespace logquake::scenario::excuses
+
+// Causes that only the ledger names.
+namespace logquake::scenario::causes {
+
+inline constexpr CauseEntry topology{"streams.topology", "the topology"};
+inline constexpr CauseEntry null_record{"streams.null-record", "a null key or value"};
+
+}  // namespace logquake::scenario::causes

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "models/connect/jdbc/jdbc_source_query.h"
+#include "scenarios/connect/excuses.h"
 #include "scenarios/connect/ledger/query_answer.h"
 #include "scenarios/connect/views/row_images.h"
+#include "scenarios/database/excuses.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -19,7 +21,7 @@ std::optional<std::size_t> change_seen(const KeyHistory& row, std::int64_t commi
 }
 
 Outcome replaced() {
-  return {Column::removed, "a newer value", "the row changed again before it was read"};
+  return {Column::removed, causes::newer_value, "the row changed again before it was read"};
 }
 
 }  // namespace
@@ -182,11 +184,11 @@ Outcome Capture::outcome_of_reads(const KeyChange& change,
 }
 
 Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) const {
-  const auto twice = [&reads](std::string allowed_by, std::string why) {
+  const auto twice = [&reads](AllowedBy allowed_by, std::string why) {
     return Outcome{Column::duplicated, std::move(allowed_by), std::move(why), reads.back()->fact};
   };
   if (!source_->cdc && source_->setting("mode") == "bulk")
-    return twice("mode=bulk", "every poll reads the whole table");
+    return twice(excuses::bulk_mode, "every poll reads the whole table");
   const auto is_queried = [](const RowRead* read) {
     return !read->is_streamed || read->is_in_incremental_snapshot;
   };
@@ -195,27 +197,28 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
       (std::ranges::any_of(reads, is_queried) || reads.front()->fact < source_->signalled ||
        reads.back()->commit <= source_->signalled_commit))
     return twice(
-        "a snapshot",
+        causes::snapshot,
         "a snapshot read rows that had already been captured, or that were also streamed after it");
   if (table_ == connect::own_query || source_->server->history(table_).was_redefined ||
       source_->server->last_loss())
-    return twice("mode=" + source_->setting("mode"), "the connector's queries returned them again");
+    return twice(polling_mode_of(*source_), "the connector's queries returned them again");
   if (const auto* transactions = source_->transactions) {
     if (transactions->was_rewound(source_->placed.name))
-      return twice("a change of the source offsets", "the connector read them again");
+      return twice(causes::changed_offsets, "the connector read them again");
     if (source_->lives > 1 && source_->setting("mode") == "timestamp")
-      return twice("mode=timestamp", "a transaction ended between rows with the same timestamp");
+      return twice(causes::timestamp_mode,
+                   "a transaction ended between rows with the same timestamp");
     const auto grant = transactions->why_repeated(source_->placed.name);
-    return grant ? twice(std::string(grant.excuse->allowed_by), grant.why)
-                 : twice("", "the exactly-once source committed them twice");
+    return grant ? twice(*grant.excuse, grant.why)
+                 : twice(causes::none, "the exactly-once source committed them twice");
   }
   if (source_->has_ignored_offset)
-    return twice("", "a task started before the source offset that was stored");
+    return twice(causes::none, "a task started before the source offset that was stored");
   if (reads.front()->life != reads.back()->life || source_->may_overlap) {
-    return twice("at-least-once source offsets",
+    return twice(causes::at_least_once_offsets,
                  "after a restart the connector read again from its last stored offset");
   }
-  return twice("", "the connector read them again without a restart");
+  return twice(causes::none, "the connector read them again without a restart");
 }
 
 Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
@@ -229,16 +232,16 @@ Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
   if (was_read && mode == "incrementing" && change.kind == KeyChange::Kind::insert) {
     const bool is_given = !source_->server->history(table_).has_counter_gone_back;
     return {
-        Column::stale, is_given ? "mode=incrementing" : "",
+        Column::stale, is_given ? excuses::unseen_update : causes::none,
         format("{} the ids of deleted rows, which the polling query had passed",
                is_given ? "they were inserted with" : "after a restart AUTO_INCREMENT gave them"),
         change.fact};
   }
   if (was_read && mode == "incrementing")
-    return {Column::stale, "mode=incrementing", "the polling query cannot see updates",
+    return {Column::stale, excuses::unseen_update, "the polling query cannot see updates",
             change.fact};
   if (!end_->has_settled || !is_behind_queries(key)) return waiting();
-  return {was_read ? Column::stale : Column::lost, "mode=" + mode,
+  return {was_read ? Column::stale : Column::lost, polling_mode_of(*source_),
           format("they were committed after a query had read past their {}",
                  mode == "incrementing" ? "ids" : "timestamps, or have none"),
           change.fact};
@@ -270,50 +273,48 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
   const auto& settings = *source_->cdc;
   const auto& server = *source_->server;
   const bool is_last = at + 1 == row.changes.size();
-  const auto missed = [&](std::string allowed_by, std::string why) {
+  const auto missed = [&](AllowedBy allowed_by, std::string why) {
     return Outcome{change.removes() || (was_read && is_last) ? Column::stale : Column::lost,
                    std::move(allowed_by), std::move(why), change.fact};
   };
   const auto& snapshots = source_->snapshots;
   const bool is_initial = !snapshots.empty() && change.commit <= snapshots.front();
   const auto& mode = settings.snapshot_mode;
+  const AllowedBy by_mode(causes::snapshot_mode, "snapshot.mode=" + mode);
   if (is_initial && (!is_last || (change.removes() && !was_read))) return replaced();
   if (is_initial && !mode.starts_with("initial") && mode != "always" && mode != "when_needed")
-    return {Column::removed, "snapshot.mode=" + mode,
-            "they were written before the connector started"};
+    return {Column::removed, by_mode, "they were written before the connector started"};
   if (!is_initial && !snapshots.empty() && mode == "initial_only")
-    return {Column::removed, "snapshot.mode=" + mode, "they were written after the snapshot"};
+    return {Column::removed, by_mode, "they were written after the snapshot"};
   if (change.kind == KeyChange::Kind::truncate)
-    return missed("TRUNCATE or DROP TABLE", "the binary log has no row events for it");
+    return missed(causes::emptied_table, "the binary log has no row events for it");
   constexpr std::array letters{"c", "u", "d"};
   if (settings.skips(letters.at(static_cast<std::size_t>(change.kind))))
-    return {Column::removed, "skipped.operations", "the connector skips such changes"};
+    return {Column::removed, causes::skipped_operations, "the connector skips such changes"};
   if (!is_initial && change.commit > 0 && server.has_binary_log() &&
       !server.is_logged(table_, change.commit)) {
-    return missed(
-        server.is_replica() ? "log_slave_updates=OFF" : "a foreign key's CASCADE, or sql_log_bin=0",
-        "the binary log has no row events for them");
+    return missed(server.is_replica() ? causes::unlogged_updates : causes::unlogged_rows,
+                  "the binary log has no row events for them");
   }
   if (!end_->has_settled || change.commit > source_->reached) return waiting();
-  if (!source_->refusal.empty()) return missed("a purged binary log", source_->refusal);
+  if (!source_->refusal.empty()) return missed(excuses::purged_binary_log, source_->refusal);
   // Each of these can only have skipped what was committed before it.
   if (change.fact < source_->moved)
-    return missed("a failover",
+    return missed(causes::failover,
                   "the connector resumed at a different position in the new server's binary log");
   if (const auto& damage = server.log_damage()) return missed(damage->allowed_by, damage->why);
   // A row that was read before the only snapshot was in one whose transaction never committed.
   if ((snapshots.size() > 1 || (is_initial && was_read)) && change.commit <= snapshots.back())
     return missed(
-        mode == "initial" ? "a restart before the snapshot's offset was stored"
-                          : "snapshot.mode=" + mode,
+        mode == "initial" ? causes::repeated_snapshot : by_mode,
         "Debezium took a new snapshot after a restart, and never sent the changes in between");
   const auto* transactions = source_->transactions;
   if (const auto torn =
           transactions == nullptr ? Grant{} : transactions->why_torn(source_->placed.name))
-    return missed(std::string(torn.excuse->allowed_by), torn.why);
+    return missed(*torn.excuse, torn.why);
   if (change.fact < source_->reconfigured)
-    return missed("a change of the connector's settings", "the connector was already past them");
-  return missed("", "the connector read past them without producing them");
+    return missed(causes::reconfiguration, "the connector was already past them");
+  return missed(causes::none, "the connector read past them without producing them");
 }
 
 Outcome Capture::waiting() const {
@@ -342,6 +343,14 @@ report::Flow Capture::flow(bool is_compared) const {
     }
   }
   return flow;
+}
+
+AllowedBy polling_mode_of(const Connector& source) {
+  const auto mode = source.setting("mode");
+  return {mode.starts_with("timestamp") ? causes::timestamp_mode
+          : mode == "incrementing"      ? excuses::unseen_update
+                                        : excuses::bulk_mode,
+          "mode=" + mode};
 }
 
 std::string first_topic_of(const Connector& source, const std::string& table) {

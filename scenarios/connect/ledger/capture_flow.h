@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/common/cause.h"
+#include "scenarios/connect/excuses.h"
 #include "scenarios/connect/ledger/connectors.h"
 
 namespace logquake::scenario::ledger {
@@ -74,8 +76,11 @@ class Capture {
 };
 
 inline Outcome unseen_delete(sim::EventId fact) {
-  return {Column::stale, "a polling JDBC source", "a polling query cannot see deletes", fact};
+  return {Column::stale, causes::polling_source, "a polling query cannot see deletes", fact};
 }
+
+/// The `mode` of a polling source as a cause.
+AllowedBy polling_mode_of(const Connector& source);
 
 /// The table's topic before the source's transformations.
 std::string first_topic_of(const Connector& source, const std::string& table);

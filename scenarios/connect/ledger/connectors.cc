@@ -5,6 +5,7 @@
 #include "models/connect/data/config_definition.h"
 #include "models/connect/data/json.h"
 #include "models/connect/plugins/connector_validation.h"
+#include "scenarios/connect/excuses.h"
 #include "sim/base/ascii.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -16,11 +17,15 @@ namespace {
 template <class Skipped>
 Outcome outcome_of_skip(const Skipped& skipped, const Connector* connector, sim::EventId fact) {
   if (skipped.error.empty()) {
-    return {Column::removed, "transforms." + skipped.by,
-            format("the transformation {} of {} drops them", skipped.by, skipped.connector), fact};
+    return {Column::removed,
+            {std::is_same_v<Skipped, connect::SinkRecordSkipped> ? excuses::sink_filter
+                                                                 : excuses::source_filter,
+             "transforms." + skipped.by},
+            format("the transformation {} of {} drops them", skipped.by, skipped.connector),
+            fact};
   }
   const bool is_tolerated = connector == nullptr || connector->setting("errors.tolerance") == "all";
-  return {Column::lost, is_tolerated ? "errors.tolerance=all" : "",
+  return {Column::lost, is_tolerated ? excuses::tolerated_error : causes::none,
           format("they fail in {}, and {} skips them", skipped.by.substr(skipped.by.rfind('.') + 1),
                  skipped.connector),
           fact};
@@ -214,7 +219,7 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
     if (skipped->has_dead_letter) {
       open_letters_[{skipped->connector, skipped->partition, skipped->offset}] = {event.node,
                                                                                   outcome};
-      outcome.allowed_by.clear();
+      outcome.allowed_by = {};
       outcome.why += ", but writes nothing to its dead letter queue";
     }
     visit(*skipped, [&](TopicReader& reader, Records records) {
@@ -228,7 +233,7 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
     }
     visit(*letter, [&](TopicReader& reader, Records records) {
       reader.drop(records, letter->offset,
-                  {Column::removed, "errors.deadletterqueue.topic.name",
+                  {Column::removed, causes::dead_letter,
                    format("they are stored in the dead letter queue {}", letter->topic), event.id});
     });
   } else if (const auto* other = event.as<connect::OtherRowChanged>()) {

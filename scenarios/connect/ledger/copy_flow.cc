@@ -4,8 +4,10 @@
 #include <span>
 
 #include "models/database/storage/engine.h"
+#include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/row_route.h"
 #include "scenarios/connect/views/row_images.h"
+#include "scenarios/kafka/excuses.h"
 #include "sim/base/cached_map.h"
 #include "sim/base/contains.h"
 #include "sim/base/setting_values.h"
@@ -135,7 +137,7 @@ class Comparison {
     };
     if (has_copy(false)) return copies->second.size() == 1 ? Outcome{} : why_twice(key, history);
     if (has_copy(true)) {
-      return {Column::stale, "replace.null.with.default=true",
+      return {Column::stale, excuses::default_for_null,
               "the converter replaces NULL with the column's default"};
     }
     auto outcome = why_different(key, history, is_live);
@@ -177,16 +179,17 @@ class Comparison {
     for (const auto* read : capture_.aborted_reads(key)) {
       if (auto outcome = at_sink(*read); outcome.column == Column::duplicated) return outcome;
     }
-    const auto twice = [](std::string allowed_by, std::string why) {
+    const auto twice = [](AllowedBy allowed_by, std::string why) {
       return Outcome{Column::duplicated, std::move(allowed_by), std::move(why)};
     };
-    const auto mode = "insert.mode=" + sink_.setting("insert.mode", "insert");
+    const AllowedBy mode(excuses::row_per_update,
+                         "insert.mode=" + sink_.setting("insert.mode", "insert"));
     if (source_.has_ignored_offset)
-      return twice("", "a task started before the source offset that was stored");
+      return twice(causes::none, "a task started before the source offset that was stored");
     if (versions > 1 || !history.older.empty() || history.lost_commit)
       return twice(mode, "each version of a row is inserted as a new row");
     if (has_other_writers(key))
-      return twice("another writer", route_.table + " also has rows from other writers");
+      return twice(causes::other_writer, route_.table + " also has rows from other writers");
     // The task may have died before it heard of the record.
     const bool may_be_unheard = capture_.has_unacknowledged_read(key);
     // The topic may have lost one of the copies after the sink had read it.
@@ -195,25 +198,25 @@ class Comparison {
         std::ranges::any_of(traces, [](const auto& trace) { return trace.reads.size() > 1; });
     if (source_.lives > 1 && source_.transactions != nullptr) {
       if (!source_.transactions->reads_committed(sink_.group()))
-        return twice("isolation.level=read_uncommitted", "the sink also inserted aborted records");
+        return twice(causes::read_uncommitted, "the sink also inserted aborted records");
       const auto& name = source_.placed.name;
       if (const auto grant = was_read_again ? source_.transactions->why_repeated(name)
                                             : source_.transactions->why_torn(name))
-        return twice(std::string(grant.excuse->allowed_by), grant.why);
+        return twice(*grant.excuse, grant.why);
     } else if (may_be_unheard || was_read_again) {
-      return twice("at-least-once source offsets",
+      return twice(causes::at_least_once_offsets,
                    "the source sent them again after a restart, and the sink inserted both");
     }
     if (std::ranges::any_of(traces, [this](const auto& trace) { return was_put_again(trace); }))
       return twice(mode, "the sink wrote a batch again because its first commit was not confirmed");
-    return twice("", "the sink inserted them twice");
+    return twice(causes::none, "the sink inserted them twice");
   }
 
   Outcome why_different(const std::string& key, const KeyHistory& history, bool is_live) const {
     const auto traces = capture_.traces_of(key);
     // The copy has what the source lost afterwards; nothing will take that back.
     if (history.lost_commit && source_.server->last_loss()) return *source_.server->last_loss();
-    if (traces.empty()) return {Column::stale, "", "the source never had these rows"};
+    if (traces.empty()) return {Column::stale, causes::none, "the source never had these rows"};
     const auto& last = traces.back();
     const auto undeleted = [&](const Outcome& outcome) {
       if (is_live || outcome.column != Column::removed) return outcome;
@@ -242,67 +245,70 @@ class Comparison {
   /// The sink has put the row's last record, and the table differs all the same.
   Outcome why_not_applied(const std::string& key, const std::vector<Capture::Trace>& traces,
                           bool is_live) const {
-    const auto because = [](std::string allowed_by, std::string why) {
+    const auto because = [](AllowedBy allowed_by, std::string why) {
       return Outcome{Column::lost, std::move(allowed_by), std::move(why)};
     };
     const bool is_cdc_sink = sink_.placed.is_cdc_sink();
     if (!is_live && sink_.setting("delete.enabled") != "true")
-      return because("delete.enabled=false", "the sink deletes no rows");
+      return because(causes::no_deletes, "the sink deletes no rows");
     if (sink_.setting("insert.mode") == "update" && !copies_.contains(key))
-      return because("insert.mode=update", "the sink inserts no rows");
+      return because(excuses::update_only, "the sink inserts no rows");
     const std::string fields_key = is_cdc_sink ? "primary.key.fields" : "pk.fields";
     if (const auto other = other_key(); !other.empty()) {
       const auto fields = sink_.placed.value(fields_key);
       return because(
-          fields.empty() ? "the key of " + route_.table : fields_key + "=" + fields,
+          fields.empty() ? AllowedBy(causes::target_key, "the key of " + route_.table)
+                         : AllowedBy(causes::sink_key, fields_key + "=" + fields),
           format(
               "{} is keyed by {}, which is not unique in the source, so rows overwrite each other",
               route_.table, other));
     }
     if (sink_.tables_with_other_keys.contains(route_.table) ||
         sink_.tables_with_other_keys.contains(route_.table.substr(route_.table.find('.') + 1)))
-      return because("a unique key of " + route_.table, "an upsert overwrote a different row");
+      return because({excuses::other_unique_key, "a unique key of " + route_.table},
+                     "an upsert overwrote a different row");
     if (const auto& loss = sink_.server->last_loss();
         loss && traces.back().reads.front()->fact < loss->fact)
       return *loss;
     if (sink_.server->history(route_.table).was_emptied)
-      return because("TRUNCATE or DROP TABLE", route_.table + " was emptied");
+      return because(causes::emptied_table, route_.table + " was emptied");
     if (source_.server->history(capture_.table()).was_redefined ||
         capture_.table() == connect::own_query)
-      return because(source_.cdc ? "ALTER TABLE" : "mode=" + source_.setting("mode"),
+      return because(source_.cdc ? causes::altered_table : polling_mode_of(source_),
                      "rows changed in a way that the source connector cannot see");
     if (auto overtaken = why_overtaken(key, traces)) return *overtaken;
     if (has_other_writers(key))
-      return because("another writer", "other clients write to " + route_.table + " too");
+      return because(causes::other_writer, "other clients write to " + route_.table + " too");
     const auto is_tombstone_put = [this](const RowRead* read) {
       return read->is_tombstone && at_sink(*read).has_arrived();
     };
     if (!is_live && std::ranges::none_of(traces.back().reads, is_tombstone_put))
-      return because("the handling of deletes", "no tombstone reaches the sink");
-    return because("", "the sink has written their records, but the table does not reflect them");
+      return because(causes::no_tombstone, "no tombstone reaches the sink");
+    return because(causes::none,
+                   "the sink has written their records, but the table does not reflect them");
   }
 
   /// Needs a record of an older version that can have been written after the newest.
   std::optional<Outcome> why_overtaken(const std::string& key,
                                        const std::vector<Capture::Trace>& traces) const {
     const auto* newest = traces.back().reads.front();
-    const char* allowed_by = nullptr;
+    AllowedBy allowed_by;
     for (const auto& older : std::span(traces).first(traces.size() - 1)) {
-      if (was_put_again(older)) allowed_by = "a restart of the sink";
+      if (was_put_again(older)) allowed_by = causes::sink_restart;
       for (const auto* read : older.reads) {
         if (read->partition != newest->partition)
-          return Outcome{Column::lost, "records of one row in several partitions",
+          return Outcome{Column::lost, causes::split_row,
                          "an older version was written after the newest"};
         const auto& retries = end_.fates[read->partition->id].retries_of(read->record);
         if (read->record > newest->record || (!retries.empty() && retries.back() > newest->record))
           allowed_by = read->life == newest->life && read->partition->has_retries
-                           ? "enable.idempotence=false"
-                           : "a restart of the source";
+                           ? excuses::retry_without_idempotence
+                           : causes::source_restart;
       }
     }
-    if (allowed_by == nullptr && traces.size() > 1 && capture_.has_unacknowledged_read(key))
-      allowed_by = "a restart of the source";
-    if (allowed_by == nullptr) return std::nullopt;
+    if (allowed_by.empty() && traces.size() > 1 && capture_.has_unacknowledged_read(key))
+      allowed_by = causes::source_restart;
+    if (allowed_by.empty()) return std::nullopt;
     return Outcome{Column::lost, allowed_by, "an older version was written after the newest"};
   }
 

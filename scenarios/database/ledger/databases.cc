@@ -4,6 +4,7 @@
 
 #include "models/database/replication_facts.h"
 #include "models/database/storage/engine.h"
+#include "scenarios/database/excuses.h"
 #include "scenarios/database/views/logged_changes.h"
 #include "sim/base/hot.h"
 #include "sim/base/text.h"
@@ -79,12 +80,14 @@ void Server::on_definition(const sim::TraceEvent& event) {
     flush_log_at_commit_ = started->flush_log_at_commit;
     compare_counters();
   } else if (const auto* recovered = event.as<database::Recovered>()) {
-    const auto allowed_by = flush_log_at_commit_ != 1
-                                ? format("innodb_flush_log_at_trx_commit={}", flush_log_at_commit_)
-                            : has_binary_log_ && sync_binlog_ != 1
-                                ? format("sync_binlog={}", sync_binlog_)
-                            : has_disk_faults_ ? "a disk fault"
-                                               : "";
+    const auto allowed_by =
+        flush_log_at_commit_ != 1
+            ? AllowedBy(causes::unsynced_redo_log,
+                        format("innodb_flush_log_at_trx_commit={}", flush_log_at_commit_))
+        : has_binary_log_ && sync_binlog_ != 1
+            ? AllowedBy(causes::unsynced_binary_log, format("sync_binlog={}", sync_binlog_))
+        : has_disk_faults_ ? causes::disk_fault
+                           : causes::none;
     lose_commits_after(
         recovered->last_commit.value(),
         {Column::lost, allowed_by, name_ + " restarted without its last commits", event.id});
@@ -93,12 +96,14 @@ void Server::on_definition(const sim::TraceEvent& event) {
     has_binary_log_ = true;
     if (groups_.empty()) return;
     if (opened->why != "start") {
-      log_damage_ = {Column::lost, "a reset of the binary log",
+      log_damage_ = {Column::lost, causes::reset_log,
                      format("the binary log of {} was reset", name_), event.id};
       positions_.clear();
     } else if (sync_binlog_ != 1 || has_disk_faults_) {
       log_damage_ = {Column::lost,
-                     sync_binlog_ != 1 ? format("sync_binlog={}", sync_binlog_) : "a disk fault",
+                     sync_binlog_ != 1 ? AllowedBy(causes::unsynced_binary_log,
+                                                   format("sync_binlog={}", sync_binlog_))
+                                       : causes::disk_fault,
                      format("{} lost the tail of its binary log in a crash", name_), event.id};
     }
   } else if (const auto* steered = event.as<database::ReplicaSteered>()) {
@@ -149,7 +154,7 @@ LOGQUAKE_HOT void Server::change(const std::string& table, const std::string& ke
 
 void Server::lose_disk(sim::EventId fact) {
   has_disk_faults_ = true;
-  lose_commits_after(0, {Column::lost, "a lost disk", name_ + " lost its disk", fact});
+  lose_commits_after(0, {Column::lost, causes::lost_disk, name_ + " lost its disk", fact});
 }
 
 void Server::lose_commits_after(std::int64_t commit, const Outcome& why) {
@@ -258,7 +263,7 @@ report::Flow Server::commit_flow() const {
     if (!running) {
       count(flow, pending(name_ + " is down"), rows);
     } else if (commit > running->last_commit().value()) {
-      count(flow, {Column::lost, "", name_ + " does not have these commits"}, rows);
+      count(flow, {Column::lost, causes::none, name_ + " does not have these commits"}, rows);
     } else {
       count(flow, {}, rows);
     }

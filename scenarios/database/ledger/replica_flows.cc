@@ -4,6 +4,7 @@
 #include <set>
 
 #include "models/database/replication_facts.h"
+#include "scenarios/database/excuses.h"
 
 namespace logquake::scenario::ledger {
 
@@ -64,7 +65,7 @@ void ReplicaFlows::promote(const std::string& replica, const std::string& positi
                     .total = rows};
   count(flow, {}, rows - missing);
   count(flow,
-        {Column::lost, "a failover to a lagging replica",
+        {Column::lost, causes::promoted_laggard,
          format("{} was promoted before it had applied them", replica), fact},
         missing);
   failovers_.push_back(std::move(flow));
@@ -124,17 +125,19 @@ Outcome ReplicaFlows::why_different(const std::string& replica, bool has_settled
   const auto fact = stop == stops_.end() ? sim::EventId() : stop->second;
   if (!has_settled) return pending(replica + " has not applied them yet");
   if (!state.runs && state.trouble.empty())
-    return {Column::lost, "STOP SLAVE", "replication was stopped and not started again", fact};
+    return {Column::lost, causes::stopped_replica, "replication was stopped and not started again",
+            fact};
   if (!state.runs) {
     // The primary may refuse a replica for many reasons, but a row only conflicts after a divergence.
     const bool is_explained = excuse || state.trouble.starts_with("Got fatal error");
-    return {Column::lost, is_explained ? "replication that stopped with an error" : "",
-            state.trouble, fact};
+    return {Column::lost, is_explained ? causes::failed_replica : causes::none, state.trouble,
+            fact};
   }
-  if (excuse) return {Column::lost, "a replica that diverged from its primary", excuse->why};
+  if (excuse) return {Column::lost, causes::diverged_replica, excuse->why};
   if (lag_->behind(state.primary, state.position) > 0)
     return pending(replica + " has not applied them yet");
-  return {Column::lost, "", "the replica has applied every transaction but still differs"};
+  return {Column::lost, causes::none,
+          "the replica has applied every transaction but still differs"};
 }
 
 }  // namespace logquake::scenario::ledger

@@ -4,6 +4,8 @@
 #include <map>
 #include <utility>
 
+#include "scenarios/kafka/excuses.h"
+
 namespace logquake::scenario::ledger {
 namespace {
 
@@ -17,28 +19,27 @@ struct ProcessedRecord {
 
 report::FlowCause why_overtaken(const TopicReader& reader, const ProcessedRecord& older,
                                 const ProcessedRecord& newer) {
-  const auto because = [&](std::string allowed_by, std::string why, bool is_upstream = false) {
-    return report::FlowCause{
-        report::Harm::reordering, 1,           std::move(allowed_by),
-        std::move(why),           is_upstream, {newer.record().fact, older.record().fact}};
+  const auto because = [&](AllowedBy allowed_by, std::string why, bool is_upstream = false) {
+    return flow_cause(report::Harm::reordering, std::move(allowed_by), std::move(why),
+                      {newer.record().fact, older.record().fact}, is_upstream);
   };
   if (older.records != newer.records) {
     const bool has_grown = newer.records->created > older.records->created + 1s;
     return because(
-        has_grown ? "partitions were added" : "one key in several partitions",
+        has_grown ? causes::added_partitions : causes::split_key,
         "later records of their keys went to another partition, and were processed first");
   }
   if (older.number > newer.number)
-    return because("a retry",
+    return because(causes::late_retry,
                    "the producer's retry was stored after a later record with the same key", true);
   if (!reader.has_rewound(*older.records))
-    return because("",
+    return because(causes::none,
                    "they were processed after later records of their partition, although the group "
                    "never rewound");
-  return because(reader.options().commits_early.empty() ? "a rebalance or a rewind"
-                                                        : reader.options().commits_early,
-                 "later records of their keys were processed first, by another member or before "
-                 "the group went back");
+  return because(
+      reader.options().commits_early.empty() ? causes::rewind : reader.options().commits_early,
+      "later records of their keys were processed first, by another member or before "
+      "the group went back");
 }
 
 }  // namespace

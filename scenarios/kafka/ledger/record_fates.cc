@@ -180,16 +180,18 @@ Outcome RecordFates::outcome(RecordNumber number) const {
   if (copies == 1) return {};
   if (fate == Fate::leaderless) return pending("the partition has no leader");
   if (fate == Fate::compacted) return why_compacted(number);
-  if (fate == Fate::deleted) return {Column::removed, "topic deletion", "the topic was deleted"};
+  if (fate == Fate::deleted)
+    return {Column::removed, excuses::deleted_topic, "the topic was deleted"};
   return why_lost(number);
 }
 
 Outcome RecordFates::outcome(const UnstoredSend& send, Instant now) const {
   if (records_->is_deleted || (records_->follows_deleted && send.acks != 0))
-    return {Column::removed, "topic deletion", "the topic was deleted"};
-  if (send.acks != 0) return {Column::lost, "", "no broker ever appended them", send.fact};
+    return {Column::removed, excuses::deleted_topic, "the topic was deleted"};
+  if (send.acks != 0)
+    return {Column::lost, causes::none, "no broker ever appended them", send.fact};
   if (now - send.at < time_in_flight) return pending("they are in flight to the broker");
-  return {Column::lost, "acks=0",
+  return {Column::lost, causes::acks_0,
           "the producer does not wait for acknowledgements, and no broker appended them",
           send.fact};
 }
@@ -207,38 +209,38 @@ std::optional<Outcome> RecordFates::why_invisible(RecordNumber number) const {
   if (is_there && batch->visibility == TransactionLog::Visibility::open)
     return pending("their transaction is still open");
   if (!counts)
-    return Outcome{Column::removed, "an aborted transaction", "their transaction was aborted"};
+    return Outcome{Column::removed, causes::aborted_transaction, "their transaction was aborted"};
   const auto grant = history_->grant_for(transaction);
-  return Outcome{Column::lost, grant ? std::string(grant.excuse->allowed_by) : "",
+  return Outcome{Column::lost, entry_of(grant),
                  "they were aborted, although their transaction was committed", record.fact};
 }
 
 Outcome RecordFates::why_lost(RecordNumber number) const {
   const auto& record = (*records_)[number];
-  const auto lost = [&](std::string allowed_by, std::string why) {
+  const auto lost = [&](AllowedBy allowed_by, std::string why) {
     return Outcome{Column::lost, std::move(allowed_by), std::move(why), record.fact};
   };
   const kafka::Offset offset(record.offset);
   const auto* excuse = history_->excuse(records_->name, offset, kafka::LeaderEpoch(record.epoch));
   if (excuse == nullptr) excuse = history_->excuse_of_hole(records_->name, offset, offset + 1);
-  if (excuse != nullptr && excuse->clause.starts_with("K-REP-41"))
-    return lost("unclean.leader.election.enable=true", excuse->why);
+  if (excuse != nullptr && excuse->entry == &excuses::unclean_election)
+    return lost(excuses::unclean_election, excuse->why);
   // acks=all would have acknowledged a committed record too, so there `acks` is not the cause.
   const bool is_superseded = !records_->is_led || record.epoch < records_->epoch.value() ||
                              record.at <= records_->led_since;
   if (record.is_acknowledged && record.acks != -1 && !record.was_committed &&
       (excuse != nullptr || is_superseded)) {
-    return lost(format("acks={}", record.acks),
+    return lost(record.acks == 0 ? causes::acks_0 : excuses::acks_1,
                 excuse != nullptr ? excuse->why : "the leader changed before a follower had them");
   }
-  if (excuse == nullptr) return lost("", "they are missing from the leader's log");
-  if (records_->replicas == 1) return lost("replication.factor=1", excuse->why);
+  if (excuse == nullptr) return lost(causes::none, "they are missing from the leader's log");
+  if (records_->replicas == 1) return lost(causes::single_replica, excuse->why);
   if (records_->survives_power_loss && record.was_committed && record.in_sync > 1 &&
       excuse->entry == &excuses::unsynced_power_loss)
-    return lost("", "an eligible leader replica lacked them: " + excuse->why);
-  if (record.in_sync == 1) return lost("min.insync.replicas=1", excuse->why);
-  return lost(excuse->clause.starts_with("K-REP-3") ? "a leader that missed an election"
-                                                    : "power loss before fsync",
+    return lost(causes::none, "an eligible leader replica lacked them: " + excuse->why);
+  if (record.in_sync == 1) return lost(causes::one_in_sync, excuse->why);
+  return lost(excuse->entry == &excuses::missed_leader ? causes::missed_election
+                                                       : excuses::unsynced_power_loss,
               excuse->why);
 }
 
@@ -246,16 +248,16 @@ Outcome RecordFates::why_stored_twice(RecordNumber number) const {
   const auto& record = (*records_)[number];
   const auto& copy = (*records_)[retries_of(number).front()];
   if (record.producer < 0) {
-    return {Column::duplicated, "enable.idempotence=false",
+    return {Column::duplicated, excuses::retry_without_idempotence,
             "the producer got no acknowledgement and sent them again; both copies are stored",
             copy.fact};
   }
   if (record.producer != copy.producer) {
     const bool has_same_id = record.producer / 0x10000 == copy.producer / 0x10000;
     if (has_same_id && record.session != 0 && !record.transaction && !records_->has_sequence_gap)
-      return {Column::duplicated, "", "the producer raised its epoch although no batch had failed",
-              copy.fact};
-    return {Column::duplicated, "a new producer id or epoch",
+      return {Column::duplicated, causes::none,
+              "the producer raised its epoch although no batch had failed", copy.fact};
+    return {Column::duplicated, causes::new_producer_epoch,
             "they were sent again under another producer id or epoch, which idempotence does not "
             "cover",
             copy.fact};
@@ -265,17 +267,17 @@ Outcome RecordFates::why_stored_twice(RecordNumber number) const {
                                 history_->excuse(records_->name) != nullptr ||
                                 std::chrono::abs(record.at - copy.at) >= records_->producer_expiry;
   if (!may_be_forgotten)
-    return {Column::duplicated, "", "the broker stored an idempotent producer's retry again",
-            copy.fact};
-  return {Column::duplicated, "producer.id.expiration.ms or retention",
+    return {Column::duplicated, causes::none,
+            "the broker stored an idempotent producer's retry again", copy.fact};
+  return {Column::duplicated, causes::expired_producer,
           "the broker no longer had the producer's state when the retry arrived", copy.fact};
 }
 
 Outcome RecordFates::why_compacted(RecordNumber number) const {
   if (forgotten_keys_.contains((*records_)[number].key))
-    return {Column::removed, "delete.retention.ms",
+    return {Column::removed, causes::expired_tombstone,
             "compaction removed them, and then their tombstones after delete.retention.ms"};
-  return {Column::removed, "cleanup.policy=compact",
+  return {Column::removed, causes::compaction,
           "compaction removed them because their keys have newer values"};
 }
 
@@ -297,14 +299,12 @@ void count_produced(report::Flow& flow, const RecordFates& fates) {
     // The first copy of a record that is stored twice may have been in order.
     if (record.send < last && outcome.column == Column::delivered) {
       const bool is_idempotent = record.producer >= 0;
-      add_cause(flow, {report::Harm::reordering,
-                       1,
-                       !records.has_retries ? ""
-                       : is_idempotent      ? "a retry after the broker lost the producer's state"
-                                            : "enable.idempotence=false",
-                       "a retried record was stored after a later one with the same key",
-                       false,
-                       {record.fact}});
+      add_cause(flow, flow_cause(report::Harm::reordering,
+                                 !records.has_retries ? causes::none
+                                 : is_idempotent      ? causes::retry_without_state
+                                                      : excuses::retry_without_idempotence,
+                                 "a retried record was stored after a later one with the same key",
+                                 {record.fact}));
     }
     last = std::max(last, record.send);
   }

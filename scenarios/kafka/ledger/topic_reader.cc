@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/ledger/processing_order.h"
 #include "sim/base/hot.h"
 
@@ -168,14 +169,14 @@ void TopicReader::count_processed(const PartitionRecords& records, std::int64_t 
   if (mark->times == 1) {
     auto why = why_repeated(records, offset);
     // Transactions do not help a group whose committed offset has become invalid.
-    const bool was_reset = why.allowed_by.starts_with("auto.offset.reset") &&
+    const bool was_reset = (why.allowed_by.is(causes::begins_at_earliest) ||
+                            why.allowed_by.is(excuses::begins_at_latest)) &&
                            progress_of(records).has_committed &&
                            topics_->history().excuse(records.name) != nullptr;
     if (const auto& grant = progress_of(records).inexact; is_transactional && !was_reset)
-      why = {Column::duplicated, grant ? std::string(grant.excuse->allowed_by) : "",
-             "two committed transactions processed them"};
+      why = {Column::duplicated, entry_of(grant), "two committed transactions processed them"};
     if (why.allowed_by.empty() && records.follows_deleted) {
-      why = {Column::duplicated, "topic deletion",
+      why = {Column::duplicated, excuses::deleted_topic,
              "a member kept its position from the deleted topic of the same name"};
     }
     mark->cause = cause_of(why);
@@ -209,11 +210,9 @@ Outcome TopicReader::outcome(const RecordFates& fates, RecordNumber number,
     if (invisible->column == Column::removed) {
       const auto& transaction = records[number].transaction;
       const auto torn = transaction ? topics_->history().grant_for(*transaction) : Grant{};
-      const auto cause = !reads_committed ? "isolation.level=read_uncommitted"
-                         : torn           ? torn.excuse->allowed_by
-                                          : "";
-      return {Column::duplicated, std::string(cause),
-              "the group processed records of an aborted transaction", records[number].fact};
+      const auto cause = !reads_committed ? causes::read_uncommitted : entry_of(torn);
+      return {Column::duplicated, cause, "the group processed records of an aborted transaction",
+              records[number].fact};
     }
   }
   int copies = mark.times > 0 ? 1 : 0;

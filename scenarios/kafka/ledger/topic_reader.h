@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/broker/consumer_group_facts.h"
+#include "scenarios/common/cause.h"
 #include "scenarios/kafka/ledger/partition_owners.h"
 #include "scenarios/kafka/ledger/record_fates.h"
 
@@ -22,7 +23,7 @@ class TopicReader {
     std::string group;
     std::string topic;
     /// The setting by which it may commit what it has not processed; empty where there is none.
-    std::string commits_early{};
+    AllowedBy commits_early{};
     bool is_awaited = true;  // the run goes on until it has read everything
   };
   explicit TopicReader(Options options, const Topics& topics);

@@ -1,6 +1,7 @@
 // Why a reader skipped a record, or processed it again.
 #include <algorithm>
 
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/ledger/topic_reader.h"
 
 namespace logquake::scenario::ledger {
@@ -41,7 +42,7 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
   if (is_fetched && !has_settled) return pending("they are being processed");
   if (fates[number] == Fate::compacted) return fates.why_compacted(number);
   if (fates[number] == Fate::deleted)
-    return {Column::lost, "topic deletion", "the topic was deleted before they were read"};
+    return {Column::lost, excuses::deleted_topic, "the topic was deleted before they were read"};
   const auto progress = partitions_.find(records.id);
   const bool is_passed = progress != partitions_.end() && record.offset < progress->second.position;
   if (const auto end = fates.log_end(); is_passed && end && progress->second.position > *end &&
@@ -52,7 +53,8 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
       fates[number] == Fate::in_log && progress->second.last_read < record.at)
     return pending("the log was truncated, and the group has not read the partition since");
   if (fates[number] != Fate::expired || (is_passed && !passed.allowed_by.empty())) return passed;
-  return {Column::lost, "retention", "retention deleted them before they were read", record.fact};
+  return {Column::lost, causes::expired_record, "retention deleted them before they were read",
+          record.fact};
 }
 
 Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber number) const {
@@ -60,14 +62,15 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
   const auto& record = records[number];
   for (const auto& jump : partitions_.at(records.id).jumps) {
     if (record.offset < jump.from || record.offset >= jump.to) continue;
-    if (!jump.objection.empty()) return {Column::lost, "", std::string(jump.objection), jump.fact};
+    if (!jump.objection.empty())
+      return {Column::lost, causes::none, std::string(jump.objection), jump.fact};
     // Where retention came first, the reset only follows it.
     if (jump.why == "latest" && fates[number] != Fate::expired) {
-      return {Column::lost, "auto.offset.reset=latest",
+      return {Column::lost, excuses::begins_at_latest,
               "the group had no committed offset and started at the end of the log", jump.fact};
     }
     if (jump.why == "seek")
-      return {Column::removed, "seek()", "the application skipped them", jump.fact};
+      return {Column::removed, causes::seek, "the application skipped them", jump.fact};
   }
   if (seen(records, number).is_fetched && !options_.commits_early.empty()) {
     return {Column::lost, options_.commits_early,
@@ -107,16 +110,16 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
   const auto* loss = topics_->history().excuse_from(records.name, kafka::Offset(record.offset));
   if (loss != nullptr && loss->entry != nullptr && topics_->history().transactions().is_used() &&
       std::ranges::any_of(partitions_.at(records.id).jumps, is_blind)) {
-    return {Column::lost, std::string(loss->entry->allowed_by),
+    return {Column::lost, *loss->entry,
             "the log was truncated, and the group was already past their offsets", record.fact};
   }
   if (records.follows_deleted) {
-    return {Column::lost, "topic deletion",
+    return {Column::lost, excuses::deleted_topic,
             "the group kept its position from the deleted topic of the same name", record.fact};
   }
   if (was_reset_ && std::ranges::any_of(partitions_.at(records.id).jumps, is_blind))
-    return {Column::removed, "an offset reset", "an administrator moved the group past them"};
-  return {Column::lost, "", "the group moved past their offsets without processing them",
+    return {Column::removed, causes::moved_offsets, "an administrator moved the group past them"};
+  return {Column::lost, causes::none, "the group moved past their offsets without processing them",
           record.fact};
 }
 
@@ -124,56 +127,59 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
 Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t offset) const {
   const auto& progress = partitions_.at(records.id);
   if (progress.owners.was_read_after_revocation())
-    return {Column::duplicated, "", "a member went on reading a partition that it had revoked"};
+    return {Column::duplicated, causes::none,
+            "a member went on reading a partition that it had revoked"};
   for (auto at = progress.jumps.size(); at-- > 0;) {
     const auto& jump = progress.jumps[at];
     if (jump.to > offset || progress.jumps.size() == 1) continue;
     if (!jump.objection.empty())
-      return {Column::duplicated, "", std::string(jump.objection), jump.fact};
+      return {Column::duplicated, causes::none, std::string(jump.objection), jump.fact};
     if (jump.why == "committed" && offset < jump.committed) return why_resumed_early(records, jump);
     const bool is_from_commit =
         jump.why == "committed" || (jump.why == "earliest" && !progress.has_committed);
     if (is_from_commit && offset < progress.timed_out_below) {
-      return {Column::duplicated, "max.poll.interval.ms",
+      return {Column::duplicated, excuses::slow_poll,
               "a member did not poll again within max.poll.interval.ms, and lost its partitions "
               "before it could commit",
               jump.fact};
     }
     if (jump.why == "committed" || jump.why == "seek") {
-      return {Column::duplicated, "at-least-once offset commits",
+      return {Column::duplicated, causes::at_least_once_commits,
               "after a restart or a rebalance the group read again from its last committed offset",
               jump.fact};
     }
     if (jump.why == "earliest" && !progress.has_committed) {
-      return {Column::duplicated, "at-least-once offset commits",
+      return {Column::duplicated, causes::at_least_once_commits,
               "after a restart or a rebalance the group read them again, because it had not "
               "committed yet",
               jump.fact};
     }
     if (jump.why == "truncation")
-      return {Column::duplicated, "log truncation",
+      return {Column::duplicated, causes::rewind_after_truncation,
               "the consumer rewound after the log was truncated", jump.fact};
     if (jump.follows_expiry) {
-      return {Column::duplicated, "offsets.retention.minutes",
+      return {Column::duplicated, excuses::expired_offset,
               "the group's committed offset expired, so it read them again", jump.fact};
     }
-    return {Column::duplicated, "auto.offset.reset=" + jump.why,
+    return {Column::duplicated,
+            jump.why == "latest" ? excuses::begins_at_latest : causes::begins_at_earliest,
             "the group had no valid committed offset, and read them again", jump.fact};
   }
-  return {Column::duplicated, "", "they were processed again although the consumer never rewound"};
+  return {Column::duplicated, causes::none,
+          "they were processed again although the consumer never rewound"};
 }
 
 // At-least-once delivery repeats only what comes after the last acknowledged commit.
 Outcome TopicReader::why_resumed_early(const PartitionRecords& records, const Jump& jump) const {
   if (const auto* loss = topics_->loss_of_offsets())
-    return {Column::duplicated, "a loss in __consumer_offsets",
+    return {Column::duplicated, causes::lost_offsets,
             "the group's last commits were lost: " + loss->why, jump.fact};
   // A commit that got no answer, or a transaction's, takes effect only when a coordinator loads it.
   if (partitions_.at(records.id).unanswered.contains(jump.to) ||
       topics_->history().transactions().is_used() || records.follows_deleted)
-    return {Column::duplicated, "at-least-once offset commits",
+    return {Column::duplicated, causes::at_least_once_commits,
             "a late commit set the group's offset back", jump.fact};
-  return {Column::duplicated, "",
+  return {Column::duplicated, causes::none,
           "the group read them again although it had committed their offsets", jump.fact};
 }
 

@@ -35,8 +35,8 @@ void ClientTroubles::on_fact(const sim::TraceEvent& event) {
     transaction_timeouts_.clear();
     if (struck->fault != "restart" && struck->fault != "resume" &&
         !struck->fault.starts_with("heal"))
-      faults_[event.at] = {"an injected fault", "the last fault before that: " + struck->sentence(),
-                           event.id};
+      faults_[event.at] = {causes::injected_fault,
+                           "the last fault before that: " + struck->sentence(), event.id};
   } else if (event.as<client::PollIntervalExceeded>() != nullptr) {
     overdue_.insert(event.node);
   } else if (event.as<client::PartitionsAssigned>() != nullptr) {
@@ -57,14 +57,15 @@ void ClientTroubles::on_fact(const sim::TraceEvent& event) {
     if (!clients_.contains(exited->node) || exited->why == orderly_exit ||
         exited->node.starts_with("connect-"))
       return;
-    auto cause = why_fenced(exited->node)
-                     .value_or(Cause{faults_.empty() ? "the client's error" : "an injected fault",
-                                     "", event.id});
+    auto cause =
+        why_fenced(exited->node)
+            .value_or(Cause{faults_.empty() ? causes::client_error : causes::injected_fault, "",
+                            event.id});
     if (exited->why.find("INVALID_TRANSACTION_TIMEOUT") != std::string::npos)
-      cause = {"transaction.max.timeout.ms",
+      cause = {causes::long_transaction_timeout,
                "transaction.timeout.ms is above the brokers' transaction.max.timeout.ms", event.id};
     cause.why = exited->why + (cause.why.empty() ? "" : ": ") + cause.why;
-    auto& tally = fatal_errors_[{exited->node, cause.allowed_by}];
+    auto& tally = fatal_errors_[{exited->node, cause.allowed_by.text}];
     if (tally.count++ == 0) tally.cause = std::move(cause);
   } else {
     on_transaction_fact(event);
@@ -99,7 +100,7 @@ std::vector<ClientTroubles::OfflineGroup> ClientTroubles::offline_groups() const
                             kafka::partition_of_group(group, offsets_partitions_));
     for (const auto& each : offline_) {
       if (each.partition != own || each.to == Instant::max()) continue;
-      const Cause single{"offsets.topic.replication.factor=1",
+      const Cause single{causes::single_offsets_replica,
                          format("the only replica of {} was down", own), each.fact};
       all.push_back(
           {group, each.to - each.from, each.has_one_replica ? single : last_fault(each.from)});
@@ -143,7 +144,7 @@ void ClientTroubles::on_transaction_fact(const sim::TraceEvent& event) {
     for (const auto& [other, its_id] : ids_) {
       // A Connect task takes its id along to another worker, so that its zombie is fenced.
       if (its_id == id && other != node && !node.starts_with("connect-"))
-        fencings_[id] = {"a shared transactional.id",
+        fencings_[id] = {causes::shared_transactional_id,
                          format("{} and {} have the same transactional.id, {}", other, node, id),
                          event.id};
     }
@@ -152,7 +153,7 @@ void ClientTroubles::on_transaction_fact(const sim::TraceEvent& event) {
     if (!forced->has_timed_out) return;
     ++transaction_timeouts_[forced->transactional_id];
     timeouts_[event.at] = fencings_[forced->transactional_id] = {
-        "transaction.timeout.ms",
+        excuses::slow_transaction,
         format("a transaction of {} stayed open for longer than transaction.timeout.ms",
                forced->transactional_id),
         event.id};
@@ -176,12 +177,12 @@ void ClientTroubles::note_failure(const kafka::client::RecordFailed& failed,
   const std::string error(name_of(failed.error));
   Cause cause;
   if (failed.error == ErrorCode::message_too_large) {
-    const auto* limit = too_large_.contains(topic) ? "max.message.bytes" : "max.request.size";
-    cause = {limit, format("the records are larger than {}", limit)};
+    const auto limit = too_large_.contains(topic) ? causes::large_record : causes::large_request;
+    cause = {limit, format("the records are larger than {}", limit.text)};
   } else if (failed.error == ErrorCode::invalid_record) {
-    cause = {error, failed.message};
+    cause = {{causes::client_error, error}, failed.message};
   } else if (failed.error == ErrorCode::invalid_producer_id_mapping && faults_.empty()) {
-    cause = {"transactional.id.expiration.ms",
+    cause = {causes::expired_transactional_id,
              "the producer was idle until its transactional.id expired"};
     if (const auto id = ids_.find(std::string(event.node_name)); id != ids_.end())
       fencings_[id->second] = cause;
@@ -189,10 +190,10 @@ void ClientTroubles::note_failure(const kafka::client::RecordFailed& failed,
     cause = *std::move(fenced);
   } else {
     cause = why_unwritable(topic, event.at - 2min, event.at);  // the default delivery.timeout.ms
-    if (cause.allowed_by.empty()) cause = {error, failed.message};
+    if (cause.allowed_by.empty()) cause = {{causes::client_error, error}, failed.message};
   }
   cause.fact = event.id;
-  auto& tally = failed_sends_[{topic, error, cause.allowed_by}];
+  auto& tally = failed_sends_[{topic, error, cause.allowed_by.text}];
   if (tally.count++ == 0) tally.cause = std::move(cause);
 }
 
@@ -201,13 +202,13 @@ ClientTroubles::Cause ClientTroubles::why_unwritable(const std::string& topic, I
   if (const auto refusals = too_few_replicas_.find(topic); refusals != too_few_replicas_.end()) {
     const auto first = refusals->second.lower_bound(std::chrono::floor<std::chrono::seconds>(from));
     if (first != refusals->second.end() && first->first <= to)
-      return {"min.insync.replicas",
+      return {causes::too_few_in_sync,
               "the leader had fewer in-sync replicas than min.insync.replicas", first->second};
   }
   for (const auto& each : offline_) {
     if (each.has_one_replica && is_partition_of(each.partition, topic) && each.from <= to &&
         from <= each.to)
-      return {"replication.factor=1", format("the only replica of {} was down", each.partition),
+      return {causes::single_replica, format("the only replica of {} was down", each.partition),
               each.fact};
   }
   return last_fault(to);

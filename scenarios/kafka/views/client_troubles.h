@@ -11,6 +11,7 @@
 
 #include "harness/scenario/kit.h"
 #include "models/client/facts.h"
+#include "scenarios/common/cause.h"
 
 namespace logquake::scenario {
 
@@ -19,7 +20,7 @@ class ClientTroubles {
   static constexpr bool is_selective = true;
 
   struct Cause {
-    std::string allowed_by;  // the setting, or else the fault or the error
+    AllowedBy allowed_by;  // the setting, or else the fault or the error
     std::string why;
     sim::EventId fact{};
   };

@@ -7,7 +7,9 @@
 #include "reports/plain_text.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
+#include "scenarios/queue/excuses.h"
 #include "scenarios/user_programs/facts.h"
 
 namespace logquake::scenario::ledger {
@@ -24,7 +26,7 @@ Outage outage_of(const Excuse& excuse, std::string unit, std::int64_t count, std
   if (cause.fact != sim::EventId()) facts.push_back(cause.fact);
   return {{std::string(excuse.clause), report::Harm::outage, std::move(message), std::move(scopes),
            count, std::move(facts), std::move(unit)},
-          {&excuse, cause.why, {}, cause.allowed_by}};
+          {&excuse, cause.why, {}, cause.allowed_by.text, cause.allowed_by.entry}};
 }
 
 /// "orders" of "topic orders"; empty for the other ends of flows.
@@ -52,16 +54,15 @@ void ApplicationTroubles::on_fact(const sim::TraceEvent& event) {
     add(event, excuses::fatal_error,
         format("a listener of {} stopped with {}: another member has the same group.instance.id",
                stopped->service, stopped->error),
-        "a shared group.instance.id", {report::group_scope(stopped->group)});
+        causes::shared_instance_id, {report::group_scope(stopped->group)});
   } else if (const auto* answered = event.as<queue::PublishAnswered>()) {
     if (answered->answer == "nack")
-      add(event, excuses::failed_write, "RabbitMQ answered a publish with nack",
-          "a nack from RabbitMQ");
+      add(event, excuses::failed_write, "RabbitMQ answered a publish with nack", causes::nack);
   } else if (const auto* exited = event.as<ProgramExited>()) {
     if (exited->code != 0 && !exited->was_stopped)
       add(event, excuses::fatal_error,
           format("program {} exited with code {}", exited->program, exited->code),
-          "an exit of your program");
+          causes::program_exit);
   } else if (const auto* failed = event.as<traffic::ProduceFailed>()) {
     // Whether a client library gives up after a retriable error cannot be seen on the wire.
     const auto error = kafka::error_named(failed->error);
@@ -69,12 +70,13 @@ void ApplicationTroubles::on_fact(const sim::TraceEvent& event) {
       add(event, excuses::failed_write,
           format("a batch of program {} for topic {} was rejected with {}", failed->program,
                  topic_of(failed->partition), failed->error),
-          failed->error, {report::topic_scope(topic_of(failed->partition))});
+          {causes::client_error, failed->error},
+          {report::topic_scope(topic_of(failed->partition))});
   }
 }
 
 void ApplicationTroubles::add(const sim::TraceEvent& event, const Excuse& excuse,
-                              std::string message, std::string allowed_by,
+                              std::string message, AllowedBy allowed_by,
                               std::vector<std::string> scopes) {
   const auto* unit = &excuse == &excuses::fatal_error ? "fatal client error" : "failed send";
   auto first =
@@ -126,7 +128,8 @@ std::vector<Outage> statement_outages(const Loads& clients) {
     all.push_back(
         outage_of(excuses::failed_write, "failed statement", unserved.failed,
                   format("{} failed", counted(unserved.failed, "SQL statement")),
-                  {unserved.trouble.substr(0, unserved.trouble.find(" (")), unserved.trouble}));
+                  {{causes::client_error, unserved.trouble.substr(0, unserved.trouble.find(" ("))},
+                   unserved.trouble}));
   }
   return all;
 }
@@ -144,7 +147,7 @@ std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
                                    : troubles.transaction_timeout(stall.to - 15s, stall.to)
                                          .value_or(troubles.last_fault(stall.to));
       const bool has_cause = !cause.allowed_by.empty();
-      if (!has_cause) cause = {"cause unknown", "no fault had been injected"};
+      if (!has_cause) cause = {causes::unknown, "no fault had been injected"};
       all.push_back(outage_of(
           excuses::long_stall, "stall", 1,
           format("nothing got from {} to {} for {}, from {} on", timing.from, timing.to,

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
+#include "scenarios/common/cause.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/kafka/views/client_troubles.h"
 
@@ -25,7 +26,7 @@ class ApplicationTroubles {
 
  private:
   void add(const sim::TraceEvent& event, const Excuse& excuse, std::string message,
-           std::string allowed_by, std::vector<std::string> scopes = {});
+           AllowedBy allowed_by, std::vector<std::string> scopes = {});
 
   std::map<std::string, Outage> outages_;  // by message
 };

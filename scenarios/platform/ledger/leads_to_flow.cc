@@ -4,6 +4,7 @@
 #include <set>
 
 #include "reports/plain_text.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/ledger/leads_to_items.h"
 #include "sim/base/text.h"
 
@@ -50,7 +51,8 @@ class Matching {
       if (input.text) by_text_[*input.text].inputs.push_back(&input);
       if (!input.is_promised) continue;
       ++flow.total;
-      if (!input.text) count(flow, {Column::removed, "match", "they have no " + leads_.from.match});
+      if (!input.text)
+        count(flow, {Column::removed, causes::no_match, "they have no " + leads_.from.match});
     }
     for (const auto& [text, both] : by_text_) account(text, both);
     count_unstored();
@@ -152,7 +154,7 @@ class Matching {
     if (aborted != inputs_.discarded.end()) {
       shown += ": its input is in an aborted transaction; read with isolation.level=read_committed";
     } else if (inputs_.lost_commits) {
-      shown += format(": the database lost commits ({})", inputs_.lost_commits->allowed_by);
+      shown += format(": the database lost commits ({})", inputs_.lost_commits->allowed_by.text);
     } else if (end && leads_.from.is_table) {
       shown += format(": {} after it wrote the output, and had not committed the row",
                       cite(*end, proof));
@@ -234,7 +236,7 @@ class Matching {
                       std::vector<sim::EventId>& proof) const {
     if (!sources_.has_settled) return pending("they have not arrived yet");
     const auto lost = [&](std::string why) {
-      return Outcome{Column::lost, report::by_application, std::move(why), input.fact};
+      return Outcome{Column::lost, causes::application, std::move(why), input.fact};
     };
     if (is_still_deliverable(input))
       return pending("their offsets are not committed, so they are read again");
@@ -248,18 +250,18 @@ class Matching {
       proof.push_back(gone.fact);
       if (gone.column != Column::lost || gone.allowed_by.empty())
         return lost("they were sent, but " + gone.why);
-      gone.why = format("{} lost them ({}): {}", leads_.to.text(), gone.allowed_by, gone.why);
+      gone.why = format("{} lost them ({}): {}", leads_.to.text(), gone.allowed_by.text, gone.why);
       return gone.upstream();
     }
     if (auto gone = outputs_.lost_commits; gone && input.fact < gone->fact) {
-      gone->why = format("the database lost commits ({}): {}", gone->allowed_by, gone->why);
+      gone->why = format("the database lost commits ({}): {}", gone->allowed_by.text, gone->why);
       return gone->upstream();
     }
     if (input.fates == nullptr) return lost(why_unsent(input, proof));
     auto stored = input.fates->outcome(input.record);
     if (stored.column == Column::lost) {
       stored.why =
-          format("{} lost them ({}): {}", leads_.from.text(), stored.allowed_by, stored.why);
+          format("{} lost them ({}): {}", leads_.from.text(), stored.allowed_by.text, stored.why);
       return stored.upstream();
     }
     if (auto unread = at_readers(input, Column::lost)) return *unread;
@@ -281,19 +283,19 @@ class Matching {
     for (const auto* output : both.outputs) {
       if (output->fates == nullptr || !output->is_promised) continue;
       auto stored = output->fates->outcome(output->record);
-      stored.why =
-          format("{} has them twice ({}): {}", leads_.to.text(), stored.allowed_by, stored.why);
+      stored.why = format("{} has them twice ({}): {}", leads_.to.text(), stored.allowed_by.text,
+                          stored.why);
       if (stored.column == Column::duplicated) return stored.upstream();
     }
     if (input.fates != nullptr) {
       auto stored = input.fates->outcome(input.record);
-      stored.why =
-          format("{} has them twice ({}): {}", leads_.from.text(), stored.allowed_by, stored.why);
+      stored.why = format("{} has them twice ({}): {}", leads_.from.text(), stored.allowed_by.text,
+                          stored.why);
       if (stored.column == Column::duplicated) return stored.upstream();
       if (auto again = at_readers(input, Column::duplicated)) return *again;
       for (const auto& reader : sources_.readers.all()) {
         if (reader.has_fetched_again(input.fates->records(), input.record)) {
-          return {Column::duplicated, "at-least-once offset commits",
+          return {Column::duplicated, causes::at_least_once_commits,
                   format("after an unfinished attempt {} read again from its last committed offset",
                          reader.options().to),
                   input.fact};
@@ -301,13 +303,12 @@ class Matching {
       }
       if (const auto cause = sources_.programs.why_fetched_again(input.fates->records(),
                                                                  input.record, target_topic()))
-        return {Column::duplicated, "at-least-once offset commits", cite(*cause, proof),
-                input.fact};
+        return {Column::duplicated, causes::at_least_once_commits, cite(*cause, proof), input.fact};
     } else if (const auto end = sources_.programs.end_after_write(both.outputs.front()->fact)) {
-      return {Column::duplicated, report::by_application,
+      return {Column::duplicated, causes::application,
               cite(*end, proof) + " after it wrote them, and wrote them again", input.fact};
     }
-    return {Column::duplicated, report::by_application, "they were written more than once",
+    return {Column::duplicated, causes::application, "they were written more than once",
             input.fact};
   }
 

@@ -35,7 +35,8 @@ std::optional<Outcome> why_discarded(const RecordFates& fates, RecordNumber numb
   if (invisible && (!is_input || invisible->column == Column::removed)) return invisible;
   if (is_input || fates[number] != Fate::lost) return std::nullopt;
   if (fates.records()[number].is_acknowledged) return fates.why_lost(number);
-  return Outcome{Column::lost, "", "the send was never acknowledged, and a new leader dropped it"};
+  return Outcome{Column::lost, causes::none,
+                 "the send was never acknowledged, and a new leader dropped it"};
 }
 
 LeadsToItems topic_items(const LeadsTo::End& end, bool is_input, const LeadsToSources& sources) {

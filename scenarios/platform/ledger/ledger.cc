@@ -6,6 +6,7 @@
 #include "scenarios/common/served_facts.h"
 #include "scenarios/connect/ledger/copy_flow.h"
 #include "scenarios/connect/ledger/row_times.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/plan/planned_brokers.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/properties_text.h"
@@ -127,16 +128,16 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan)
   int member = 0;
   for (const auto& [workload, members, is_awaited] : plan.consume) {
     const auto& group = workload.config.at("group.id");
-    const auto* commits_early =
-        workload.commits_after_each_poll ? "a commit before processing" : "enable.auto.commit=true";
+    const auto commits_early =
+        workload.commits_after_each_poll ? causes::early_commit : causes::auto_commit;
     const auto automatic = workload.config.find("enable.auto.commit");
     const bool commits = !workload.to.empty() || workload.commits_after_each_poll ||
                          automatic == workload.config.end() || automatic->second != "false";
     const auto isolation = workload.config.find("isolation.level");
     for (const auto& topic : workload.topics) {
-      auto& reader =
-          readers_.add({"consume", "group " + group, group, topic,
-                        workload.in_background ? commits_early : "", is_awaited && commits});
+      auto& reader = readers_.add({"consume", "group " + group, group, topic,
+                                   workload.in_background ? commits_early : causes::none,
+                                   is_awaited && commits});
       reader.is_transactional = workload.producer.contains("transactional.id");
       reader.reads_committed =
           isolation != workload.config.end() && isolation->second == "read_committed";

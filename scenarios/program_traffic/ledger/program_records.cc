@@ -4,6 +4,7 @@
 
 #include "models/broker/storage_facts.h"
 #include "models/database/facts.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
@@ -80,7 +81,7 @@ std::optional<Outcome> ProgramRecords::Reading::before_first_assignment(
   if (record.offset >= joined_at || record.session == 0 || record.has_expired || fetches.empty())
     return std::nullopt;
   return Outcome{
-      Column::removed, "auto.offset.reset=latest",
+      Column::removed, excuses::begins_at_latest,
       "the workload wrote them before the program's first assignment, so it skipped them",
       starts.at(joined_at).fact};
 }
@@ -95,17 +96,17 @@ std::optional<Outcome> ProgramRecords::before_first_assignment(const PartitionRe
 std::optional<Outcome> ProgramRecords::Reading::why_skipped(const StoredRecord& record) const {
   if (auto early = before_first_assignment(record)) return early;
   if (fetches.contains(record.offset))
-    return Outcome{Column::lost, "a truncated log",
+    return Outcome{Column::lost, causes::reused_offsets,
                    "it had already read their offsets before the log was truncated", record.fact};
   const auto start = starts.upper_bound(record.offset);
   if (start == starts.end()) return std::nullopt;
   if (record.has_expired)
-    return Outcome{Column::lost, "retention", "retention deleted them before it read them",
-                   start->second.fact};
+    return Outcome{Column::lost, causes::expired_record,
+                   "retention deleted them before it read them", start->second.fact};
   if (resets.contains(start->first))
-    return Outcome{Column::lost, "auto.offset.reset=latest",
+    return Outcome{Column::lost, excuses::begins_at_latest,
                    "it had no committed offset, and started after them", start->second.fact};
-  return Outcome{Column::lost, report::by_application, "it went on from a later offset",
+  return Outcome{Column::lost, causes::application, "it went on from a later offset",
                  start->second.fact};
 }
 
@@ -186,7 +187,7 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(
     const auto skipped = reading.why_skipped(record);
     if (!skipped) return Cause{format("program {} never fetched them", program)};
     return Cause{
-        format("program {} skipped them ({}): {}", program, skipped->allowed_by, skipped->why),
+        format("program {} skipped them ({}): {}", program, skipped->allowed_by.text, skipped->why),
         {skipped->fact}};
   }
   const auto& fetch = fetches.back();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "scenarios/queue/excuses.h"
 #include "scenarios/queue/facts.h"
 #include "sim/base/contains.h"
 #include "sim/base/text.h"
@@ -114,10 +115,11 @@ std::vector<report::Flow> QueueFlows::flows(bool has_settled) const {
     if (message.is_routed) {
       count(flow, {});
     } else if (message.has_confirms) {
-      count(flow, {Column::lost, "mandatory=false", "no queue is bound for them", message.fact});
+      count(flow,
+            {Column::lost, causes::not_mandatory, "no queue is bound for them", message.fact});
     } else {
       count(flow, !has_settled ? pending("they are in flight")
-                               : Outcome{Column::lost, "no publisher confirms",
+                               : Outcome{Column::lost, causes::no_confirms,
                                          "no queue received them", message.fact});
     }
   }
@@ -146,15 +148,14 @@ Outcome QueueFlows::outcome_of(const std::string& queue, const Message& message,
   if (copy.processed == 1) return {};
   if (copy.processed > 1) {
     if (message.publishes > 1)
-      return {Column::duplicated, "an unconfirmed publish", "the publisher sent them again",
+      return {Column::duplicated, causes::unconfirmed_publish, "the publisher sent them again",
               message.fact};
     if (copy.was_redelivered)
-      return {Column::duplicated, "at-least-once acknowledgements",
+      return {Column::duplicated, causes::at_least_once_acks,
               "they were redelivered after a consumer or a node failed", message.fact};
     if (copy.arrivals < 2)
-      return {Column::duplicated, "", "they were delivered twice as new", message.fact};
-    return {Column::duplicated, "dead-lettering or a node's recovery", "they were enqueued again",
-            message.fact};
+      return {Column::duplicated, causes::none, "they were delivered twice as new", message.fact};
+    return {Column::duplicated, causes::enqueued_again, "they were enqueued again", message.fact};
   }
   if (!copy.held.empty()) {
     // A queue that nobody consumes is where its flow ends, as a dead letter queue is.
@@ -167,11 +168,12 @@ Outcome QueueFlows::outcome_of(const std::string& queue, const Message& message,
 
 Outcome QueueFlows::why_gone(const std::string& queue, const Message& message,
                              const Copy& copy) const {
-  const auto lost = [&copy](std::string allowed_by, std::string why) {
+  const auto lost = [&copy](AllowedBy allowed_by, std::string why) {
     return Outcome{Column::lost, std::move(allowed_by), std::move(why), copy.left};
   };
   const auto& how = copy.left_by;
-  if (how == "missed") return lost("a classic queue", "its node was down when they were published");
+  if (how == "missed")
+    return lost(causes::classic_queue, "its node was down when they were published");
   const auto& queues = plan_.cluster.definitions.queues;
   const auto spec = queues.find(queue);
   if (how == "recovered") {
@@ -181,23 +183,27 @@ Outcome QueueFlows::why_gone(const std::string& queue, const Message& message,
         (spec->second.spec.is_quorum ||
          (spec->second.spec.is_durable && message.is_persistent && !has_lost_power_));
     if (is_safe)
-      return lost(has_damaged_disk_ ? "a damaged disk" : "",
+      return lost(has_damaged_disk_ ? causes::damaged_queue_disk : causes::none,
                   "they were missing when the queue recovered");
-    return lost("a classic queue", "they were transient or not yet synced when its node went down");
+    return lost(causes::classic_queue,
+                "they were transient or not yet synced when its node went down");
   }
   if (how == "auto-acknowledged")
-    return lost("auto_ack=true", "they were acknowledged on delivery, and never processed");
-  if (how == "purged") return {Column::removed, "a purge", "the queue was purged", copy.left};
-  if (how == "refused") return lost("overflow=reject-publish", "the queue was full");
-  if (how == "acknowledged" || how.empty()) return lost("", "they left the queue unprocessed");
+    return lost(causes::auto_ack, "they were acknowledged on delivery, and never processed");
+  if (how == "purged") return {Column::removed, causes::purge, "the queue was purged", copy.left};
+  if (how == "refused") return lost(causes::overflow, "the queue was full");
+  if (how == "acknowledged" || how.empty())
+    return lost(causes::none, "they left the queue unprocessed");
   if (spec == queues.end() || !spec->second.spec.dead_letter_exchange)
-    return lost("no dead_letter_exchange", format("the queue dropped them ({})", how));
+    return lost(causes::dropped_message, format("the queue dropped them ({})", how));
   const auto& name = *spec->second.spec.dead_letter_exchange;
   const auto exchange = name.empty() ? std::string("\"\"") : name;
   if (message.last_enqueued > copy.left)
-    return {Column::removed, "dead_letter_exchange=" + exchange, "they are stored as dead letters",
+    return {Column::removed,
+            {causes::dead_letter_exchange, "dead_letter_exchange=" + exchange},
+            "they are stored as dead letters",
             copy.left};
-  return lost("dead_letter_exchange=" + exchange,
+  return lost({causes::dead_letter_exchange, "dead_letter_exchange=" + exchange},
               format("the queue dropped them ({}), and no queue got the dead letters", how));
 }
 

@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "models/services/facts.h"
+#include "scenarios/kafka/excuses.h"
+#include "scenarios/services/excuses.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario::ledger {
@@ -18,7 +20,7 @@ ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers)
         for (const auto& topic : listener.topics)
           readers
               .add({"listener", "service " + service.name, listener.group_on(node), topic,
-                    commits_early ? "enable.auto.commit=true" : ""})
+                    commits_early ? causes::auto_commit : causes::none})
               .is_transactional = service.is_transactional() && listener.only_sends;
       }
     }
@@ -43,12 +45,12 @@ void ListenerFlows::on_fact(const sim::TraceEvent& event) {
   using Records = const PartitionRecords&;
   if (const auto handled = handled_.on_fact(event)) {
     readers_.visit(handled->group, handled->partition, [&](TopicReader& reader, Records records) {
-      const auto drop = [&](Column column, std::string allowed_by, std::string why) {
+      const auto drop = [&](Column column, AllowedBy allowed_by, std::string why) {
         reader.drop(records, handled->offset,
                     {column, std::move(allowed_by), std::move(why), event.id});
       };
       if (reader.options().to != "service " + handled->service) {
-        drop(Column::lost, "group.id=" + handled->group,
+        drop(Column::lost, {excuses::shared_group, "group.id=" + handled->group},
              format("{} is in the same group and consumed them", handled->service));
       } else if (handled->outcome == "done") {
         reader.process(records, handled->offset);
@@ -56,10 +58,10 @@ void ListenerFlows::on_fact(const sim::TraceEvent& event) {
         reader.add_to_transaction(records, handled->offset + 1, began_[handled->producer]);
         uncommitted_[began_[handled->producer]] = *handled;
       } else if (handled->outcome == "dead-lettered") {
-        drop(Column::removed, "a dead letter topic",
+        drop(Column::removed, causes::dead_letter_topic,
              format("they are stored in {}.DLT", records.topic));
       } else {
-        drop(Column::lost, "a listener without a dead letter topic",
+        drop(Column::lost, causes::no_dead_letter_topic,
              "the handler failed on every attempt, and the listener skipped them");
       }
     });

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/streams/facts.h"
+#include "scenarios/streams/excuses.h"
 #include "sim/base/contains.h"
 
 namespace logquake::scenario::ledger {
@@ -14,9 +15,9 @@ Outcome why_dropped(const streams::RecordDropped& dropped, bool has_key, sim::Ev
   const auto why = "Kafka Streams drops a record where " + dropped.why;
   // These operators exist to drop: deduplication, versioned tables, a foreign key that is unset.
   if (clause == "S-PRO-8" || clause == "S-JOI-10" || (clause == "S-JOI-8" && has_key))
-    return {Column::removed, "the topology", why, fact};
-  return {Column::lost, clause == "S-WIN-3" ? "the window's grace period" : "a null key or value",
-          why, fact};
+    return {Column::removed, causes::topology, why, fact};
+  return {Column::lost, clause == "S-WIN-3" ? excuses::late_record : causes::null_record, why,
+          fact};
 }
 
 }  // namespace
