@@ -103,7 +103,7 @@ std::vector<Capture::Trace> Capture::traces_of(const std::string& key) const {
       // What a task that has ended read and never sent is not on its way.
       const bool is_on_its_way = !reads[at].empty() && !(end_->has_settled && was_read);
       trace.outcome = !is_last        ? replaced()
-                      : is_on_its_way ? waiting()
+                      : is_on_its_way ? why_unsent(*reads[at].back())
                                       : why_not_polled(key, row, was_read);
     } else if (last_queried > at && source_->snapshots.size() < 2) {
       trace.outcome = replaced();
@@ -315,6 +315,16 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
   if (change.fact < source_->reconfigured)
     return missed(causes::reconfiguration, "the connector was already past them");
   return missed(causes::none, "the connector read past them without producing them");
+}
+
+// A torn transaction may have committed the source offset of a record that no broker has stored.
+Outcome Capture::why_unsent(const RowRead& read) const {
+  const auto* transactions = source_->transactions;
+  const auto torn =
+      transactions == nullptr ? Grant{} : transactions->why_torn(source_->placed.name);
+  const bool has_polled_again = read.life < reads_->life && reads_->unread == 0;
+  if (!torn || !end_->has_settled || !has_polled_again) return waiting();
+  return {Column::lost, *torn.excuse, torn.why, read.fact};
 }
 
 Outcome Capture::waiting() const {

@@ -60,6 +60,7 @@ class Capture {
   Outcome why_not_polled(const std::string& key, const KeyHistory& row, bool was_read) const;
   bool is_behind_queries(const std::string& key) const;
   Outcome why_not_streamed(const KeyHistory& row, std::size_t change, bool was_read) const;
+  Outcome why_unsent(const RowRead& read) const;
   Outcome waiting() const;
 
   const Connector* source_;

@@ -294,6 +294,7 @@ void Connectors::query(const connect::QueryStarted& fact) {
   table.reached = fact.reached;
   if (!fact.reached_timestamp.empty()) table.reached_timestamp = fact.reached_timestamp;
   table.unread = fact.rows;
+  table.life = source->lives;
   if (!table.key_columns.empty()) return;
   table.key_columns = source->server->key_columns(fact.table);
   if (fact.table == connect::own_query) table.key_columns = {incrementing_column(*source)};

@@ -47,6 +47,7 @@ struct TableReads {
   std::int64_t reached = -1;             // the largest incrementing value that a query returned
   std::string reached_timestamp;
   std::int64_t unread = 0;  // rows of the last answer
+  std::int64_t life = 0;    // Connector::lives at the last query
 };
 
 struct Connector {

@@ -221,6 +221,11 @@ class Comparison {
     const auto undeleted = [&](const Outcome& outcome) {
       if (is_live || outcome.column != Column::removed) return outcome;
       if (!source_.cdc) return unseen_delete(outcome.fact);
+      if (outcome.allowed_by.is(causes::newer_value) && source_.transactions != nullptr &&
+          !source_.transactions->reads_committed(sink_.group()))
+        return Outcome{
+            Column::stale, causes::read_uncommitted,
+            "the sink wrote them from an aborted snapshot, and they were deleted before the next"};
       return Outcome{Column::stale, outcome.allowed_by,
                      "deleted rows stay in the target table: " + outcome.why, outcome.fact};
     };

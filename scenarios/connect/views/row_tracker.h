@@ -172,6 +172,7 @@ class RowTracker {
   void note_query(const connect::QueryStarted& query);
   void note_read(const connect::RecordRead& read);
   void note_produced(const connect::RecordProduced& produced, sim::EventId fact);
+  void note_resumed(const connect::SourceOffsetLoaded& loaded);
   void note_skipped(const connect::SourceRecordSkipped& skipped);
   bool is_carrier(const std::string& connector) const;
   void note_put(const connect::SinkPutCompleted& put);

@@ -46,6 +46,8 @@ void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
     if (delivered->partition.topic == topic_) skipped_.deliver(*delivered, *history_);
   } else if (const auto* placed = event.as<kafka::client::PositionSet>()) {
     if (placed->partition.topic == topic_) skipped_.place(*placed, *history_);
+  } else if (const auto* loaded = event.as<connect::SourceOffsetLoaded>()) {
+    if (is_carrier(loaded->connector)) note_resumed(*loaded);
   } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
     note_put(*put);
   } else if (const auto* unsent = event.as<connect::SourceRecordSkipped>()) {
@@ -139,6 +141,21 @@ LOGQUAKE_HOT void RowTracker::note_produced(const connect::RecordProduced& produ
   connector_ = produced.connector;
   row->second.transacted.push_back(place);
   uncommitted_[produced.read] = {found, std::move(place)};
+}
+
+// A torn transaction may have committed the source offset of records that no broker has stored.
+void RowTracker::note_resumed(const connect::SourceOffsetLoaded& loaded) {
+  const auto torn = sources_->why_torn(loaded.connector);
+  const auto reads = reads_.find(loaded.source_partition);
+  if (!torn || reads == reads_.end() || !reads->second.contains(loaded.source_offset)) return;
+  const auto last = reads->second.at(loaded.source_offset).number;
+  for (const auto& [offset, reading] : reads->second) {
+    for (const auto& read : reading.rows) {
+      const auto row = source_.find(read.key);
+      if (reading.number <= last && row != source_.end() && row->second.unanswered > 0)
+        row->second.skipped = Excuse::by(*torn.excuse, torn.why);
+    }
+  }
 }
 
 void RowTracker::store(const Reading::Row& read, Place place) {

@@ -93,6 +93,10 @@ inline void Topics::read_fact(const sim::TraceEvent& event) {
     records->has_retries = true;
     records->has_sequence_gap |= retried->error == kafka::ErrorCode::out_of_order_sequence_number ||
                                  retried->error == kafka::ErrorCode::unknown_producer_id;
+  } else if (const auto* refused = event.as<kafka::ProduceRefused>()) {
+    // The producer splits such a batch and sends the pieces, even with retries=0 (K-PRD-14).
+    if (auto* records = partition(refused->partition))
+      records->has_retries |= refused->error == "MESSAGE_TOO_LARGE";
   } else if (const auto* changed = event.as<kafka::kraft::MetadataChanged>()) {
     if (has_eligible_leaders_) note_elections(*changed);
   } else if (event.type->level >= sim::Level::debug) {

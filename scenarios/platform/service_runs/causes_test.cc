@@ -199,6 +199,8 @@ TEST(RareRuns, HaveACauseForEachHarm) {
   EXPECT_EQ(trouble_of("groups-wide-swarm", 53400232), "") << "a retry across a topic's deletion";
   EXPECT_EQ(trouble_of("consumer-protocol-swarm", 53200225), "")
       << "a blocked group on a truncated log";
+  EXPECT_EQ(trouble_of("exactly-once-sources-swarm", 53600656), "") << "an offset without its row";
+  EXPECT_EQ(trouble_of("groups-wide-swarm", 53600776), "") << "a split batch with retries=0";
   EXPECT_EQ(trouble_of("transactions-swarm", 53400366), "") << "a broker that registers late";
 }
 
