@@ -6,6 +6,7 @@ add_library(logquake_connect
   cdc/binlog_stream.cc
   cdc/capture.cc
   cdc/cdc_offset.cc
+  cdc/cdc_description.cc
   cdc/cdc_plugins.cc
   cdc/cdc_settings.cc
   cdc/cdc_task.cc
@@ -40,6 +41,7 @@ add_library(logquake_connect
   jdbc/jdbc_facts.cc
   jdbc/jdbc_login.cc
   jdbc/jdbc_parameters.cc
+  jdbc/jdbc_descriptions.cc
   jdbc/jdbc_plugins.cc
   jdbc/jdbc_settings.cc
   jdbc/jdbc_sink_fields.cc

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/connect/api/connector.h"
+#include "models/connect/api/connector_description.h"
 #include "models/connect/api/connector_plugin.h"
 #include "models/connect/data/config_definition.h"
 #include "models/connect/data/error.h"
@@ -37,6 +38,7 @@ struct ConnectorClass {
   std::function<std::optional<ConfigProblem>(const Properties&, const Resolver&)> unreachable{};
   std::function<Translation(const Properties&)> translate{};
   bool supports_exactly_once = false;  // what it declares (C-EOS-8)
+  ConnectorDescription description{};
 };
 
 }  // namespace logquake::connect

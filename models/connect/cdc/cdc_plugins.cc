@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "models/connect/cdc/cdc_description.h"
 #include "models/connect/cdc/cdc_task.h"
 
 namespace logquake::connect {
@@ -42,7 +43,8 @@ ConnectorClass cdc_class(const std::string& name) {
           .idle_settings = cdc_idle_settings,
           .unreachable = unreachable_server,
           .translate = translate_cdc,
-          .supports_exactly_once = true};
+          .supports_exactly_once = true,
+          .description = describe_cdc_source()};
 }
 
 }  // namespace

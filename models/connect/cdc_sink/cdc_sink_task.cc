@@ -6,6 +6,7 @@
 #include "models/connect/cdc_sink/cdc_sink_settings.h"
 #include "models/connect/cdc_sink/sink_columns.h"
 #include "models/connect/defects.h"
+#include "models/connect/jdbc/jdbc_descriptions.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/connect/jdbc/jdbc_sink_task.h"
 #include "models/connect/jdbc/jdbc_validation.h"
@@ -79,6 +80,13 @@ Status check_source_names(const SinkRecord& record, const std::string& name_form
 }  // namespace
 
 ConnectorClass cdc_sink_class() {
+  auto description = describe_jdbc_sink();
+  description.delivery_settings = {"insert.mode", "primary.key.mode", "delete.enabled"};
+  description.target_of = [](const Properties& config, const std::string& topic) {
+    return cdc_sink_table(config, topic);
+  };
+  description.key_prefix = "primary.key.";
+  description.takes_envelopes = true;
   return {
       .plugin = {std::string(cdc_sink_class_name), ConnectorType::sink, "2.7.0.Final"},
       .task_class = "io.debezium.connector.jdbc.JdbcSinkConnectorTask",
@@ -90,6 +98,7 @@ ConnectorClass cdc_sink_class() {
       .idle_settings = cdc_sink_idle_settings,
       .unreachable = unreachable_database,
       .translate = translate_cdc_sink,
+      .description = std::move(description),
   };
 }
 

@@ -1,5 +1,6 @@
 #include "models/connect/jdbc/jdbc_plugins.h"
 
+#include "models/connect/jdbc/jdbc_descriptions.h"
 #include "models/connect/jdbc/jdbc_settings.h"
 #include "models/connect/jdbc/jdbc_sink_task.h"
 #include "models/connect/jdbc/jdbc_source_connector.h"
@@ -22,6 +23,7 @@ ConnectorClass jdbc_source_class() {
       .thrown = jdbc_source_refusal,
       .idle_settings = jdbc_source_idle_settings,
       .unreachable = unreachable_database,
+      .description = describe_jdbc_source(),
   };
 }
 
@@ -37,6 +39,7 @@ ConnectorClass jdbc_sink_class() {
       .problems = jdbc_sink_problems,
       .idle_settings = jdbc_sink_idle_settings,
       .unreachable = unreachable_database,
+      .description = describe_jdbc_sink(),
   };
 }
 

@@ -1,13 +1,16 @@
 #include "models/connect/plugins/plugin_registry.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "models/connect/cdc/cdc_plugins.h"
+#include "models/connect/cdc/cdc_settings.h"
 #include "models/connect/cdc_sink/cdc_sink_task.h"
 #include "models/connect/jdbc/jdbc_plugins.h"
 #include "models/connect/plugins/unmodelled.h"
 #include "sim/base/built_once.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::connect {
 namespace {
@@ -69,6 +72,20 @@ ConnectorClass class_of(const ConnectorPlugin& plugin) {
   }
   LOGQUAKE_CHECK(false, "a plugin is one of those that are registered");
   return {};
+}
+
+const ConnectorClass& nearest_class(const Properties& config) {
+  const auto& all = built_once<registered_classes>();
+  const auto written = setting_in(config, "connector.class");
+  const auto name = trimmed_value(written);
+  for (const auto& each : all) {
+    if (each.plugin.class_name == name) return each;
+  }
+  using Role = ConnectorDescription::Role;
+  const auto role = is_cdc(config)                                  ? Role::log_source
+                    : name.find("Source") != std::string_view::npos ? Role::polling_source
+                                                                    : Role::table_sink;
+  return *std::ranges::find(all, role, [](const auto& each) { return each.description.role; });
 }
 
 ConfigDefinition definition_of(const ConnectorPlugin& plugin) {

@@ -23,6 +23,10 @@ Result<ConnectorPlugin> plugin_of(const Properties& config);
 
 /// All that a plugin brings along. It must be one of connector_plugins().
 ConnectorClass class_of(const ConnectorPlugin& plugin);
+/// The class that "connector.class" names. For an unknown name, which validation reports, the one
+/// that it resembles, so that the connector's other settings can be checked too.
+const ConnectorClass& nearest_class(const Properties& config);
+
 /// The common keys and the plugin's own.
 ConfigDefinition definition_of(const ConnectorPlugin& plugin);
 

@@ -80,6 +80,7 @@ void Connectors::configure(const connect::ConnectorConfigured& fact, sim::EventI
   if (!connector.placed.config.empty()) connector.reconfigured = id;
   connector.placed.name = fact.connector;
   connector.placed.config = config;
+  connector.description = &connector.placed.description();
   connector.cdc.reset();
   if (connector.placed.is_log_based()) {
     if (auto settings = connect::CdcSettings::of(fact.config)) connector.cdc = *std::move(settings);
@@ -93,7 +94,7 @@ void Connectors::configure(const connect::ConnectorConfigured& fact, sim::EventI
   }
   connector.server = server;
   if (connector.cdc) {
-    for (auto& topic : own_topics_of(*connector.cdc)) topics_.leave_out(topic);
+    for (auto& topic : connector.description->own_topics(config)) topics_.leave_out(topic);
   }
 }
 
@@ -326,19 +327,17 @@ RowRead* Connectors::read_by_query(Connector& source, const connect::RecordRead&
 }
 
 RowRead* Connectors::read_from_log(Connector& source, const connect::RecordRead& fact) {
-  const auto json = connect::parse_json(fact.source_offset);
-  if (fact.table.empty() || !json) return nullptr;
-  const auto offset = connect::CdcOffset::of(*json);
-  const auto streamed = offset.row > 0 && !offset.is_in_snapshot
-                            ? source.server->commit_at(offset.start)
-                            : std::nullopt;
+  const auto where = source.description->position_of(fact.source_offset);
+  if (fact.table.empty() || !where) return nullptr;
+  const LogPosition position{where->segment, where->offset};
+  const auto streamed = where->is_streamed ? source.server->commit_at(position) : std::nullopt;
   // Of that commit there may be more to come.
   if (streamed) source.reached = std::max(source.reached, *streamed - 1);
   auto& read = reads_.emplace_back(RowRead{
-      .commit = streamed ? *streamed : source.server->commit_before(offset.start, offset.gtids),
+      .commit = streamed ? *streamed : source.server->commit_before(position, where->transactions),
       .is_streamed = streamed.has_value(),
       .is_tombstone = fact.value == "null",
-      .is_in_incremental_snapshot = !offset.incremental.tables.empty()});
+      .is_in_incremental_snapshot = where->is_in_incremental_snapshot});
   return source.tables[fact.table].keys[fact.key].emplace_back(&read);
 }
 
@@ -355,11 +354,6 @@ TopicReader& Connectors::reader_of(const Connector& sink, const std::string& top
 Connector* Connectors::find(const std::string& name) {
   const auto found = connectors_.find(name);
   return found == connectors_.end() ? nullptr : &found->second;
-}
-
-std::vector<std::string> own_topics_of(const connect::CdcSettings& settings) {
-  return {connect::setting_in(settings.history, "kafka.topic"), settings.prefix,
-          settings.transaction_topic, settings.heartbeat_topic};
 }
 
 }  // namespace logquake::scenario::ledger

@@ -52,6 +52,7 @@ struct TableReads {
 
 struct Connector {
   PlacedConnector placed;
+  const connect::ConnectorDescription* description = nullptr;
   std::optional<connect::CdcSettings> cdc;
   const Server* server = nullptr;  // that it logs in to; null where that is unknown
   std::int64_t lives = 0;          // starts of its tasks, and reconnections to the binary log
@@ -143,8 +144,6 @@ class Connectors {
   std::map<std::pair<std::string, std::string>, std::set<std::int64_t>> skipped_;
 };
 
-/// The topics that a log-based connector keeps for itself, such as its schema history.
-std::vector<std::string> own_topics_of(const connect::CdcSettings& settings);
 /// The key of a JDBC source's `query`, or of a table without a primary key; may be empty.
 std::string incrementing_column(const Connector& source);
 

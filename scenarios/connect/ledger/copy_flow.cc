@@ -253,12 +253,11 @@ class Comparison {
     const auto because = [](AllowedBy allowed_by, std::string why) {
       return Outcome{Column::lost, std::move(allowed_by), std::move(why)};
     };
-    const bool is_cdc_sink = sink_.placed.is_cdc_sink();
     if (!is_live && sink_.setting("delete.enabled") != "true")
       return because(causes::no_deletes, "the sink deletes no rows");
     if (sink_.setting("insert.mode") == "update" && !copies_.contains(key))
       return because(excuses::update_only, "the sink inserts no rows");
-    const std::string fields_key = is_cdc_sink ? "primary.key.fields" : "pk.fields";
+    const std::string fields_key = sink_.placed.description().key_prefix + "fields";
     if (const auto other = other_key(); !other.empty()) {
       const auto fields = sink_.placed.value(fields_key);
       return because(

@@ -31,7 +31,7 @@ void call_server(ClusterSettings& cluster, const PlacedConnector& connector,
   if (takes_any) server = &cluster.databases.front();
   if (server == nullptr || Cluster(cluster).resolve_database(login.host_and_port)) return;
   server->aliases.push_back(login.host_and_port);
-  connector.tell(problems, connector.is_log_based() ? "database.hostname" : "connection.url",
+  connector.tell(problems, connector.description().host_setting,
                  format("{} is mapped to {}, {}", login.host_and_port, server->node,
                         takes_any ? "the only server"
                                   : format("which has the database \"{}\"", login.database)));

@@ -92,10 +92,9 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
   const auto has = [&sink](const std::string& key, std::string_view value) {
     return lower_case(trimmed_value(sink.value(key))) == value;
   };
-  const auto* key_mode = sink.is_cdc_sink() ? "primary.key.mode" : "pk.mode";
+  const auto key_mode = sink.description().key_prefix + "mode";
   mirror.only_updates = has("insert.mode", "update");
-  const auto fields =
-      list_value(sink.value(sink.is_cdc_sink() ? "primary.key.fields" : "pk.fields"));
+  const auto fields = list_value(sink.value(sink.description().key_prefix + "fields"));
   const bool upserts = mirror.only_updates || has("insert.mode", "upsert");
   mirror.is_by_key = upserts && has(key_mode, "record_key");
   if (mirror.is_by_key && !settings.key_columns.empty())

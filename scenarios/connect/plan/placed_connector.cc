@@ -3,13 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "models/connect/cdc/cdc_settings.h"
-#include "models/connect/cdc_sink/cdc_sink_settings.h"
-#include "models/connect/jdbc/jdbc_sink_fields.h"
-#include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/plugins/connector_request.h"
 #include "models/connect/plugins/connector_text.h"
 #include "models/connect/plugins/connector_validation.h"
+#include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/transforms/transform_chain.h"
 #include "sim/base/format.h"
 #include "sim/base/regex.h"
@@ -22,26 +19,18 @@ std::string PlacedConnector::value(const std::string& key) const {
   return found == config.end() ? std::string() : found->second;
 }
 
-bool PlacedConnector::is_source() const {
-  return value("connector.class").find("Source") != std::string::npos || is_log_based();
+const connect::ConnectorDescription& PlacedConnector::description() const {
+  return connect::nearest_class(config).description;
 }
 
-bool PlacedConnector::is_log_based() const { return connect::is_cdc(config); }
-
-bool PlacedConnector::is_cdc_sink() const {
-  return trimmed_value(value("connector.class")) == connect::cdc_sink_class_name;
+bool PlacedConnector::is_log_based() const {
+  return description().role == connect::ConnectorDescription::Role::log_source;
 }
+
+bool PlacedConnector::is_cdc_sink() const { return description().takes_envelopes; }
 
 std::optional<connect::ConnectorLogin> PlacedConnector::login() const {
-  if (!is_log_based()) return connect::connector_login(config);
-  const auto settings = connect::CdcSettings::of(config);
-  if (!settings) return std::nullopt;
-  auto named = list_value(value("database.include.list"));
-  if (named.empty()) named = list_value(value("table.include.list"));
-  const auto database =
-      named.empty() ? std::string() : named.front().substr(0, named.front().find_first_of(".\\"));
-  return connect::ConnectorLogin{settings->host_and_port, database, settings->user,
-                                 settings->password};
+  return description().login == nullptr ? std::nullopt : description().login(config);
 }
 
 std::optional<std::string> PlacedConnector::routed(const std::string& topic) const {
@@ -56,29 +45,14 @@ std::string PlacedConnector::database() const {
 }
 
 std::vector<std::string> PlacedConnector::tables_read(const DatabaseTrial& databases) const {
-  std::vector<std::string> names;
-  if (!value("query").empty()) return names;
-  if (is_log_based()) {
-    names = databases.tables(database());
-    const auto settings = connect::CdcSettings::of(config);
-    std::erase_if(names, [&](const auto& table) {
-      return !settings || !settings->captures(database(), table);
-    });
-    return names;
-  }
-  std::vector<connect::TableId> listed;
-  for (auto& table : databases.tables(database()))
-    listed.push_back({database(), "", std::move(table)});
-  for (auto& table : connect::filter_tables(listed, list_value(value("table.whitelist")),
-                                            list_value(value("table.blacklist"))))
-    names.push_back(std::move(table.table));
-  return names;
+  if (!is_source()) return {};
+  const auto name = database();
+  return description().selected_tables(config, name, databases.tables(name));
 }
 
 std::optional<std::string> PlacedConnector::topic_of(const std::string& table) const {
-  if (!is_log_based()) return routed(value("topic.prefix") + table);
-  const auto settings = connect::CdcSettings::of(config);
-  return settings ? routed(settings->topic_of(database(), table)) : std::nullopt;
+  const auto topic = is_source() ? description().topic_of(config, database(), table) : std::nullopt;
+  return topic ? routed(*topic) : std::nullopt;
 }
 
 std::vector<std::string> PlacedConnector::topics_written(const DatabaseTrial& databases) const {
@@ -99,19 +73,17 @@ bool PlacedConnector::reads(const std::string& topic) const {
 }
 
 std::string PlacedConnector::table_of(const std::string& topic) const {
-  connect::JdbcSinkSettings settings;
-  if (const auto wanted = value("table.name.format"); !wanted.empty())
-    settings.table_name_format = wanted;
-  const auto last = routed(topic);
-  if (!last) return {};
-  if (is_cdc_sink()) {
-    const auto name = connect::cdc_sink_table(config, *last);
-    return name.find('.') == std::string::npos ? format("{}.{}", database(), name) : name;
-  }
-  const auto table = connect::destination_table(settings, *last);
-  if (!table) return {};
-  const auto& own = table->database();
-  return format("{}.{}", own.empty() ? database() : own, table->table);
+  return description().role == connect::ConnectorDescription::Role::table_sink ? target_of(topic)
+                                                                               : "";
+}
+
+std::string PlacedConnector::target_of(const std::string& topic) const {
+  const auto last = is_source() ? std::nullopt : routed(topic);
+  const auto name = last ? description().target_of(config, *last) : "";
+  const bool is_table = description().role == connect::ConnectorDescription::Role::table_sink;
+  return is_table && !name.empty() && name.find('.') == std::string::npos
+             ? format("{}.{}", database(), name)
+             : name;
 }
 
 std::map<std::string, std::string> PlacedConnector::tables_written() const {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/document/table_reader.h"
+#include "models/connect/api/connector_description.h"
 #include "models/connect/jdbc/jdbc_login.h"
 #include "scenarios/database/plan/database_trial.h"
 #include "sim/base/properties_text.h"
@@ -32,8 +33,9 @@ struct PlacedConnector {
 
   /// The key's value; empty where it has none.
   std::string value(const std::string& key) const;
-  bool is_source() const;
-  /// Whether it is a source that reads a binary log.
+  const connect::ConnectorDescription& description() const;
+  bool is_source() const { return description().is_source(); }
+  /// Whether it is a source that reads a database's log.
   bool is_log_based() const;
   /// Whether it is Debezium's JDBC sink.
   bool is_cdc_sink() const;
@@ -55,6 +57,8 @@ struct PlacedConnector {
   /// Of a sink: where a topic's records go, "copy.users"; empty where transformations drop them, or
   /// nobody can say.
   std::string table_of(const std::string& topic) const;
+  /// The same for any sink: a table, or an external store.
+  std::string target_of(const std::string& topic) const;
   /// Of a sink: that of each of its topics.
   std::map<std::string, std::string> tables_written() const;
   /// Adds the problem where the key stands, or at the text's beginning.

@@ -213,13 +213,12 @@ const TableHistory& Server::history(const std::string& table) const {
   return found == tables_.end() ? no_history_ : found->second;
 }
 
-std::optional<std::int64_t> Server::commit_at(const database::BinlogPosition& position) const {
+std::optional<std::int64_t> Server::commit_at(const LogPosition& position) const {
   const auto found = positions_.find(position);
   return found == positions_.end() ? std::nullopt : std::optional(found->second);
 }
 
-std::int64_t Server::commit_before(const database::BinlogPosition& position,
-                                   const std::string& gtid) const {
+std::int64_t Server::commit_before(const LogPosition& position, const std::string& gtid) const {
   auto next = positions_.lower_bound(position);
   const auto last = gtid_sequence(gtid);
   while (last > 0 && next != positions_.end() &&

@@ -19,6 +19,13 @@
 
 namespace logquake::scenario::ledger {
 
+/// A place in a database's log, of which the ledger needs only the order.
+struct LogPosition {
+  std::string segment;  // empty for a log that has only offsets
+  std::int64_t offset = 0;
+  auto operator<=>(const LogPosition&) const = default;
+};
+
 /// What one commit did to one primary key.
 struct KeyChange {
   enum class Kind : std::uint8_t { insert, update, erase, truncate };
@@ -73,11 +80,10 @@ class Server {
   bool has_binary_log() const { return has_binary_log_; }
   bool is_replica() const { return is_replica_; }
   /// The commit whose transaction begins at that place of the binary log.
-  std::optional<std::int64_t> commit_at(const database::BinlogPosition& position) const;
+  std::optional<std::int64_t> commit_at(const LogPosition& position) const;
   /// The last commit that lies before that place. A snapshot without a lock reads its GTID after its
   /// position, and streaming goes on from the GTID: commits up to `gtid` count as before, too.
-  std::int64_t commit_before(const database::BinlogPosition& position,
-                             const std::string& gtid = {}) const;
+  std::int64_t commit_before(const LogPosition& position, const std::string& gtid = {}) const;
   /// Whether the binary log got every row that the commit changed in the table.
   bool is_logged(const std::string& table, std::int64_t commit) const;
   /// Rows changed by the logged transactions, and by those of them that come after `gtid`.
@@ -106,7 +112,7 @@ class Server {
   std::int64_t last_commit_ = 0;
   std::map<std::int64_t, std::int64_t> rows_;  // changed, by commit
   std::map<std::int64_t, database::GroupLogged> groups_;
-  std::map<database::BinlogPosition, std::int64_t> positions_;
+  std::map<LogPosition, std::int64_t> positions_;
   std::int32_t flush_log_at_commit_ = 1;
   std::int64_t sync_binlog_ = 1;
   bool has_disk_faults_ = false;

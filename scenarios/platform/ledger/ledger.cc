@@ -320,7 +320,7 @@ std::vector<report::Flow> Ledger::connector_flows(const EndState& end,
       if (!connector.placed.reads(records.topic)) continue;
       auto& reader = connectors_.reader_of(connector, records.topic);
       reader.is_hidden = false;
-      reader.is_idempotent = connector.setting("insert.mode", "insert") != "insert";
+      reader.is_idempotent = connector.placed.description().is_idempotent(connector.placed.config);
     }
   }
   std::vector<CopyRoute> routes;
@@ -477,9 +477,8 @@ std::set<std::string> internal_topics(const KafkaPlan& plan) {
     for (const auto& body : *bodies) {
       const auto connector = posted_connector(body);
       if (!connector.is_log_based()) continue;
-      const auto cdc = connect::CdcSettings::of(connector.config);
-      if (!cdc) continue;
-      for (auto& topic : own_topics_of(*cdc)) topics.insert(std::move(topic));
+      for (auto& topic : connector.description().own_topics(connector.config))
+        topics.insert(std::move(topic));
     }
   }
   return topics;

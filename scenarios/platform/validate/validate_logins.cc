@@ -37,10 +37,10 @@ void validate_connector_login(const Validation& validation, const PlacedConnecto
   const auto where = Cluster(validation.plan.cluster).resolve_database(login->host_and_port);
   if (!where) return;
   const auto refusal = login_error(validation, *where, login->user, login->password);
-  const bool has_key = connector.config.contains("connection.password");
-  const auto* key = connector.is_log_based() ? "database.password"
-                    : has_key                ? "connection.password"
-                                             : "connection.url";
+  const auto& described = connector.description();
+  const auto* key = connector.config.contains(described.password_setting)
+                        ? described.password_setting
+                        : described.host_setting;
   if (!refusal.empty()) connector.fail(validation.problems, key, refusal);
 }
 
