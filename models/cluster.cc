@@ -163,6 +163,15 @@ Result<Brokers> brokers_of(const Cluster& cluster) {
 
 }  // namespace
 
+std::shared_ptr<const kafka::BrokerConfig> broker_config_of(const ClusterSettings& cluster) {
+  auto& [text, config] = cluster.parsed_brokers;
+  if (config && text == cluster.broker_properties && config->release == cluster.release)
+    return config;
+  text = cluster.broker_properties;
+  auto parsed = kafka::BrokerConfig::of_release(cluster.release, read_properties(text).values());
+  return config = parsed ? std::make_shared<kafka::BrokerConfig>(*std::move(parsed)) : nullptr;
+}
+
 database::ServerSettings server_settings_of(const ClusterDatabaseServer& server) {
   database::ServerSettings settings;
   settings.port = server.port;

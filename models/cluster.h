@@ -20,7 +20,8 @@ struct WorkerSettings;
 }
 namespace logquake::kafka {
 class RequestFaults;
-}
+struct BrokerConfig;
+}  // namespace logquake::kafka
 namespace logquake::database {
 struct ServerSettings;
 }
@@ -80,7 +81,12 @@ struct ClusterSettings {
   bool has_separate_controllers = false;
   /// Connect workers start only once this is true, so that they create no declared topic. May be null.
   std::shared_ptr<const bool> have_topics_been_created{};
+  /// The last result of broker_config_of(), and the text that it is of.
+  mutable std::pair<std::string, std::shared_ptr<const kafka::BrokerConfig>> parsed_brokers{};
 };
+
+/// `broker_properties` with the release's defaults, parsed once. Null if they are invalid.
+std::shared_ptr<const kafka::BrokerConfig> broker_config_of(const ClusterSettings& cluster);
 
 /// What `invoke` calls to stop a broker's process in order; its argument is the broker's node.
 inline constexpr std::string_view stop_broker_action = "stop-broker";

@@ -36,8 +36,7 @@ Duration broker_failure_detection(const ClusterSettings& cluster) {
     return ms ? Duration(*ms * 1ms) : otherwise;
   };
   if (cluster.release.features.kraft) {
-    const auto config = kafka::BrokerConfig::of_release(
-        cluster.release, read_properties(cluster.broker_properties).values());
+    const auto config = broker_config_of(cluster);
     const auto times = config ? config->kraft : kafka::KraftConfig{};
     // If the broker was the active controller too, its session begins anew after the election.
     return times.session_timeout * 9 / 8 + times.fetch_timeout + 2 * times.election_timeout;

@@ -82,9 +82,7 @@ void add_offices(const KafkaPlan& plan, FaultTargets& targets) {
   std::set<std::string> groups;
   for (const auto& group : plan.consume) groups.insert(group.workload.config.at("group.id"));
   for (const auto& connector : plan.operations.names) groups.insert("connect-" + connector);
-  const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
-  const auto config = kafka::BrokerConfig::of_release(
-      plan.cluster.release, properties ? *properties : kafka::Properties{});
+  const auto config = broker_config_of(plan.cluster);
   if (!config) return;  // that has been told
   for (const auto& group : groups) {
     targets.offices.push_back(

@@ -59,9 +59,10 @@ void read_streams_settings(TableReader& table, const KafkaPlan& kafka,
   if (kafka.cluster.brokers == 0) return table.fail("name", "Kafka Streams needs a [cluster]");
   config.bootstrap_servers =
       addresses_text(bootstrap_servers(kafka.cluster, text, path, table.problems()));
-  config.consumer = with_defaults(config.consumer, kafka.cluster.release.consumer_defaults);
-  config.producer = with_defaults(config.producer, kafka.cluster.release.producer_defaults);
-  config.commits_leader_epochs = kafka.cluster.release.is_kafka_4();
+  const auto profile = java_client(kafka.cluster.release);
+  config.consumer = with_defaults(config.consumer, profile.consumer_defaults);
+  config.producer = with_defaults(config.producer, profile.producer_defaults);
+  config.commits_leader_epochs = profile.streams_commits_leader_epochs;
   auto consumer = config.consumer_settings();
   auto producer = config.producer_settings(id);
   consumer["bootstrap.servers"] = producer["bootstrap.servers"] = config.bootstrap_servers;
@@ -150,9 +151,7 @@ class StreamsPart : public Part {
     if (type != "records") return false;
     RecordsWorkload load{.rhythm = Rhythm::read(parameters)};
     if (kafka_.cluster.brokers == 0) parameters.fail("type", "this workload needs a [cluster]");
-    load.producer =
-        read_client_settings(parameters, kafka_.cluster, kafka::check_producer_settings,
-                             with_defaults({}, kafka_.cluster.release.producer_defaults));
+    load.producer = read_producer(parameters, kafka_.cluster);
     if (load.producer.contains("transactional.id"))
       parameters.fail("properties",
                       "this workload does not use transactions: remove transactional.id, or use "

@@ -12,6 +12,7 @@
 
 namespace logquake::connect {
 
+/// Where a connector's driver will log in, and as whom: what the URL says counts first.
 struct ConnectorLogin {
   std::string host_and_port;
   std::string database;

@@ -9,8 +9,6 @@
 
 namespace logquake::connect {
 
-/// Where a connector's driver will log in, and as whom: what the URL says counts first.
-
 /// Nothing where the URL cannot be read.
 std::optional<ConnectorLogin> connector_login(const Properties& written);
 

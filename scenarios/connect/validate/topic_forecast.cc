@@ -25,8 +25,7 @@ std::string value_in(const std::map<std::string, std::string>& config, const std
 TopicForecast::TopicForecast(const KafkaPlan& plan, const std::vector<PlacedConnector>& connectors,
                              const DatabaseTrial& databases) {
   if (plan.cluster.brokers == 0) return;
-  const auto config = kafka::BrokerConfig::of_release(
-      plan.cluster.release, read_properties(plan.cluster.broker_properties).values());
+  const auto config = broker_config_of(plan.cluster);
   const auto brokers = config ? *config : kafka::BrokerConfig{};
   topics_[std::string(kafka::offsets_topic)] = {.partitions = brokers.offsets_topic_num_partitions,
                                                 .is_internal = true};

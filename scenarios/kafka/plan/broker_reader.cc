@@ -55,8 +55,7 @@ void read_brokers(TableReader& root, KafkaPlan& plan) {
   auto tables = root.tables("broker");
   if (tables.empty()) return;
   if (cluster.brokers == 0) root.fail("broker", "a broker needs a [cluster]");
-  const auto shared = kafka::BrokerConfig::of_release(
-      cluster.release, read_properties(cluster.broker_properties).values());
+  const auto shared = broker_config_of(cluster);
   std::set<int> seen;
   for (auto& table : tables) {
     const auto number = static_cast<int>(

@@ -25,4 +25,18 @@ kafka::Config read_client_settings(TableReader& parameters, const ClusterSetting
   return config;
 }
 
+kafka::Config read_producer(TableReader& parameters, const ClusterSettings& cluster,
+                            kafka::Config given, std::string_view key) {
+  return read_client_settings(
+      parameters, cluster, kafka::check_producer_settings,
+      with_defaults(std::move(given), java_client(cluster.release).producer_defaults), key);
+}
+
+kafka::Config read_consumer(TableReader& parameters, const ClusterSettings& cluster,
+                            kafka::Config given) {
+  return read_client_settings(
+      parameters, cluster, kafka::check_consumer_settings,
+      with_defaults(std::move(given), java_client(cluster.release).consumer_defaults));
+}
+
 }  // namespace logquake::scenario

@@ -6,6 +6,7 @@
 #include "harness/document/table_reader.h"
 #include "models/client/config.h"
 #include "models/cluster.h"
+#include "scenarios/kafka/plan/client_profile.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_table.h"
 
@@ -21,7 +22,13 @@ kafka::Config read_client_settings(TableReader& parameters, const ClusterSetting
                                    const ClientCheck& check, const kafka::Config& given,
                                    std::string_view key = "properties");
 
-/// Adds the defaults of the scenario's release.
+/// Both resolve the client's profile, and add its defaults below `given`.
+kafka::Config read_producer(TableReader& parameters, const ClusterSettings& cluster,
+                            kafka::Config given = {}, std::string_view key = "properties");
+kafka::Config read_consumer(TableReader& parameters, const ClusterSettings& cluster,
+                            kafka::Config given);
+
+/// Adds the defaults of a profile.
 inline kafka::Config with_defaults(kafka::Config given,
                                    const std::map<std::string, std::string>& defaults) {
   given.insert(defaults.begin(), defaults.end());

@@ -5,9 +5,7 @@
 namespace logquake::scenario {
 
 kafka::BrokerConfig brokers_of(const KafkaPlan& plan) {
-  const auto properties = kafka::parse_properties(plan.cluster.broker_properties);
-  const auto broker = kafka::BrokerConfig::of_release(
-      plan.cluster.release, properties ? *properties : kafka::Properties{});
+  const auto broker = broker_config_of(plan.cluster);
   return broker ? *broker : kafka::BrokerConfig{};
 }
 

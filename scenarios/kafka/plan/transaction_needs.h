@@ -8,8 +8,7 @@ namespace logquake::scenario {
 
 /// Fails the table's `properties` if the cluster cannot create __transaction_state.
 inline void require_transaction_log(TableReader& table, const ClusterSettings& cluster) {
-  const auto config = kafka::BrokerConfig::of_release(
-      cluster.release, read_properties(cluster.broker_properties).values());
+  const auto config = broker_config_of(cluster);
   if (!config || config->transaction_topic_replication_factor <= cluster.brokers) return;
   table.fail("properties",
              format("no transaction will ever start, because __transaction_state needs {} brokers; "

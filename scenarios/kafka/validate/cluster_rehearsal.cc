@@ -98,8 +98,7 @@ void rehearse_worker(const KafkaPlan& plan, const Value& connect, Problems& prob
 
 void rehearse_topics(const KafkaPlan& plan, const Value& document, Problems& problems) {
   const auto* cluster = document.find("cluster");
-  const auto config = kafka::BrokerConfig::of_release(
-      plan.cluster.release, read_properties(plan.cluster.broker_properties).values());
+  const auto config = broker_config_of(plan.cluster);
   if (cluster == nullptr || plan.cluster.brokers == 0 || !config) return;
   rehearse_groups(plan, *config, *cluster, problems);
   rehearse_transactions(plan, *config, *cluster, problems);

@@ -40,9 +40,7 @@ std::optional<Hold> hold_of_client(const kafka::ConsumerConfig& config) {
 }  // namespace
 
 std::optional<Hold> hold_on_followers(const ClusterSettings& cluster) {
-  const auto properties = kafka::parse_properties(cluster.broker_properties);
-  const auto broker = kafka::BrokerConfig::of_release(
-      cluster.release, properties ? *properties : kafka::Properties{});
+  const auto broker = broker_config_of(cluster);
   if (!broker || broker->replica_fetch_backoff <= too_long) return std::nullopt;
   return hold_by(excuses::long_fetch_backoff,
                  format("replica.fetch.backoff.ms makes followers wait for {}",
@@ -51,9 +49,7 @@ std::optional<Hold> hold_on_followers(const ClusterSettings& cluster) {
 
 std::optional<Hold> hold_on_group(const kafka::Config& consumer, const ClusterSettings& cluster) {
   const auto client = kafka::parse_consumer_config(consumer);
-  const auto properties = kafka::parse_properties(cluster.broker_properties);
-  const auto broker = kafka::BrokerConfig::of_release(
-      cluster.release, properties ? *properties : kafka::Properties{});
+  const auto broker = broker_config_of(cluster);
   if (!client || !broker) return std::nullopt;  // told when the scenario was read
   if (auto hold = hold_of_client(*client)) return hold;
   const auto session = client->session_timeout;

@@ -4,17 +4,6 @@
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
-namespace {
-
-std::optional<kafka::BrokerConfig> broker_config_of(const ClusterSettings& cluster) {
-  const auto properties = kafka::parse_properties(cluster.broker_properties);
-  const auto config = kafka::BrokerConfig::of_release(
-      cluster.release, properties ? *properties : kafka::Properties{});
-  if (!config) return std::nullopt;  // told when the scenario was read
-  return *config;
-}
-
-}  // namespace
 
 std::optional<std::string> hold_on_brokers(const ClusterSettings& cluster) {
   constexpr Duration soon = 100ms;  // chosen: nobody answers reliably in less

@@ -53,9 +53,7 @@ void read_copying(TableReader& parameters, const ClusterSettings& cluster,
       parameters.fail("producer_properties", "expected a topic in `to`, found none");
     return;
   }
-  workload.producer = read_client_settings(parameters, cluster, kafka::check_producer_settings,
-                                           with_defaults({}, cluster.release.producer_defaults),
-                                           "producer_properties");
+  workload.producer = read_producer(parameters, cluster, {}, "producer_properties");
   if (boolean_value(workload.config.try_emplace("enable.auto.commit", "false").first->second) !=
       false)
     parameters.fail("to",
@@ -107,10 +105,8 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   if (workload.per_record && workload.processing <= Duration::zero())
     parameters.fail("per_record", "expected a `processing` time above 0, found none");
   workload.stay = parameters.duration("stay", workload.stay);
-  workload.config =
-      read_client_settings(parameters, plan.cluster, kafka::check_consumer_settings,
-                           with_defaults({{"group.id", name}, {"auto.offset.reset", "earliest"}},
-                                         plan.cluster.release.consumer_defaults));
+  workload.config = read_consumer(parameters, plan.cluster,
+                                  {{"group.id", name}, {"auto.offset.reset", "earliest"}});
   name_matched_topics(parameters, plan, workload);
   read_copying(parameters, plan.cluster, workload);
   if (group.members > 1 && workload.config.contains("group.instance.id")) {

@@ -64,10 +64,8 @@ void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.burst = parameters.integer("burst", 0, 0, most_rounds);
   workload.pause = parameters.duration("pause", workload.pause);
   workload.life = parameters.duration("life", workload.life);
-  workload.config = read_client_settings(
-      parameters, plan.cluster, kafka::check_producer_settings,
-      with_defaults({{"client.id", format("producer-{}", plan.produce.size() + 1)}},
-                    plan.cluster.release.producer_defaults));
+  workload.config = read_producer(parameters, plan.cluster,
+                                  {{"client.id", format("producer-{}", plan.produce.size() + 1)}});
 
   workload.per_transaction =
       parameters.integer("per_transaction", workload.per_transaction, 1, most_rounds);

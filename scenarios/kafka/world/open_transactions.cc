@@ -55,8 +55,7 @@ std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const Ka
                                            const std::vector<Pending>& pending) {
   std::vector<Hopeless> found;
   if (!history.transactions().is_used()) return found;
-  const auto config = kafka::BrokerConfig::of_release(
-      plan.cluster.release, read_properties(plan.cluster.broker_properties).values());
+  const auto config = broker_config_of(plan.cluster);
   const auto explain = [&](const Grant& grant, const auto& waits,
                            const std::vector<std::string>& scopes) {
     for (const auto& each : pending) {

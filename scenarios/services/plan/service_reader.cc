@@ -39,10 +39,7 @@ class ServiceReader {
     service.instances = table.integer("instances", 1, 1, 20);
     table.know("database");
     if (table.has("database")) service.database = trial_.database_in(table, "database");
-    if (kafka_.cluster.brokers > 0)
-      service.producer =
-          read_client_settings(table, kafka_.cluster, kafka::check_producer_settings,
-                               with_defaults({}, kafka_.cluster.release.producer_defaults));
+    if (kafka_.cluster.brokers > 0) service.producer = read_producer(table, kafka_.cluster);
     service.relay_every = table.optional_duration("outbox_every", 1ms);
     service.replay = table.text("replay");
     for (const auto* key : {"outbox_every", "replay"}) {
@@ -167,10 +164,8 @@ class ServiceReader {
     listener.back_off = table.duration("back_off", listener.back_off);
     listener.has_dead_letters = table.boolean("dead_letters", false);
     listener.concurrency = table.integer("concurrency", 1, 1, 20);
-    listener.consumer = read_client_settings(
-        table, kafka_.cluster, kafka::check_consumer_settings,
-        with_defaults({{"group.id", listener.group}, {"enable.auto.commit", "false"}},
-                      kafka_.cluster.release.consumer_defaults));
+    listener.consumer = read_consumer(
+        table, kafka_.cluster, {{"group.id", listener.group}, {"enable.auto.commit", "false"}});
     listener.group = listener.consumer.at("group.id");
     if (const auto id = listener.consumer.find("group.instance.id");
         id != listener.consumer.end() && service.instances > 1 &&
