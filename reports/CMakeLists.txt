@@ -11,6 +11,7 @@ add_library(logquake_reports
   secrets/hidden_passwords.cc
   html/html_chain.cc
   html/html_clauses.cc
+  html/html_pipeline.cc
   html/html_report.cc
   html/html_timeline.cc
   story/interest.cc
@@ -30,6 +31,7 @@ add_library(logquake_reports
   run_report.cc
   machine/schema.cc
   story/story.cc
+  text/pipeline_text.cc
   text/text_report.cc
   story/timeline.cc
   timing.cc

@@ -12,6 +12,7 @@
 
 #include "reports/covers.h"
 #include "reports/flow.h"
+#include "reports/pipeline_view.h"
 #include "reports/threads.h"
 #include "sim/base/time.h"
 #include "sim/network/message_recorder.h"
@@ -165,6 +166,7 @@ struct RunReport {
   std::optional<Recording> changed_from{};
   Covers covers{};
   FaultSummary fault_summary{};  // not stored
+  PipelineView pipeline{};       // only of recorded runs
 };
 
 /// "The verdict changed: ..." for such a replay; empty for every other run.

@@ -172,7 +172,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"scenarios/config", "harness/document models/* sim/base"},
     {"scenarios/gossip", "models/gossip/* ENGINE"},
     {"scenarios/zookeeper", "models/zookeeper/* ENGINE"},
-    {"scenarios/common", "models/* ENGINE"},
+    {"scenarios/common", "scenarios/config models/* ENGINE"},
     {"scenarios/database", "scenarios/common models/* ENGINE"},
     {"scenarios/kafka", "scenarios/zookeeper scenarios/common models/* ENGINE"},
     {"scenarios/connect", "scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
@@ -180,8 +180,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"scenarios/queue", "scenarios/kafka scenarios/common models/* ENGINE"},
     {"scenarios/services",
      "scenarios/queue scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
-    {"scenarios/remedies",
-     "scenarios/connect scenarios/database scenarios/config scenarios/common models/* ENGINE"},
+
     {"scenarios/user_programs",
      "scenarios/services scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
     {"scenarios/program_traffic",
@@ -189,7 +188,7 @@ constexpr auto layers = std::to_array<Layer>({
      "scenarios/common models/* ENGINE"},
     {"scenarios/platform",
      "scenarios/program_traffic scenarios/user_programs "
-     "scenarios/remedies scenarios/services scenarios/queue scenarios/streams scenarios/connect "
+     "scenarios/services scenarios/queue scenarios/streams scenarios/connect "
      "scenarios/kafka "
      "scenarios/database scenarios/zookeeper scenarios/config scenarios/common models/* ENGINE"},
     {"scenarios/init", "scenarios/* models/* harness/cli ENGINE"},

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/document/document_secrets.h"
+#include "harness/document/json_fields.h"
 #include "harness/document/table_reader.h"
 #include "harness/document/whole_json.h"
 #include "harness/run/runner.h"
@@ -39,6 +40,8 @@ Json json_of(const CampaignScenario& scenario) {
   }
   if (const auto& [files, guessed, left_out] = scenario.covers; !files.empty())
     out["covers"] = {{"files", files}, {"guessed", guessed}, {"left_out", left_out}};
+  if (!scenario.pipeline.parts.empty())
+    out["pipeline"] = parsed_json<Json>(json_line(scenario.pipeline));
   if (!scenario.varied.empty()) out["varied"] = scenario.varied;
   if (scenario.required_probes) out["required_probes"] = *scenario.required_probes;
   return out;
@@ -61,6 +64,8 @@ CampaignScenario scenario_of(const Json& json) {
   }
   if (const auto covers = json.find("covers"); covers != json.end())
     scenario.covers = {covers->at("files"), covers->at("guessed"), covers->at("left_out")};
+  if (json.contains("pipeline"))
+    scenario.pipeline = from_json_line<report::PipelineView>(printed_json(json.at("pipeline")));
   if (json.contains("varied")) json.at("varied").get_to(scenario.varied);
   if (json.contains("required_probes")) {
     scenario.required_probes = json.at("required_probes").get<std::vector<std::string>>();
@@ -191,6 +196,11 @@ CampaignScenario campaign_scenario_of(const Scenario& scenario) {
     known.probes.push_back({std::string(probe.name), std::string(name_of(probe.kind))});
   }
   known.covers = covers_of(scenario);
+  known.pipeline = pipeline_of(scenario);
+  // Each seed of a swarm draws its own.
+  for (auto& part : known.pipeline.parts) {
+    if (!scenario.swarm.settings.empty()) part.settings.clear();
+  }
   known.programs = program_names(scenario.document);
   known.optional_probes = optional_program_probes(scenario.document, known.programs);
   return known;
@@ -260,6 +270,7 @@ std::string difference_of(const Campaign& left, const Campaign& right) {
   for (std::size_t at = 0; at < left.scenarios.size(); ++at) {
     same_shard.scenarios[at].about = left.scenarios[at].about;
     same_shard.scenarios[at].covers = left.scenarios[at].covers;
+    same_shard.scenarios[at].pipeline = left.scenarios[at].pipeline;
   }
   if (left.check_determinism != right.check_determinism) return "--check-determinism";
   if (left.guided != right.guided) return "--guided";

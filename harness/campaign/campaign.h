@@ -11,6 +11,7 @@
 
 #include "harness/campaign/shard.h"
 #include "harness/scenario/scenario.h"
+#include "reports/pipeline_view.h"
 #include "sim/base/result.h"
 #include "sim/base/time.h"
 
@@ -39,6 +40,7 @@ struct CampaignScenario {
   /// The probes of its programs that a hunt need not reach; "billing.*" stands for all of one.
   std::vector<std::string> optional_probes{};
   report::Covers covers{};
+  report::PipelineView pipeline{};
   bool operator==(const CampaignScenario&) const = default;
 };
 

@@ -11,6 +11,7 @@
 #include "harness/campaign/run_pages.h"
 #include "harness/campaign/stories.h"
 #include "harness/campaign/vary.h"
+#include "reports/html/html_pipeline.h"
 #include "reports/html/html_style.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
@@ -168,6 +169,7 @@ class HuntPage {
                    latency_chart("Write latency", &RunSummary::write_latency),
                    latency_chart("End-to-end latency", &RunSummary::end_to_end_latency));
     page += section("Failures", failures());
+    page += section("Pipeline, with the sums of all runs", pipelines());
     page += section("Outcomes by flow", flows());
     page += section("Runs to look at", examples());
     page += section("Allowed anomalies", anomalies());
@@ -362,6 +364,29 @@ class HuntPage {
     }
     if (all.size() > most_stories)
       text += format("<p>hunt.json has {} more.</p>", all.size() - most_stories);
+    return text;
+  }
+
+  std::string pipelines() const {
+    std::string text;
+    for (std::size_t at = 0; at < summaries_.size(); ++at) {
+      std::vector<report::Flow> sums;
+      for (const auto& each : summaries_[at].flows)
+        sums.push_back({each.kind,
+                        each.from,
+                        each.to,
+                        each.unit,
+                        {},
+                        each.total,
+                        each.delivered,
+                        each.duplicated,
+                        each.lost,
+                        each.stale,
+                        each.pending,
+                        each.removed});
+      text += card(label_if_several(at),
+                   report::pipeline_html(report_.campaign.scenarios[at].pipeline, sums));
+    }
     return text;
   }
 

@@ -12,6 +12,7 @@
 #include "harness/cli/interruption.h"
 #include "harness/cli/program_gate.h"
 #include "harness/document/document_secrets.h"
+#include "harness/document/json_fields.h"
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/missing_facts.h"
 #include "harness/inspect/page_views.h"
@@ -28,6 +29,7 @@
 #include "harness/scenario/program_tables.h"
 #include "reports/machine/json_report.h"
 #include "reports/plain_text.h"
+#include "reports/text/pipeline_text.h"
 #include "reports/text/text_report.h"
 #include "sim/base/format.h"
 
@@ -258,9 +260,11 @@ int check_command(const Settings& settings, const Catalog& catalog) {
   const auto seed = arguments->seed.value_or(1);
   const auto plan = plan_for(*scenario, seed);
   if (wants_json(settings)) {
-    print(format("{{\"scenario\": {}, \"content_hash\": {}, \"kit\": {}, \"steps\": {}}}\n",
-                 json_quoted(scenario->name), json_quoted(report::hex(scenario->content_hash())),
-                 json_quoted(scenario->kit->name()), plan.steps.size()));
+    print(format(
+        "{{\"scenario\": {}, \"content_hash\": {}, \"kit\": {}, \"steps\": {}, \"pipeline\": "
+        "{}}}\n",
+        json_quoted(scenario->name), json_quoted(report::hex(scenario->content_hash())),
+        json_quoted(scenario->kit->name()), plan.steps.size(), json_line(pipeline_of(*scenario))));
     return 0;
   }
   const auto secrets = secrets_of(scenario->document);
@@ -273,6 +277,8 @@ int check_command(const Settings& settings, const Catalog& catalog) {
                logquake::to_text(scenario->length), logquake::to_text(scenario->settle)));
   if (const auto covers = covers_of(*scenario); scenario->document.find(covers_key) != nullptr)
     print(report::readable_lines(report::covers_list(covers), "  "));
+  const auto of_seed = for_seed(*scenario, seed);
+  print(report::pipeline_text(pipeline_of(of_seed ? *of_seed : *scenario)));
   constexpr std::size_t columns = 106;  // chosen: with its indent as wide as reports
   auto promises =
       format("{} will run:", report::counted(std::ssize(scenario->checkers), "checker"));

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "harness/document/json_fields.h"
 #include "harness/document/whole_json.h"
 #include "reports/machine/schema.h"
 #include "sim/base/format.h"
@@ -101,6 +102,8 @@ void read_lists(const Json& json, report::RunReport& report) {
   json.at("pending").get_to(report.pending);
   for (const auto& flow : json.value("flows", Json::array()))
     report.flows.push_back(read_flow(flow));
+  if (json.contains("pipeline"))
+    report.pipeline = from_json_line<report::PipelineView>(printed_json(json.at("pipeline")));
   if (const auto covers = json.find("covers"); covers != json.end())
     report.covers = {covers->at("files"), covers->at("guessed"), covers->at("left_out")};
   report.refusals = json.value("refusals", report.refusals);

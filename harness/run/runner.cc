@@ -498,6 +498,7 @@ class OneRun {
     report.facts = recorder_->take();
     report.facts_left_out = recorder_->left_out();
     report.threads = scenario_.kit->threads();
+    report.pipeline = pipeline_of(scenario_);
     report.messages = messages_->take();
     report.messages_left_out = messages_->left_out();
     report.whole_since = std::max(recorder_->whole_since(), messages_->whole_since());

@@ -12,13 +12,23 @@
 namespace logquake::scenario {
 namespace {
 
-std::vector<std::string> covers_texts(const Value& document, std::string_view key) {
-  std::vector<std::string> texts;
+/// Each is a text, or a table with `text` and what it is about.
+std::vector<Value> covers_entries(const Value& document, std::string_view key) {
   const auto* table = document.find(covers_key);
   const auto* list = table == nullptr ? nullptr : table->find(key);
-  if (list == nullptr) return texts;
-  if (list->is(Value::Kind::text)) texts.push_back(list->text());
-  for (const auto& element : list->elements()) texts.push_back(element.text());
+  if (list == nullptr) return {};
+  return list->is(Value::Kind::list) ? list->elements() : std::vector{*list};
+}
+
+std::string field_of_entry(const Value& entry, std::string_view key) {
+  if (const auto* field = entry.find(key)) return field->text();
+  return key == "text" ? entry.text() : "";
+}
+
+std::vector<std::string> covers_texts(const Value& document, std::string_view key) {
+  std::vector<std::string> texts;
+  for (const auto& entry : covers_entries(document, key))
+    texts.push_back(field_of_entry(entry, "text"));
   return texts;
 }
 
@@ -26,13 +36,66 @@ void add_covers_texts(Value& document, const std::string& key,
                       const std::vector<std::string>& more) {
   if (more.empty()) return;
   auto texts = covers_texts(document, key);
+  auto entries = covers_entries(document, key);
   for (const auto& text : more) {
-    if (!contains(texts, text)) texts.push_back(text);
+    if (!contains(texts, text)) entries.push_back(Value::of_text(texts.emplace_back(text)));
   }
-  std::vector<Value> values;
-  for (auto& text : texts) values.push_back(Value::of_text(std::move(text)));
   if (document.find(covers_key) == nullptr) document.set(std::string(covers_key), Value());
-  document.find(covers_key)->set(key, Value::of_list(std::move(values)));
+  document.find(covers_key)->set(key, Value::of_list(std::move(entries)));
+}
+
+bool is_confirmed(const Value& document, const std::string& gap) {
+  return std::ranges::any_of(covers_texts(document, "confirmed"), [&gap](const std::string& words) {
+    return !words.empty() && gap.find(words) != std::string::npos;
+  });
+}
+
+std::vector<Value> open_gaps(const Value& document, std::string_view key) {
+  auto entries = covers_entries(document, key);
+  std::erase_if(entries, [&](const Value& each) {
+    return is_confirmed(document, field_of_entry(each, "text"));
+  });
+  return entries;
+}
+
+bool is_gap(const Value& entry) {
+  const auto is_text = [](const Value& each) { return each.is(Value::Kind::text); };
+  const auto is_known = [&](const auto& field) {
+    if (field.key == "reads")
+      return field.value.is(Value::Kind::list) &&
+             std::ranges::all_of(field.value.elements(), is_text);
+    return is_text(field.value) &&
+           (field.key == "text" || field.key == "part" || field.key == "setting");
+  };
+  return is_text(entry) ||
+         (entry.find("text") != nullptr && std::ranges::all_of(entry.entries(), is_known));
+}
+
+void mark_guess(const Value& entry, report::PipelineView& pipeline) {
+  const auto name = field_of_entry(entry, "part");
+  const auto setting = field_of_entry(entry, "setting");
+  for (auto& part : pipeline.parts) {
+    if (name.empty() || (part.name != name && part.host != name)) continue;
+    part.is_guessed |= setting.empty();
+    // "default.replication.factor" and "producer.acks" are spellings at another level.
+    for (auto& each : part.settings)
+      each.is_guessed |= setting == each.name || setting == "default." + each.name ||
+                         setting == "producer." + each.name || setting == "consumer." + each.name;
+  }
+}
+
+void add_skipped(const Value& entry, report::PipelineView& pipeline) {
+  const auto add = [&pipeline](const std::string& name, bool is_store) {
+    const bool is_new = std::ranges::count(pipeline.parts, name, &report::PipelinePart::name) == 0;
+    if (is_new) pipeline.parts.push_back({.name = name, .is_store = is_store, .is_skipped = true});
+    return is_new;
+  };
+  const auto name = field_of_entry(entry, "part");
+  if (name.empty() || !add(name, false) || entry.find("reads") == nullptr) return;
+  for (const auto& store : entry.find("reads")->elements()) {
+    add(store.text(), true);
+    pipeline.arrows.push_back({store.text(), name});
+  }
 }
 
 }  // namespace
@@ -40,8 +103,17 @@ void add_covers_texts(Value& document, const std::string& key,
 void check_covers(TableReader& root) {
   auto table = root.table(covers_key);
   if (!table) return;
-  for (const auto* key : {"files", "guessed", "left_out", "confirmed"})
-    static_cast<void>(table->texts(key));
+  for (const auto* key : {"files", "confirmed"}) static_cast<void>(table->texts(key));
+  for (const auto* key : {"guessed", "left_out"}) {
+    static_cast<void>(table->value(key));
+    for (const auto& entry : covers_entries(root.table_value(), key)) {
+      if (!is_gap(entry))
+        root.problems().add(entry.place,
+                            format("covers.{}: expected a text, or a table with `text` and "
+                                   "optionally `part`, `setting` and the list `reads`",
+                                   key));
+    }
+  }
 }
 
 std::vector<std::string> files_read(const Problems& problems) {
@@ -71,20 +143,23 @@ void record_covers(Scenario& scenario, Problems& problems) {
   if (covers_texts(scenario.document, "files").empty())
     add_covers_texts(scenario.document, "files", files);
   add_covers_texts(scenario.document, "left_out", problems.left_out());
+  if (files.empty()) return;  // the scenario's own defaults are no guesses
+  for (const auto& part : scenario.setup->pipeline_view(scenario.document).parts) {
+    for (const auto& each : part.settings) {
+      if (each.is_guessed)
+        add_covers_texts(
+            scenario.document, "guessed",
+            {format("{}={} for {}: {}", each.name, each.value, part.name, each.origin)});
+    }
+  }
 }
 
 report::Covers covers_of(const Scenario& scenario) {
   const auto& document = scenario.document;
   report::Covers covers{covers_texts(document, "files"), covers_texts(document, "guessed"),
                         covers_texts(document, "left_out")};
-  const auto confirmed = covers_texts(document, "confirmed");
-  const auto is_confirmed = [&confirmed](const std::string& gap) {
-    return std::ranges::any_of(confirmed, [&gap](const std::string& words) {
-      return !words.empty() && gap.find(words) != std::string::npos;
-    });
-  };
-  std::erase_if(covers.guessed, is_confirmed);
-  std::erase_if(covers.left_out, is_confirmed);
+  for (auto* gaps : {&covers.guessed, &covers.left_out})
+    std::erase_if(*gaps, [&](const auto& gap) { return is_confirmed(document, gap); });
   if (covers.has_gaps()) {
     const auto secrets = secrets_of(document);
     for (auto* gaps : {&covers.guessed, &covers.left_out}) {
@@ -93,6 +168,22 @@ report::Covers covers_of(const Scenario& scenario) {
   }
   if (covers.files.empty()) covers.files.emplace_back("the scenario as written");
   return covers;
+}
+
+report::PipelineView pipeline_of(const Scenario& scenario) {
+  const auto& document = scenario.document;
+  auto pipeline = scenario.setup->pipeline_view(document);
+  for (const auto& entry : open_gaps(document, "guessed")) mark_guess(entry, pipeline);
+  for (const auto& entry : open_gaps(document, "left_out")) add_skipped(entry, pipeline);
+  const auto hide = [secrets = secrets_of(document)](auto&... texts) {
+    ((texts = secrets.hide(texts)), ...);
+  };
+  for (auto& part : pipeline.parts) {
+    hide(part.name, part.host);
+    for (auto& each : part.settings) hide(each.value, each.origin);
+  }
+  for (auto& arrow : pipeline.arrows) hide(arrow.from, arrow.to, arrow.flow_from, arrow.flow_to);
+  return pipeline;
 }
 
 }  // namespace logquake::scenario

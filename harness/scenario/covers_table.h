@@ -25,4 +25,7 @@ void record_covers(Scenario& scenario, Problems& problems);
 /// Without what the user has confirmed, and without passwords.
 report::Covers covers_of(const Scenario& scenario);
 
+/// With the guessed and skipped parts that the table names, and without passwords.
+report::PipelineView pipeline_of(const Scenario& scenario);
+
 }  // namespace logquake::scenario

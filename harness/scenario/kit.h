@@ -20,6 +20,7 @@
 #include "harness/scenario/remedy.h"
 #include "harness/serve/endpoint/door.h"
 #include "harness/serve/endpoint/sight.h"
+#include "reports/pipeline_view.h"
 #include "reports/threads.h"
 #include "reports/timing.h"
 #include "sim/defect.h"
@@ -275,6 +276,8 @@ class Setup {
   /// The checkers that watch every run of this setup, whether asked for or not.
   virtual std::vector<CheckerFactory> checkers() const = 0;
   virtual FaultTargets targets() const = 0;
+  /// What `check` prints and pages draw. `document` is the scenario, for the places of settings.
+  virtual report::PipelineView pipeline_view(const Value& /*document*/) const { return {}; }
   /// Where real clients may come in: see docs/real-clients.md.
   virtual std::vector<Door> doors() const { return {}; }
   /// Puts nodes, programs, fault roles and actions on the simulation. Does not run it.

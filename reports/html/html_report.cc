@@ -9,6 +9,7 @@
 
 #include "reports/html/html_chain.h"
 #include "reports/html/html_clauses.h"
+#include "reports/html/html_pipeline.h"
 #include "reports/html/html_style.h"
 #include "reports/html/html_timeline.h"
 #include "reports/html/page_files.h"
@@ -123,6 +124,11 @@ class Page {
         is_whole_ ? page_style_file() : std::string_view());
   }
 
+  std::string verdict() const {
+    if (!has_passed_with_harm(report_)) return std::string(name_of(report_.verdict));
+    return format("passed, with {}", title_of(outcome_of(report_).front().harm));
+  }
+
   std::string_view tone() const {
     if (has_passed_with_harm(report_)) return "tone-warn";
     if (report_.verdict == Verdict::passed) return "tone-good";
@@ -135,9 +141,12 @@ class Page {
 
   void banner() {
     put(R"(<header class="card banner {}">)", tone());
-    put(R"(<div class="verdict">{}</div><h1>{}</h1>)", name_of(report_.verdict),
-        e(report_.scenario));
-    if (has_passed_with_harm(report_)) put("<p><b>{}</b></p>", e(passed_text(outcome_of(report_))));
+    put(R"(<div class="verdict">{}</div><h1>{}</h1>)", verdict(), e(report_.scenario));
+    if (has_passed_with_harm(report_)) {
+      const auto outcome = outcome_of(report_);
+      put(R"(<p class="{}">{}</p>)", outcome.front().harm == Harm::loss ? "is-lost" : "is-harmed",
+          e(passed_text(outcome)));
+    }
     if (report_.changed_from) put(R"(<p id="changed"><b>{}</b></p>)", e(change_text(report_)));
     if (report_.verdict == Verdict::violated && !report_.violations.empty()) {
       const auto& first = report_.violations.front();
@@ -270,6 +279,10 @@ class Page {
   }
 
   void flows() {
+    if (!report_.pipeline.parts.empty()) {
+      section("pipeline", "Pipeline");
+      put(R"(<div class="card">{}</div>)", pipeline_html(report_.pipeline, report_.flows));
+    }
     const auto table = flow_table_html(report_.flows);
     if (!table.empty()) section("flows", "Data flows");
     out_ += table;

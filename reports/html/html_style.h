@@ -85,6 +85,23 @@ footer { margin-top:3rem; color:var(--soft); font-size:.85rem; }
 @media (max-width:720px) { main { padding:1rem .9rem 3rem; } .card { padding:.9rem 1rem; } .banner { padding:1.1rem; } ol.story li { padding:.28rem .2rem; }
   .chain li { padding-left:1.3rem; } }
 @media (max-width:720px) { ol.story li { grid-template-columns:2.2rem 5.2rem 1fr; } ol.story .said { grid-column:2 / -1; } .when { text-align:left; } }
+.is-lost, .is-harmed { color:var(--warn); font-weight:700; } .is-lost { color:var(--bad); }
+.pipeline { display:grid; gap:1rem; margin-bottom:.6rem; overflow-x:auto; font-size:.85rem; line-height:1.3; }
+.hop, .hop li { display:flex; align-items:center; } .hop ul { display:grid; gap:.6rem; margin:0; padding:0; list-style:none; }
+.hop ul:has(> li + li) { border-left:2px solid var(--soft); }
+.hop .box { flex:none; max-width:8.2rem; padding:.45rem .55rem; border:2px solid var(--accent); border-radius:12px; overflow-wrap:anywhere; }
+.hop .store { border-radius:2px; background:var(--h0); } .hop .guessed { border-style:dashed; }
+.hop .skipped { border-color:var(--line); background:var(--code); color:var(--soft); } .hop small { display:block; color:var(--soft); }
+.edge { flex:none; display:flex; flex-direction:column; min-width:1.8rem; font-size:.75rem; text-align:center; white-space:nowrap; } .edge > * { padding:0 .4rem; }
+.edge::after { content:""; height:10px; background:var(--soft); clip-path:polygon(0 4px,calc(100% - 8px) 4px,calc(100% - 8px) 0,100% 5px,calc(100% - 8px) 10px,calc(100% - 8px) 6px,0 6px); }
+.origins { columns:24rem; margin:0; font-size:.88rem; overflow-wrap:anywhere; } .origins div { break-inside:avoid; padding-top:.6rem; } .origins dt { font-weight:600; } .origins dd { margin:0; }
+@media (max-width:900px) { .hop, .hop li { display:block; } .hop .box { max-width:none; } .hop ul { gap:0; }
+  .hop ul:has(> li + li) { margin-left:.5rem; } .hop ul:has(> li + li) > li { margin-top:.7rem; padding-left:.6rem; background:linear-gradient(var(--soft),var(--soft)) 0 0/1.75rem 2px no-repeat; }
+  .edge { position:relative; flex-flow:row wrap; min-height:1.8rem; padding:.4rem 0 .4rem 1.7rem; font-size:.82rem; }
+  .edge::after { position:absolute; left:.8rem; top:0; width:10px; height:100%; clip-path:polygon(4px 0,4px calc(100% - 8px),0 calc(100% - 8px),5px 100%,10px calc(100% - 8px),6px calc(100% - 8px),6px 0); } }
+.flows td small { display:none; }
+@media (max-width:720px) { .flows thead { display:none; } .flows tr { display:grid; grid-template-columns:repeat(4,1fr); } .flows tr + tr { border-top:1px solid var(--line); }
+  .flows td { border:0; padding:.3rem .2rem; text-align:left; } .flows td:first-child { grid-column:1 / -1; } .flows td small { display:block; color:var(--soft); font-weight:400; font-size:.72rem; } }
 @media print { body { background:#fff; } main { max-width:none; padding:0; } .card { break-inside:avoid; border-color:#bbb; } details.facts { display:none; } }
 )css";
 

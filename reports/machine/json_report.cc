@@ -169,6 +169,8 @@ std::string json_report(const RunReport& report) {
               {"reproduce", report.replay_command}};
   if (const auto& [files, guessed, left_out] = report.covers; !files.empty())
     out["covers"] = {{"files", files}, {"guessed", guessed}, {"left_out", left_out}};
+  if (!report.pipeline.parts.empty())
+    out["pipeline"] = parsed_json<Json>(to_json(DescribedView(report.pipeline)));
   if (const auto& then = report.changed_from) {
     auto& change = out["changed_from"];
     if (then->verdict) change["verdict"] = name_of(*then->verdict);

@@ -59,6 +59,8 @@ constexpr std::string_view result_schema = R"json({
         "other_scenario": {"type": "boolean"}, "message": {"type": "string"}}},
     "covers": {"type": "object", "required": ["files", "guessed", "left_out"],
       "description": "lists of texts: the files that the result rests on, what was guessed, and what was left out"},
+    "pipeline": {"type": "object", "required": ["parts", "arrows"],
+      "description": "topics, tables, queues and their clients, with the settings that decide delivery and their origins"},
     "refusals": {"type": "array", "items": {"type": "string"}, "description": "requests of real clients that were rejected"},
     "nodes": {"type": "array", "items": {
       "type": "object", "required": ["name", "group"],

@@ -14,14 +14,15 @@ namespace {
 struct FlowColumn {
   std::string_view title;
   std::int64_t Flow::*count;
+  std::string_view style{};  // of a count above zero
 };
 
 constexpr std::array<FlowColumn, 7> flow_columns{{{"total", &Flow::total},
                                                   {"once", &Flow::delivered},
-                                                  {"duplicated", &Flow::duplicated},
-                                                  {"lost", &Flow::lost},
-                                                  {"stale", &Flow::stale},
-                                                  {"pending", &Flow::pending},
+                                                  {"duplicated", &Flow::duplicated, " is-harmed"},
+                                                  {"lost", &Flow::lost, " is-lost"},
+                                                  {"stale", &Flow::stale, " is-harmed"},
+                                                  {"pending", &Flow::pending, " is-harmed"},
                                                   {"removed", &Flow::removed}}};
 
 std::vector<const Flow*> followed_flows(const std::vector<Flow>& flows) {
@@ -88,7 +89,8 @@ std::string flow_table_text(const std::vector<Flow>& flows, std::size_t columns,
 std::string flow_table_html(const std::vector<Flow>& flows) {
   const auto shown = followed_flows(flows);
   if (shown.empty()) return {};
-  std::string html = R"(<div class="card wide"><table><thead><tr><th scope="col">flow</th>)";
+  std::string html =
+      R"(<div class="card wide"><table class="flows"><thead><tr><th scope="col">flow</th>)";
   for (const auto& column : flow_columns)
     html += format(R"(<th scope="col" class="num">{}</th>)", column.title);
   html += "</tr></thead><tbody>\n";
@@ -100,7 +102,8 @@ std::string flow_table_html(const std::vector<Flow>& flows) {
     html += "</td>";
     for (const auto& column : flow_columns) {
       const auto count = flow->*column.count;
-      html += format(R"(<td class="num{}">{}</td>)", count == 0 ? " soft" : "", grouped(count));
+      html += format(R"(<td class="num{}"><small>{}</small>{}</td>)",
+                     count == 0 ? " soft" : column.style, column.title, grouped(count));
     }
     html += "</tr>\n";
   }

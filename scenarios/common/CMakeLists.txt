@@ -7,10 +7,14 @@ logquake_library(scenario_common
     key_choices.cc
     nodes.cc
     outcome.cc
+    pipeline.cc
+    pipeline_view.cc
     plan/leads_to.cc
     rhythm.cc
+    section.cc
     settings_text.cc
-  PUBLIC logquake::engine logquake::cluster)
+    spelling.cc
+  PUBLIC logquake::engine logquake::cluster logquake::config)
 
 logquake_test(systems
   SOURCES

@@ -12,6 +12,7 @@
 
 #include "harness/scenario/subsystem.h"
 #include "scenarios/common/database_users.h"
+#include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "sim/trace/fact_list.h"
 
@@ -28,6 +29,8 @@ class Part : public Subsystem {
   virtual Stage stage() const { return Stage::applications; }
 
   virtual void finish(Problems& /*problems*/) {}
+  /// Adds its links and stores, once all parts have finished.
+  virtual void describe(Pipeline& /*pipeline*/) const {}
   virtual void rehearse(const Value& /*document*/, Problems& /*problems*/) const {}
   /// Null where the scenario does not use this system. Servers are placed by Cluster instead.
   virtual std::unique_ptr<World> build(Platform& /*platform*/) const { return nullptr; }
@@ -43,6 +46,7 @@ struct SharedSetup {
   std::function<std::vector<Door>()> doors;
   std::set<std::string> node_names;  // "feeder" for feeder-1: no application may have one of these
   std::vector<std::unique_ptr<Part>> parts;  // that were read so far
+  std::shared_ptr<const Pipeline> pipeline;  // null until all parts have finished
 };
 
 /// The lists mean the same as those of Kit, which joins them in the order of its systems.
@@ -70,7 +74,11 @@ struct System {
   std::string (*views)() = nullptr;
   std::optional<sim::MessageTitle> (*title_of)(const sim::Payload& message) = nullptr;
   void (*import_configuration)(Value& document, Problems& problems) = nullptr;
-  std::vector<Remedy> (*remedies)(const Value& document, const Symptom& symptom) = nullptr;
+  /// Remedies that change nothing, because the settings are right already, are dropped.
+  std::vector<Remedy> (*remedies)(const Value& document, const Pipeline& pipeline,
+                                  const Symptom& symptom) = nullptr;
+  /// What the user can do where no setting helps; null if the cause is another system's.
+  const char* (*explanation)(const Symptom& symptom) = nullptr;
 };
 
 /// The models' arrays, one after another.

@@ -22,11 +22,13 @@ logquake_library(connect_system
     plan/connect_reader.cc
     plan/curl_reader.cc
     plan/mirror_reader.cc
+    plan/pipeline.cc
     plan/placed_connector.cc
     plan/planned_sinks.cc
     plan/row_route.cc
     plan/row_route_reader.cc
     plan/unstated_routes.cc
+    remedies.cc
     system.cc
     validate/topic_forecast.cc
     views/captured_changes.cc

@@ -13,11 +13,13 @@
 #include "models/connect/worker/message_title.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
+#include "scenarios/common/section.h"
 #include "scenarios/common/server_part.h"
 #include "scenarios/connect/checkers/catalog.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/command_reader.h"
 #include "scenarios/connect/plan/connect_reader.h"
+#include "scenarios/connect/remedies.h"
 #include "scenarios/connect/workloads/command_workload.h"
 
 namespace logquake::scenario {
@@ -69,6 +71,21 @@ std::vector<Choice> connect_keys() {
         text_key("name", "connector-N", "the connector's name, if its configuration has none")}}};
 }
 
+const char* connect_explanation(const Symptom& symptom) {
+  if (remedies::has_cause(symptom, {excuses::at_least_once, excuses::snapshot_overlap,
+                                    causes::snapshot, causes::at_least_once_offsets}))
+    return remedies::make_idempotent;
+  if (remedies::has_cause(symptom, {excuses::unseen_delete, causes::polling_source}))
+    return "No setting lets a polling query see deletes. Use soft deletes, or log-based CDC.";
+  if (remedies::has_cause(symptom, {excuses::unseen_update, excuses::late_id}))
+    return "Polling for updates needs a NOT NULL column with ON UPDATE CURRENT_TIMESTAMP. "
+           "Log-based "
+           "CDC needs none.";
+  if (remedies::has_cause(symptom, {excuses::failed_task}))
+    return "Connect does not restart a FAILED task. Monitor the tasks' status, and restart them.";
+  return nullptr;
+}
+
 }  // namespace
 
 System connect_system() {
@@ -87,7 +104,9 @@ System connect_system() {
           .yield_sites = list_of(connect::connect_yield_sites),
           .facts = sim::shapes_of<connect::ConnectFacts, connect::WorkerGroupFacts,
                                   connect::JdbcFacts, connect::CdcFacts>,
-          .title_of = connect::title_of};
+          .title_of = connect::title_of,
+          .remedies = remedies::of_connect,
+          .explanation = connect_explanation};
 }
 
 }  // namespace logquake::scenario

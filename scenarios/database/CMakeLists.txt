@@ -12,6 +12,7 @@ logquake_library(database_system
     ledger/replica_flows.cc
     plan/database_reader.cc
     plan/database_trial.cc
+    plan/pipeline.cc
     plan/replica_reader.cc
     system.cc
     validate/load_rehearsal.cc

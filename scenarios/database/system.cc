@@ -9,6 +9,7 @@
 #include "models/database/wire/message_title.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
+#include "scenarios/common/section.h"
 #include "scenarios/common/server_part.h"
 #include "scenarios/database/checkers/catalog.h"
 #include "scenarios/database/excuses.h"
@@ -65,6 +66,30 @@ std::vector<Choice> database_keys() {
                  "the replica's option file: `read_only`, `log_slave_updates` and so on")}}};
 }
 
+std::vector<Remedy> database_remedies(const Value& document, const Pipeline& /*pipeline*/,
+                                      const Symptom& symptom) {
+  std::vector<Remedy> all;
+  for (const std::string table : {"database", "replica"}) {
+    for (const auto& server : remedies::sections(document, table)) {
+      if (remedies::has_cause(symptom, {excuses::unsynced_commit, causes::unsynced_binary_log}) &&
+          server.has("log_bin")) {
+        server.set(all.emplace_back(), "sync_binlog", "1");
+        all.back().limit =
+            "It does not cover the loss of the server's disk, or a failover to a lagging replica.";
+      }
+      if (remedies::has_cause(symptom, {excuses::unsynced_commit, causes::unsynced_redo_log}) &&
+          server.has("innodb_flush_log_at_trx_commit"))
+        server.set(all.emplace_back(), "innodb_flush_log_at_trx_commit", "1");
+      if (remedies::has_cause(symptom, {causes::unlogged_updates}) && table == "replica")
+        server.set(all.emplace_back(), "log_slave_updates", "ON");
+      if (remedies::has_cause(symptom, {excuses::purged_binary_log}) &&
+          server.number("binlog_expire_logs_seconds", 604800) < 604800)
+        server.set(all.emplace_back(), "binlog_expire_logs_seconds", "604800");
+    }
+  }
+  return all;
+}
+
 }  // namespace
 
 System database_system() {
@@ -78,7 +103,8 @@ System database_system() {
           .probes = list_of(database::database_probes),
           .yield_sites = list_of(database::database_yield_sites),
           .facts = sim::shapes_of<database::DatabaseFacts, database::ReplicaFacts>,
-          .title_of = database::title_of};
+          .title_of = database::title_of,
+          .remedies = database_remedies};
 }
 
 }  // namespace logquake::scenario

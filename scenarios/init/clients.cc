@@ -25,7 +25,7 @@ bool add_client(DraftTable table, const FoundClient& client, const std::string& 
   if (client.settings_file.empty() && !client.group.empty())
     table.guesses.back() += "; auto.offset.reset=earliest";
   const auto error = draft.add(table);
-  if (!error.empty()) draft.skipped(label + ": " + error);
+  if (!error.empty()) draft.skipped(label + ": " + error, table.part);
   if (error.empty() && !client.source.empty())
     draft.found(format("{} in {}", label, client.source));
   return error.empty();
@@ -64,11 +64,13 @@ void add_clients(const Project& project, const DraftedCluster& cluster, Connecto
     if (!cluster.creates_topics && std::ranges::count(created, topic) == 0)
       draft.add({.header = "[[topic]]",
                  .keys = {{"name", toml_text(topic)}},
-                 .guesses = {format("topic {}: the brokers do not create it", topic)}});
+                 .guesses = {format("topic {}: the brokers do not create it", topic)},
+                 .part = "topic " + topic});
     DraftTable table{.keys = {{"type", toml_text("produce")},
                               {"topic", toml_text(topic)},
                               {"after", toml_text("10s")},
                               {"every", toml_text("200ms")}}};
+    table.part = "producer of " + topic;
     if (producer.source.empty() && !producer.settings_file.empty())
       table.guesses = {
           format("a producer of {} with the settings of {}", topic, producer.settings_file)};
@@ -86,6 +88,7 @@ void add_clients(const Project& project, const DraftedCluster& cluster, Connecto
     DraftTable table{.keys = {{"type", toml_text("consume")},
                               {"group", toml_text(group.group)},
                               {"topics", toml_list(names)}}};
+    table.part = "group " + group.group;
     if (group.topics.empty() && !group.source.empty())
       table.guesses = {format("the topics of group {}", group.group)};
     if (add_client(table, group, "consumer group " + group.group, draft))

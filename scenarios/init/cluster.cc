@@ -48,7 +48,8 @@ void report_other_services(const Project& project, const Deployment* used, Draft
     std::vector<std::string> names;
     for (const auto& service : deployment.file.services) {
       if (const auto system = unmodelled_system(service); !system.empty()) {
-        draft.skipped(format("service {}: {} is not modelled", service.name, system));
+        draft.skipped(format("service {}: {} is not modelled", service.name, system),
+                      "service " + service.name);
       } else if (role_of(service) == Role::other) {
         names.push_back(service.name);
       }
@@ -91,6 +92,7 @@ DraftedCluster add_cluster(const Project& project, Draft& draft) {
     brokers = 3;
     table.guesses.emplace_back("3 brokers");
   }
+  table.part = "cluster";
   table.keys.insert(table.keys.begin(), {"brokers", std::to_string(brokers)});
   cap_replication(table, "offsets.topic.replication.factor", "3", brokers, draft);
   cap_replication(table, "default.replication.factor", "1", brokers, draft);
@@ -138,8 +140,9 @@ void add_workers(const Project& project, const DraftedCluster& cluster, Draft& d
       error.empty()) {
     draft.found("Kafka Connect: " + table.parts.front());
   } else {
-    draft.add(
-        {.header = "[connect]", .guesses = {"a Connect worker with default settings: " + error}});
+    draft.add({.header = "[connect]",
+               .guesses = {"a Connect worker with default settings: " + error},
+               .part = "connect"});
   }
 }
 

@@ -111,6 +111,10 @@ std::vector<TableName> tables_of_mentioned_topics(const PlacedConnector& source,
 
 }  // namespace
 
+void FoundConnector::skip(const std::string& why, Draft& draft) const {
+  draft.skipped(label + ": " + why, "connector " + parsed.name, list_value(parsed.value("topics")));
+}
+
 void FoundConnector::override_with(const std::string& line, const std::string& why,
                                    const Draft& draft) {
   table.override_with(line, why);
@@ -140,8 +144,7 @@ std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft
       fill_placeholders(settings, connector.table);
       parse_connector(connector, draft);
       if (const auto other = connect::unmodelled_system(connector.parsed.config)) {
-        draft.skipped(connector.label + ": " +
-                      config::captured(other->message, "([^:]*? not modelled)"));
+        connector.skip(config::captured(other->message, "([^:]*? not modelled)"), draft);
         continue;
       }
       make_readable(connector, draft);

@@ -15,6 +15,7 @@ struct FoundConnector {
   std::string label;  // "connector NAME in FILE"
 
   void override_with(const std::string& line, const std::string& why, const Draft& draft);
+  void skip(const std::string& why, Draft& draft) const;
 };
 
 /// Sources first. Of the copies and variants of one connector, only the first.

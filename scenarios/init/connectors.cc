@@ -6,6 +6,7 @@
 #include "models/connect/cdc/cdc_settings.h"
 #include "scenarios/config/mysql_image.h"
 #include "scenarios/config/patterns.h"
+#include "scenarios/connect/plan/pipeline.h"
 #include "scenarios/init/connector_search.h"
 #include "scenarios/init/database.h"
 #include "scenarios/init/row_changes.h"
@@ -174,8 +175,9 @@ class PipelineDraft {
   }
 
   void add_connector(FoundConnector& connector) {
+    connector.table.part = title_of_connector(connector.parsed);
     if (connector.parsed.login() && !connector.parsed.is_source() && !is_fed(connector.parsed))
-      return draft_.skipped(connector.label + ": no simulated source connector writes its topics");
+      return connector.skip("no simulated source connector writes its topics", draft_);
     if (const auto login = connector.parsed.login();
         login && connector.parsed.is_log_based() && servers_.size() > 1 &&
         !hosts_.contains(login->database) && login->host_and_port != host_of(connector) + ":3306") {
@@ -184,7 +186,7 @@ class PipelineDraft {
       connector.table.parts.emplace_back("database.port=3306");
     }
     if (const auto error = draft_.add(connector.table); !error.empty()) {
-      draft_.skipped(connector.label + ": " + error);
+      connector.skip(error, draft_);
       std::erase_if(captured_, [&](const auto& each) { return each.source == &connector; });
       return;
     }
@@ -202,7 +204,8 @@ class PipelineDraft {
         if (!topic.empty() && std::ranges::count(draft_.topics(), topic) == 0)
           draft_.add({.header = "[[topic]]",
                       .keys = {{"name", toml_text(topic)}},
-                      .guesses = {format("topic {}: the brokers do not create it", topic)}});
+                      .guesses = {format("topic {}: the brokers do not create it", topic)},
+                      .part = "topic " + topic});
       }
     }
   }
@@ -264,7 +267,8 @@ class PipelineDraft {
                     {"database", toml_text(database)},
                     {"every", toml_text("1s")},
                     {"statements", toml_list(statements)}},
-           .guesses = {format("the application's writes to {}, from the schema", database)}});
+           .guesses = {format("the application's writes to {}, from the schema", database)},
+           .part = "clients of " + database});
       if (!error.empty()) draft_.skipped(format("writes to {}: {}", database, error));
     }
     return topics;

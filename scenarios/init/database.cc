@@ -55,6 +55,7 @@ DraftedServer::DraftedServer(const Project& project, Draft& draft, const std::st
       table_{
           "[[database]]", {}, {{"name", toml_text(database)}, {"server", toml_text(host)}}, "sql"},
       engine_(empty_engine()) {
+  table_.part = "server " + host;
   try_parts({});
   if (compose_.empty()) return;
   draft.found(format("database: service {} in {}", host, compose_));

@@ -10,6 +10,7 @@
 #include "reports/secrets/hidden_passwords.h"
 #include "scenarios/config/import.h"
 #include "scenarios/config/patterns.h"
+#include "scenarios/platform/platform_setup.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -59,6 +60,8 @@ void DraftTable::override_with(const std::string& line, const std::string& why) 
   parts.push_back(line);
   guesses.push_back(
       format("{}: {}", line.starts_with('-') ? "without " + line.substr(1) : line, why));
+  const std::size_t start = line.starts_with('-') ? 1 : 0;
+  overrides[guesses.back()] = line.substr(start, line.find('='));
 }
 
 std::string DraftTable::toml() const {
@@ -123,13 +126,26 @@ config::Settings Draft::settings_of(const std::string& name) const {
 }
 
 std::vector<std::string> Draft::topics() const {
-  Problems ignored(file_);
-  const auto document = imported(result_.toml, ignored);
   std::vector<std::string> names;
-  if (const auto* tables = document.find("topic")) {
-    for (const auto& table : tables->elements()) names.push_back(table.find("name")->text());
+  for (const auto& [id, store] : pipeline_->stores) {
+    if (id.kind == StoreId::Kind::topic && store.is_declared) names.push_back(id.name);
   }
   return names;
+}
+
+void Draft::skipped(const std::string& line, const std::string& part,
+                    std::vector<std::string> topics) {
+  skipped(line);
+  for (auto& topic : topics) topic = toml_text(topic_id(topic).title());
+  subjects_[line] = "part = " + toml_text(part) +
+                    (topics.empty() ? "" : format(", reads = [{}]", joined(topics)));
+}
+
+std::string Draft::covers_entry(const std::string& line) const {
+  const auto subject = subjects_.find(line);
+  return subject == subjects_.end()
+             ? toml_text(line)
+             : format("{{ text = {}, {} }}", toml_text(line), subject->second);
 }
 
 std::vector<std::string> Draft::outside_files() const {
@@ -190,13 +206,22 @@ std::string Draft::add(DraftTable table) {
   for (int repairs = 0; repairs <= most_repairs; ++repairs) {
     Problems problems(file_);
     auto document = imported(result_.toml + table.toml(), problems);
-    if (problems.empty()) {
-      if (const auto scenario = read_scenario(std::move(document), file_, catalog_, {}, problems))
-        scenario->setup->rehearse(scenario->document, problems);
-    }
-    if (problems.empty()) {
+    const auto scenario = problems.empty()
+                              ? read_scenario(std::move(document), file_, catalog_, {}, problems)
+                              : std::nullopt;
+    if (scenario) scenario->setup->rehearse(scenario->document, problems);
+    if (scenario && problems.empty()) {
       result_.toml += table.toml();
-      for (const auto& guess : table.guesses) guessed(guess);
+      if (const auto* setup = dynamic_cast<const PlatformSetup*>(scenario->setup.get()))
+        pipeline_ = setup->pipeline();
+      for (const auto& guess : table.guesses) {
+        guessed(guess);
+        if (table.part.empty()) continue;
+        subjects_[guess] =
+            "part = " + toml_text(table.part) +
+            (table.overrides.contains(guess) ? ", setting = " + toml_text(table.overrides.at(guess))
+                                             : "");
+      }
       return {};
     }
     const auto message = described(problems.sorted().front());

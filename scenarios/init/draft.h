@@ -1,11 +1,13 @@
 // A scenario that grows table by table, and passes `logquake check` after each.
 #pragma once
 
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "harness/scenario/catalog.h"
+#include "scenarios/common/pipeline.h"
 #include "scenarios/config/settings.h"
 
 namespace logquake::scenario::init {
@@ -20,6 +22,8 @@ struct DraftTable {
   std::string text_key;                                   // "properties"
   std::vector<std::string> parts;  // its value: files, then lines that override them
   std::vector<std::string> guesses;
+  std::string part{};  // that the guesses are about, as the pipeline names it: "group billing"
+  std::map<std::string, std::string> overrides{};  // the setting that a guess is about
 
   /// Adds "name=value" or "-name", and the reason to the guesses.
   void override_with(const std::string& line, const std::string& why);
@@ -45,6 +49,11 @@ class Draft {
   void found(const std::string& line) { note(result_.found, line); }
   void guessed(const std::string& line) { note(result_.guessed, line); }
   void skipped(const std::string& line) { note(result_.skipped, line); }
+  /// The same for a part that pages draw in grey, behind the topics that it reads.
+  void skipped(const std::string& line, const std::string& part,
+               std::vector<std::string> topics = {});
+  /// The entry of [covers] for a guessed or skipped line.
+  std::string covers_entry(const std::string& line) const;
   void fail(std::string why) { result_.error = std::move(why); }
   const ScenarioDraft& result() const { return result_; }
   /// The files outside the project that the scenario reads.
@@ -59,6 +68,8 @@ class Draft {
   std::string file_;
   const Catalog& catalog_;
   ScenarioDraft result_;
+  std::shared_ptr<const Pipeline> pipeline_ = std::make_shared<Pipeline>();  // of the tables so far
+  std::map<std::string, std::string> subjects_;  // the further keys of each entry, in TOML
 };
 
 }  // namespace logquake::scenario::init

@@ -11,7 +11,7 @@ extern const std::string_view init_example_toml;  // example.toml
 namespace logquake::scenario::init {
 namespace {
 
-std::string covers_toml(const ScenarioDraft& draft) {
+std::string covers_toml(const ScenarioDraft& draft, const Draft& subjects) {
   std::string text =
       "\n# Every result repeats these. Check an entry, correct the scenario if needed, then delete "
       "it.\n[covers]\n";
@@ -19,7 +19,7 @@ std::string covers_toml(const ScenarioDraft& draft) {
        {std::pair("guessed", &draft.guessed), std::pair("left_out", &draft.skipped)}) {
     if (entries->empty()) continue;
     text += std::string(key) + " = [\n";
-    for (const auto& entry : *entries) text += "  " + toml_text(entry) + ",\n";
+    for (const auto& entry : *entries) text += "  " + subjects.covers_entry(entry) + ",\n";
     text += "]\n";
   }
   return text;
@@ -47,7 +47,7 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog) 
         "MySQL, "
         "Debezium, Kafka and a JDBC sink"};
   }
-  result.toml += covers_toml(result);
+  result.toml += covers_toml(result, draft);
   return result;
 }
 

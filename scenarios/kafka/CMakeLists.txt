@@ -41,6 +41,8 @@ logquake_library(kafka_system
     plan/broker_reader.cc
     plan/client_settings.cc
     plan/cluster_reader.cc
+    plan/pipeline.cc
+    remedies.cc
     system.cc
     validate/cluster_rehearsal.cc
     views/clean_history.cc

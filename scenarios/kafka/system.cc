@@ -34,11 +34,13 @@
 #include "models/zookeeper/zab/zab_defects.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
+#include "scenarios/common/section.h"
 #include "scenarios/common/server_part.h"
 #include "scenarios/kafka/checkers/catalog.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/plan/broker_reader.h"
 #include "scenarios/kafka/plan/cluster_reader.h"
+#include "scenarios/kafka/remedies.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "scenarios/zookeeper/excuses.h"
@@ -144,6 +146,20 @@ std::vector<Choice> cluster_keys() {
         file_key("properties", "the topic's own settings, such as `min.insync.replicas=2`")}}};
 }
 
+const char* kafka_explanation(const Symptom& symptom) {
+  if (remedies::has_cause(symptom, {causes::at_least_once_commits}))
+    return remedies::make_idempotent;
+  if (remedies::has_cause(symptom, {causes::shared_transactional_id, causes::shared_instance_id}))
+    return "Give each instance an id of its own, which it keeps over restarts.";
+  if (remedies::has_cause(symptom, {causes::added_partitions}))
+    return "Adding partitions moves keys. Let the consumers catch up first, or write to a new "
+           "topic.";
+  if (remedies::has_cause(symptom, {causes::injected_fault}))
+    return "Requests fail or wait while their server is down. Retry them, or raise the client's "
+           "timeouts.";
+  return nullptr;
+}
+
 }  // namespace
 
 System kafka_system() {
@@ -176,7 +192,9 @@ System kafka_system() {
                               ReplicationFacts, RequestFaultFacts, StorageFacts, TopicFacts,
                               kraft::KraftFacts, TransactionFacts, client::TransactionFacts,
                               client::ClientFacts, ConsumerGroupFacts, client::MemberFacts>,
-      .title_of = title_of_kafka_message};
+      .title_of = title_of_kafka_message,
+      .remedies = remedies::of_kafka,
+      .explanation = kafka_explanation};
 }
 
 }  // namespace logquake::scenario

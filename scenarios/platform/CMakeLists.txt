@@ -7,6 +7,7 @@ logquake_library(kafka_scenarios
     ledger/leads_to_flow.cc
     ledger/leads_to_items.cc
     ledger/ledger.cc
+    plan/pipeline.cc
     platform_kit.cc
     platform_setup.cc
     swarm_targets.cc
@@ -32,7 +33,7 @@ logquake_library(kafka_scenarios
     world/kafka_world.cc
     world/platform_world.cc
   PUBLIC logquake::connect_system logquake::program_traffic
-  PRIVATE logquake::config logquake::interpreters logquake::remedies logquake::zookeeper_scenarios)
+  PRIVATE logquake::config logquake::interpreters logquake::zookeeper_scenarios)
 logquake_embed(logquake_kafka_scenarios threads.toml kafka_threads_toml)
 logquake_embed(logquake_kafka_scenarios views.toml kafka_views_toml)
 

@@ -70,11 +70,23 @@ class PlatformKit : public Kit {
   }
 
   std::vector<Remedy> remedies(const Value& document, const Symptom& symptom) const override {
+    Problems ignored("");
+    TableReader root(document, "", ignored);
+    PlatformSetup setup(systems_, root);
+    for (auto& table : root.tables("workload")) setup.add_workload(table.text("type"), table);
+    setup.finish(ignored);
+
     std::vector<Remedy> found;
+    const char* explanation = nullptr;
     for (const auto& system : *systems_) {
       if (system.remedies != nullptr)
-        std::ranges::move(system.remedies(document, symptom), std::back_inserter(found));
+        std::ranges::move(system.remedies(document, *setup.pipeline(), symptom),
+                          std::back_inserter(found));
+      if (system.explanation != nullptr && explanation == nullptr)
+        explanation = system.explanation(symptom);
     }
+    std::erase_if(found, [](const Remedy& each) { return each.changes.empty(); });
+    if (explanation != nullptr) found.push_back({{}, explanation});
     return found;
   }
 

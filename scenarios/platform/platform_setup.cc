@@ -4,11 +4,12 @@
 #include <iterator>
 #include <utility>
 
+#include "scenarios/common/pipeline_view.h"
 #include "scenarios/database/plan/database_trial.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/world/longest_timeout.h"
 #include "scenarios/platform/kafka_workloads.h"
-#include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/platform/plan/pipeline.h"
 #include "scenarios/platform/wire/doors.h"
 #include "scenarios/platform/world/platform_world.h"
 #include "sim/base/format.h"
@@ -71,6 +72,11 @@ std::optional<CheckerFactory> PlatformSetup::checker(const std::string& name,
 
 void PlatformSetup::finish(Problems& problems) {
   for (const auto& part : shared_->parts) part->finish(problems);
+  shared_->pipeline = read_pipeline(plan(), *shared_->databases, shared_->parts);
+}
+
+report::PipelineView PlatformSetup::pipeline_view(const Value& document) const {
+  return pipeline() ? view_of(*pipeline(), document) : report::PipelineView{};
 }
 
 void PlatformSetup::rehearse(const Value& document, Problems& problems) const {
@@ -108,8 +114,8 @@ std::vector<CheckerFactory> PlatformSetup::checkers() const {
 
 std::set<std::string> PlatformSetup::internal_scopes() const {
   std::set<std::string> scopes;
-  for (const auto& topic : ledger::internal_topics(plan()))
-    scopes.insert(report::topic_scope(topic));
+  if (!pipeline()) return scopes;
+  for (const auto& topic : pipeline()->internal_topics) scopes.insert(report::topic_scope(topic));
   return scopes;
 }
 

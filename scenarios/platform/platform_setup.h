@@ -26,10 +26,13 @@ class PlatformSetup : public Setup {
   std::vector<CheckerFactory> checkers() const override;
   std::set<std::string> internal_scopes() const override;
   FaultTargets targets() const override;
+  report::PipelineView pipeline_view(const Value& document) const override;
   std::vector<Door> doors() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;
 
   const KafkaPlan& plan() const { return shared_->plan; }
+  /// Null before finish().
+  const std::shared_ptr<const Pipeline>& pipeline() const { return shared_->pipeline; }
 
  private:
   void refuse_equal_names(TableReader& root) const;

@@ -27,7 +27,6 @@
 #include "scenarios/platform/swarm_targets.h"
 #include "scenarios/platform/validate/kafka_rehearsal.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
-#include "scenarios/remedies/remedies.h"
 #include "scenarios/zookeeper/checkers/forgotten_history.h"
 #include "scenarios/zookeeper/fact_kinds.h"
 #include "sim/base/format.h"
@@ -100,7 +99,7 @@ class OperationsPart : public Part {
   }
 
   void rehearse(const Value& document, Problems& problems) const override {
-    scenario::rehearse(plan_, document, *setup_.databases, problems);
+    scenario::rehearse(plan_, document, *setup_.databases, problems, setup_.pipeline.get());
   }
 
  private:
@@ -171,8 +170,7 @@ System operations_system() {
           .facts = operations_facts,
           .threads = [](report::Threads& all) { all = kafka_threads(); },
           .views = [] { return format("{}\n{}", kafka_views_toml, zookeeper_views_toml); },
-          .import_configuration = config::import_configuration,
-          .remedies = remedies::of_platform};
+          .import_configuration = config::import_configuration};
 }
 
 std::vector<System> kafka_systems() {

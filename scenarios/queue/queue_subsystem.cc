@@ -106,6 +106,31 @@ class QueuePart : public Part {
     return plan_.cluster.nodes.empty() ? Duration() : 3 * longest + plan_.cluster.net_ticktime;
   }
 
+  void describe(Pipeline& pipeline) const override {
+    using Kind = StoreId::Kind;
+    const auto& definitions = plan_.cluster.definitions;
+    for (const auto& [name, queue] : definitions.queues)
+      pipeline.stores[{Kind::queue, name}] = {.host = "rabbitmq", .is_declared = true};
+    for (const auto& load : plan_.publishers) {
+      const auto& exchange = load.message.exchange;
+      const auto store = exchange.empty() ? StoreId{Kind::queue, load.message.routing_key}
+                                          : StoreId{Kind::exchange, exchange};
+      pipeline.add({.kind = Link::Kind::producer,
+                    .title = "publishers to " + store.name,
+                    .writes = {{store, exchange.empty() ? "the default exchange" : store.title(),
+                                "queues"}}});
+    }
+    for (const auto& binding : definitions.bindings)
+      pipeline.add({.title = "bindings of " + binding.exchange,
+                    .reads = {{{Kind::exchange, binding.exchange}}},
+                    .writes = {{{Kind::queue, binding.queue}}}});
+    for (const auto& load : plan_.receivers)
+      pipeline.add(
+          {.kind = Link::Kind::consumer,
+           .title = "consumers of " + load.queue,
+           .reads = {{{Kind::queue, load.queue}, "queue " + load.queue, "its consumers"}}});
+  }
+
   std::unique_ptr<World> build(Platform& platform) const override {
     return plan_.cluster.nodes.empty() ? nullptr : queue_world(plan_, platform);
   }

@@ -3,6 +3,7 @@
 #include "harness/scenario/thread_reader.h"
 #include "models/queue/defects.h"
 #include "models/queue/facts.h"
+#include "scenarios/common/section.h"
 #include "scenarios/queue/excuses.h"
 #include "scenarios/queue/queue_subsystem.h"
 
@@ -102,6 +103,30 @@ constexpr std::string_view queue_threads = R"(
 "workload.message-processed" = ["serial"]
 )";
 
+std::vector<Remedy> queue_remedies(const Value& document, const Pipeline& /*pipeline*/,
+                                   const Symptom& symptom) {
+  std::vector<Remedy> all;
+  const auto treat = [&](CauseEntry cause, const char* table, const char* only_with,
+                         const char* key, const char* toml) {
+    if (remedies::has_cause(symptom, {cause}))
+      remedies::set_keys(all, document, table, only_with, key, toml);
+  };
+  treat(causes::no_confirms, "workload", "confirms", "confirms", "true");
+  treat(causes::not_mandatory, "workload", "routing_key", "mandatory", "true");
+  treat(causes::auto_ack, "workload", "ack", "ack", "\"manual\"");
+  treat(causes::classic_queue, "workload", "persistent", "persistent", "true");
+  treat(causes::classic_queue, "queue", "durable", "durable", "true");
+  treat(causes::classic_queue, "queue", "name", "type", "\"quorum\"");
+  return all;
+}
+
+const char* queue_explanation(const Symptom& symptom) {
+  if (remedies::has_cause(symptom, {excuses::requeued_message, causes::unconfirmed_publish,
+                                    causes::at_least_once_acks}))
+    return remedies::make_idempotent;
+  return nullptr;
+}
+
 }  // namespace
 
 System queue_system() {
@@ -118,7 +143,9 @@ System queue_system() {
           .excuses = list_of(excuses::of_queue),
           .defects = list_of(queue::queue_defects),
           .facts = sim::shapes_of<queue::QueueFacts>,
-          .threads = [](report::Threads& all) { add_threads(all, threads_in(queue_threads)); }};
+          .threads = [](report::Threads& all) { add_threads(all, threads_in(queue_threads)); },
+          .remedies = queue_remedies,
+          .explanation = queue_explanation};
 }
 
 }  // namespace logquake::scenario

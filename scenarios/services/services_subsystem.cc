@@ -13,6 +13,7 @@
 #include "models/services/facts.h"
 #include "models/services/push_service.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "scenarios/kafka/plan/pipeline.h"
 #include "scenarios/services/checkers/checkers.h"
 #include "scenarios/services/plan/service_reader.h"
 #include "scenarios/services/world/apps_world.h"
@@ -147,6 +148,30 @@ class AppsPart : public Part {
       }
     }
     return most;
+  }
+
+  void describe(Pipeline& pipeline) const override {
+    for (const auto& service : plan_.services) {
+      const auto table = format("service.{}", &service - plan_.services.data());
+      Link link{Link::Kind::application, "service " + service.name};
+      for (const auto& listener : service.listeners) {
+        for (const auto& topic : listener.topics) {
+          link.read_topic(topic);
+          if (listener.has_dead_letters) link.write_topic(topic + ".DLT");
+        }
+        add_consumer(link, listener.consumer,
+                     {{format("{}.listener.{}", table, link.consumers.size()), "properties"}},
+                     "Spring Kafka");
+      }
+      for (const auto& [sender, topic] : plan_.sent_topics) {
+        if (sender == service.name) link.write_topic(topic);
+      }
+      if (!service.producer.empty())
+        add_producer(link, service.producer, {{table, "properties"}}, "Spring Kafka");
+      if (service.database)
+        link.writes.push_back({{StoreId::Kind::database, service.database->database}});
+      pipeline.add(std::move(link));
+    }
   }
 
   std::unique_ptr<World> build(Platform& platform) const override {

@@ -5,6 +5,7 @@
 #include "models/scheduling/facts.h"
 #include "models/services/defects.h"
 #include "models/services/facts.h"
+#include "scenarios/common/section.h"
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "scenarios/services/services_subsystem.h"
@@ -160,6 +161,22 @@ constexpr std::string_view service_threads = R"(
 "device.received"  = ["audience", "id"]
 )";
 
+std::vector<Remedy> service_remedies(const Value& document, const Pipeline& /*pipeline*/,
+                                     const Symptom& symptom) {
+  std::vector<Remedy> all;
+  if (remedies::has_cause(symptom, {causes::no_dead_letter_topic}))
+    remedies::set_keys(all, document, "service.listener", "topics", "dead_letters", "true");
+  return all;
+}
+
+const char* service_explanation(const Symptom& symptom) {
+  if (remedies::has_cause(symptom, {excuses::redelivered_record, excuses::repeated_event}))
+    return remedies::make_idempotent;
+  if (remedies::has_cause(symptom, {excuses::no_lock}))
+    return "Give the job a lock, with ShedLock or Quartz.";
+  return nullptr;
+}
+
 }  // namespace
 
 System services_system(const NamedHandlers& handlers) {
@@ -182,7 +199,9 @@ System services_system(const NamedHandlers& handlers) {
           .defects = list_of(scheduling::scheduling_defects, services::service_defects),
           .facts =
               sim::shapes_of<scheduling::SchedulingFacts, services::ServiceFacts, ServiceLoadFacts>,
-          .threads = [](report::Threads& all) { add_threads(all, threads_in(service_threads)); }};
+          .threads = [](report::Threads& all) { add_threads(all, threads_in(service_threads)); },
+          .remedies = service_remedies,
+          .explanation = service_explanation};
 }
 
 }  // namespace logquake::scenario

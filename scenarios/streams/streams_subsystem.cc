@@ -16,6 +16,7 @@
 #include "scenarios/common/settings_text.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "scenarios/kafka/plan/client_settings.h"
+#include "scenarios/kafka/plan/pipeline.h"
 #include "scenarios/kafka/plan/transaction_needs.h"
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/world/streams_world.h"
@@ -119,6 +120,29 @@ std::optional<RecordsWorkload::Line> line_in(std::string_view text) {
       {data(rest.substr(0, colon)), data(rest.substr(colon + 1, at - colon - 1)), *time}};
 }
 
+Link link_of(const StreamsApplication& application, const std::string& table) {
+  Link link{Link::Kind::application, "streams " + application.id()};
+  const auto topology = application.topology();
+  const auto full_name = [&](const std::string& topic) {
+    return topology.internal_topics().contains(topic) ? application.id() + '-' + topic : topic;
+  };
+  for (const auto& part : topology.sub_topologies()) {
+    for (const auto& topic : part.sources) link.read_topic(full_name(topic));
+    for (const auto& topic : part.sinks) link.write_topic(full_name(topic));
+  }
+  link.settings = {{"processing.guarantee",
+                    application.config.is_exactly_once ? "exactly_once_v2" : "at_least_once",
+                    {{table, "properties", "processing.guarantee"}},
+                    "Kafka Streams"}};
+  auto producer = application.config.producer_settings(application.id());
+  producer["bootstrap.servers"] = application.config.bootstrap_servers;
+  add_producer(link, producer, {{table, "properties"}, {table, "properties", "producer."}},
+               "Kafka Streams");
+  link.consumers.push_back(
+      {{{table, "properties"}, {table, "properties", "consumer."}}, application.id()});
+  return link;
+}
+
 class StreamsPart : public Part {
  public:
   StreamsPart(TableReader& root, const KafkaPlan& kafka, const NamedTopologies& named)
@@ -149,7 +173,7 @@ class StreamsPart : public Part {
 
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type != "records") return false;
-    RecordsWorkload load{.rhythm = Rhythm::read(parameters)};
+    RecordsWorkload load{.rhythm = Rhythm::read(parameters), .table = parameters.path()};
     if (kafka_.cluster.brokers == 0) parameters.fail("type", "this workload needs a [cluster]");
     load.producer = read_producer(parameters, kafka_.cluster);
     if (load.producer.contains("transactional.id"))
@@ -234,6 +258,21 @@ class StreamsPart : public Part {
     for (const auto& application : plan_.applications)
       most = std::max<Duration>(most, 90s + 3 * application.config.commit_interval);
     return most;
+  }
+
+  void describe(Pipeline& pipeline) const override {
+    for (const auto& load : plan_.loads) {
+      Link link{Link::Kind::producer, format("feeder-{}", &load - plan_.loads.data() + 1)};
+      std::set topics(load.topics.begin(), load.topics.end());
+      for (const auto& line : load.lines) topics.insert(line.topic);
+      topics.erase("");
+      for (const auto& topic : topics) link.write_topic(topic);
+      add_producer(link, load.producer, {{load.table, "properties"}},
+                   java_client(kafka_.cluster.release).library);
+      pipeline.add(std::move(link));
+    }
+    for (std::size_t at = 0; at < plan_.applications.size(); ++at)
+      pipeline.add(link_of(plan_.applications[at], format("streams.{}", at)));
   }
 
   std::unique_ptr<World> build(Platform& platform) const override {

@@ -2,6 +2,8 @@
 
 #include "models/streams/defects.h"
 #include "models/streams/facts.h"
+#include "scenarios/common/section.h"
+#include "scenarios/kafka/remedies.h"
 #include "scenarios/streams/excuses.h"
 #include "scenarios/streams/streams_subsystem.h"
 
@@ -75,6 +77,23 @@ std::vector<Choice> streams_checkers() {
          "the expected records, such as a=1@9; the timestamp is optional"}}}};
 }
 
+std::vector<Remedy> streams_remedies(const Value& document, const Pipeline& pipeline,
+                                     const Symptom& symptom) {
+  if (!remedies::has_cause(symptom,
+                           {excuses::counted_again, excuses::zombie_task, excuses::falling_count}))
+    return {};
+  return remedies::exactly_once_streams(document, pipeline, symptom);
+}
+
+const char* streams_explanation(const Symptom& symptom) {
+  if (remedies::has_cause(symptom,
+                          {excuses::counted_again, excuses::zombie_task, excuses::falling_count}))
+    return remedies::make_idempotent;
+  if (remedies::has_cause(symptom, {excuses::late_record}))
+    return "The grace period is part of the topology: make it longer than records are late.";
+  return nullptr;
+}
+
 }  // namespace
 
 System streams_system(const NamedTopologies& topologies) {
@@ -99,7 +118,9 @@ System streams_system(const NamedTopologies& topologies) {
           .shrinkable = {{"streams.*", Shrinkable::Way::absent}, {"streams.*.instances"}},
           .excuses = list_of(excuses::of_streams),
           .defects = list_of(streams::streams_defects),
-          .facts = sim::shapes_of<streams::StreamsFacts>};
+          .facts = sim::shapes_of<streams::StreamsFacts>,
+          .remedies = streams_remedies,
+          .explanation = streams_explanation};
 }
 
 }  // namespace logquake::scenario

@@ -95,6 +95,23 @@ class ProgramsPart : public Part {
     return longest;
   }
 
+  // No file says what a program reads and writes. With a single one, `leads-to` does.
+  void describe(Pipeline& pipeline) const override {
+    const auto store_of = [](const ledger::LeadsTo::End& end) {
+      return StoreId{end.is_table ? StoreId::Kind::table : StoreId::Kind::topic, end.name};
+    };
+    for (const auto& program : programs_) {
+      Link link{Link::Kind::program, "program " + program.name};
+      for (const auto& leads : setup_.plan.leads_to) {
+        if (leads.from.is_http ? leads.from.name != program.name : programs_.size() > 1) continue;
+        if (!leads.from.is_http)
+          link.reads.push_back({store_of(leads.from), leads.from.text(), link.title});
+        link.writes.push_back({store_of(leads.to), leads.from.text(), leads.to.text()});
+      }
+      pipeline.add(std::move(link));
+    }
+  }
+
   std::unique_ptr<World> build(Platform& platform) const override {
     return programs_.empty() ? nullptr
                              : programs_world(programs_, requests_, setup_.doors(), platform);

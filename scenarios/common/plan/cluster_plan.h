@@ -44,6 +44,7 @@ struct ProduceWorkload {
   // With a transactional.id.
   std::int64_t per_transaction = 5;  // rounds
   std::int64_t abort_every = 0;      // transactions; zero: none is aborted on purpose
+  std::string table{};               // in the scenario: "workload.0"
 };
 
 struct ConsumeWorkload {
@@ -66,6 +67,7 @@ struct ConsumerGroupPlan {
   ConsumeWorkload workload;
   int members = 1;
   bool is_awaited = true;  // healed, it must read everything
+  std::string table{};     // in the scenario: "workload.1"
 };
 
 }  // namespace logquake::scenario

@@ -50,6 +50,8 @@ struct KafkaPlan {
   /// Real clients come in, and may make topics and change settings as they like.
   bool is_served = false;
   std::vector<ledger::LeadsTo> leads_to{};
+  std::map<std::string, std::string>
+      option_tables{};  // that have each server's my_cnf: "database.0"
 
   /// Whether curl keeps that connector from doing what the scenario has set it up for.
   bool is_taken_over(const std::string& connector) const {

@@ -27,6 +27,8 @@ class TopicForecast {
   TopicForecast(const KafkaPlan& plan, const std::vector<PlacedConnector>& connectors,
                 const DatabaseTrial& databases);
 
+  void add_written(const std::string& topic) { topics_[topic].is_written = true; }
+
   const std::map<std::string, ExpectedTopic>& topics() const { return topics_; }
   /// False where a source's `transforms` choose topics by what no file tells: then others may exist
   /// too.

@@ -48,6 +48,7 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
     const auto name = table.required_text("name");
     const auto server = server_in(table);
     const auto& node = server->node;
+    if (table.has("my_cnf")) plan.option_tables[node] = table.path();
     const auto user = table.text("user", server->user);
     const auto password = table.text("password", server->password);
     if (table.has("user") || table.has("password")) users.admit(*server, user, password);

@@ -81,7 +81,7 @@ void name_matched_topics(TableReader& parameters, KafkaPlan& plan, ConsumeWorklo
 }
 
 void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
-  ConsumerGroupPlan group;
+  ConsumerGroupPlan group{.table = parameters.path()};
   const auto properties = read_properties(settings_text(parameters, "properties").text);
   const auto* written = properties.find("group.id");
   const auto usual =

@@ -52,7 +52,7 @@ std::vector<std::string> list_in(TableReader& parameters, std::string_view key) 
 }
 
 void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
-  ProduceWorkload workload;
+  ProduceWorkload workload{.table = parameters.path()};
   workload.topic = parameters.required_text("topic");
   workload.after = parameters.duration("after", workload.after);
   workload.every = parameters.duration("every", workload.every, 1us);

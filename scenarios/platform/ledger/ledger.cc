@@ -83,8 +83,9 @@ bool may_have_leads_to(const KafkaPlan& plan) { return plan.is_served || !plan.l
 
 }  // namespace
 
-std::shared_ptr<Ledger> Ledger::open(sim::Simulation& simulation, const KafkaPlan& plan) {
-  auto ledger = std::make_shared<Ledger>(simulation, plan);
+std::shared_ptr<Ledger> Ledger::open(sim::Simulation& simulation, const KafkaPlan& plan,
+                                     std::shared_ptr<const Pipeline> pipeline) {
+  auto ledger = std::make_shared<Ledger>(simulation, plan, std::move(pipeline));
   const std::weak_ptr alive = ledger;
   // The trace outlives the world, and with it the plan.
   simulation.trace().subscribe([alive, &self = *ledger](const sim::TraceEvent& event) {
@@ -109,40 +110,35 @@ std::shared_ptr<Ledger> Ledger::open(sim::Simulation& simulation, const KafkaPla
   return ledger;
 }
 
-Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan)
+Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
+               std::shared_ptr<const Pipeline> pipeline)
     : simulation_(simulation),
       plan_(plan),
-      topics_(internal_topics(plan), may_have_leads_to(plan)),
+      pipeline_(std::move(pipeline)),
+      topics_(pipeline_->internal_topics, may_have_leads_to(plan)),
       obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())),
       leads_to_(plan.leads_to) {
   topics_.set_producer_expiry(producer_expiry_of(plan.cluster));
-  if (!plan.is_served && plan.commands.empty()) {
-    auto worker = read_properties(plan.cluster.connect_properties).values();
-    connectors_.rely_on_offsets_in(
-        worker.try_emplace("offset.storage.topic", "connect-offsets").first->second);
-  }
+  if (!plan.is_served && plan.commands.empty())
+    connectors_.rely_on_offsets_in(pipeline_->source_offsets_topic);
   topics_.set_offsets_retention(least_offsets_retention(plan));
   if (plan.cluster.release.features.eligible_leader_replicas) topics_.use_eligible_leaders();
   for (const auto& server : plan.cluster.databases)
     databases_.add(server.node, plan.cluster.connect_workers > 0 || may_have_leads_to(plan));
-  int member = 0;
-  for (const auto& [workload, members, is_awaited] : plan.consume) {
-    const auto& group = workload.config.at("group.id");
-    const auto commits_early =
-        workload.commits_after_each_poll ? causes::early_commit : causes::auto_commit;
-    const auto automatic = workload.config.find("enable.auto.commit");
-    const bool commits = !workload.to.empty() || workload.commits_after_each_poll ||
-                         automatic == workload.config.end() || automatic->second != "false";
-    const auto isolation = workload.config.find("isolation.level");
-    for (const auto& topic : workload.topics) {
-      auto& reader = readers_.add({"consume", "group " + group, group, topic,
-                                   workload.in_background ? commits_early : causes::none,
-                                   is_awaited && commits});
-      reader.is_transactional = workload.producer.contains("transactional.id");
-      reader.reads_committed =
-          isolation != workload.config.end() && isolation->second == "read_committed";
+  for (const auto& link : pipeline_->links) {
+    if (!link.consumption) continue;
+    const auto& [commits_early, is_awaited, is_transactional, reads_committed] = *link.consumption;
+    for (const auto& read : link.reads) {
+      auto& reader = readers_.add({"consume", link.title, link.consumers.front().group,
+                                   read.store.name, commits_early, is_awaited});
+      reader.is_transactional = is_transactional;
+      reader.reads_committed = reads_committed;
     }
-    for (const int last = member + members; member < last;) {
+  }
+  int member = 0;
+  for (const auto& group : plan.consume) {
+    const auto& workload = group.workload;
+    for (const int last = member + group.members; member < last;) {
       ++member;
       if (workload.processing == Duration::zero() && workload.to.empty())
         readers_.add_instant_consumer(format("consumer-{}", member));
@@ -337,9 +333,9 @@ std::vector<report::Flow> Ledger::connector_flows(const EndState& end,
   for (auto& route : routes) {
     const auto& topic = *route.capture.topic();
     const bool is_shared =
-        std::ranges::find(plan_.produce, topic, &ProduceWorkload::topic) != plan_.produce.end() ||
-        std::ranges::any_of(plan_.consume,
-                            [&topic](const auto& group) { return group.workload.to == topic; });
+        std::ranges::any_of(pipeline_->writers_of(topic_id(topic)), [](const Link* each) {
+          return each->kind != Link::Kind::connector && each->kind != Link::Kind::program;
+        });
     route.has_other_writers = is_shared || has_clients(route.table) ||
                               std::ranges::count(routes, route.table, &CopyRoute::table) > 1;
     flows.push_back(copy_flow(route, end));
@@ -462,26 +458,6 @@ bool Ledger::has_clients(const std::string& table) const {
          std::ranges::any_of(plan_.sql, [&](const SqlWorkload& workload) {
            return table == workload.connection.database + "." + bare;
          });
-}
-
-std::set<std::string> internal_topics(const KafkaPlan& plan) {
-  std::set<std::string> topics{"__consumer_offsets", "__transaction_state", "_schemas"};
-  const auto worker = read_properties(plan.cluster.connect_properties).values();
-  for (const auto& [key, usual] :
-       {std::pair("config", "connect-configs"), std::pair("offset", "connect-offsets"),
-        std::pair("status", "connect-status")}) {
-    const auto own = worker.find(format("{}.storage.topic", key));
-    topics.insert(own == worker.end() ? usual : own->second);
-  }
-  for (const auto* bodies : {&plan.operations.connectors, &plan.typed_connectors}) {
-    for (const auto& body : *bodies) {
-      const auto connector = posted_connector(body);
-      if (!connector.is_log_based()) continue;
-      for (auto& topic : connector.description().own_topics(connector.config))
-        topics.insert(std::move(topic));
-    }
-  }
-  return topics;
 }
 
 std::vector<std::string> database_names(const KafkaPlan& plan) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/ledger/capture_flow.h"
 #include "scenarios/connect/views/obstacles.h"
@@ -19,8 +20,10 @@ namespace logquake::scenario::ledger {
 class Ledger {
  public:
   /// Listens to the simulation's facts. The plan must outlive it.
-  static std::shared_ptr<Ledger> open(sim::Simulation& simulation, const KafkaPlan& plan);
-  Ledger(sim::Simulation& simulation, const KafkaPlan& plan);
+  static std::shared_ptr<Ledger> open(sim::Simulation& simulation, const KafkaPlan& plan,
+                                      std::shared_ptr<const Pipeline> pipeline);
+  Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
+         std::shared_ptr<const Pipeline> pipeline);
 
   /// For kits that put more readers on the platform.
   Readers& readers() { return readers_; }
@@ -53,6 +56,7 @@ class Ledger {
 
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
+  std::shared_ptr<const Pipeline> pipeline_;
   Topics topics_;
   Readers readers_{topics_};
   Databases databases_;
@@ -71,8 +75,6 @@ class Ledger {
   Instant load_began_ = Instant::max();
 };
 
-/// The topics in which Kafka and Connect keep their own state.
-std::set<std::string> internal_topics(const KafkaPlan& plan);
 /// The names of the scenario's databases, by which `leads-to` tells tables from topics.
 std::vector<std::string> database_names(const KafkaPlan& plan);
 /// Of the scenario's `leads-to` with that number. The first judges them all, also those that `ctl`

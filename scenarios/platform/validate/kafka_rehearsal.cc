@@ -1,6 +1,7 @@
 #include "scenarios/platform/validate/kafka_rehearsal.h"
 
 #include <algorithm>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -40,10 +41,19 @@ std::vector<PlacedConnector> declared_connectors(const Value& document) {
 }  // namespace
 
 void rehearse(const KafkaPlan& plan, const Value& document, DatabaseTrial& databases,
-              Problems& problems) {
+              Problems& problems, const Pipeline* pipeline) {
   if (lacks_a_text(document)) return;
   auto connectors = declared_connectors(document);
-  match_topics(connectors, topics_beside_sources(plan), databases);
+  // Streams applications, services and programs write topics too.
+  std::set<std::string> written;
+  for (const auto& link : pipeline == nullptr ? std::span<const Link>() : pipeline->links) {
+    for (const auto& end : link.writes) {
+      if (end.store.kind == StoreId::Kind::topic) written.insert(end.store.name);
+    }
+  }
+  auto topics = topics_beside_sources(plan);
+  topics.insert(written.begin(), written.end());
+  match_topics(connectors, std::move(topics), databases);
   const Validation validation{plan, document, connectors, databases, problems};
 
   const auto is_made_by_a_sink = [&connectors](const std::string& database, auto missing) {
@@ -65,7 +75,8 @@ void rehearse(const KafkaPlan& plan, const Value& document, DatabaseTrial& datab
   validate_workload_logins(validation);
   rehearse_topics(plan, document, problems);
   validate_compared_tables(validation);
-  const TopicForecast forecast(plan, connectors, databases);
+  TopicForecast forecast(plan, connectors, databases);
+  for (const auto& topic : written) forecast.add_written(topic);
   validate_topic_names(validation, forecast);
   validate_fault_targets(validation, forecast);
 }

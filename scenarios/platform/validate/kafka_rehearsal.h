@@ -4,6 +4,7 @@
 
 #include "harness/document/problems.h"
 #include "harness/document/value.h"
+#include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/database/plan/database_trial.h"
 
@@ -13,6 +14,6 @@ namespace logquake::scenario {
 /// read from. `databases` are as their scripts have made them; the load's statements are executed
 /// there. Nothing is simulated.
 void rehearse(const KafkaPlan& plan, const Value& document, DatabaseTrial& databases,
-              Problems& problems);
+              Problems& problems, const Pipeline* pipeline = nullptr);
 
 }  // namespace logquake::scenario

@@ -7,9 +7,11 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/listening.h"
 #include "scenarios/connect/world/blocked_connectors.h"
+#include "scenarios/database/plan/database_trial.h"
 #include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/kafka/world/open_transactions.h"
 #include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/platform/plan/pipeline.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
 #include "scenarios/platform/world/dead_ends.h"
@@ -37,12 +39,14 @@ bool may_create_declared_topic(const KafkaPlan& plan) {
 
 }  // namespace
 
-KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
+KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
+                       const std::shared_ptr<const Pipeline>& pipeline)
     : plan_(plan),
       cluster_(simulation, plan),
       databases_(simulation, plan),
       connect_(simulation, plan, cluster_),
-      ledger_(ledger::Ledger::open(simulation, plan)),
+      ledger_(ledger::Ledger::open(simulation, plan,
+                                   pipeline ? pipeline : read_pipeline(plan, DatabaseTrial()))),
       application_troubles_(
           listening(simulation, std::make_shared<ledger::ApplicationTroubles>())) {
   add(databases_);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "harness/scenario/composite_world.h"
+#include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/world/connect_world.h"
 #include "scenarios/database/world/database_world.h"
@@ -24,7 +25,9 @@ class Ledger;
 
 class KafkaWorld : public CompositeWorld, public HasReaders {
  public:
-  KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan);
+  /// Without a pipeline it reads one from the plan.
+  KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
+             const std::shared_ptr<const Pipeline>& pipeline = nullptr);
 
   bool is_ready() const override;
   std::string preparing() const override { return operator_->task; }

@@ -26,7 +26,7 @@ bool waits_behind(const std::string& partition, const Pending& waiting) {
 class PlatformWorld : public CompositeWorld {
  public:
   PlatformWorld(sim::Simulation& simulation, const SharedSetup& setup)
-      : kafka_(std::make_unique<KafkaWorld>(simulation, setup.plan)),
+      : kafka_(std::make_unique<KafkaWorld>(simulation, setup.plan, setup.pipeline)),
         for_programs_(simulation, *kafka_),
         for_applications_(simulation, *kafka_) {
     add(*kafka_);
@@ -100,7 +100,7 @@ class PlatformWorld : public CompositeWorld {
 
 std::unique_ptr<World> platform_world(sim::Simulation& simulation, const SharedSetup& setup) {
   if (setup.parts.back()->stage() == Part::Stage::servers)
-    return std::make_unique<KafkaWorld>(simulation, setup.plan);
+    return std::make_unique<KafkaWorld>(simulation, setup.plan, setup.pipeline);
   return std::make_unique<PlatformWorld>(simulation, setup);
 }
 

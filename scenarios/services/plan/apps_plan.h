@@ -5,8 +5,10 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "models/services/service.h"
@@ -53,6 +55,7 @@ struct AppsPlan {
   std::vector<DeviceWorkload> devices{};
   std::vector<AuditSource> audits{};
   std::string bootstrap_servers{};
+  std::set<std::pair<std::string, std::string>> sent_topics{};  // by service, as its scripts say
 
   /// Null where there is none of that name.
   const services::Service* service(std::string_view name) const;

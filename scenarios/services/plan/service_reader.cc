@@ -134,6 +134,7 @@ class ServiceReader {
     using Kind = services::ScriptStep::Kind;
     plan_.has_push = plan_.has_push || step.kind == Kind::push;
     const bool sends = step.kind == Kind::send || step.kind == Kind::outbox;
+    if (sends) plan_.sent_topics.emplace(service.name, step.subject);
     if (sends && kafka_.cluster.brokers == 0) return "this step needs a [cluster]";
     if (step.kind > Kind::rollback && step.kind != Kind::outbox) return {};
     if (!service.database) return "this step needs the service's `database`";

@@ -39,7 +39,8 @@ struct RecordsWorkload {
   std::vector<std::string> topics{};
   std::int64_t keys = 3;
   std::vector<std::string> values{};
-  Duration late{};  // at most
+  Duration late{};      // at most
+  std::string table{};  // in the scenario: "workload.0"
 };
 
 struct StreamsPlan {

@@ -1,10 +1,10 @@
-// Settings of brokers, topics, producers and consumers. Each is changed at the level that wins.
+#include "scenarios/kafka/remedies.h"
+
 #include <algorithm>
 
 #include "harness/document/value.h"
-#include "scenarios/config/patterns.h"
-#include "scenarios/remedies/remedies.h"
-#include "scenarios/remedies/section.h"
+#include "scenarios/common/section.h"
+#include "scenarios/kafka/excuses.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -35,48 +35,57 @@ struct Client {
 
 class KafkaRemedies {
  public:
-  KafkaRemedies(const Value& document, const Symptom& symptom)
-      : document_(document), symptom_(symptom), cluster_(sections(document, "cluster").front()) {}
+  KafkaRemedies(const Value& document, const Pipeline& pipeline, const Symptom& symptom)
+      : document_(document),
+        pipeline_(pipeline),
+        symptom_(symptom),
+        cluster_(sections(document, "cluster").front()) {}
 
   std::vector<Remedy> all() && {
     const bool is_internal = symptom_.kind == "internal-loss";
-    if (is("^acks="))
+    if (is({excuses::acks_1, causes::acks_0}))
       for (const auto& each : clients("producer")) require_all_acks(next(), each);
-    if (is("^enable.idempotence=false")) enable_idempotence();
-    if (is("^unclean.leader"))
+    if (is({excuses::retry_without_idempotence, excuses::overtaking_retry})) enable_idempotence();
+    if (is({excuses::unclean_election}))
       set_for_topics(next(), "unclean.leader.election.enable", "", "false", "false");
-    if (is("^replication.factor=1|loss of all in-sync")) replicate_data(next(), 3);
+    if (is({excuses::isr_is_gone, causes::single_replica})) replicate_data(next(), 3);
     if (is_internal ||
-        is("^offsets.topic.replication|^auto.offset.reset=earliest|__consumer_offsets") ||
-        (symptom_.kind == "outage" && is("^power loss before fsync")))
+        is({excuses::no_offsets_topic, causes::begins_at_earliest, causes::lost_offsets,
+            causes::single_offsets_replica}) ||
+        (symptom_.kind == "outage" &&
+         is({excuses::unsynced_power_loss, excuses::lost_segment, excuses::reused_epoch})))
       replicate_internal_topics(next(), 3);
-    if (is("^min.insync.replicas=1|^auto.offset.reset=earliest|__consumer_offsets") ||
-        (is_internal && is("^power loss")))
+    if (is({causes::one_in_sync, causes::begins_at_earliest, causes::lost_offsets}) ||
+        (is_internal &&
+         is({excuses::unsynced_power_loss, excuses::lost_segment, excuses::reused_epoch})))
       require_two_replicas();
-    if (is("^power loss before fsync") && !is_internal) survive_power_loss();
-    if (is("^isolation.level=read_uncommitted")) {
+    if (is({excuses::unsynced_power_loss, excuses::lost_segment, excuses::reused_epoch}) &&
+        !is_internal)
+      survive_power_loss();
+    if (is({causes::read_uncommitted})) {
       for (const auto& each : clients("consumer"))
         each.set(next(), "isolation.level", "read_committed");
     }
-    if (is("^transaction.partition.verification"))
+    if (is({excuses::hanging_transaction}))
       set_for_brokers(next(), "transaction.partition.verification.enable", "true");
-    if (is("^transaction protocol v1")) {
+    if (is({excuses::late_transaction_request})) {
       auto& remedy =
           next("Brokers and producers need Kafka 4, and the feature transaction.version=2.");
       if (!cluster_.key("version").starts_with('4')) cluster_.set_key(remedy, "version", "\"4.3\"");
       if (cluster_.key("quorum") == "zookeeper") cluster_.set_key(remedy, "quorum", "\"kraft\"");
       cluster_.set_key(remedy, "transaction_version", "2");
     }
-    if (is("^retention")) keep_longer();
-    if (is("^delete.retention.ms"))
+    if (is({excuses::retention, causes::expired_record})) keep_longer();
+    if (is({causes::expired_tombstone}))
       set_for_topics(next(), "delete.retention.ms", "log.cleaner.delete.retention.ms", "86400000",
                      "86400000");
-    if (is("^min.insync.replicas$")) add_spare_replica();
-    if (is("^max.message.bytes"))
+    if (is({causes::too_few_in_sync})) add_spare_replica();
+    if (is({causes::large_record}))
       set_for_topics(next(), "max.message.bytes", "message.max.bytes", "1048588", "1048588");
-    if (is("^max.poll.interval.ms|^transaction.timeout.ms")) poll_fewer_records();
-    if (is("a client timeout")) rejoin_sooner();
-    if (is("^auto.offset.reset=(latest|none)")) {
+    if (is({excuses::slow_poll, excuses::slow_transaction, excuses::short_poll_interval}))
+      poll_fewer_records();
+    if (is({excuses::long_timeout})) rejoin_sooner();
+    if (is({excuses::begins_at_latest, excuses::no_offset_reset})) {
       for (const auto& each : clients("consumer")) {
         if (!each.value("auto.offset.reset").empty() ||
             each.levels[0].section.path.starts_with("service"))
@@ -84,37 +93,38 @@ class KafkaRemedies {
                    "earliest");
       }
     }
-    if (is("^enable.auto.commit=true|^a commit before processing")) commit_after_processing();
-    if (is("^processing.guarantee=at_least_once") ||
-        (symptom_.stage == "stream" && is("^at-least-once")))
-      process_exactly_once();
+    if (is({causes::early_commit, causes::auto_commit})) commit_after_processing();
+    if (symptom_.stage == "stream" && is({causes::at_least_once_commits})) process_exactly_once();
+    return std::move(remedies_);
+  }
+
+  std::vector<Remedy> exactly_once() && {
+    process_exactly_once();
     return std::move(remedies_);
   }
 
  private:
-  bool is(const char* cause) const { return config::has_match(symptom_.cause, cause); }
+  bool is(std::initializer_list<CauseEntry> entries) const { return has_cause(symptom_, entries); }
   Remedy& next(const char* note = "") { return remedies_.emplace_back(Remedy{{}, note}); }
 
   std::vector<Client> clients(const std::string& role) const {
     const bool produces = role == "producer";
     std::vector<Client> found;
-    for (const auto& load : sections(document_, "workload")) {
-      const auto type = load.key("type");
-      if (produces ? (type == "produce" || type == "records") &&
-                         concerns(symptom_, "topic", load.key("topic"))
-                   : type == "consume" && concerns(symptom_, "group", load.key("group")))
-        found.push_back({{{load}}});
-    }
-    for (const auto& service : sections(document_, produces ? "service" : "service.listener"))
-      found.push_back({{{service}}});
-    for (const auto& streams : sections(document_, "streams"))
-      found.push_back({{{streams}, {streams, role + "."}}});
-    for (const auto& connector : sections(document_, "connector")) {
-      if (produces == (connector.has("topics") || connector.has("topics.regex"))) continue;
-      auto& levels = found.emplace_back().levels;
-      for (const auto& worker : sections(document_, "connect"))
-        levels.push_back({worker, role + "."});
-      levels.push_back({connector, role + ".override."});
+    const auto is_concerned = [this](const LinkEnd& end) {
+      return concerns(symptom_, "topic", end.store.name);
+    };
+    for (const auto& link : pipeline_.links) {
+      // Connectors and applications also use topics and groups that no file names.
+      const bool is_workload =
+          link.kind == Link::Kind::producer || link.kind == Link::Kind::consumer;
+      for (const auto& client : produces ? link.producers : link.consumers) {
+        if (is_workload && !(produces ? std::ranges::any_of(link.writes, is_concerned)
+                                      : concerns(symptom_, "group", client.group)))
+          continue;
+        auto& levels = found.emplace_back().levels;
+        for (const auto& level : client.levels)
+          levels.push_back({section_at(document_, level), level.name});
+      }
     }
     return found;
   }
@@ -253,8 +263,10 @@ class KafkaRemedies {
   }
 
   bool uses_transactions() const {
-    return config::has_match(canonical_text(document_),
-                             R"(transactional\.id|exactly_once|exactly\.once)");
+    const auto text = canonical_text(document_);
+    return std::ranges::any_of(
+        std::array{"transactional.id", "exactly_once", "exactly.once"},
+        [&text](const char* name) { return text.find(name) != std::string::npos; });
   }
 
   // With as many replicas as min.insync.replicas, writes stop while any one of them is down.
@@ -293,7 +305,7 @@ class KafkaRemedies {
       }
     }
     note_replication(remedy, known);
-    if (is("^offsets.topic.replication")) add_brokers(remedy);
+    if (is({excuses::no_offsets_topic, causes::single_offsets_replica})) add_brokers(remedy);
   }
 
   // A topic with one replica would refuse every write.
@@ -334,6 +346,7 @@ class KafkaRemedies {
   }
 
   const Value& document_;
+  const Pipeline& pipeline_;
   const Symptom& symptom_;
   Section cluster_;
   std::vector<Remedy> remedies_;
@@ -341,9 +354,15 @@ class KafkaRemedies {
 
 }  // namespace
 
-std::vector<Remedy> of_kafka(const Value& document, const Symptom& symptom) {
+std::vector<Remedy> of_kafka(const Value& document, const Pipeline& pipeline,
+                             const Symptom& symptom) {
   if (document.find("cluster") == nullptr) return {};
-  return KafkaRemedies(document, symptom).all();
+  return KafkaRemedies(document, pipeline, symptom).all();
+}
+
+std::vector<Remedy> exactly_once_streams(const Value& document, const Pipeline& pipeline,
+                                         const Symptom& symptom) {
+  return KafkaRemedies(document, pipeline, symptom).exactly_once();
 }
 
 }  // namespace logquake::scenario::remedies

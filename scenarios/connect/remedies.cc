@@ -1,11 +1,13 @@
-// Settings of Connect's workers and connectors.
+#include "scenarios/connect/remedies.h"
+
+#include <algorithm>
 #include <set>
 
-#include "scenarios/config/patterns.h"
+#include "scenarios/common/section.h"
+#include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/database/plan/database_trial.h"
-#include "scenarios/remedies/remedies.h"
-#include "scenarios/remedies/section.h"
+#include "scenarios/kafka/excuses.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -28,31 +30,32 @@ class ConnectRemedies {
       } else {
         fix_sink(each);
       }
-      const auto url = each.settings.value("connection.url");
-      if (config::has_match(symptom_.cause + symptom_.why, "no socketTimeout") && !url.empty() &&
-          !config::has_match(url, "socketTimeout"))
-        each.set(next(), "connection.url",
-                 url + (config::has_match(url, "[?]") ? "&" : "?") + "socketTimeout=30000");
+      bound_socket_waits(each);
     }
     for (const auto& worker : sections(document_, "connect")) {
-      if (is("^replace.null.with.default")) {
+      if (is({excuses::default_for_null})) {
         auto& remedy = next();
         for (const auto& each : connectors_)
           (each.has("value.converter") ? each : worker)
               .set(remedy, "value.converter.replace.null.with.default", "false");
       }
-      if (is("before the snapshot's offset|a second snapshot"))
+      if (is({excuses::between_snapshots, causes::repeated_snapshot}))
         shorten(worker, "offset.flush.interval.ms", 1000,
                 "This narrows the window, but does not close it.");
-      if (is("a client timeout") && worker.key("workers", "1") != "1")
+      if (is({excuses::long_timeout}) && worker.key("workers", "1") != "1")
         shorten(worker, "scheduled.rebalance.max.delay.ms", 10000,
                 "Tasks then also move during a worker's restart.");
+    }
+    for (const auto& server : sections(document_, "database")) {
+      if (is({excuses::lost_position}) &&
+          server.number("binlog_expire_logs_seconds", 604800) < 604800)
+        server.set(next(), "binlog_expire_logs_seconds", "604800");
     }
     return std::move(remedies_);
   }
 
  private:
-  bool is(const char* cause) const { return config::has_match(symptom_.cause, cause); }
+  bool is(std::initializer_list<CauseEntry> entries) const { return has_cause(symptom_, entries); }
   Remedy& next(const char* note = "") { return remedies_.emplace_back(Remedy{{}, note}); }
 
   void shorten(const Section& section, const std::string& name, std::int64_t wanted,
@@ -60,6 +63,18 @@ class ConnectRemedies {
     if (section.number(name, wanted + 1) <= wanted) return;
     section.set(next(note), name, std::to_string(wanted));
     remedies_.back().is_last_resort = true;
+  }
+
+  // Data that never arrives has no more exact cause, so there this is only a guess.
+  void bound_socket_waits(const Section& connector) {
+    const bool is_named = is({excuses::no_socket_timeout});
+    const auto url = connector.settings.value("connection.url");
+    if (url.empty() || url.find("socketTimeout") != std::string::npos ||
+        !(is_named || is({causes::run_ended}) || symptom_.kind == "violation"))
+      return;
+    connector.set(next(), "connection.url",
+                  url + (url.find('?') != std::string::npos ? "&" : "?") + "socketTimeout=30000");
+    remedies_.back().is_last_resort = !is_named;
   }
 
   using ColumnOf = std::string (DatabaseTrial::*)(const std::string&, const std::string&) const;
@@ -85,46 +100,49 @@ class ConnectRemedies {
   }
 
   void fix_source(const Section& source) {
-    if (is("^mode=incrementing") && source.value("mode") == "incrementing") {
+    if (is({excuses::unseen_update, excuses::late_id}) && source.value("mode") == "incrementing") {
       const auto column = common_column(source, &DatabaseTrial::update_time_column);
       if (column.empty()) return;
       auto& remedy = next("Index that column. Polling still cannot see deletes.");
       source.set(remedy, "mode", "timestamp+incrementing");
       source.set(remedy, "timestamp.column.name", column);
     }
-    if (is("^mode=timestamp|^timestamp.delay") && source.value("mode").starts_with("timestamp") &&
+    if (is({excuses::late_timestamp, causes::timestamp_mode}) &&
+        source.value("mode").starts_with("timestamp") &&
         source.number("timestamp.delay.interval.ms", 0) < 10000)
       source.set(next("The delay must be longer than your longest transaction."),
                  "timestamp.delay.interval.ms", "10000");
     const auto history = source.settings.value("schema.history.internal.kafka.topic");
-    if (!history.empty() &&
-        (is("a schema history") || (is("^acks=1") && concerns(symptom_, "topic", history))))
+    if (!history.empty() && (is({excuses::lost_schema_history}) ||
+                             (is({excuses::acks_1}) && concerns(symptom_, "topic", history))))
       source.set(next(), "schema.history.internal.producer.acks", "all");
   }
 
   void fix_sink(const Section& sink) {
-    const std::string key = connector_of(sink).is_cdc_sink() ? "primary.key" : "pk";
-    const bool repeats =
-        symptom_.kind == "duplicates" &&
-        (symptom_.stage == "copy" || symptom_.stage == "sink" || is("without a key|^insert.mode"));
-    const bool has_wrong_key = is(R"(^(pk|primary\.key)\.fields=)");
-    if (repeats || has_wrong_key || is("^insert.mode=update")) {
+    const std::string key = connector_of(sink).description().key_prefix;
+    const bool repeats = symptom_.kind == "duplicates" &&
+                         (symptom_.stage == "copy" || symptom_.stage == "sink" ||
+                          is({excuses::at_least_once, excuses::update_only, excuses::row_per_update,
+                              excuses::unordered_versions}));
+    const bool has_wrong_key = is({causes::sink_key});
+    if (repeats || has_wrong_key || is({excuses::update_only})) {
       auto& remedy = next("A target table that already exists needs that primary key too.");
       sink.set(remedy, "insert.mode", "upsert");
-      if (has_wrong_key || !sink.value(key + ".mode").starts_with("record_")) {
+      if (has_wrong_key || !sink.value(key + "mode").starts_with("record_")) {
         const auto column = common_column(sink, &DatabaseTrial::key_column);
-        sink.set(remedy, key + ".mode", column.empty() ? "record_key" : "record_value");
-        if (!column.empty()) sink.set(remedy, key + ".fields", column);
+        sink.set(remedy, key + "mode", column.empty() ? "record_key" : "record_value");
+        if (!column.empty()) sink.set(remedy, key + "fields", column);
       }
     }
-    if (is("delete.enabled=false|the handling of deletes|ExtractNewRecordState|tombstones")) {
+    if (is({excuses::dropped_delete, causes::no_deletes, causes::no_tombstone}) ||
+        (symptom_.kind == "divergence" && is({excuses::source_filter, excuses::sink_filter}))) {
       auto& remedy = next();
       sink.set(remedy, "delete.enabled", "true");
-      sink.set(remedy, key + ".mode", "record_key");
+      sink.set(remedy, key + "mode", "record_key");
       for (const auto& each : connectors_) keep_tombstones(remedy, each);
     }
-    if (is("^errors.tolerance=all") && sink.value("errors.tolerance") == "all" &&
-        !sink.has("errors.deadletterqueue.topic.name"))
+    if (is({excuses::tolerated_error, excuses::tolerated_send}) &&
+        sink.value("errors.tolerance") == "all" && !sink.has("errors.deadletterqueue.topic.name"))
       sink.set(next("The records are kept there, but still do not reach the table."),
                "errors.deadletterqueue.topic.name", "dead-letters");
   }
@@ -147,7 +165,8 @@ class ConnectRemedies {
 
 }  // namespace
 
-std::vector<Remedy> of_connect(const Value& document, const Symptom& symptom) {
+std::vector<Remedy> of_connect(const Value& document, const Pipeline& /*pipeline*/,
+                               const Symptom& symptom) {
   return ConnectRemedies(document, symptom).all();
 }
 

@@ -1,14 +1,16 @@
-#include "scenarios/remedies/section.h"
+#include "scenarios/common/section.h"
 
 #include <algorithm>
 
+#include "models/connect/plugins/connector_text.h"
+#include "models/connect/plugins/connector_validation.h"
 #include "models/database/server/option_lines.h"
 #include "scenarios/common/container_environment.h"
-#include "scenarios/connect/plan/placed_connector.h"
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario::remedies {
 namespace {
@@ -16,9 +18,13 @@ namespace {
 config::Settings settings_in(const PlacedText& text, const Section& section) {
   config::Settings settings;
   if (section.text_key == "json") {
-    const auto connector = read_connector(text, section.key("name", section.path), section.path);
-    for (const auto& [name, value] : connector.config)
-      settings.set({name, value, config::location_in(text, connector.offset_of(name))});
+    auto read = connect::read_connector_text(text.text, section.key("name", section.path));
+    for (const auto& [name, value] : connect::config_as_read(read.request.config)) {
+      const auto at = read.places.find(name);
+      const auto offset =
+          at == read.places.end() ? 0 : text.offset_of(at->second.line, at->second.column);
+      settings.set({name, value, config::location_in(text, offset)});
+    }
   } else if (section.text_key == "my_cnf") {
     for (const auto& option : database::read_option_lines(text.text).options)
       settings.set({option.name, option.value,
@@ -42,20 +48,24 @@ std::string owner_of(const Section& section, std::string_view name) {
   return section.key("name").empty() ? section.path : format("{} {}", name, section.key("name"));
 }
 
+Section section_of(const Value& table, const std::string& path, std::string_view name,
+                   const std::string& text_key) {
+  Section section{&table, path, text_key, ""};
+  if (const auto* text = table.find(text_key))
+    section.settings = settings_in(placed(*text), section);
+  section.owner = owner_of(section, name);
+  return section;
+}
+
 void collect_sections(const Value& value, const std::string& path, std::string_view name,
                       std::vector<Section>& all) {
   for (std::size_t at = 0; at < value.elements().size(); ++at)
     collect_sections(value.elements()[at], format("{}.{}", path, at), name, all);
   if (!value.is(Value::Kind::table)) return;
-  Section section{&value, path,
-                  name == "connector"                       ? "json"
-                  : name == "database" || name == "replica" ? "my_cnf"
-                                                            : "properties",
-                  ""};
-  if (const auto* text = value.find(section.text_key))
-    section.settings = settings_in(placed(*text), section);
-  section.owner = owner_of(section, name);
-  all.push_back(std::move(section));
+  all.push_back(section_of(value, path, name,
+                           name == "connector"                       ? "json"
+                           : name == "database" || name == "replica" ? "my_cnf"
+                                                                     : "properties"));
 }
 
 void add_change(Remedy& remedy, SettingChange change) {
@@ -107,6 +117,36 @@ std::vector<Section> sections(const Value& document, std::string_view name) {
     collect_sections(*found, std::string(name), name, all);
   }
   return all;
+}
+
+Section section_at(const Value& document, const SettingPlace& place) {
+  const auto* table = &document;
+  std::string_view name;
+  for (std::string_view rest = place.table; table != nullptr && !rest.empty();) {
+    const auto step = rest.substr(0, rest.find('.'));
+    rest.remove_prefix(std::min(step.size() + 1, rest.size()));
+    if (const auto index = parse_number<std::size_t>(step)) {
+      table = *index < table->elements().size() ? &table->elements()[*index] : nullptr;
+    } else {
+      table = table->find(name = step);
+    }
+  }
+  return table == nullptr ? Section{} : section_of(*table, place.table, name, place.text_key);
+}
+
+bool has_cause(const Symptom& symptom, std::initializer_list<CauseEntry> entries) {
+  return std::ranges::any_of(entries, [&symptom](const CauseEntry& each) {
+    if (!symptom.entry.empty()) return symptom.entry == each.name;
+    // Programs written for earlier releases give only the text, perhaps with the setting's value.
+    return symptom.cause == each.text || symptom.cause.starts_with(std::string(each.text) + "=");
+  });
+}
+
+void set_keys(std::vector<Remedy>& all, const Value& document, std::string_view name,
+              std::string_view only_with, const std::string& key, const std::string& toml) {
+  for (const auto& section : sections(document, name)) {
+    if (!section.key(only_with).empty()) section.set_key(all.emplace_back(), key, toml);
+  }
 }
 
 std::vector<std::string> scoped_names(const Symptom& symptom, const std::string& kind) {

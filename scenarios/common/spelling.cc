@@ -3,8 +3,8 @@
 
 #include "harness/document/setting_edit.h"
 #include "harness/document/text_files.h"
+#include "scenarios/common/section.h"
 #include "scenarios/config/patterns.h"
-#include "scenarios/remedies/section.h"
 #include "sim/base/ascii.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"

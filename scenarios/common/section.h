@@ -2,12 +2,14 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "harness/document/value.h"
 #include "harness/scenario/remedy.h"
+#include "scenarios/common/pipeline.h"
 #include "scenarios/config/settings.h"
 
 namespace logquake::scenario::remedies {
@@ -33,6 +35,21 @@ struct Section {
 
 /// "cluster", "topic" or "service.listener". They refer to the document.
 std::vector<Section> sections(const Value& document, std::string_view name);
+
+/// Its `table` is null if the document has no such table.
+Section section_at(const Value& document, const SettingPlace& place);
+
+/// Whether the symptom's cause is one of these entries of the catalogue.
+bool has_cause(const Symptom& symptom, std::initializer_list<CauseEntry> entries);
+
+/// A remedy for each of the tables `name` that has the key `only_with`: it sets `key` there.
+void set_keys(std::vector<Remedy>& all, const Value& document, std::string_view name,
+              std::string_view only_with, const std::string& key, const std::string& toml);
+
+/// The advice where no setting helps against repeated work.
+inline constexpr const char* make_idempotent =
+    "At-least-once delivery repeats work after a failure. Make the processing idempotent, for "
+    "example with an upsert on a primary key.";
 
 /// The names in the symptom's scopes of one kind: "topic".
 std::vector<std::string> scoped_names(const Symptom& symptom, const std::string& kind);

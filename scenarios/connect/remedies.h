@@ -1,0 +1,14 @@
+// Settings of Connect's workers and connectors.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/common/section.h"
+
+namespace logquake::scenario::remedies {
+
+/// See System::remedies.
+std::vector<Remedy> of_connect(const Value& document, const Pipeline& pipeline,
+                               const Symptom& symptom);
+
+}  // namespace logquake::scenario::remedies

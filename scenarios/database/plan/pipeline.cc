@@ -1,0 +1,66 @@
+#include "scenarios/database/plan/pipeline.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "models/database/server/server.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario {
+namespace {
+
+bool has_identifier(const std::string& sql, std::string_view name) {
+  const auto is_letter = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '_' || c >= 0x80;
+  };
+  for (auto at = sql.find(name); at != std::string::npos; at = sql.find(name, at + 1)) {
+    if (at > 0 && !is_letter(static_cast<unsigned char>(sql[at - 1])) &&
+        !is_letter(static_cast<unsigned char>(sql[at + name.size()])))
+      return true;
+  }
+  return false;
+}
+
+/// It leads to the tables of the pipeline that its statements name, or else to the database.
+Link sql_link(const SqlWorkload& workload, const Pipeline& pipeline) {
+  const auto& database = workload.connection.database;
+  Link link{Link::Kind::producer, "clients of " + database};
+  for (const auto& [id, store] : pipeline.stores) {
+    if (id.kind != StoreId::Kind::table || !id.name.starts_with(database + ".")) continue;
+    const auto table = id.name.substr(database.size() + 1);
+    if (std::ranges::any_of(workload.statements,
+                            [&table](const auto& sql) { return has_identifier(sql, table); }))
+      link.writes.push_back({id});
+  }
+  if (link.writes.empty()) link.writes.push_back({{StoreId::Kind::database, database}});
+  return link;
+}
+
+}  // namespace
+
+void describe_databases(const KafkaPlan& plan, Pipeline& pipeline) {
+  for (const auto& workload : plan.sql) pipeline.add(sql_link(workload, pipeline));
+  for (const auto& server : plan.cluster.databases) {
+    if (!server.primary.empty()) continue;
+    const auto options = server_settings_of({.my_cnf = server.my_cnf});
+    Store described{"server " + server.node};
+    const auto add = [&](const char* name, std::int64_t value) {
+      auto& setting = described.settings.emplace_back(
+          EffectiveSetting{name, std::to_string(value), {}, "MariaDB 10.11"});
+      if (plan.option_tables.contains(server.node))
+        setting.places = {{plan.option_tables.at(server.node), "my_cnf", name}};
+    };
+    add("innodb_flush_log_at_trx_commit", static_cast<std::int64_t>(options.flush_log));
+    if (options.binlog) add("sync_binlog", options.binlog->groups_between_syncs);
+    for (auto& [id, store] : pipeline.stores) {
+      const bool is_of_database =
+          id.kind == StoreId::Kind::table || id.kind == StoreId::Kind::database;
+      if (is_of_database &&
+          std::ranges::count(server.databases, id.name.substr(0, id.name.find('.')),
+                             &ClusterDatabase::name) > 0)
+        store = described;
+    }
+  }
+}
+
+}  // namespace logquake::scenario
