@@ -9,7 +9,8 @@ if(LOGQUAKE_BUILD_TESTS)
     proofs.cc
     quotes.cc
     shape.cc
-    source_file.cc)
+    source_file.cc
+    subscriptions.cc)
   target_link_libraries(logquake_source_rules PUBLIC logquake::base PRIVATE logquake::warnings)
   target_include_directories(logquake_source_rules PUBLIC ${PROJECT_SOURCE_DIR})
 endif()

@@ -321,5 +321,19 @@ TEST(Citations, PassOverWhatOnlyLooksAlike) {
           .empty());
 }
 
+TEST(Subscriptions, ComeFirstAndCoverWhatHelpersRead) {
+  const auto problems = [](const std::string& start) {
+    return check_subscriptions(
+        one("scenarios/a.cc",
+            "class A : public SelectiveChecker { void on_fact(const TraceEvent& event) {" + start +
+                "event.as<k::B>(); note(event); }\n void note(const TraceEvent& event) { "
+                "event.as<k::C>(); } };"));
+  };
+  EXPECT_TRUE(problems("event.subscribe_to<k::B, k::C>();").empty());
+  EXPECT_TRUE(finds(problems("event.subscribe_to<k::B>();"), "scenarios/a.cc", 2));
+  EXPECT_EQ(problems("").size(), 2U);
+  EXPECT_EQ(problems("if (!on_) return; event.subscribe_to<k::B, k::C>();").size(), 2U);
+}
+
 }  // namespace
 }  // namespace logquake::source_rules

@@ -31,6 +31,7 @@ TEST_F(ProjectSources, DefineEveryTypeOnce) { expect_none(check_definitions(file
 TEST_F(ProjectSources, ProveEveryDefect) { expect_none(check_defects_are_proved(files)); }
 TEST_F(ProjectSources, PlantDefectsInOneWay) { expect_none(check_defects_are_planted(files)); }
 TEST_F(ProjectSources, CallWhatTheyDeclare) { expect_none(check_callers(files)); }
+TEST_F(ProjectSources, DeclareTheEventsThatTheyRead) { expect_none(check_subscriptions(files)); }
 
 TEST_F(ProjectSources, ListWhatTheUmbrellaHeadersInclude) {
   std::set<std::string> listed;

@@ -141,6 +141,7 @@ class OneRun {
   }
 
   void note_fault(const sim::TraceEvent& event) {
+    event.subscribe_to<sim::FaultStruck, sim::FaultMissed, sim::FaultHealed>();
     if (const auto* struck = event.as<sim::FaultStruck>())
       fault_log_.add(*struck, event, simulation_);
     if (const auto* missed = event.as<sim::FaultMissed>()) {

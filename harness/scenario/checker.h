@@ -113,7 +113,7 @@ class Checker {
   virtual void at_end(const Ending& ending, Findings& findings) = 0;
 };
 
-/// A checker that is given only the kinds of events that it reads. The runner learns them: a kind for which no `event.as<T>()` matches the first time is not delivered again. So which types on_fact() tests must not depend on its state, and it must do nothing with other events but feed shared views.
+/// A checker that is given only the kinds of events that it reads. Its on_fact() declares them first, `event.subscribe_to<A, B>();`, and then feeds its views. An undeclared kind is delivered again only if an `event.as<T>()` matched it the first time.
 class SelectiveChecker : public Checker {};
 
 /// Makes one checker per run.

@@ -14,6 +14,7 @@ bool DiskDamage::is_lie(const sim::FaultStruck& fault) {
 }
 
 void DiskDamage::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<sim::NodeLostDisk, database::Recovered, sim::FaultStruck>();
   if (const auto* lost = event.as<sim::NodeLostDisk>()) {
     lost_.insert(lost->node);
   } else if (event.as<database::Recovered>() != nullptr) {

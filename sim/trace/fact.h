@@ -2,6 +2,7 @@
 // triggers, reports and fingerprints read.
 #pragma once
 
+#include <array>
 #include <concepts>
 #include <cstdint>
 #include <string>
@@ -151,6 +152,17 @@ class TraceEvent {
   const Node* machine = nullptr;
   /// Set when as() matches or a shared view takes the event in: shows which kinds a listener reads.
   mutable bool was_read = false;
+  /// Set while this event decides which listeners get the later ones of its kind.
+  mutable bool is_first_of_kind = false;
+
+  /// The first statement of a selective listener: it gets these kinds, whatever it does next. Without this, an `if (!started_) return;` would end their delivery.
+  template <FactLike... Facts>
+  [[gnu::always_inline]] void subscribe_to() const {
+    static constexpr std::array kinds{fact_type<Facts>.kind_hash...};
+    if (is_first_of_kind) [[unlikely]] {
+      for (const auto each : kinds) was_read |= each == type->kind_hash;
+    }
+  }
 
   /// The fact as its own type, or null where it is another.
   template <FactLike Fact>

@@ -9,8 +9,7 @@
 
 namespace logquake::sim {
 
-/// The rule of Trace::subscribe_selective() applies to the function: which types it tests must not
-/// depend on any state. Use one filter for each function.
+/// The function is a selective listener, as in Trace::subscribe_selective(). Use one filter for each function.
 class KindFilter {
  public:
   template <class Read>
@@ -23,14 +22,18 @@ class KindFilter {
   // Not inlined, so that a skipped event does not pay for the stack frame of `read`.
   template <class Read>
   [[gnu::noinline]] void call(const TraceEvent& event, Read read) {
-    const bool was_read = std::exchange(event.was_read, false);
+    const auto kind = event.type->kind_hash;
+    const auto slot = kind % ignored_.size();
+    const bool was_read = std::exchange(event.was_read, read_[slot] == kind);
+    const bool was_first = std::exchange(event.is_first_of_kind, !event.was_read);
     read();
-    if (event.was_read) return;
-    ignored_[event.type->kind_hash % ignored_.size()] = event.type->kind_hash;
-    event.was_read = was_read;
+    (event.was_read ? read_ : ignored_)[slot] = kind;
+    event.was_read |= was_read;
+    event.is_first_of_kind = was_first;
   }
 
   std::array<std::uint64_t, 128> ignored_{};
+  std::array<std::uint64_t, 128> read_{};
 };
 
 }  // namespace logquake::sim

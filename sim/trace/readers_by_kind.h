@@ -3,6 +3,7 @@
 
 #include <array>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "sim/base/index.h"
@@ -41,12 +42,14 @@ class ReadersByKind {
       for (Reader* reader : recent.readers) deliver_to(*reader);
       return;
     }
+    const bool was_first = std::exchange(event.is_first_of_kind, true);
     auto& readers = by_kind_[kind];
     for (auto& reader : all) {
       event.was_read = false;
       deliver_to(reader);
       if (event.was_read || !is_selective(reader)) readers.push_back(&reader);
     }
+    event.is_first_of_kind = was_first;
   }
 
  private:

@@ -36,7 +36,7 @@ class Trace {
   /// Calls `listener` for every fact stated from now on, in the order of subscription. Listeners
   /// look; they never block, draw or state facts of their own.
   void subscribe(Listener listener) { add({std::move(listener), false}); }
-  /// As subscribe(), but a kind for which no `event.as<T>()` matches the first time is not delivered again. So which types the listener tests must not depend on its state.
+  /// As subscribe(), but only for the kinds that the listener names in TraceEvent::subscribe_to(), and those for which an `event.as<T>()` matches the first time.
   void subscribe_selective(Listener listener) { add({std::move(listener), true}); }
 
   /// Counts and digests a kernel event (a wake-up, a delivery).

@@ -89,6 +89,8 @@ class UncommittedReads {
 class SourceOffsetsAreCovered : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<connect::TaskStarted, connect::RecordRead, connect::RecordProduced,
+                       connect::SourceRecordSkipped, connect::SourceOffsetsCommitted>();
     if (const auto* started = event.as<connect::TaskStarted>()) {
       // A new life of the task reads again from the stored offset.
       erase_if(reads_[event.node],
@@ -151,6 +153,9 @@ class SourceOffsetsAreCovered : public SelectiveChecker {
 class SinkOffsetsAreCovered : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<connect::SinkPartitionsAssigned, database::ServerStarted, connect::SinkPut,
+                       connect::SinkRowsWritten, connect::SinkPutCompleted,
+                       kafka::client::PositionSet, kafka::OffsetCommitted>();
     if (const auto* assigned = event.as<connect::SinkPartitionsAssigned>()) {
       completed_.try_emplace("connect-" + assigned->connector);  // nothing is covered before a put
     } else if (const auto* started = event.as<database::ServerStarted>()) {

@@ -19,6 +19,9 @@ namespace {
 class FailuresAreExplained : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<sim::FaultStruck, sim::Buggified, connect::TaskFailed,
+                       connect::ConnectorFailed, connect::TaskStarted, connect::ConnectorStarted,
+                       connect::ConnectorRemoved, connect::TasksCommitted>();
     if (event.as<sim::FaultStruck>() != nullptr || event.as<sim::Buggified>() != nullptr) {
       has_struck_ = true;
     } else if (const auto* task = event.as<connect::TaskFailed>()) {

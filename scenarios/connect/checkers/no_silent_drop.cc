@@ -22,6 +22,10 @@ class NoSilentDrop : public SelectiveChecker {
   explicit NoSilentDrop(std::set<std::string> tolerant) : tolerant_(std::move(tolerant)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<connect::ConnectorConfigured, connect::SourceRecordSkipped,
+                       connect::SinkRecordSkipped, connect::DeadLetterAnswered, connect::SinkPut,
+                       connect::SinkOffsetsCommitted, connect::TaskCancelled, sim::FaultStruck,
+                       sim::Buggified>();
     // Of those that come through a door the scenario knows nothing.
     if (const auto* configured = event.as<connect::ConnectorConfigured>();
         configured != nullptr && configured->tolerates_errors)

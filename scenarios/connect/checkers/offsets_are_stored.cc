@@ -17,6 +17,8 @@ class SourceOffsetsAreStored : public SelectiveChecker {
   explicit SourceOffsetsAreStored(Duration within) : within_(within) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<connect::RecordProduced, connect::SourceOffsetsCommitted,
+                       connect::TaskStarted, connect::TaskStopped, connect::TaskFailed>();
     if (const auto* produced = event.as<connect::RecordProduced>()) {
       if (produced->source_offset == "null") return;  // mode bulk keeps no position
       waiting_[{produced->connector, produced->source_partition}].push_back(

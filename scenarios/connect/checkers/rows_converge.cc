@@ -36,6 +36,7 @@ class RowsConverge : public Checker {
   }
 
   void read_fact(const sim::TraceEvent& event, Findings& findings) {
+    event.subscribe_to<database::RowInserted, database::RowUpdated>();
     obstacles_.on_fact(event);
     vanished_clients_.on_fact(event);
     rereads_.on_fact(event);

@@ -18,6 +18,7 @@ class SinksWriteRows : public SelectiveChecker {
   explicit SinksWriteRows(std::vector<SinkTable> tables) : tables_(std::move(tables)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<connect::SinkPutCompleted>();
     if (const auto* put = event.as<connect::SinkPutCompleted>())
       records_[{put->connector, topic_of(put->partition)}] += put->records;
   }

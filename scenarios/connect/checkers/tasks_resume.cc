@@ -38,6 +38,13 @@ class TasksResumeFromOffsets : public Checker {
     history_.on_fact(event);
     sources_.on_fact(event);
     kinds_.pass(event, [&] {
+      event.subscribe_to<
+          kafka::BatchAppended, kafka::HighWatermarkAdvanced, kafka::BecameLeader,
+          kafka::BecameFollower, kafka::LogStartMoved, kafka::TopicGrown, kafka::DeletionOrdered,
+          kafka::client::RecordDelivered, sim::NodeStarted, connect::WorkerStarted,
+          connect::ConnectorConfigured, kafka::client::ProducerStarted, connect::QueryStarted,
+          connect::SourceOffsetsCommitted, connect::SourceOffsetLoaded, connect::SnapshotTaken,
+          connect::StreamingBegan, connect::CaptureInterrupted, connect::TaskCancelled>();
       if (!on_broker_fact(event) && !on_worker_fact(event, findings)) on_task_fact(event, findings);
     });
   }

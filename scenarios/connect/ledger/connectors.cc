@@ -54,6 +54,7 @@ void Connectors::on_fact(const sim::TraceEvent& event) {
   }
   // Looked up once for each type, because comparing the kind of every fact is slow.
   kinds_.pass(event, [&] {
+    event.subscribe_to<connect::DeadLetterAnswered>();
     const auto* known = handlers_.find(event.type->kind_hash);
     const auto handler =
         known != nullptr ? *known : handlers_[event.type->kind_hash] = handler_of(event);

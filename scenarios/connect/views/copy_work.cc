@@ -11,6 +11,11 @@
 namespace logquake::scenario {
 
 void CopyWork::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<database::RowInserted, database::RowUpdated, connect::ConnectorConfigured,
+                     connect::TaskStarted, connect::QueryStarted, connect::SnapshotTaken,
+                     connect::StreamingBegan, connect::RecordRead, connect::RecordProduced,
+                     connect::SourceRecordSkipped, connect::SinkRecordSkipped,
+                     connect::DeadLetterAnswered, connect::SinkRowsWritten>();
   if (const auto* inserted = event.as<database::RowInserted>()) {
     change(inserted->table, inserted->commit.value());
   } else if (const auto* updated = event.as<database::RowUpdated>()) {

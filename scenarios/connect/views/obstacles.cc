@@ -28,6 +28,18 @@ void Obstacles::Connector::configure(const std::map<std::string, std::string>& c
 }
 
 void Obstacles::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<
+      database::ConnectionOpened, connect::ConnectorConfigured, connect::TasksCommitted,
+      connect::TablesListed, connect::QueryStarted, connect::RecordProduced,
+      connect::SinkPartitionsAssigned, connect::SinkPutCompleted, connect::SinkRowsWritten,
+      connect::SinkRecordSkipped, connect::SourceRecordSkipped, connect::TaskFailed,
+      connect::ConnectorFailed, connect::StatusWritten, connect::SinkPutRetried,
+      connect::DatabaseUnreachable, connect::CaptureInterrupted, connect::StreamingBegan,
+      connect::SendFailed, connect::WorkerFailed, connect::WorkerStarted, kafka::TopicRefused,
+      kafka::TopicCreated, kafka::ProduceRefused, kafka::ProduceAcknowledged,
+      kafka::client::RecordFailed, kafka::GroupStateChanged, kafka::client::PartitionsAssigned,
+      sim::NodeLostPower, sim::NodeStarted, sim::NodeExited, connect::TaskStarted,
+      connect::TaskCancelled>();
   enum Source : std::uint8_t { unseen, of_connect, of_database, of_broker, of_others };
   auto& source = sources_[event.type->kind_hash];
   if (source == unseen) {

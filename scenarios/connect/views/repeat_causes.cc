@@ -18,6 +18,7 @@ bool is_any_fact_of(const sim::TraceEvent& event) {
 }  // namespace
 
 void RepeatCauses::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<connect::TaskStarted>();
   if (exist_) return;
   if (const auto* started = event.as<connect::TaskStarted>()) {
     // Two sources may read one table, and two sinks may write one.

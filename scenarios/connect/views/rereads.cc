@@ -10,6 +10,12 @@
 namespace logquake::scenario {
 
 void Rereads::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<connect::RecordRead, connect::RecordProduced, connect::SourceOffsetsCommitted,
+                     connect::TaskStarted, connect::WorkerStarted, sim::FaultStruck,
+                     kafka::LeaderElected, connect::StatusWritten, sim::NodeLostPower,
+                     sim::NodeLostDisk, kafka::LogLoaded, connect::ConnectorRemoved,
+                     connect::ConnectorConfigured, sim::Buggified, connect::TaskCancelled,
+                     connect::OffsetCommitFailed, kafka::DeletionOrdered>();
   if (const auto* read = event.as<connect::RecordRead>()) {
     if (may_write_late_ && covered_.empty()) return;
     Life& life = lives_[{event.node, read->connector, read->task}];

@@ -24,10 +24,20 @@ sim::SharedView<RowTracker> shared_rows(RowRoute route) {
 void RowTracker::on_fact(const sim::TraceEvent& event) {
   history_.on_fact(event);
   sources_.on_fact(event);
-  connect_kinds_.pass(event, [&] { on_connect_fact(event); });
+  connect_kinds_.pass(event, [&] {
+    event.subscribe_to<connect::RecordRead, connect::RecordProduced, kafka::ProduceAcknowledged,
+                       kafka::client::RecordDelivered, kafka::client::PositionSet,
+                       connect::SourceOffsetLoaded, connect::SinkPutCompleted,
+                       connect::SourceRecordSkipped, connect::SinkRecordSkipped,
+                       connect::QueryStarted, kafka::TopicDeleted, kafka::DeletionOrdered>();
+    on_connect_fact(event);
+  });
   if (!sources_->just_committed().empty()) note_commits();
   if (!route_.query.empty()) follow_query(event);
   row_kinds_.pass(event, [&] {
+    event.subscribe_to<database::RowInserted, database::RowUpdated, database::RowDeleted,
+                       database::TableEmptied, database::TransactionCommitted, database::Recovered,
+                       sim::NodeStarted, sim::NodeLostDisk, database::ServerStarted>();
     if (!is_elsewhere(event, route_.from, route_.from_server) &&
         !is_elsewhere(event, route_.to, route_.to_server))
       on_row_fact(event);

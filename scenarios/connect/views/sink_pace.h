@@ -18,6 +18,7 @@ class SinkPace {
   static constexpr bool is_selective = true;
 
   void on_fact(const sim::TraceEvent& event) {
+    event.subscribe_to<connect::SinkPutCompleted>();
     const auto* put = event.as<connect::SinkPutCompleted>();
     if (put == nullptr) return;
     auto& end = ends_[{put->connector, put->partition}];

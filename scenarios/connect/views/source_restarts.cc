@@ -10,6 +10,10 @@
 namespace logquake::scenario {
 
 void SourceRestarts::on_fact(const sim::TraceEvent& event) {
+  event
+      .subscribe_to<connect::TaskStarted, connect::TaskFailed, connect::CaptureInterrupted,
+                    connect::DatabaseUnreachable, connect::ConnectorRemoved, connect::StatusWritten,
+                    sim::NodeCrashed, sim::NodeLostPower, sim::NodeExited>();
   // Both connectors wait 10 s before they connect again; the rest is for reading and sending.
   constexpr Duration catching_up = 15s;
   const auto forget = [this](const std::string& connector) {

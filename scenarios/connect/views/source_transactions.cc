@@ -27,6 +27,8 @@ void SourceTransactions::on_fact(const sim::TraceEvent& event) {
 
 // These may come before the first transaction.
 void SourceTransactions::on_rare_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<kafka::BecameLeader, kafka::BecameFollower, sim::NodeCrashed,
+                     kafka::client::ReadsCommitted, kafka::client::PartitionsAssigned>();
   if (const auto* leads = event.as<kafka::BecameLeader>()) {
     auto& nodes = leaders_[leads->partition];
     if (nodes.emplace(event.node_name).second && nodes.size() == 2)

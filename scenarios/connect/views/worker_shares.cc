@@ -10,6 +10,10 @@
 namespace logquake::scenario {
 
 void WorkerShares::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<sim::NodeStarted, connect::WorkerStarted, connect::ConnectorConfigured,
+                     connect::TasksCommitted, connect::GroupJoined, connect::CoordinatorLost,
+                     connect::ConnectorRemoved, connect::TaskStarted, connect::TaskStopped,
+                     connect::TaskCancelled, connect::TaskFailed>();
   if (const auto* started = event.as<sim::NodeStarted>()) {
     workers_.erase(started->node);
   } else if (event.as<connect::WorkerStarted>() != nullptr ||

@@ -59,6 +59,10 @@ class RedoCursor {
 class CommitsAreSynced : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<database::TransactionCommitted, database::GroupLogged,
+                       database::GroupRelayed, database::ServerStarted, database::TablesSummed,
+                       database::LogOpened, database::ReplicaSteered, sim::NodeStarted,
+                       sim::NodeLostDisk, sim::FaultStruck>();
     if (const auto* committed = event.as<database::TransactionCommitted>()) {
       if (auto* server = find(event.node_name))
         check_commit(*server, committed->commit, event, findings);

@@ -14,6 +14,7 @@ class IdsAreNew : public SelectiveChecker {
   explicit IdsAreNew(std::string table) : table_(std::move(table)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<database::TableEmptied, database::RowDeleted, database::RowInserted>();
     if (const auto* emptied = event.as<database::TableEmptied>()) {
       if (emptied->table == table_) rows_.clear();  // its counter begins anew
     } else if (const auto* deleted = event.as<database::RowDeleted>()) {

@@ -19,6 +19,7 @@ namespace {
 class PurgesAreAllowed : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<database::ServerStarted, database::GroupLogged, database::LogRequested>();
     if (const auto* started = event.as<database::ServerStarted>()) {
       servers_[event.node] = {std::string(event.node_name), started->engine};
       check(servers_[event.node], findings);

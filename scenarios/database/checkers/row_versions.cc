@@ -29,6 +29,9 @@ bool is_same(const RowImage& known, const RowImage& now) {
 class RowsFollowTheirVersions : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<database::RowInserted, database::RowUpdated, database::RowDeleted,
+                       database::TransactionCommitted, database::TableEmptied,
+                       database::Recovered>();
     if (const auto* inserted = event.as<database::RowInserted>()) {
       auto& server = servers_[event.node];
       if (!server.is_news(inserted->commit)) return;

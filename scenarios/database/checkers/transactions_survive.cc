@@ -17,6 +17,8 @@ namespace {
 class CommittedTransactionsSurvive : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<database::TransactionCommitted, ChangeAnswered, ChangeAnsweredOutside,
+                       database::Recovered>();
     judge(event, findings);
     damage_.on_fact(event);
   }

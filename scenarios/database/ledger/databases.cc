@@ -272,6 +272,7 @@ report::Flow Server::commit_flow() const {
 
 void Databases::on_fact(const sim::TraceEvent& event) {
   kinds_.pass(event, [&] {
+    event.subscribe_to<sim::NodeLostDisk>();
     if (event.kind().starts_with("database.")) {
       event.was_read = true;
       if (const auto server = servers_.find(event.node_name); server != servers_.end())

@@ -6,6 +6,8 @@
 namespace logquake::scenario {
 
 void VanishedClients::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<database::ConnectionOpened, database::LockWaited, database::ConnectionClosed,
+                     database::ServerStarted, sim::NodeLostPower>();
   const auto named = [&](std::uint32_t connection) {
     return Name(std::string(event.node_name), connection);
   };

@@ -21,6 +21,8 @@ namespace {
 class CommitsAreReplicated : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event
+        .subscribe_to<kafka::BatchAppended, kafka::HighWatermarkAdvanced, kafka::OffsetCommitted>();
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
       if (appended->as_leader && appended->partition.starts_with(kafka::offsets_topic))
         read(*appended);

@@ -13,6 +13,7 @@ namespace {
 class CommittedOffsetsExist : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::BatchAppended, kafka::OffsetCommitted>();
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
       auto& end = ends_[appended->partition];
       end = std::max(end, appended->last_offset + 1);

@@ -15,6 +15,7 @@ namespace {
 class ControllerEpochs : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::SessionCreated>();
     if (const auto* created = event.as<zookeeper::SessionCreated>()) {
       if (const auto broker = broker_of_node(created->client)) brokers_[created->session] = *broker;
     }

@@ -20,6 +20,7 @@ namespace {
 class EpochsMatch : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::BatchAppended, kafka::LogStartMoved>();
     history_.on_fact(event);
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
       if (doomed_.ever_had(topic_of(appended->partition))) return;

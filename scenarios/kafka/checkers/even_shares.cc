@@ -22,6 +22,7 @@ class SharesAreEven : public SelectiveChecker {
   explicit SharesAreEven(std::vector<EvenGroup> groups) : groups_(std::move(groups)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::LeaderElected, kafka::GroupAssigned, kafka::TopicDeleted>();
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
       partitions_[topic_of(elected->partition)].insert(elected->partition);
     } else if (const auto ended = TopicIncarnation::ended_at(event)) {

@@ -14,6 +14,7 @@ namespace {
 class FollowersCopyTheirTerm : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::BecameFollower, kafka::BatchAppended>();
     if (const auto* follows = event.as<kafka::BecameFollower>()) {
       terms_[{follows->partition, follows->broker}] = {follows->epoch, event.id};
     } else if (const auto* appended = event.as<kafka::BatchAppended>()) {

@@ -38,6 +38,9 @@ class GroupOffsetsAreKept : public SelectiveChecker {
   explicit GroupOffsetsAreKept(Duration least_age) : least_age_(least_age) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::OffsetCommitAdmitted, kafka::OffsetExpired, kafka::GroupStateChanged,
+                       kafka::GroupAssigned, kafka::ConsumerGroupUpdated, kafka::GroupsLoaded,
+                       sim::FaultStruck>();
     if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
       ++commits_;
       first_commits_.try_emplace(admitted->group, event.at);
@@ -139,6 +142,10 @@ class CommitsSurvive : public SelectiveChecker {
   explicit CommitsSurvive(bool must_judge) : must_judge_(must_judge) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::LeaderElected, kafka::HighWatermarkAdvanced, kafka::OffsetCommitted,
+                       kafka::OffsetExpired, kafka::client::PartitionsAssigned,
+                       kafka::client::PartitionsRevoked, kafka::client::PositionSet,
+                       kafka::OffsetCommitAdmitted, kafka::TopicDeleted, kafka::DeletionOrdered>();
     history_.on_fact(event);
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
       // Who creates the topic may die before it says so.
@@ -290,6 +297,8 @@ class CommitsSurvive : public SelectiveChecker {
 class CommitsFollowProcessing : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::LogCleaned, RecordProcessed, kafka::client::PositionSet,
+                       kafka::OffsetCommitted>();
     transactions_.on_fact(event);
     if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
       compacted_.add(*cleaned);

@@ -24,6 +24,10 @@ namespace client = kafka::client;
 class GroupsGoForward : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<client::RecordDelivered, kafka::HighWatermarkAdvanced, client::PositionSet,
+                       client::OffsetCommitted, kafka::LeaderElected, kafka::LogLoaded,
+                       kafka::LogCleaned, kafka::OffsetCommitted, kafka::GroupAssigned,
+                       kafka::GroupStateChanged, kafka::GroupConverted, kafka::GroupsLoaded>();
     transactions_.on_fact(event);
     if (const auto wrong = handovers_.on_fact(event)) findings.violation("K-INV-60", *wrong);
     if (const auto* delivered = event.as<client::RecordDelivered>()) {

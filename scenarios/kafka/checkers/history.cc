@@ -29,6 +29,11 @@ namespace client = kafka::client;
 class ClientHistory : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<client::RecordSent, client::RecordAcknowledged, client::RecordFailed,
+                       client::RecordDelivered, client::PositionSet, client::PartitionsRevoked,
+                       sim::NodeStarted, PartitionRead, kafka::ProduceAcknowledged,
+                       kafka::RequestFailed, kafka::LogStartMoved, kafka::LogCleaned,
+                       kafka::TopicDeleted>();
     losses_.on_fact(event);
     if (const auto* sent = event.as<client::RecordSent>()) {
       send(*sent);

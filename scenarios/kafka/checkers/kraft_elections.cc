@@ -11,6 +11,8 @@
 namespace logquake::scenario {
 
 void QuorumElections::on_fact(const sim::TraceEvent& event, Findings& findings) {
+  event.subscribe_to<kafka::kraft::EntryCommitted, kafka::kraft::RoleChanged,
+                     kafka::kraft::MajoritySilent, kafka::kraft::VotersChanged>();
   if (const auto* applied = event.as<kafka::kraft::EntryCommitted>()) {
     // Only a successful Fetch moves a follower's high watermark.
     const auto found = voters_.find(applied->id);
@@ -59,6 +61,8 @@ void QuorumElections::judge_silence(const kafka::kraft::MajoritySilent& fact,
 
 void EligibleElections::on_fact(const sim::TraceEvent& event, const DiskDamage& damage,
                                 Findings& findings) {
+  event.subscribe_to<kafka::HighWatermarkAdvanced, kafka::BecameLeader,
+                     kafka::kraft::MetadataChanged, kafka::TopicDeleted>();
   history_.on_fact(event);
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];

@@ -29,6 +29,9 @@ class MetadataIsConsistent : public SelectiveChecker {
         quorum_(config.release.features.pre_vote, config.kraft.fetch_timeout) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::kraft::EntryCommitted, kafka::kraft::RoleChanged,
+                       kafka::ControllerElected, kafka::kraft::VotersChanged, sim::NodeLostDisk,
+                       kafka::kraft::MetadataChanged>();
     damage_.on_fact(event);
     quorum_.on_fact(event, findings);
     if (has_elr_) eligible_.on_fact(event, damage_, findings);

@@ -18,6 +18,7 @@ namespace {
 class OneLeaderPerEpoch : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::BatchAppended, kafka::TopicDeleted>();
     if (const auto ended = TopicIncarnation::ended_at(event)) {  // its name may come again
       ended->erase_from(leaders_);
     }
@@ -46,6 +47,7 @@ class OneLeaderPerEpoch : public SelectiveChecker {
 class HighWatermarkNeverFalls : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::HighWatermarkAdvanced, kafka::BrokerStarted, kafka::TopicDeleted>();
     if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
       ++moves_;
       auto& [highest, fact] = highest_[{advanced->partition, advanced->leader, advanced->epoch}];
@@ -81,6 +83,8 @@ class HighWatermarkNeverFalls : public SelectiveChecker {
 class InSyncMeansCaughtUp : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::IsrExpanded, kafka::LogLoaded, kafka::BecameLeader,
+                       kafka::LeaderElected>();
     if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
       ++changes_;
       if (has_restarted_member(*expanded)) return;

@@ -10,6 +10,7 @@ namespace {
 class LogStartWithinWatermark : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::LogLoaded, kafka::LogStartMoved>();
     if (const auto* loaded = event.as<kafka::LogLoaded>()) return judge(*loaded, findings);
     const auto* moved = event.as<kafka::LogStartMoved>();
     if (moved == nullptr) return;

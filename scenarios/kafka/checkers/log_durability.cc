@@ -24,6 +24,10 @@ namespace {
 class LogsAreDurable : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::BatchAppended, kafka::LogFlushed, kafka::LogTruncated,
+                       kafka::BecameLeader, kafka::LogRecovered, kafka::LogLoaded,
+                       kafka::LogsClosed, kafka::BrokerStarted, sim::NodeStarted,
+                       sim::NodeLostPower, sim::FaultStruck>();
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
       if (!truncated_.empty() && truncated_.erase({event.node, appended->partition}) > 0)
         check_checkpoint(*appended, event, findings);

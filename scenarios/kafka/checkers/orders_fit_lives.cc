@@ -22,6 +22,9 @@ constexpr std::string_view deletion_marks = "/admin/delete_topics/";
 class OrdersFitLives : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<sim::NodeStarted, kafka::BrokerRegistered, zookeeper::ZnodeCreated,
+                       zookeeper::ZnodeDeleted, kafka::ControllerElected, kafka::LiveBrokersChanged,
+                       kafka::LeaderElected, kafka::BecameLeader>();
     if (const auto* started = event.as<sim::NodeStarted>()) {
       const auto broker = broker_of_node(started->node);
       if (!broker) return;

@@ -24,6 +24,10 @@ class PromisesHoldWhenMade : public SelectiveChecker {
         own_least_(std::move(own_least)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event
+        .subscribe_to<kafka::ProduceAcknowledged, kafka::BecameLeader, kafka::IsrAltered,
+                      kafka::LogLoaded, kafka::ReplicaDeleted, kafka::IsrExpanded, kafka::IsrShrank,
+                      kafka::HighWatermarkAdvanced, kafka::LeaderElected, kafka::TopicDeleted>();
     history_.on_fact(event);
     if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
       if (acknowledged->acks == -1) judge_answer(*acknowledged, findings);
@@ -215,6 +219,8 @@ class PromisesHoldWhenMade : public SelectiveChecker {
 class RolesAndStarts : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::BecameLeader, kafka::BecameFollower, kafka::LogStartMoved,
+                       kafka::LogTruncated, kafka::LogLoaded, kafka::ReplicaDeleted>();
     if (const auto* became = event.as<kafka::BecameLeader>()) {
       take_role(became->partition, became->leader, became->epoch, findings);
     } else if (const auto* follows = event.as<kafka::BecameFollower>()) {

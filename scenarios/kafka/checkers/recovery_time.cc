@@ -21,6 +21,9 @@ class RecoversInTime : public SelectiveChecker {
   explicit RecoversInTime(RecoveryTimes times) : times_(times) {}
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<kafka::HighWatermarkAdvanced, kafka::BecameLeader, kafka::BatchAppended,
+                       kafka::GroupsLoaded, sim::NodeLostPower, kafka::TopicGrown,
+                       kafka::DeletionOrdered>();
     if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
       auto& end = backlog_ends_[advanced->partition];
       end = std::max(end, advanced->offset);

@@ -149,6 +149,9 @@ class RemovalsAreAllowed : public SelectiveChecker {
   explicit RemovalsAreAllowed(Duration producer_age) : producer_age_(producer_age) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::LogLoaded, kafka::BecameLeader, kafka::LogTruncated,
+                       kafka::LogStartMoved, kafka::SegmentDeleted, kafka::LogCleaned,
+                       sim::FaultStruck, kafka::SettingsObeyed, kafka::SettingsChanged>();
     transactions_.on_fact(event);
     if (const auto* loaded = event.as<kafka::LogLoaded>()) {
       auto& partition = partitions_[loaded->partition];

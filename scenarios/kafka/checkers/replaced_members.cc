@@ -23,6 +23,8 @@ namespace {
 class ReplacedMembersStayGone : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::LeaderElected, kafka::GroupMemberReplaced,
+                       kafka::client::PartitionsAssigned>();
     history_.on_fact(event);
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
       if (is_partition_of(elected->partition, kafka::offsets_topic))

@@ -27,6 +27,8 @@ class EverySendEnds : public SelectiveChecker {
       : timeouts_(std::move(timeouts)) {}
 
   LOGQUAKE_HOT void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<client::RecordSent, client::RecordAcknowledged, client::RecordFailed,
+                       client::ProducerStarted, sim::NodeExited, sim::FaultStruck>();
     if (const auto* sent = event.as<client::RecordSent>()) {
       if (!producers_.contains(sent->client) && !timeouts_.contains(sent->client)) return;
       auto& producer = producers_[sent->client];

@@ -29,6 +29,7 @@ class SequencesGoOn : public SelectiveChecker {
   explicit SequencesGoOn(Duration expiration) : expiration_(expiration) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::BatchAppended>();
     history_.on_fact(event);
     const auto* appended = event.as<kafka::BatchAppended>();
     if (appended == nullptr) return doomed_.on_fact(event);

@@ -24,6 +24,9 @@ namespace {
 class TransactionStatesAreStored : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<kafka::BatchAppended, kafka::HighWatermarkAdvanced,
+                       kafka::TransactionStateChanged, sim::NodeStarted, kafka::TopicDeleted,
+                       kafka::DeletionOrdered>();
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
       if (appended->as_leader) note_batch(*appended);
     } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {

@@ -26,6 +26,8 @@ namespace {
 class DeposedCoordinators {
  public:
   void on_fact(const sim::TraceEvent& event) {
+    event.subscribe_to<kafka::BecameLeader, kafka::BecameFollower, sim::NodeCrashed,
+                       sim::NodeLostPower, sim::NodeExited>();
     if (const auto* leads = event.as<kafka::BecameLeader>()) {
       if (is_partition_of(leads->partition, kafka::transactions_topic))
         leaders_[leads->partition][std::string(event.node_name)] = leads->epoch;
@@ -80,6 +82,8 @@ class TransactionsAreAtomic : public Checker {
   }
 
   void note_clients(const sim::TraceEvent& event) {
+    event.subscribe_to<kafka::client::ReadsCommitted, kafka::client::TransactionsInitializing,
+                       kafka::client::TransactionRequestLost>();
     deposed_.on_fact(event);
     if (const auto* reads = event.as<kafka::client::ReadsCommitted>()) {
       committed_readers_.emplace(event.node, reads->client);

@@ -14,6 +14,8 @@ namespace {
 class AcknowledgedWritesSurvive : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::WriteAcknowledged, zookeeper::ElectionStarted,
+                       zookeeper::ServerRecovered>();
     if (const auto* told = event.as<zookeeper::WriteAcknowledged>()) {
       ++writes_;
       if (told->zxid <= last_) return;
@@ -47,6 +49,7 @@ class AcknowledgedWritesSurvive : public SelectiveChecker {
 class EventsBeforeReplies : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::WriteReplied, zookeeper::WatchFired>();
     if (const auto* replied = event.as<zookeeper::WriteReplied>()) {
       last_ = {replied->session, replied->zxid, event.at, event.id};
     } else if (const auto* fired = event.as<zookeeper::WatchFired>()) {
@@ -79,6 +82,9 @@ class EventsBeforeReplies : public SelectiveChecker {
 class SessionsEndRight : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::SessionExpired, zookeeper::SessionClosed,
+                       zookeeper::ConnectionClosed, zookeeper::SessionResumed,
+                       zookeeper::ConnectionRefused>();
     if (const auto* expired = event.as<zookeeper::SessionExpired>()) {
       ++ends_;
       if (expired->silence >= expired->timeout) return;

@@ -38,6 +38,14 @@ void Readers::on_fact(const sim::TraceEvent& event) {
 }
 
 inline void Readers::read_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<kafka::client::RecordDelivered, RecordProcessed, kafka::client::PositionSet,
+                     kafka::OffsetCommitted, kafka::client::TransactionOffsetSent,
+                     kafka::OffsetCommitAdmitted, kafka::client::OffsetCommitted,
+                     kafka::client::OffsetCommitFailed, kafka::client::PartitionsAssigned,
+                     kafka::client::PartitionsRevoked, kafka::client::PollIntervalExceeded,
+                     kafka::OffsetExpired, kafka::OffsetDeleted, kafka::RequestFailed,
+                     sim::NodeResumed, kafka::GroupMemberRemoved, kafka::GroupMemberReplaced,
+                     kafka::ConsumerGroupUpdated, kafka::GroupsLoaded>();
   using Records = const PartitionRecords&;
   if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
     if (delivered->group.empty()) return;

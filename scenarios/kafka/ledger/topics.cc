@@ -62,6 +62,13 @@ void Topics::on_fact(const sim::TraceEvent& event) {
 }
 
 inline void Topics::read_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<
+      kafka::BatchAppended, kafka::client::RecordAcknowledged, kafka::HighWatermarkAdvanced,
+      kafka::client::RecordSent, kafka::ProduceAcknowledged, BatchAcknowledgedOutside,
+      kafka::client::BatchRetried, kafka::ProduceRefused, kafka::kraft::MetadataChanged,
+      kafka::BecameLeader, kafka::ReplicaDeleted, kafka::client::RecordFailed, sim::FaultStruck,
+      kafka::IsrShrank, kafka::IsrExpanded, kafka::LeaderElected, sim::NodeCrashed,
+      sim::NodeLostPower, sim::NodeExited, kafka::TopicDeleted, kafka::DeletionOrdered>();
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto* records = appended->as_leader ? partition(appended->partition) : nullptr;
     if (records == nullptr) return;

@@ -23,6 +23,10 @@ void CleanHistory::on_fact(const sim::TraceEvent& event) {
 }
 
 inline void CleanHistory::read_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<kafka::LogLoaded, kafka::LogStartMoved, kafka::BatchAppended,
+                     kafka::LogFlushed, kafka::LogTruncated, kafka::BecameFollower,
+                     kafka::BecameLeader, kafka::LeaderElected, sim::NodeLostPower,
+                     sim::NodeLostDisk, kafka::ReplicaDeleted, kafka::TopicDeleted>();
   // These two see the logs as they were.
   if (const auto* loaded = event.as<kafka::LogLoaded>()) load(*loaded);
   if (const auto* moved = event.as<kafka::LogStartMoved>()) retire(*moved);

@@ -21,6 +21,13 @@
 namespace logquake::scenario {
 
 void ClientTroubles::on_fact(const sim::TraceEvent& event) {
+  event
+      .subscribe_to<client::RecordFailed, kafka::ProduceRefused, sim::FaultStruck,
+                    client::PollIntervalExceeded, client::PartitionsAssigned, RecordProcessed,
+                    services::RecordHandled, kafka::OffsetCommitted, client::BrokersLearnt,
+                    connect::WorkerFailed, sim::NodeExited, kafka::client::TransactionsInitializing,
+                    kafka::TransactionAbortForced, kafka::TransactionStateChanged,
+                    kafka::LeaderElected, kafka::TopicCreated, kafka::GroupAssigned>();
   namespace client = kafka::client;
   if (const auto* failed = event.as<client::RecordFailed>()) {
     note_failure(*failed, event);

@@ -66,6 +66,18 @@ kafka::Offset ClusterView::committed(const std::string& group, const std::string
 }
 
 inline void ClusterView::read_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<
+      zookeeper::ZnodeChanged, kafka::HighWatermarkAdvanced, kafka::BatchAppended,
+      kafka::LogTruncated, kafka::LogStartMoved, kafka::LeaderElected, kafka::BecameLeader,
+      kafka::IsrAltered, kafka::IsrShrank, kafka::IsrExpanded, kafka::TopicCreated,
+      kafka::ControllerElected, kafka::ControllerResigned, kafka::BrokerStarted,
+      zookeeper::LeaderEstablished, zookeeper::ServerStarted, zookeeper::ServingStopped,
+      database::ServerStarted, sim::NodeCrashed, sim::NodeLostPower, sim::NodeExited,
+      kafka::TopicDeleted, kafka::DeletionOrdered, kafka::ReplicasAssigned,
+      kafka::client::RecordDelivered, kafka::OffsetCommitted, kafka::client::OffsetCommitFailed,
+      kafka::client::PositionSet, kafka::client::PartitionsAssigned,
+      kafka::client::PartitionsRevoked, kafka::client::BrokersLearnt, connect::SinkPutCompleted,
+      connect::SinkOffsetsCommitted>();
   if (const auto* changed = event.as<zookeeper::ZnodeChanged>()) note_stored_state(*changed);
   if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto& partition = partitions_[advanced->partition];

@@ -47,7 +47,10 @@ class ControllerWrites {
   /// transaction only the first counts.
   Heard hear(const sim::TraceEvent& event);
   /// The same for several listeners.
-  void on_fact(const sim::TraceEvent& event) { heard_ = hear(event); }
+  void on_fact(const sim::TraceEvent& event) {
+    event.subscribe_to<zookeeper::ZnodeCreated, zookeeper::ZnodeChanged, zookeeper::ZnodeDeleted>();
+    heard_ = hear(event);
+  }
   const Heard& heard() const { return heard_; }
 
  private:

@@ -15,6 +15,7 @@ namespace logquake::scenario {
 class DoomedTopics {
  public:
   void on_fact(const sim::TraceEvent& event) {
+    event.subscribe_to<kafka::TopicDeleted, kafka::DeletionOrdered>();
     if (const auto deleting = TopicIncarnation::deleting_at(event)) {
       topics_.insert(deleting->name());
       ever_.insert(deleting->name());

@@ -11,6 +11,8 @@ namespace logquake::scenario {
 namespace client = kafka::client;
 
 std::optional<std::string> Handovers::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<client::RecordDelivered, client::PartitionsRevoked, client::PartitionsAssigned,
+                     client::PositionSet, kafka::GroupAssigned, kafka::ConsumerGroupUpdated>();
   if (const auto* delivered = event.as<client::RecordDelivered>()) {
     return deliver(*delivered, event.node);
   }

@@ -17,6 +17,8 @@ class InheritedShares {
   static constexpr bool is_selective = true;
 
   void on_fact(const sim::TraceEvent& event) {
+    event.subscribe_to<sim::NodeStarted, kafka::GroupAssigned, kafka::GroupStateChanged,
+                       kafka::client::PartitionsAssigned>();
     if (const auto* started = event.as<sim::NodeStarted>()) {
       if (started->life > 1) restarts_[started->node] = event.id;
     } else if (const auto* shared = event.as<kafka::GroupAssigned>()) {

@@ -11,6 +11,11 @@
 namespace logquake::scenario {
 
 void ReaderPositions::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<client::RecordDelivered, client::PositionSet, client::PartitionsAssigned,
+                     client::PartitionsRevoked, sim::NodeCrashed, sim::NodeLostPower,
+                     sim::NodeExited, kafka::OffsetCommitted, kafka::OffsetExpired,
+                     kafka::OffsetDeleted, kafka::GroupStateChanged, kafka::GroupMemberRemoved,
+                     sim::FaultStruck>();
   namespace client = kafka::client;
   const auto move = [&](const auto& fact, kafka::Offset position) {
     const auto found = readers_.find({fact.group, to_string(fact.partition)});

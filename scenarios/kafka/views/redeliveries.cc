@@ -8,6 +8,9 @@
 namespace logquake::scenario {
 
 void Redeliveries::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<kafka::client::RecordDelivered, kafka::client::OffsetCommitted,
+                     kafka::client::PositionSet, kafka::client::PartitionsAssigned,
+                     kafka::LeaderElected, sim::NodeLostPower, sim::NodeLostDisk>();
   if (may_lose_commits_) return;
   if (const auto* given = event.as<kafka::client::RecordDelivered>()) {
     if (given->group.empty()) return;

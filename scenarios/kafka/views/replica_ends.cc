@@ -16,6 +16,11 @@ ReplicaEnds::Partition& ReplicaEnds::partition(const std::string& name) {
 }
 
 LOGQUAKE_HOT void ReplicaEnds::on_fact(const sim::TraceEvent& event, const ReplicaLogs& logs) {
+  event.subscribe_to<kafka::BatchAppended, kafka::HighWatermarkAdvanced, kafka::LogFlushed,
+                     kafka::LogTruncated, kafka::LogStartMoved, kafka::LogCleaned, kafka::IsrShrank,
+                     kafka::IsrExpanded, kafka::LeaderElected, kafka::ReplicaDeleted,
+                     kafka::TopicDeleted, sim::NodeLostPower, kafka::BrokerStarted,
+                     kafka::LogDirectoryFailed, sim::NodeStarted, sim::NodeLostDisk>();
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto& replica = partition(appended->partition).replicas[appended->broker];
     replica.reach(appended->last_offset + 1);

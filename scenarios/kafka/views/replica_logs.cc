@@ -9,6 +9,9 @@
 namespace logquake::scenario {
 
 void ReplicaLogs::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<kafka::BatchAppended, kafka::LogTruncated, kafka::LogLoaded,
+                     kafka::LogStartMoved, kafka::LogCleaned, kafka::ReplicaDeleted,
+                     kafka::TopicDeleted>();
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     append(*appended, event.id);
   } else if (const auto* truncated = event.as<kafka::LogTruncated>()) {

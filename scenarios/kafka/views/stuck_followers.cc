@@ -10,6 +10,9 @@
 namespace logquake::scenario {
 
 void StuckFollowers::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<kafka::PartitionFailed, kafka::IsrChangeAbandoned, kafka::ControllerElected,
+                     kafka::BecameFollower, kafka::BecameLeader, kafka::BatchAppended,
+                     kafka::LogStartMoved, kafka::TopicDeleted>();
   if (const auto* failed = event.as<kafka::PartitionFailed>()) {
     give_up(*failed);
   } else if (const auto* abandoned = event.as<kafka::IsrChangeAbandoned>()) {

@@ -11,6 +11,8 @@ namespace logquake::scenario {
 // Each server of an ensemble tells of each write, some of them late.
 bool UnheardSettings::on_fact(const sim::TraceEvent& event,
                               const std::set<kafka::BrokerId>& serving) {
+  event.subscribe_to<zookeeper::ZnodeCreated, zookeeper::ZnodeChanged, zookeeper::ZnodeDeleted,
+                     kafka::SettingsObeyed>();
   if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
     if (!created->path.starts_with(kafka::znode::config_changes)) {
       store(created->path, created->zxid, created->data);

@@ -11,6 +11,7 @@
 namespace logquake::scenario {
 
 void AilingBrokers::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<kafka::LogDirectoryFailed, kafka::TopicIdDiffers, sim::NodeStarted>();
   if (const auto* failed = event.as<kafka::LogDirectoryFailed>()) {
     ailments_[std::string(event.node_name)].line =
         format("log directory {} of {} is offline", failed->directory, event.node_name);

@@ -47,6 +47,7 @@ ClusterWorld::ClusterWorld(sim::Simulation& simulation, const KafkaPlan& plan)
     if (!group.is_awaited) reader_positions_->ignore(group.workload.config.at("group.id"));
   }
   simulation.trace().subscribe_selective([exit = broker_exit_](const sim::TraceEvent& event) {
+    event.subscribe_to<sim::NodeExited>();
     const auto* exited = event.as<sim::NodeExited>();
     if (exited != nullptr && broker_of_node(exited->node)) *exit = exited->sentence();
   });

@@ -21,6 +21,8 @@ class ConnectorHazards : public HazardWatch {
       : has_short_fencing_timeout_(has_short_fencing_timeout) {}
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<database::GroupLogged, database::TableAltered, connect::StreamingBegan,
+                       connect::TableSnapshotted, connect::TaskFailed>();
     if (const auto* logged = event.as<database::GroupLogged>()) {
       last_logged_[event.node] = {logged->file, logged->position};
     } else if (const auto* altered = event.as<database::TableAltered>()) {

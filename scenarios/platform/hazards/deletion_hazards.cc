@@ -22,6 +22,8 @@ namespace {
 class DeletionHazards : public HazardWatch {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<zookeeper::ZnodeCreated, zookeeper::ZnodeDeleted, kafka::ReplicasAssigned,
+                       kafka::BecameLeader, kafka::BrokerRegistered>();
     constexpr std::string_view marks = "/admin/delete_topics/";
     if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
       if (created->path.starts_with(marks))

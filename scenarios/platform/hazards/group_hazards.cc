@@ -22,6 +22,9 @@ namespace {
 class GroupHazards : public HazardWatch {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<sim::NodeStarted, kafka::TopicGrown, kafka::GroupAssigned,
+                       kafka::client::PartitionsAssigned, kafka::BecameLeader,
+                       kafka::OffsetCommitted, kafka::client::PositionSet, kafka::TopicDeleted>();
     if (const auto* started = event.as<sim::NodeStarted>()) {
       if (started->life > 1) restarts_[started->node] = event.id;
     } else if (const auto* grown = event.as<kafka::TopicGrown>()) {

@@ -17,6 +17,8 @@ namespace {
 class KraftHazards : public HazardWatch {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<sim::NodeStarted, kafka::kraft::BrokerStateChanged,
+                       kafka::kraft::RoleChanged>();
     if (const auto* started = event.as<sim::NodeStarted>()) {
       if (const auto id = broker_of_node(started->node)) brokers_[*id] = {.started = event.id};
     } else if (const auto* changed = event.as<kafka::kraft::BrokerStateChanged>()) {

@@ -21,6 +21,8 @@ namespace {
 class ReplicaHazards : public HazardWatch {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<kafka::BatchAppended, sim::FaultStruck, kafka::LogLoaded,
+                       kafka::BecameLeader, kafka::ReplicaDeleted, kafka::TopicDeleted>();
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
       auto& end = partitions_[appended->partition].end;
       end = std::max(end, appended->last_offset + 1);

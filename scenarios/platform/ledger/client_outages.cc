@@ -50,6 +50,8 @@ bool follows_write_stall(const report::Timing& flow, const report::StallPeriod& 
 }  // namespace
 
 void ApplicationTroubles::on_fact(const sim::TraceEvent& event) {
+  event.subscribe_to<services::ListenerStopped, queue::PublishAnswered, ProgramExited,
+                     traffic::ProduceFailed>();
   if (const auto* stopped = event.as<services::ListenerStopped>()) {
     add(event, excuses::fatal_error,
         format("a listener of {} stopped with {}: another member has the same group.instance.id",

@@ -62,6 +62,7 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
   const auto until = std::make_shared<Instant>();
   is_acting_ = [until, &simulation] { return simulation.now() < *until; };
   simulation.trace().subscribe_selective([until](const sim::TraceEvent& event) {
+    event.subscribe_to<sim::FaultStruck>();
     const auto* struck = event.as<sim::FaultStruck>();
     if (struck != nullptr && struck->fault == "invoke") *until = event.at + 2s;
   });

@@ -18,6 +18,7 @@ namespace {
 class ConnectionLeaks : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& /*findings*/) override {
+    event.subscribe_to<Connected>();
     const auto* connected = event.as<Connected>();
     if (connected == nullptr) return;
     auto& open = open_[{std::string(event.node_name), connected->server}];

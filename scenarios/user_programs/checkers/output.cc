@@ -27,6 +27,7 @@ class OutputChecker : public SelectiveChecker {
   explicit OutputChecker(ExpectedOutput expected) : expected_(std::move(expected)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<ProgramOutput>();
     const auto* output = event.as<ProgramOutput>();
     if (output == nullptr || !expected_.machines.contains(event.node_name)) return;
     ++lines_;

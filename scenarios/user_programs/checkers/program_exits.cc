@@ -37,6 +37,7 @@ class ExitChecker : public SelectiveChecker {
   explicit ExitChecker(std::vector<ProgramPlan> programs) : programs_(std::move(programs)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<ProgramCrashLoop, ProgramUnsupported, ProgramExited>();
     if (const auto* loop = event.as<ProgramCrashLoop>()) findings.violation("S-PRG-2", loop->why);
     if (const auto* call = event.as<ProgramUnsupported>())
       ++notes_[format("{} was refused {}", call->program, call->what)];

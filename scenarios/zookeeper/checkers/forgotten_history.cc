@@ -15,6 +15,8 @@ namespace {
 class ForgottenHistory : public HazardWatch {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
+    event.subscribe_to<sim::FaultStruck, zookeeper::TransactionCommitted,
+                       zookeeper::LeaderEstablished>();
     if (const auto* struck = event.as<sim::FaultStruck>()) {
       const bool empties = struck->fault == "wipe_disk" || struck->fault == "restore_disk";
       if (empties && !struck->nodes.empty() && struck->nodes.front().starts_with("zookeeper-"))
