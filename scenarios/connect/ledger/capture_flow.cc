@@ -199,9 +199,17 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
     return twice(
         causes::snapshot,
         "a snapshot read rows that had already been captured, or that were also streamed after it");
-  if (table_ == connect::own_query || source_->server->history(table_).was_redefined ||
-      source_->server->last_loss())
+  if (table_ == connect::own_query)
     return twice(polling_mode_of(*source_), "the connector's queries returned them again");
+  // These explain only what no restart of the connector does.
+  const auto by_database = [&](std::string otherwise) {
+    if (const auto& loss = source_->server->last_loss(); loss && reads.front()->fact < loss->fact)
+      return twice(loss->allowed_by, loss->why);
+    if (source_->server->history(table_).was_redefined)
+      return twice(causes::altered_table,
+                   "the connector read them again after the table was altered");
+    return twice(causes::none, std::move(otherwise));
+  };
   if (const auto* transactions = source_->transactions) {
     if (transactions->was_rewound(source_->placed.name))
       return twice(causes::changed_offsets, "the connector read them again");
@@ -210,7 +218,7 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
                    "a transaction ended between rows with the same timestamp");
     const auto grant = transactions->why_repeated(source_->placed.name);
     return grant ? twice(*grant.excuse, grant.why)
-                 : twice(causes::none, "the exactly-once source committed them twice");
+                 : by_database("the exactly-once source committed them twice");
   }
   if (source_->has_ignored_offset)
     return twice(causes::none, "a task started before the source offset that was stored");
@@ -218,7 +226,7 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
     return twice(causes::at_least_once_offsets,
                  "after a restart the connector read again from its last stored offset");
   }
-  return twice(causes::none, "the connector read them again without a restart");
+  return by_database("the connector read them again without a restart");
 }
 
 Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
