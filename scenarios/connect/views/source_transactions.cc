@@ -60,6 +60,14 @@ void SourceTransactions::on_task_fact(const sim::TraceEvent& event) {
     if (records.empty()) sources_[produced->connector].transactions.push_back(acknowledged_in_);
     records.push_back(*produced);
     if (acknowledged_in_->has_committed_batch) commit(acknowledged_in_);  // by a late marker
+  } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
+    // A stray marker can commit a transaction of which no record was acknowledged.
+    constexpr std::string_view prefix = "connector-producer-";
+    const auto transaction = history_->transactions().current(failed->session);
+    if (!transaction || !failed->client.starts_with(prefix)) return;
+    const auto task = failed->client.substr(prefix.size());
+    auto& known = sources_[task.substr(0, task.rfind('-'))].transactions;
+    if (known.empty() || known.back() != transaction) known.push_back(transaction);
   } else if (const auto* read = event.as<connect::RecordRead>()) {
     sources_[read->connector].uncommitted.insert(event.node);
   } else if (const auto* stored = event.as<connect::SourceOffsetsCommitted>()) {
