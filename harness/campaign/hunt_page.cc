@@ -161,6 +161,9 @@ class HuntPage {
                        html_escaped(scenario_names(report_.campaign)), verdict().name,
                        report::page_style, hunt_page_style);
     page += banner();
+    // Several drawings would push the comparison off the screen.
+    const auto drawn = section("Pipeline, with the sums of all runs", pipelines());
+    if (summaries_.size() == 1) page += drawn;
     page += section(is_comparison(report_.campaign) ? "Comparison" : "Summary", comparison());
     page += outcome_chart();
     page += format("<div class=\"charts\">{}{}{}{}</div>\n",
@@ -169,7 +172,7 @@ class HuntPage {
                    latency_chart("Write latency", &RunSummary::write_latency),
                    latency_chart("End-to-end latency", &RunSummary::end_to_end_latency));
     page += section("Failures", failures());
-    page += section("Pipeline, with the sums of all runs", pipelines());
+    if (summaries_.size() > 1) page += drawn;
     page += section("Outcomes by flow", flows());
     page += section("Runs to look at", examples());
     page += section("Allowed anomalies", anomalies());

@@ -89,7 +89,7 @@ class PipelineDrawing {
                     is_first ? state_of(part) : "as above");
     for (const auto& arrow : arrows_) {
       if (!is_first || arrow.from != name || !has_room()) continue;
-      html_ += format(R"(<li><div class="edge">{}</div>)", counts_on(arrow));
+      html_ += format(R"(<li><div class="edge"><div>{}</div></div>)", counts_on(arrow));
       draw(arrow.to);
       html_ += "</li>";
     }

@@ -89,15 +89,15 @@ footer { margin-top:3rem; color:var(--soft); font-size:.85rem; }
 .pipeline { display:grid; gap:1rem; margin-bottom:.6rem; overflow-x:auto; font-size:.85rem; line-height:1.3; }
 .hop, .hop li { display:flex; align-items:center; } .hop ul { display:grid; gap:.6rem; margin:0; padding:0; list-style:none; }
 .hop ul:has(> li + li) { border-left:2px solid var(--soft); }
-.hop .box { flex:none; max-width:8.2rem; padding:.45rem .55rem; border:2px solid var(--accent); border-radius:12px; overflow-wrap:anywhere; }
+.hop .box { flex:none; width:min-content; min-width:5.5rem; max-width:13rem; padding:.45rem .55rem; border:2px solid var(--accent); border-radius:12px; overflow-wrap:break-word; }
 .hop .store { border-radius:2px; background:var(--h0); } .hop .guessed { border-style:dashed; }
 .hop .skipped { border-color:var(--line); background:var(--code); color:var(--soft); } .hop small { display:block; color:var(--soft); }
-.edge { flex:none; display:flex; flex-direction:column; min-width:1.8rem; font-size:.75rem; text-align:center; white-space:nowrap; } .edge > * { padding:0 .4rem; }
+.edge { flex:none; display:grid; grid-template-rows:1fr 10px 1fr; min-width:1.8rem; font-size:.75rem; text-align:center; white-space:nowrap; } .edge div { display:flex; flex-direction:column; gap:0 .8rem; padding:0 .3rem; }
 .edge::after { content:""; height:10px; background:var(--soft); clip-path:polygon(0 4px,calc(100% - 8px) 4px,calc(100% - 8px) 0,100% 5px,calc(100% - 8px) 10px,calc(100% - 8px) 6px,0 6px); }
 .origins { columns:24rem; margin:0; font-size:.88rem; overflow-wrap:anywhere; } .origins div { break-inside:avoid; padding-top:.6rem; } .origins dt { font-weight:600; } .origins dd { margin:0; }
-@media (max-width:900px) { .hop, .hop li { display:block; } .hop .box { max-width:none; } .hop ul { gap:0; }
+@media (max-width:900px) { .hop, .hop li { display:block; } .hop .box { width:auto; max-width:none; overflow-wrap:anywhere; } .hop ul { gap:0; }
   .hop ul:has(> li + li) { margin-left:.5rem; } .hop ul:has(> li + li) > li { margin-top:.7rem; padding-left:.6rem; background:linear-gradient(var(--soft),var(--soft)) 0 0/1.75rem 2px no-repeat; }
-  .edge { position:relative; flex-flow:row wrap; min-height:1.8rem; padding:.4rem 0 .4rem 1.7rem; font-size:.82rem; }
+  .edge div { flex-flow:row wrap; } .edge { position:relative; display:block; min-height:1.8rem; padding:.4rem 0 .4rem 1.7rem; font-size:.82rem; }
   .edge::after { position:absolute; left:.8rem; top:0; width:10px; height:100%; clip-path:polygon(4px 0,4px calc(100% - 8px),0 calc(100% - 8px),5px 100%,10px calc(100% - 8px),6px calc(100% - 8px),6px 0); } }
 .flows td small { display:none; }
 @media (max-width:720px) { .flows thead { display:none; } .flows tr { display:grid; grid-template-columns:repeat(4,1fr); } .flows tr + tr { border-top:1px solid var(--line); }

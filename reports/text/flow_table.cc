@@ -98,7 +98,8 @@ std::string flow_table_html(const std::vector<Flow>& flows) {
     html += format(R"(<tr><td>{} → {} <span class="soft">({}s)</span>)", html_escaped(flow->from),
                    html_escaped(flow->to), html_escaped(flow->unit));
     for (const auto& cause : flow->causes)
-      html += format(R"(<br><span class="soft">{}</span>)", html_escaped(cause_text(cause)));
+      html += format(R"(<br><span class="soft">{}{}</span>)", html_escaped(cause_text(cause)),
+                     cause.is_upstream ? " (not counted in the headline)" : "");
     html += "</td>";
     for (const auto& column : flow_columns) {
       const auto count = flow->*column.count;
