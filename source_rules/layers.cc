@@ -265,7 +265,8 @@ constexpr auto stages =
 // declarations that all stages share are below them.
 std::size_t stage_of(std::string_view path) {
   if (!lies_in(path, "scenarios") || lies_in(path, "scenarios/common") ||
-      path.ends_with("/excuses.h") || path.ends_with("/facts.h"))
+      lies_in(path, "scenarios/config") || path.ends_with("/excuses.h") ||
+      path.ends_with("/facts.h"))
     return 0;
   path.remove_prefix(path.find('/', path.find('/') + 1) + 1);
   const auto* stage = std::find(stages.begin(), stages.end(), path.substr(0, path.find('/')));

@@ -166,8 +166,11 @@ bool is_explained(const std::string& message,
                   const std::vector<std::unique_ptr<Checker>>& watches) {
   for (const auto* clause : {"K-INV-17", "K-INV-80", "K-INV-81", "K-ANO-3", "Z-INV-22"}) {
     for (const auto& watch : watches) {
-      if (dynamic_cast<const HazardWatch&>(*watch).explain(
-              {.checker = "", .clause = clause, .message = message, .facts = {}, .detail = ""}))
+      if (dynamic_cast<const HazardWatch&>(*watch).explain({.checker = "liveness",
+                                                            .clause = clause,
+                                                            .message = message,
+                                                            .facts = {},
+                                                            .detail = ""}))
         return true;
     }
   }

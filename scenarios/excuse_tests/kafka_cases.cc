@@ -148,7 +148,7 @@ std::vector<ExcuseCase> kafka_cases() {
        {"transaction-late-commit", 1, {"expect=[]"}},
        without<client::TransactionRequestLost>()},
       {"kafka.unreplicated-transaction-state",
-       {"listeners-swarm", 53400042, {}, true},
+       {"listeners-swarm", 53400042},
        with<kafka::TransactionStateChanged>([](auto& fact) { fact.coordinator_epoch = {}; })},
       {"kafka.stale-transaction-coordinator",
        {"transactions-swarm", 1404},

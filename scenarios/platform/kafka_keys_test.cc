@@ -12,6 +12,8 @@
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/kafka_setup.h"
 #include "scenarios/platform/kafka_workloads.h"
+#include "scenarios/platform/services_keys.h"
+#include "scenarios/platform/services_setup.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -113,6 +115,19 @@ TEST(KafkaCheckers, AreCalledAsTheirRows) {
     ASSERT_TRUE(factory.has_value()) << choice.name;
     EXPECT_EQ(factory->name, choice.name);
   }
+}
+
+TEST(ReleasedFunctions, AnswerFromTheSystems) {
+  EXPECT_EQ(std::ranges::count(services_keys(), "queue", &Choice::name), 1);
+  EXPECT_EQ(std::ranges::count(services_workloads(), "publish", &Choice::name), 1);
+
+  const Value empty;
+  Problems problems("");
+  TableReader root(empty, "", problems);
+  KafkaPlan plan;
+  plan.cluster.brokers = 3;
+  EXPECT_TRUE(read_checker("order-per-key", root, plan).has_value());
+  EXPECT_NE(read_services_setup(root, {}), nullptr);
 }
 
 }  // namespace

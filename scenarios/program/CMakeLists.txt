@@ -92,6 +92,7 @@ logquake_test(program
     advise_test.cc
     catalogue_test.cc
     covers_test.cc
+    pipeline_view_test.cc
     exam_command_test.cc
     harm_bounds_test.cc
     help_test.cc

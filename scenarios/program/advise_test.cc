@@ -195,5 +195,24 @@ TEST(AdviceEvidence, ObjectsToAFixThatStopsTheDataOrDoesWorseHarm) {
   EXPECT_EQ(objection({{"unjudged"}}, 10), "it causes runs without a verdict: 5 of 5 runs, was 0");
 }
 
+TEST_F(Advise, ChoosesRemediesByTheCatalogueEntryAndNotByItsWording) {
+  write("shop.toml", R"(cluster.brokers = 3
+topic = [{ name = "orders", replicas = 3 }]
+workload = [{ type = "produce", topic = "orders" }])");
+  Problems problems("shop.toml");
+  const auto scenario = load_scenario("shop.toml", catalog_, {}, problems);
+  const auto remedies = [&scenario](const char* cause, const char* entry) {
+    const Symptom symptom{.kind = "loss",
+                          .stage = "produce",
+                          .cause = cause,
+                          .scopes = {"topic=orders"},
+                          .entry = entry};
+    return scenario ? scenario->kit->remedies(scenario->document, symptom).size() : 0U;
+  };
+
+  EXPECT_GT(remedies("any other words", "kafka.one-in-sync"), 0U);
+  EXPECT_EQ(remedies("min.insync.replicas=1", "run.no-match"), 0U);
+}
+
 }  // namespace
 }  // namespace logquake::scenario::advise_test

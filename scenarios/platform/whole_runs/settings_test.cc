@@ -15,7 +15,7 @@
 namespace logquake::scenario {
 namespace {
 
-struct Pipeline {
+struct PipelineSettings {
   std::string name;
   std::string columns = "name varchar(20)";  // of the source, beside its id
   std::string values = "'a'";                // of each row
@@ -28,7 +28,7 @@ struct Pipeline {
   std::set<std::string> told;  // clauses of what surprises but is allowed
 };
 
-std::string text_of(const Pipeline& pipeline) {
+std::string text_of(const PipelineSettings& pipeline) {
   return format(R"toml(length = "15s"
 settle = "60s"
 [cluster]
@@ -73,7 +73,7 @@ to = "copy.x_t"
                 pipeline.update.empty() ? "select count(*) from t" : pipeline.update);
 }
 
-class Settings : public ::testing::TestWithParam<Pipeline> {};
+class Settings : public ::testing::TestWithParam<PipelineSettings> {};
 
 TEST_P(Settings, AreNoBrokenPromise) {
   Catalog catalog;
@@ -101,27 +101,27 @@ const std::string upsert =
 INSTANTIATE_TEST_SUITE_P(
     Kafka, Settings,
     ::testing::Values(
-        Pipeline{.name = "Plain"},
-        Pipeline{.name = "Moments",
-                 .columns = "a datetime(6), b time(6), c timestamp(3) null, d date",
-                 .values = "'2020-03-06 02:18:04.496218', '10:11:12.345678', "
-                           "'2020-03-06 02:18:04.5', '2020-02-29'",
-                 .told = {"C-JSI-63"}},
-        Pipeline{
+        PipelineSettings{.name = "Plain"},
+        PipelineSettings{.name = "Moments",
+                         .columns = "a datetime(6), b time(6), c timestamp(3) null, d date",
+                         .values = "'2020-03-06 02:18:04.496218', '10:11:12.345678', "
+                                   "'2020-03-06 02:18:04.5', '2020-02-29'",
+                         .told = {"C-JSI-63"}},
+        PipelineSettings{
             .name = "Numbers",
             .columns = "a decimal(20,5), b double, c bigint, d tinyint(1), e smallint unsigned",
             .values = "'12345.60000', 0.1, -9000000000, true, 65535"},
-        Pipeline{.name = "Floats", .columns = "f float, g float", .values = "{n}.14, 1e-5"},
-        Pipeline{
+        PipelineSettings{.name = "Floats", .columns = "f float, g float", .values = "{n}.14, 1e-5"},
+        PipelineSettings{
             .name = "FloatKeys",
             .columns = "f float not null",
             .values = "{n}.14",
             .sink = R"(, "insert.mode": "upsert", "pk.mode": "record_value", "pk.fields": "f")"},
-        Pipeline{.name = "Updates",
-                 .source = R"(, "poll.interval.ms": "100")",
-                 .update = "update t set name = 'b' where id = {n}",
-                 .told = {"C-JSO-70"}},
-        Pipeline{
+        PipelineSettings{.name = "Updates",
+                         .source = R"(, "poll.interval.ms": "100")",
+                         .update = "update t set name = 'b' where id = {n}",
+                         .told = {"C-JSO-70"}},
+        PipelineSettings{
             .name = "UpdatesByTheirStamps",
             .columns =
                 "name varchar(20), changed timestamp(3) not null default current_timestamp(3) on "
@@ -131,22 +131,23 @@ INSTANTIATE_TEST_SUITE_P(
             .sink = upsert,
             .mode = "timestamp+incrementing",
             .update = "update t set name = 'b' where id = {n}"},
-        Pipeline{.name = "Texts",
-                 .columns = "a char(5), b text, c varbinary(5), d varchar(9)",
-                 .values = "'ab', 'x;y=z,}', 'ab', null"},
-        Pipeline{.name = "UnsignedIds", .id = "bigint unsigned auto_increment primary key"},
-        Pipeline{.name = "SomeFields", .sink = R"(, "fields.whitelist": "id")"},
-        Pipeline{.name = "AColumnOfTheCopy",
-                 .target = "create table x_t(ID int, name varchar(20), since int default 7);"},
-        Pipeline{.name = "Upsert", .sink = upsert},
-        Pipeline{.name = "Bulk",
-                 .source = R"(, "poll.interval.ms": "3000")",
-                 .sink = upsert,
-                 .mode = "bulk"},
-        Pipeline{.name = "BulkOfCopies",
-                 .source = R"(, "poll.interval.ms": "3000")",
-                 .mode = "bulk",
-                 .told = {"C-JSO-81"}}),
+        PipelineSettings{.name = "Texts",
+                         .columns = "a char(5), b text, c varbinary(5), d varchar(9)",
+                         .values = "'ab', 'x;y=z,}', 'ab', null"},
+        PipelineSettings{.name = "UnsignedIds", .id = "bigint unsigned auto_increment primary key"},
+        PipelineSettings{.name = "SomeFields", .sink = R"(, "fields.whitelist": "id")"},
+        PipelineSettings{
+            .name = "AColumnOfTheCopy",
+            .target = "create table x_t(ID int, name varchar(20), since int default 7);"},
+        PipelineSettings{.name = "Upsert", .sink = upsert},
+        PipelineSettings{.name = "Bulk",
+                         .source = R"(, "poll.interval.ms": "3000")",
+                         .sink = upsert,
+                         .mode = "bulk"},
+        PipelineSettings{.name = "BulkOfCopies",
+                         .source = R"(, "poll.interval.ms": "3000")",
+                         .mode = "bulk",
+                         .told = {"C-JSO-81"}}),
     [](const auto& tested) { return tested.param.name; });
 
 }  // namespace
