@@ -46,6 +46,8 @@ add_library(logquake_engine
   run/regression.cc
   run/replay_command.cc
   run/run_name.cc
+  run/report_parts.cc
+  run/run_recording.cc
   run/runner.cc
   run/seed_choices.cc
   run/stage.cc

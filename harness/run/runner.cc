@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <memory>
 #include <vector>
 
@@ -17,8 +16,10 @@
 #include "harness/run/journaled_run.h"
 #include "harness/run/missed_steps.h"
 #include "harness/run/patience.h"
+#include "harness/run/report_parts.h"
 #include "harness/run/report_secrets.h"
 #include "harness/run/run_options.h"
+#include "harness/run/run_recording.h"
 #include "harness/run/stage.h"
 #include "harness/scenario/covers_table.h"
 #include "harness/scenario/fault_sequence.h"
@@ -26,14 +27,9 @@
 #include "harness/scenario/healing.h"
 #include "harness/scenario/program_tables.h"
 #include "harness/scenario/run_facts.h"
-#include "reports/plain_text.h"
-#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
-#include "sim/network/message_recorder.h"
 #include "sim/trace/kernel_facts.h"
-#include "sim/trace/logging.h"
-#include "sim/trace/recorder.h"
 
 namespace logquake::scenario {
 namespace {
@@ -64,8 +60,8 @@ class OneRun {
         simulation_(simulation_options(scenario, request, strategy)) {
     if (request.events != nullptr) simulation_.trace().keep_events(*request.events);
     if (request.watch) request.watch(simulation_);
-    if (request.log) log_from(*request.log);
-    if (request.record) record(request);
+    if (request.log) log_run(simulation_, *request.log, secrets_);
+    if (request.record) recording_.emplace(simulation_, scenario, request, secrets_);
     simulation_.trace().subscribe_selective(
         [this](const sim::TraceEvent& event) { note_fault(event); });
     for (const auto& factory : scenario.checkers)
@@ -108,31 +104,6 @@ class OneRun {
   }
 
  private:
-  void log_from(sim::Level least) {
-    sim::log_to(simulation_.trace(), least, [this](std::string_view line) {
-      std::fputs(report::terminal_escaped(secrets_.hide(line)).c_str(), stderr);
-    });
-  }
-
-  void record(const RunRequest& request) {
-    sim::Recorder::Options facts{.least = request.keep, .most_facts = request.most_kept};
-    if (request.on_fact) {
-      facts.tell = [this, tell = request.on_fact](sim::RecordedFact fact) {
-        hide_secrets(fact, secrets_);
-        tell(fact);
-      };
-    }
-    recorder_.emplace(simulation_.trace(), std::move(facts));
-    const auto title_of = [this](const sim::Payload& message) {
-      auto title = scenario_.kit->title_of(message);
-      title.text = secrets_.hide(title.text);
-      return title;
-    };
-    messages_.emplace(simulation_, sim::MessageRecorder::Options{.name = title_of,
-                                                                 .most_messages = request.most_kept,
-                                                                 .tell = request.on_message});
-  }
-
   Findings findings_of(std::string checker) const {
     Findings findings(std::move(checker));
     findings.forbid(scenario_.forbidden);
@@ -158,7 +129,7 @@ class OneRun {
     if (const auto* broken = event.as<sim::ProbeBroken>()) return break_probe(*broken, event);
     violated_ = checkers_.deliver(event);
     // It proves the violation, and no story is whole without.
-    if (violated_ && recorder_) recorder_->keep(event);
+    if (violated_ && recording_) recording_->keep(event);
   }
 
   void break_probe(const sim::ProbeBroken& broken, const sim::TraceEvent& event) {
@@ -477,32 +448,9 @@ class OneRun {
     }
     report.faults = fault_log_.faults();
     report.fault_summary = fault_log_.summary();
-    for (const auto* found : all_findings()) {
-      if (!contains(explained_, found->checker()))
-        report.violations.insert(report.violations.end(), found->violations().begin(),
-                                 found->violations().end());
-      report.anomalies.insert(report.anomalies.end(), found->anomalies().begin(),
-                              found->anomalies().end());
-      // What held is told only by those who found nothing wrong.
-      if (!found->violations().empty()) continue;
-      report.promises.insert(report.promises.end(), found->promises().begin(),
-                             found->promises().end());
-    }
-    std::stable_partition(
-        report.promises.begin(), report.promises.end(), [this](const report::Promise& held) {
-          const auto made =
-              std::ranges::find(scenario_.checkers, held.checker, &CheckerFactory::name);
-          return made == scenario_.checkers.end() || !made->is_internal;
-        });
+    add_findings(report, scenario_, all_findings(), explained_);
     report.pending = pending_lines();
-    if (!recorder_) return;
-    report.facts = recorder_->take();
-    report.facts_left_out = recorder_->left_out();
-    report.threads = scenario_.kit->threads();
-    report.pipeline = pipeline_of(scenario_);
-    report.messages = messages_->take();
-    report.messages_left_out = messages_->left_out();
-    report.whole_since = std::max(recorder_->whole_since(), messages_->whole_since());
+    if (recording_) recording_->move_into(report);
   }
 
   const Scenario& scenario_;
@@ -534,29 +482,9 @@ class OneRun {
   sim::Stop stop_{Reason::condition, {}};
   sim::Simulation simulation_;
   WatchedSimulation watched_{simulation_};
-  std::optional<sim::Recorder> recorder_;
-  std::optional<sim::MessageRecorder> messages_;
+  std::optional<RunRecording> recording_;
   std::unique_ptr<World> world_;  // dies before the simulation
 };
-
-/// What is known of a run before it runs.
-report::RunReport head_of(const Scenario& scenario, std::uint64_t seed,
-                          const sim::Strategy& strategy) {
-  report::RunReport report;
-  report.scenario = scenario.name;
-  report.about = scenario.about;
-  report.seed = seed;
-  report.strategy = sim::to_string(strategy);
-  report.defects = scenario.defects;
-  report.name = to_string(name_for(scenario, seed, strategy));
-  report.content_hash = report::hex(scenario.content_hash());
-  report.version = version();
-  report.covers = covers_of(scenario);
-  report.replay_command = command_for(scenario, seed, strategy);
-  for (const auto& setting : drawn_settings(scenario.swarm, seed))
-    report.settings.push_back(to_string(setting));
-  return report;
-}
 
 }  // namespace
 
@@ -583,15 +511,6 @@ RunResult run(const Scenario& scenario, const RunRequest& request,
   programs.correct(result.report);
   result.report.wall = std::chrono::duration_cast<Duration>(RealClock::now() - start);
   return result;
-}
-
-report::RunReport report_of_dead_run(const Scenario& scenario, std::uint64_t seed,
-                                     const sim::Strategy& strategy, std::string why) {
-  auto report = head_of(scenario, seed, strategy);
-  report.verdict = report::Verdict::crashed;
-  report.stop = std::move(why);
-  hide_secrets(report, secrets_of(scenario.document));
-  return report;
 }
 
 std::string_view version() { return LOGQUAKE_VERSION; }

@@ -1,0 +1,20 @@
+// The parts of a run's report that need no simulation.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "harness/run/runner.h"
+
+namespace logquake::scenario {
+
+/// What is known of a run before it runs.
+report::RunReport head_of(const Scenario& scenario, std::uint64_t seed,
+                          const sim::Strategy& strategy);
+
+/// Leaves out the violations of the `explained` checkers, which are known hazards.
+void add_findings(report::RunReport& report, const Scenario& scenario,
+                  const std::vector<const Findings*>& findings,
+                  const std::vector<std::string>& explained);
+
+}  // namespace logquake::scenario
