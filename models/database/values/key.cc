@@ -6,6 +6,7 @@
 
 #include "models/database/values/comparison.h"
 #include "models/database/values/conversion.h"
+#include "models/database/values/key_label.h"
 #include "models/database/values/member_list.h"
 
 namespace logquake::database {
@@ -118,10 +119,8 @@ bool has_null(const Row& row, const std::vector<std::size_t>& columns) {
 
 std::string key_text(const Row& row, const std::vector<std::size_t>& columns) {
   std::string text;
-  for (const std::size_t column : columns) {
-    if (column != columns.front()) text += "-";
-    text += to_string(row[column]);
-  }
+  for (const std::size_t column : columns)
+    append_key_label(text, to_string(row[column]), column == columns.back());
   return text;
 }
 

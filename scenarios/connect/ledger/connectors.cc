@@ -5,6 +5,7 @@
 #include "models/connect/data/config_definition.h"
 #include "models/connect/data/json.h"
 #include "models/connect/plugins/connector_validation.h"
+#include "models/database/values/key_label.h"
 #include "scenarios/connect/excuses.h"
 #include "sim/base/ascii.h"
 #include "sim/base/setting_values.h"
@@ -321,7 +322,7 @@ RowRead* Connectors::read_by_query(Connector& source, const connect::RecordRead&
   for (const auto& column : table.key_columns) {
     const auto part = fact.row->value_of(column);
     if (!part) return nullptr;
-    key.append(&column == &table.key_columns.front() ? "" : "-").append(*part);
+    database::append_key_label(key, *part, &column == &table.key_columns.back());
   }
   if (table.key_columns.empty()) return nullptr;
   return table.keys[key].emplace_back(&reads_.emplace_back(RowRead{.commit = table.seen_commit}));

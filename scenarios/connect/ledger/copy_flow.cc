@@ -4,6 +4,7 @@
 #include <span>
 
 #include "models/database/storage/engine.h"
+#include "models/database/values/key_label.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/row_route.h"
 #include "scenarios/connect/views/row_images.h"
@@ -74,8 +75,8 @@ class Comparison {
         if (column == nullptr || columns_.reshaped.contains(name))
           return format("the key column {1} is missing from {0}, or is changed on the way there",
                         route_.table, name);
-        key +=
-            (&name == &capture_.key_columns().front() ? "" : "-") + column->value.value_or("NULL");
+        database::append_key_label(key, column->value.value_or("NULL"),
+                                   &name == &capture_.key_columns().back());
       }
       copies_[key].push_back({&own_key, &row});
     }

@@ -274,19 +274,27 @@ invoke = { action = "grow-topic", argument = "orders partitions=3" }
 }
 
 TEST(CopiedRows, AreFollowedWhateverTheirKeysLookLike) {
-  constexpr auto keys =
-      std::to_array<std::pair<const char*, const char*>>({{"VARCHAR(50)", "'Kim, {n}'"},
-                                                          {"VARCHAR(50)", "'김}=,name={n}'"},
-                                                          {"DATE", "'2024-03-0{n}'"},
-                                                          {"DECIMAL(6,2)", "{n}.5"}});
-  for (const auto& [type, value] : keys) {
+  struct Key {
+    const char* type;
+    const char* value;
+    const char* columns = "name";
+  };
+  constexpr auto keys = std::to_array<Key>(
+      {{"VARCHAR(50)", "'Kim, {n}'"},
+       {"VARCHAR(50)", "'김}=,name={n}'"},
+       {"DATE", "'2024-03-0{n}'"},
+       {"DECIMAL(6,2)", "{n}.5"},
+       {"VARCHAR(50)",
+        "LEFT('-x-x-x-x-x-x-x-x-x', 2 * {n}), LEFT('x-x-x-x-x-x-x-x-x-', 20 - 2 * {n})",
+        "name,team"}});
+  for (const auto& [type, value, columns] : keys) {
     const Played run(one_broker + format(R"toml(
 [[database]]
 name = "shop"
-sql = "CREATE TABLE people (name {0} PRIMARY KEY, at TIMESTAMP(3) NOT NULL DEFAULT NOW(3))"
+sql = "CREATE TABLE people (name {0}, team VARCHAR(50), PRIMARY KEY ({2}), at TIMESTAMP(3) NOT NULL DEFAULT NOW(3))"
 [[database]]
 name = "copy"
-sql = "CREATE TABLE people (name {0} PRIMARY KEY, at DATETIME(3))"
+sql = "CREATE TABLE people (name {0}, team VARCHAR(50), PRIMARY KEY ({2}), at DATETIME(3))"
 [connect]
 [[connector]]
 json = """
@@ -306,15 +314,15 @@ connection.url=jdbc:mysql://localhost:3306/copy?user=root&password=secret
 topics=people
 insert.mode=upsert
 pk.mode=record_value
-pk.fields=name
+pk.fields={2}
 """
 [[workload]]
 type = "sql"
 database = "shop"
 count = 9
-statements = ["INSERT INTO people (name) VALUES ({1})"]
+statements = ["INSERT INTO people ({2}) VALUES ({1})"]
 )toml",
-                                         type, value),
+                                         type, value, columns),
                      forbidding("loss"));
 
     ASSERT_EQ(run.trouble(), "") << value;
