@@ -22,10 +22,28 @@ using database::RowImage;
 /// Debezium sends times as numbers or in UTC, and bits as bytes: the copy has another text.
 bool is_comparable_after_cdc(const database::ColumnType& type, const connect::CdcSettings& cdc) {
   using Kind = database::TypeKind;
-  if (type.kind == Kind::bigint) return !type.is_unsigned;
   if (type.kind == Kind::decimal) return cdc.decimal_mode != "double";
-  return type.kind < Kind::bigint || type.kind == Kind::date || type.kind == Kind::datetime ||
+  return type.kind <= Kind::bigint || type.kind == Kind::date || type.kind == Kind::datetime ||
          (type.kind >= Kind::character && type.kind <= Kind::longtext);
+}
+
+bool has_value(const TableContents& table, const std::string& column,
+               bool (*matches)(const std::string&)) {
+  return std::ranges::any_of(table.rows, [&](const auto& row) {
+    const auto* found = find_column(row.second, column);
+    return found != nullptr && found->value && matches(*found->value);
+  });
+}
+
+/// Debezium sends a BIGINT UNSIGNED as a signed number, which is negative from 2^63.
+bool wraps_around(const std::string& number) {
+  return parse_number<std::int64_t>(number).value_or(-1) < 0;
+}
+
+/// The JDBC source sends times in milliseconds.
+bool has_microseconds(const std::string& time) {
+  const auto point = time.find('.');
+  return point != std::string::npos && time.find_first_not_of('0', point + 4) != std::string::npos;
 }
 
 class Comparison {
@@ -62,8 +80,9 @@ class Comparison {
     const auto dot = route_.table.find('.');
     if (engine->find_view(route_.table.substr(0, dot), route_.table.substr(dot + 1)) != nullptr)
       return route_.table + " is a view";
-    if (auto trouble = follow_transformations(); !trouble.empty()) return trouble;
     target_ = sink_.server->contents(route_.table).value_or(TableContents{});
+    if (auto trouble = follow_transformations(); !trouble.empty()) return trouble;
+
     for (const auto& [own_key, row] : target_.rows) {
       const auto* flag = find_column(row, "__deleted");  // delete.handling.mode=rewrite
       if (flag != nullptr && (flag->value == "true" || flag->value == "1")) continue;
@@ -101,11 +120,26 @@ class Comparison {
     shape(columns_, sink_.placed, *capture_.topic());
     for (const auto& column : capture_.contents().schema.columns) {
       if (!column.default_value.value.is_null()) with_default_.insert(column.name);
-      if (source_.cdc && (!is_comparable_after_cdc(column.type, *source_.cdc) ||
-                          !source_.cdc->columns.passes(capture_.table() + "." + column.name)))
-        columns_.reshaped.insert(column.name);
+      if (is_changed_by_source(column)) columns_.reshaped.insert(column.name);
     }
     return columns_.obscured;
+  }
+
+  bool is_changed_by_source(const database::Column& column) const {
+    using Kind = database::TypeKind;
+    const auto& name = column.name;
+    const auto kind = column.type.kind;
+    // Values are compared up to such rounding, but keys are not.
+    if (!source_.cdc)
+      return (kind == Kind::datetime || kind == Kind::timestamp) &&
+             contains(capture_.key_columns(), name) &&
+             has_value(capture_.contents(), name, has_microseconds);
+    if (!is_comparable_after_cdc(column.type, *source_.cdc) ||
+        !source_.cdc->columns.passes(capture_.table() + "." + name))
+      return true;
+    return kind == Kind::bigint && column.type.is_unsigned &&
+           (has_value(capture_.contents(), name, wraps_around) ||
+            has_value(target_, name, wraps_around));
   }
 
   /// With `excepts_defaults` a NULL counts as equal to anything where its column has a default.

@@ -331,5 +331,55 @@ statements = ["INSERT INTO people ({2}) VALUES ({1})"]
   }
 }
 
+TEST(CopiedRows, WithUnsignedIdsAreComparedUnlessDebeziumWrapsThem) {
+  const auto copy_of = [](const char* id) {
+    const Played run(one_broker + format(R"toml(
+[[database]]
+name = "shop"
+my_cnf = "log_bin\nbinlog_format=ROW"
+sql = "CREATE TABLE people (id BIGINT UNSIGNED PRIMARY KEY, age INT)"
+[[database]]
+name = "copy"
+[connect]
+[[connector]]
+json = """
+name=source
+connector.class=io.debezium.connector.mysql.MySqlConnector
+database.hostname=localhost
+database.user=root
+database.password=secret
+database.server.id=7
+database.include.list=shop
+topic.prefix=cdc
+schema.history.internal.kafka.bootstrap.servers=localhost:9092
+schema.history.internal.kafka.topic=history
+"""
+[[connector]]
+json = """
+name=sink
+connector.class=io.debezium.connector.jdbc.JdbcSinkConnector
+connection.url=jdbc:mysql://localhost:3306/copy
+connection.username=root
+connection.password=secret
+topics=cdc.shop.people
+schema.evolution=basic
+insert.mode=upsert
+primary.key.mode=record_key
+"""
+[[workload]]
+type = "sql"
+database = "shop"
+count = 9
+statements = ["INSERT INTO people VALUES ({}, 30)"]
+)toml",
+                                         id));
+    EXPECT_EQ(run.trouble(), "") << id;
+    return run.report.flows.at(0);
+  };
+
+  EXPECT_EQ(copy_of("{n}").delivered, 9);
+  EXPECT_NE(copy_of("1000000000000000000{n}").not_checked, "");
+}
+
 }  // namespace
 }  // namespace logquake::scenario::runs
