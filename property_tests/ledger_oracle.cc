@@ -5,6 +5,7 @@
 
 #include "harness/scenario/run_facts.h"
 #include "models/broker/replication_facts.h"
+#include "models/broker/storage_facts.h"
 #include "models/client/facts.h"
 #include "models/database/facts.h"
 #include "models/protocol/wire/record_batch.h"
@@ -21,6 +22,17 @@ namespace {
 
 void tally(OracleCounts& counts, std::int64_t times) {
   ++(times == 0 ? counts.missing : times == 1 ? counts.once : counts.repeated);
+}
+
+template <class Visit>
+void visit_values(ByteView bytes, Visit visit) {
+  const auto segment = kafka::wire::split(bytes).value();
+  for (const auto& view : segment.batches) {
+    const auto batch = kafka::wire::decode(view.bytes).value();
+    for (const auto& each : batch.records)
+      visit(kafka::client::digest_of(each.record.value),
+            view.header.base_offset + each.offset_delta);
+  }
 }
 
 std::string cell(const database::RowImage& row, const std::string& column) {
@@ -87,6 +99,13 @@ void LedgerOracle::on_record_fact(const sim::TraceEvent& event) {
 void LedgerOracle::on_other_fact(const sim::TraceEvent& event) {
   if (const auto* started = event.as<database::ServerStarted>()) {
     engines_[std::string(event.node_name)] = started->engine;
+  } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
+    if (!cleaned->partition.starts_with("orders-")) return;
+    visit_values(cleaned->input, [&](std::int64_t value, kafka::Offset offset) {
+      for (const auto& [first, last] : cleaned->removed) {
+        if (first <= offset && offset <= last) compacted_[value].insert(offset.value());
+      }
+    });
   } else if (const auto* inserted = event.as<database::RowInserted>()) {
     if (inserted->table == "shop.items" && event.node_name == "database-1")
       ids_.insert(inserted->key);
@@ -108,6 +127,7 @@ void LedgerOracle::count_topics(sim::Simulation& simulation) {
        {"group billing", "polls of billing", "service mail", "streams counter"})
     counts_[reader] = count_orders(processed_[reader]);
   Times stored;
+  auto written = compacted_;
   for (const auto& [partition, leader] : leaders_) {
     if (!partition.starts_with("orders-")) continue;
     auto& node = *simulation.find_node(leader.second);
@@ -116,13 +136,14 @@ void LedgerOracle::count_topics(sim::Simulation& simulation) {
       if (!path.ends_with(".log") || path.find("/" + partition + "/") == std::string::npos)
         continue;
       const auto bytes = node.disk().open(path, sim::Open::existing).value().read_all().value();
-      const auto segment = kafka::wire::split(bytes).value();
-      for (const auto& view : segment.batches) {
-        const auto batch = kafka::wire::decode(view.bytes).value();
-        for (const auto& each : batch.records)
-          ++stored[kafka::client::digest_of(each.record.value)];
-      }
+      visit_values(bytes, [&](std::int64_t value, kafka::Offset offset) {
+        ++stored[value];
+        written[value].insert(offset.value());
+      });
     }
+  }
+  for (const auto& [value, offsets] : written) {
+    if (offsets.size() > 1) stored[value] = 2;  // compaction does not undo a duplicate
   }
   counts_["topic orders"] = count_orders(stored);
 }

@@ -51,6 +51,7 @@ class LedgerOracle {
   std::map<std::int64_t, std::int64_t> taken_;  // the value that a Streams task has in hand
   std::set<std::string> ids_;                   // that shop.items ever had
   std::map<std::string, std::weak_ptr<const database::Engine>> engines_;
+  std::map<std::int64_t, std::set<std::int64_t>> compacted_;  // offsets, by value
   std::set<std::string> confirmed_;
   std::map<std::string, int> received_;
   std::map<std::string, OracleCounts> counts_;

@@ -167,7 +167,9 @@ class StableResults : public ::testing::TestWithParam<std::uint64_t> {
 
 TEST_P(StableResults, StayTheSameForTenMoreMinutes) {
   int lost_flows = 0;
-  for (const auto number : numbers()) {
+  auto all = numbers();
+  if (GetParam() == 1) all.push_back(183);  // only its leader has compacted a duplicate away
+  for (const auto number : all) {
     const auto text = careless_pipeline(number);
     SCOPED_TRACE(trace_of(number, text));
     LedgerOracle at_the_end;

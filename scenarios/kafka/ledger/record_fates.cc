@@ -171,11 +171,15 @@ Outcome RecordFates::outcome(RecordNumber number) const {
   auto fate = (*this)[number];
   const auto is_stored = [](Fate each) { return each == Fate::in_log || each == Fate::expired; };
   int copies = is_stored(fate) ? 1 : 0;
+  int compacted = fate == Fate::compacted ? 1 : 0;
   for (const auto retry : retries_of(number)) {
     copies += is_stored((*this)[retry]) ? 1 : 0;
+    compacted += (*this)[retry] == Fate::compacted ? 1 : 0;
     if (fate == Fate::lost) fate = (*this)[retry];
   }
-  if (copies > 1) return why_stored_twice(number);
+  // Each replica compacts by itself, so the next leader may still have both copies.
+  if (copies + ((*records_)[number].producer < 0 ? compacted : 0) > 1)
+    return why_stored_twice(number);
   // Retention is no loss of the topic's. A group that had not read the record has lost it.
   if (copies == 1) return {};
   if (fate == Fate::leaderless) return pending("the partition has no leader");
