@@ -13,6 +13,7 @@
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/segment_files.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 #include "sim/node.h"
@@ -99,7 +100,8 @@ class LogsAreDurable : public SelectiveChecker {
     log.recovery_point = fact.log_end;
     const auto marker = beside(log.folder, ".kafka_cleanshutdown");
     // A new log is not recovered either, whatever the last shutdown was.
-    if (fact.log_end == kafka::Offset{} || event.machine->disk().durable_paths(marker).empty())
+    if (fact.log_end == kafka::Offset{} ||
+        !contains(event.machine->disk().durable_paths(marker), marker))
       return;
     findings.violation(
         "K-INV-23",
