@@ -13,7 +13,7 @@ void WorkerShares::on_fact(const sim::TraceEvent& event) {
   event.subscribe_to<sim::NodeStarted, connect::WorkerStarted, connect::ConnectorConfigured,
                      connect::TasksCommitted, connect::GroupJoined, connect::CoordinatorLost,
                      connect::ConnectorRemoved, connect::TaskStarted, connect::TaskStopped,
-                     connect::TaskCancelled, connect::TaskFailed>();
+                     connect::TaskCancelled, connect::TaskFailed, connect::StatusWritten>();
   if (const auto* started = event.as<sim::NodeStarted>()) {
     workers_.erase(started->node);
   } else if (event.as<connect::WorkerStarted>() != nullptr ||
@@ -22,7 +22,6 @@ void WorkerShares::on_fact(const sim::TraceEvent& event) {
     workers_.try_emplace(std::string(event.node_name));
   }
   if (!event.kind().starts_with("connect.")) return;
-  event.was_read = true;  // also if this worker is unknown so far
   const auto known = workers_.find(event.node_name);
   if (known == workers_.end()) return;
   Worker& worker = known->second;
@@ -73,6 +72,12 @@ void WorkerShares::on_fact_of_task(Worker& worker, const sim::TraceEvent& event)
     worker.failed_zombies.erase(task);
     if (worker.running.erase(task) > 0 && last_starts_.at(task) != event.node)
       worker.failed_zombies[task] = failed->connector;
+    // A group that lost its state counts generations anew, and workers ignore a status of a lower one.
+    if (worker.joined && worker.joined->generation < status_generations_[task])
+      worker.failed_zombies[task] = failed->connector;
+  } else if (const auto* status = event.as<connect::StatusWritten>(); status && status->task) {
+    auto& highest = status_generations_[format("{}-{}", status->connector, *status->task)];
+    highest = std::max(highest, status->generation);
   }
 }
 

@@ -50,8 +50,9 @@ class WorkerShares {
 
   std::map<std::string, Worker, std::less<>> workers_;  // by node
   std::string leader_;
-  std::map<std::string, sim::NodeId> last_starts_;  // by task
-  std::int64_t rounds_ = 0;                         // of all workers
+  std::map<std::string, sim::NodeId> last_starts_;          // by task
+  std::map<std::string, std::int32_t> status_generations_;  // the highest, by task
+  std::int64_t rounds_ = 0;                                 // of all workers
 };
 
 }  // namespace logquake::scenario
