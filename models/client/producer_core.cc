@@ -86,8 +86,7 @@ SendHandle ProducerCore::send(ProducerRecord record, SendCallback callback) {
     if (const auto open = transactions_->check_open(); !open) return refuse(-1, open.error());
   }
 
-  const auto count =
-      cluster_.await_topic(record.topic, record.partition.value_or(-1), config_.max_block);
+  const auto count = await_topic(record.topic, record.partition.value_or(-1));
   if (!count) return refuse(-1, count.error());
   const bool sticks = is_sticky(record);
   Record stored{record.timestamp.value_or(unix_milliseconds(node_.wall_clock())),
@@ -230,7 +229,18 @@ void ProducerCore::abandon() {
 }
 
 Outcome<std::int32_t> ProducerCore::partitions_for(const std::string& topic) {
-  return cluster_.await_topic(topic, -1, config_.max_block);
+  return await_topic(topic, -1);
+}
+
+// The metadata that this fetches may also name the leader that another topic's batches wait for.
+Outcome<std::int32_t> ProducerCore::await_topic(const std::string& topic, std::int32_t partition) {
+  const auto asked = node_.now();
+  auto count = cluster_.await_topic(topic, partition, config_.max_block);
+  if (node_.now() == asked) return count;
+  for (auto& [broker, link] : links_) {
+    if (link->leads_nothing && !led_by(broker).empty()) link->work.notify_all();
+  }
+  return count;
 }
 
 bool ProducerCore::is_leader_missing() const {
@@ -325,6 +335,7 @@ LOGQUAKE_HOT std::vector<LedPartition> ProducerCore::led_by(BrokerId broker) con
 void ProducerCore::send_to(Link& link) {
   while (!is_closed_) {
     auto led = led_by(link.broker);
+    link.leads_nothing = led.empty();
     const auto ready = accumulator_.ready_at(led, node_.now());
     if (!ready || static_cast<std::int32_t>(link.in_flight.size()) >= config_.max_in_flight ||
         accumulator_.needs_identity()) {

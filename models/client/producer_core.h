@@ -63,6 +63,7 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
     std::deque<InFlight> in_flight{};
     sim::Signal work;
     sim::Signal answers;
+    bool leads_nothing = false;  // when its sender last looked
   };
   /// Defects; right as they stand.
   struct Mistakes {
@@ -95,6 +96,7 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
   void apply(const AccumulatorEffects& effects, ErrorCode error);
   void finish(const SendDone& done);
   void add_links();
+  Outcome<std::int32_t> await_topic(const std::string& topic, std::int32_t partition);
   void wake_links();
   void wake_leader(const TopicPartition& partition);
   bool is_leader_missing() const;

@@ -202,6 +202,10 @@ TEST(RareRuns, HaveACauseForEachHarm) {
   EXPECT_EQ(trouble_of("exactly-once-sources-swarm", 53600656), "") << "an offset without its row";
   EXPECT_EQ(trouble_of("groups-wide-swarm", 53600776), "") << "a split batch with retries=0";
   EXPECT_EQ(trouble_of("transactions-swarm", 53400366), "") << "a broker that registers late";
+  EXPECT_EQ(trouble_of("cdc-swarm", 53800326), "") << "a temporary file beside the shutdown marker";
+  EXPECT_EQ(trouble_of("cdc-wide-swarm", 53800431), "") << "a leader that send() has fetched";
+  EXPECT_EQ(trouble_of("exactly-once-sources-swarm", 53800127), "")
+      << "a FAILED status that looks stale";
 }
 
 }  // namespace
