@@ -120,6 +120,7 @@ TEST(KafkaCheckers, AreCalledAsTheirRows) {
 TEST(ReleasedFunctions, AnswerFromTheSystems) {
   EXPECT_EQ(std::ranges::count(services_keys(), "queue", &Choice::name), 1);
   EXPECT_EQ(std::ranges::count(services_workloads(), "publish", &Choice::name), 1);
+  EXPECT_EQ(std::ranges::count(services_checkers(), "deliveries-are-orderly", &Choice::name), 1);
 
   const Value empty;
   Problems problems("");
