@@ -10,7 +10,7 @@ enum class FrameKind : std::int32_t {
   // From the loader. A turn ends with `wait`, `exit` or `failure`.
   connect = 1,  // opens connection `id` (positive); `value` is IPv4 address << 16 | port
   send,         // bytes for connection `id`
-  close,        // connection `id`
+  close,        // connection `id`; `value` is ECONNRESET if the peer gets a reset, else 0
   listen,       // on port `value`
   unlisten,     // port `value`
   print,        // bytes for standard output (`id` 1) or standard error (2)
@@ -18,6 +18,7 @@ enum class FrameKind : std::int32_t {
   wait,         // nothing to do before `value`, unless a frame arrives
   exit,         // `id` is the exit code, 128 + N after signal N
   failure,      // the program cannot be simulated any further; the bytes say why
+  keepalive,    // the bytes are the `KeepaliveOptions` of connection `id`, after each change
 
   // From the simulator. A turn ends with `go`.
   connected = 101,  // connection `id`
@@ -36,6 +37,14 @@ struct FrameHeader {
   std::int64_t at;
   std::int64_t value;
   std::int64_t size;
+};
+
+/// The timers of tcp(7), in nanoseconds.
+struct KeepaliveOptions {
+  std::int64_t idle;  // 0 without SO_KEEPALIVE
+  std::int64_t interval;
+  std::int64_t probes;
+  std::int64_t user_timeout;  // 0 without TCP_USER_TIMEOUT
 };
 
 inline constexpr std::int64_t never = INT64_MAX;
