@@ -106,7 +106,7 @@ CASES = {
         'hosts = { "db.internal" = "database-1" }\nenv = { ID = "{machine}/{copy}" }' + output('at_end = "app-1/1"'),
         "passed", "",
     ),
-    "unknown-address": ("socket.socket().connect_ex(('localhost', 1))", "", "unknown", 'tolerate = ["127.0.0.1:1"]'),
+    "unknown-address": ("socket.socket().connect_ex(('localhost', 1))", "", "unknown", "add ports = [1] to the [[program]]"),
     "tolerated-address": ("print(socket.socket().connect_ex(('localhost', 1)))", 'tolerate = ["127.0.0.1:1"]' + output('at_end = "111"'), "passed", ""),
     "unsupported-call": ("os.fork()", sql("equals = 2"), "unknown", "unsupported: fork"),
     "http": (SERVER, "copies = 2" + requests(8080) + sql("equals = 7") + output('sometimes = ["app-1 /o/", "app-2 /o/"]'), "passed", ""),

@@ -47,6 +47,8 @@ std::string action_text(const ProgramFrame& frame, const ProgramFrame& other,
                     differing_bytes(frame, other, secrets));
     case Kind::close:
       return format("closes connection {}", frame.id);
+    case Kind::keepalive:
+      return format("sets the keepalive options of connection {}", frame.id);
     case Kind::listen:
       return format("listens on port {}", frame.value);
     case Kind::unlisten:

@@ -13,7 +13,6 @@ namespace logquake::scenario {
 namespace {
 
 constexpr std::string_view program_journal_magic = "logquake program journal ";
-constexpr std::string_view program_journal_version = "1\n";
 
 /// Numbers are written as their distance from a base, modulo 2^64, in 7 bits a byte.
 struct VarintWriter {
@@ -145,19 +144,21 @@ std::string ProgramJournal::encode() const {
   VarintWriter out;
   std::int64_t previous = 0;
   for (const auto& turn : turns_) write_turn(out, turn, std::exchange(previous, turn.at));
-  return format("{}{}", program_journal_magic, program_journal_version) + compress_turns(out.bytes);
+  return format("{}{}\n", program_journal_magic, version) + compress_turns(out.bytes);
 }
 
 Result<ProgramJournal> ProgramJournal::decode(std::string_view file) {
   if (!file.starts_with(program_journal_magic))
     return Error{ErrorCode::corrupt, "is not a program journal"};
   file.remove_prefix(program_journal_magic.size());
-  if (!file.starts_with(program_journal_version))
+  ProgramJournal journal;
+  while (journal.version > 0 && !file.starts_with(format("{}\n", journal.version)))
+    --journal.version;
+  if (journal.version == 0)
     return Error{ErrorCode::corrupt, "has a format that this version of logquake cannot read"};
   const Error damaged{ErrorCode::corrupt, "is damaged or truncated"};
-  const auto plain = uncompress_turns(file.substr(program_journal_version.size()));
+  const auto plain = uncompress_turns(file.substr(file.find('\n') + 1));
   if (!plain) return damaged;
-  ProgramJournal journal;
   for (VarintReader in{*plain}; !in.rest.empty();) {
     auto turn = read_turn(in, journal.turns_.empty() ? 0 : journal.turns_.back().at);
     if (!turn) return damaged;

@@ -28,6 +28,12 @@ class ProgramJournal {
   /// In memory. Chosen: two journals fit a hunt's worker; half an hour of a turn each millisecond.
   static constexpr std::size_t most_bytes = std::size_t{256} << 20;
 
+  /// The format is the same in all, but a replay must give the programs the same input as the
+  /// recording did. In version 1 a program's name means its first copy, no schema registry starts
+  /// on demand, and the first unsupported call ends the run.
+  static constexpr int newest_version = 2;
+  int version = newest_version;
+
   /// Does nothing once the journal is full.
   void add(ProgramTurn turn);
   bool is_full() const { return bytes_ >= most_bytes; }

@@ -41,7 +41,9 @@ std::uint32_t digest_of_input(Fingerprint digest, const std::vector<ProgramFrame
 class RunHost final : public ProgramHost {
  public:
   RunHost(const sim::Simulation& simulation, const ProgramJournals& journals)
-      : simulation_(simulation), journals_(journals) {}
+      : simulation_(simulation), journals_(journals) {
+    if (journals.record != nullptr) journals.record->version = journal_version();
+  }
 
   std::unique_ptr<ProgramProcess> start(const ProgramLaunch& launch) override {
     if (journals_.replay != nullptr || !AllowPrograms::is_active())
@@ -52,6 +54,12 @@ class RunHost final : public ProgramHost {
 
   /// Why the run is not one of the scenario's programs; empty if it is.
   const std::string& problem() const { return problem_; }
+
+  int journal_version() const {
+    return journals_.replay == nullptr ? ProgramJournal::newest_version : journals_.replay->version;
+  }
+
+  std::vector<std::string> obstacles;
 
  private:
   class Process final : public ProgramProcess {
@@ -118,11 +126,15 @@ RunPrograms::RunPrograms(const ProgramJournals& journals)
 RunPrograms::~RunPrograms() { current_ = outer_; }
 
 void RunPrograms::correct(report::RunReport& report) const {
-  if (!host_ || host_->problem().empty()) return;
+  if (!host_) return;
+  if (host_->problem().empty() &&
+      (host_->obstacles.empty() || report.verdict == report::Verdict::crashed))
+    return;
   report.verdict = report::Verdict::unknown;
   report.stop = host_->problem();
   report.is_idle = false;
-  report.doubts.clear();
+  report.doubts = host_->problem().empty() ? host_->obstacles : std::vector<std::string>();
+  for (const auto& line : report.doubts) report.stop += (report.stop.empty() ? "" : "; ") + line;
   report.promises.clear();
   report.violations.clear();
   report.anomalies.clear();
@@ -136,6 +148,14 @@ std::shared_ptr<ProgramHost> program_host_of(sim::Simulation& simulation) {
   if (!programs->host_)
     programs->host_ = std::make_shared<RunHost>(simulation, programs->journals_);
   return programs->host_;
+}
+
+bool replays_journal_up_to(const ProgramHost& host, int version) {
+  return dynamic_cast<const RunHost&>(host).journal_version() <= version;
+}
+
+void report_obstacles(ProgramHost& host, std::vector<std::string> lines) {
+  dynamic_cast<RunHost&>(host).obstacles = std::move(lines);
 }
 
 }  // namespace logquake::scenario

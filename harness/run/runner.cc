@@ -509,6 +509,11 @@ RunResult run(const Scenario& scenario, const RunRequest& request,
         format("the settings picked for this seed conflict: {}", own.error().message);
   }
   programs.correct(result.report);
+  if (has_programs(scenario.document)) {
+    const auto secrets = secrets_of(scenario.document);
+    result.report.stop = secrets.hide(result.report.stop);
+    for (auto& line : result.report.doubts) line = secrets.hide(line);
+  }
   result.report.wall = std::chrono::duration_cast<Duration>(RealClock::now() - start);
   return result;
 }

@@ -238,6 +238,9 @@ Duration lose_produce_replies(AttackScript& script) {
   for (const auto* other :
        {"broker", "consumer", "database", "kraft", "operator", "sql", "zookeeper"})
     clients.erase(other);
+  for (const auto& target : script.targets.nodes) {
+    if (target.is_spared("aimed")) clients.erase(target.group);
+  }
   const auto count = static_cast<std::int32_t>(script.random.between(1, 4));
   const auto lasting = script.span(2s, 4s);
   for (const auto& group : clients)

@@ -88,7 +88,10 @@ class TrafficPart : public Part {
   }
 
   void add_targets(FaultTargets& targets) const override {
-    if (has_traffic()) traffic::add_program_attacks(programs_, plan_.cluster, targets);
+    auto attacked = programs_;
+    std::erase_if(attacked, [](const ProgramPlan& program) { return program.is_spared; });
+    if (has_traffic() && !attacked.empty())
+      traffic::add_program_attacks(attacked, plan_.cluster, targets);
   }
 
   // Only an upper bound: the world decides when to stop waiting.

@@ -89,6 +89,17 @@ struct ProgramRejected {
   std::string sentence() const { return format("{} {}", server, what); }
 };
 
+struct ProgramConnectionLost {
+  static constexpr std::string_view kind = "program.connection-lost";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string peer{};
+  std::string error{};  //"ETIMEDOUT" or "ECONNRESET"
+  LOGQUAKE_FIELDS(peer, error);
+  std::string sentence() const {
+    return format("TCP's timers end the silent connection to {} with {}", peer, error);
+  }
+};
+
 struct ProgramFailed {
   static constexpr std::string_view kind = "program.failed";
   static constexpr sim::Level level = sim::Level::info;
@@ -121,8 +132,9 @@ struct HttpAnswered {
   }
 };
 
-using ProgramFacts = sim::FactList<ProgramStarted, ProgramOutput, ProgramStopping, ProgramExited,
-                                   ProgramEvent, ProgramBytesSent, ProgramUnsupported,
-                                   ProgramRejected, ProgramFailed, ProgramCrashLoop, HttpAnswered>;
+using ProgramFacts =
+    sim::FactList<ProgramStarted, ProgramOutput, ProgramStopping, ProgramExited, ProgramEvent,
+                  ProgramBytesSent, ProgramUnsupported, ProgramRejected, ProgramConnectionLost,
+                  ProgramFailed, ProgramCrashLoop, HttpAnswered>;
 
 }  // namespace logquake::scenario

@@ -14,9 +14,27 @@ Choice program_keys() {
         "the program and its arguments; {copy} and {machine} are replaced"},
        {"copies", "a whole number from 1 to 20", "1", "number of processes, each on its own node"},
        {"directory", "a path", ".", "the working directory, relative to the scenario file"},
+       {"workdir", "a path", "",
+        "an absolute path that replaces `directory` as the working directory, such as a mounted "
+        "/app"},
+       {"mounts", "a table", "",
+        "absolute paths inside the program, each with a file or folder of yours, relative to the "
+        "scenario file; writes change only the program's copy"},
+       {"volumes", "a list of paths", "",
+        "folders that survive a restart, as /data does: PATH or NAME:PATH, absolute or relative "
+        "to the working directory; each copy has its own"},
        {"env", "a table", "", "environment variables; {copy} and {machine} are replaced"},
        {"hosts", "a table", "",
-        "further host names or IPv4 addresses, each with the node that it means"},
+        "further host names, IPv4 addresses or \"localhost:PORT\", each with the node or program "
+        "that it means"},
+       {"ports", "a list of ports", "",
+        "ports that it listens on, which other programs also reach on localhost: 6379, or "
+        "\"16379:6379\" for another number there"},
+       {"after", "a list of names", "",
+        "programs that must be ready before its first start: listening on their `ports` (without "
+        "those, on any port), or exited with 0"},
+       {"spare", "true or false", "false",
+        "whether drawn faults leave it alone, as a dependency that is not under test"},
        {"restart", "a word", "on-failure",
         "whether it is restarted after it exits by itself: on-failure, always or never"},
        {"restart_delay", "a duration", "1s",

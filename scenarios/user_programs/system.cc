@@ -6,9 +6,11 @@
 #include <string_view>
 
 #include "harness/scenario/attack.h"
+#include "models/connect/registry/schema_registry.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/user_programs/checkers/program_checkers.h"
 #include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/plan/program_paths.h"
 #include "scenarios/user_programs/plan/program_reader.h"
 #include "scenarios/user_programs/world/programs_world.h"
 #include "sim/base/suggestion.h"
@@ -17,16 +19,36 @@ namespace logquake::scenario {
 
 namespace {
 
+bool names_schema_registry(const Value& value) {
+  return value.text() == connect::registry_node ||
+         std::ranges::any_of(value.elements(), names_schema_registry) ||
+         std::ranges::any_of(value.entries(), names_schema_registry, &Value::Entry::value);
+}
+
+bool is_schema_registry(const Value& program) {
+  const auto* name = program.find("name");
+  return name != nullptr && names_schema_registry(*name);
+}
+
+/// How long after healing a program waits for those in its `after`.
+Duration start_patience(const Value& root) {
+  const auto* settle = root.find("settle");
+  const auto given = parse_duration(settle == nullptr ? "" : settle->text());
+  return given ? *given * 9 / 10 : Duration(5min);
+}
+
 class ProgramsPart : public Part {
  public:
   ProgramsPart(TableReader& root, const SharedSetup& setup)
       : programs_(read_programs(root, root.has("program") ? setup.doors() : std::vector<Door>())),
+        start_patience_(start_patience(root.table_value())),
         setup_(setup) {}
 
   const std::vector<ProgramPlan>& programs() const { return programs_; }
   Stage stage() const override { return Stage::programs; }
 
   void rehearse(const Value& document, Problems& problems) const override {
+    check_mounted_files(document, problems);
     const auto* faults = document.find("fault");
     for (const auto& fault : faults == nullptr ? std::vector<Value>() : faults->elements()) {
       const auto* invoke = fault.find("invoke");
@@ -66,7 +88,10 @@ class ProgramsPart : public Part {
       for (const auto& machine : program.machines) {
         names.push_back(machine);
         targets.nodes.push_back({machine, program.name, {"disk", "damage"}});
+        if (program.is_spared)
+          targets.nodes.back().spared = {"network", "crash", "disk", "clock", "aimed"};
       }
+      if (program.is_spared) continue;
       std::vector<TellingMoment> events;
       for (const auto& [name, pattern] : program.events)
         events.push_back({std::string(ProgramEvent::kind),
@@ -92,7 +117,8 @@ class ProgramsPart : public Part {
       longest = std::max(longest,
                          program.stop_grace +
                              32 * program.restart_delay);  // four restarts at the longest back-off
-    return longest;
+    const auto waits = [](const ProgramPlan& program) { return !program.after.empty(); };
+    return std::ranges::any_of(programs_, waits) ? longest + start_patience_ : longest;
   }
 
   // No file says what a program reads and writes. With a single one, `leads-to` does.
@@ -113,12 +139,14 @@ class ProgramsPart : public Part {
   }
 
   std::unique_ptr<World> build(Platform& platform) const override {
-    return programs_.empty() ? nullptr
-                             : programs_world(programs_, requests_, setup_.doors(), platform);
+    return programs_.empty()
+               ? nullptr
+               : programs_world(programs_, requests_, setup_.doors(), start_patience_, platform);
   }
 
  private:
   std::vector<ProgramPlan> programs_;
+  Duration start_patience_;
   const SharedSetup& setup_;
   std::vector<HttpWorkload> requests_;
 };
@@ -128,6 +156,11 @@ class ProgramsPart : public Part {
 System programs_system() {
   const auto read = [](TableReader& root, SharedSetup& setup) {
     if (root.has("program")) setup.node_names.insert({"http", "kafka", "localhost", "outside"});
+    // Otherwise it starts when a program first connects to it, which is too late for a fault plan.
+    const auto* faults = root.table_value().find("fault");
+    if (root.has("program") && faults != nullptr && names_schema_registry(*faults) &&
+        std::ranges::none_of(root.table_value().find("program")->elements(), is_schema_registry))
+      setup.plan.cluster.has_schema_registry = true;
     return std::make_unique<ProgramsPart>(root, setup);
   };
   return {
@@ -143,7 +176,7 @@ System programs_system() {
       .shrinkable = {{"program.*.copies"}},
       .facts = sim::shapes_of<ProgramFacts>,
       .import_configuration = [](Value& document, Problems& problems) {
-        resolve_program_directories(document, problems.file());
+        resolve_program_paths(document, problems.file());
       }};
 }
 

@@ -26,8 +26,15 @@ struct ProgramPlan {
   std::vector<std::string> machines;  // "billing-1", "billing-2"
   std::vector<std::string> command;
   std::string directory;
+  std::string workdir;  // absolute, as the program sees it; empty: `directory`
+  std::map<std::string, std::string>
+      mounts;                        // the user's files by their path inside; both absolute
+  std::vector<std::string> volumes;  // absolute paths inside, which survive a restart
   std::map<std::string, std::string> environment;
-  std::map<std::string, std::string> hosts;  // machines by further names
+  std::map<std::string, std::string> hosts;      // machines or programs by further names
+  std::map<std::uint16_t, std::uint16_t> ports;  // its own ports by their number on localhost
+  std::vector<std::string> after;                // programs that must be ready before it starts
+  bool is_spared = false;                        // by drawn faults
   Restart restart = Restart::on_failure;
   Duration restart_delay = 1s;
   Duration stop_grace = 30s;                    // between SIGTERM and SIGKILL

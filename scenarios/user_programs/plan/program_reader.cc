@@ -1,30 +1,17 @@
 #include "scenarios/user_programs/plan/program_reader.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <set>
 
 #include "scenarios/common/nodes.h"
+#include "scenarios/user_programs/plan/program_links.h"
+#include "scenarios/user_programs/plan/program_paths.h"
 #include "sim/base/format.h"
-#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 
 namespace {
-
-std::optional<std::string> scalar_text(const Value& value) {
-  if (value.is(Value::Kind::integer)) return std::to_string(value.integer());
-  if (value.is(Value::Kind::boolean)) return value.boolean() ? "true" : "false";
-  if (!value.is(Value::Kind::text) || value.text().find('\0') != std::string::npos)
-    return std::nullopt;
-  return value.text();
-}
-
-std::vector<Value> one_or_many(const Value* value) {
-  if (value == nullptr) return {};
-  return value->is(Value::Kind::list) ? value->elements() : std::vector{*value};
-}
 
 std::vector<std::string> read_command(TableReader& table) {
   std::vector<std::string> words;
@@ -59,7 +46,8 @@ ProgramPlan read_program(TableReader& table) {
   const auto directory = table.text("directory");
   program.directory = std::filesystem::absolute(directory.empty() ? "." : directory);
   program.environment = read_text_table(table, "env");
-  program.hosts = read_text_table(table, "hosts");
+  read_program_paths(table, program);
+  program.is_spared = table.boolean("spare", false);
   const auto restart = table.choice("restart", {"on-failure", "always", "never"}, "on-failure");
   if (restart == "always") program.restart = ProgramPlan::Restart::always;
   if (restart == "never") program.restart = ProgramPlan::Restart::never;
@@ -80,22 +68,9 @@ ProgramPlan read_program(TableReader& table) {
 
 std::vector<ProgramPlan> read_programs(TableReader& root, const std::vector<Door>& doors) {
   std::vector<ProgramPlan> programs;
-  std::vector<std::string> machines;
-  for (const auto& door : doors) machines.push_back(door.inside.host);
   auto tables = root.tables("program");
-  for (auto& table : tables) {
-    const auto& own = programs.emplace_back(read_program(table)).machines;
-    machines.insert(machines.end(), own.begin(), own.end());
-  }
-  for (std::size_t at = 0; at < programs.size(); ++at) {
-    for (const auto& [name, machine] : programs[at].hosts) {
-      if (name.find(':') != std::string::npos)
-        tables[at].fail("hosts", format("expected a host name without a port, found \"{}\"", name));
-      if (std::ranges::find(machines, machine) == machines.end())
-        tables[at].fail("hosts",
-                        format("no node \"{}\"{}", machine, suggestion(machine, machines)));
-    }
-  }
+  for (auto& table : tables) programs.push_back(read_program(table));
+  read_program_links(tables, doors, programs);
   if (!tables.empty() && !root.has("faults") && !root.has("fault"))
     root.problems().notice(
         tables.front().place(),
@@ -103,19 +78,17 @@ std::vector<ProgramPlan> read_programs(TableReader& root, const std::vector<Door
   return programs;
 }
 
-void resolve_program_directories(Value& document, const std::string& scenario_file) {
-  auto* programs = document.find("program");
-  if (programs == nullptr) return;
-  const auto folder = (std::filesystem::current_path() / scenario_file).parent_path();
-  for (auto& program : programs->elements()) {
-    const auto* given = program.find("directory");
-    if (!program.is(Value::Kind::table) || (given != nullptr && !given->is(Value::Kind::text)))
-      continue;
-    const auto path = folder / (given == nullptr ? "" : given->text()) / "";
-    auto resolved = Value::of_text(path.lexically_normal().parent_path());
-    resolved.place = given == nullptr ? program.place : given->place;
-    program.set("directory", std::move(resolved));
-  }
+std::optional<std::string> scalar_text(const Value& value) {
+  if (value.is(Value::Kind::integer)) return std::to_string(value.integer());
+  if (value.is(Value::Kind::boolean)) return value.boolean() ? "true" : "false";
+  if (!value.is(Value::Kind::text) || value.text().find('\0') != std::string::npos)
+    return std::nullopt;
+  return value.text();
+}
+
+std::vector<Value> one_or_many(const Value* value) {
+  if (value == nullptr) return {};
+  return value->is(Value::Kind::list) ? value->elements() : std::vector{*value};
 }
 
 std::vector<LinePattern> read_line_patterns(TableReader& table, std::string_view key) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,8 +15,11 @@ namespace logquake::scenario {
 
 std::vector<ProgramPlan> read_programs(TableReader& root, const std::vector<Door>& doors);
 
-/// Makes each `directory` absolute, so that a stored copy of the scenario finds the same files.
-void resolve_program_directories(Value& document, const std::string& scenario_file);
+/// A text, or the spelling of a whole number or a boolean.
+std::optional<std::string> scalar_text(const Value& value);
+
+/// The elements of a list, or any other value alone. `value` may be null.
+std::vector<Value> one_or_many(const Value* value);
 
 /// One regular expression, or a list of them.
 std::vector<LinePattern> read_line_patterns(TableReader& table, std::string_view key);

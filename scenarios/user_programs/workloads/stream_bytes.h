@@ -11,6 +11,7 @@ namespace logquake::scenario {
 struct StreamBytes {
   std::string content;  // not a field, so reports do not show it: it may hold credentials
   std::int64_t bytes = std::ssize(content);
+  bool is_reset = false;  // then without content, and the last message
   LOGQUAKE_FIELDS(bytes);
 };
 

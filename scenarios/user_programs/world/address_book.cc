@@ -1,11 +1,16 @@
 #include "scenarios/user_programs/world/address_book.h"
 
+#include <algorithm>
+
+#include "scenarios/user_programs/plan/program_links.h"
+#include "scenarios/user_programs/world/registry_door.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 
-AddressBook::AddressBook(std::vector<Door> doors, const std::vector<ProgramPlan>& programs)
-    : doors_(std::move(doors)) {
+AddressBook::AddressBook(std::vector<Door> doors, const std::vector<ProgramPlan>& programs,
+                         bool has_services)
+    : doors_(std::move(doors)), programs_(programs) {
   for (const auto& door : doors_) add(door.inside.host, door.protocol);
   for (const auto& program : programs) {
     for (const auto& machine : program.machines) add(machine, program.name);
@@ -13,6 +18,28 @@ AddressBook::AddressBook(std::vector<Door> doors, const std::vector<ProgramPlan>
   for (const auto& door : doors_) {
     if (door.details.contains("engine"))
       addresses_.try_emplace(door.details.at("engine"), addresses_.at(door.inside.host));
+  }
+  if (has_services) add_services();
+}
+
+void AddressBook::add_services() {
+  constexpr std::uint32_t first = 0xc6130001;  // 198.19.0.1, also a range for tests
+  for (const auto& program : programs_) {
+    if (program.machines.size() == 1 ||
+        addresses_.at(program.name) != addresses_.at(program.machines.front()))
+      continue;
+    const auto address = first + static_cast<std::uint32_t>(services_.size());
+    services_[address] = &program;
+    addresses_[program.name] = address;
+  }
+  const auto registry = registry_door_for_programs();
+  if (const auto own = std::ranges::find(doors_, registry.protocol, &Door::protocol);
+      own != doors_.end()) {
+    *own = registry;
+  } else if (std::ranges::count(doors_, "kafka", &Door::protocol) != 0 &&
+             !addresses_.contains(registry.inside.host)) {
+    doors_.push_back(registry);
+    add(registry.inside.host, registry.protocol);
   }
 }
 
@@ -27,7 +54,9 @@ void AddressBook::add(const std::string& machine, const std::string& alias) {
 
 std::map<std::string, std::uint32_t> AddressBook::hosts_of(const ProgramPlan& program) const {
   auto hosts = addresses_;
-  for (const auto& [name, machine] : program.hosts) hosts[name] = addresses_.at(machine);
+  for (const auto& [name, machine] : program.hosts) {
+    if (!name.starts_with("localhost:")) hosts[name] = addresses_.at(machine);
+  }
   return hosts;
 }
 
@@ -36,15 +65,22 @@ Result<AddressBook::Destination> AddressBook::find(const ProgramPlan& caller, st
   const auto text =
       format("{}.{}.{}.{}", address >> 24, address >> 16 & 255, address >> 8 & 255, address & 255);
   if (caller.hosts.contains(text)) address = addresses_.at(caller.hosts.at(text));
+  if (const auto mapped = caller.hosts.find(format("localhost:{}", port));
+      address >> 24 == 127 && mapped != caller.hosts.end())
+    address = addresses_.at(mapped->second);
   if (const auto machine = machines_.find(address); machine != machines_.end()) {
     // A server answers on any port, so that kafka:29092 of a compose file works.
     const auto* door = find_door(doors_, machine->second);
     return Destination{door != nullptr ? door->inside : sim::Address{machine->second, port}, door};
   }
-  std::map<int, int> earlier;  // localhost:9093 is the second broker
-  for (const auto& door : doors_) {
-    if (address >> 24 == 127 && port == door.usual_port + earlier[door.usual_port]++)
-      return Destination{door.inside, &door};
+  if (const auto service = services_.find(address); service != services_.end())
+    return Destination{{service->second->machines.front(), port}, nullptr, service->second};
+  if (address >> 24 == 127) {
+    for (const auto& program : programs_) {
+      if (program.ports.contains(port))
+        return Destination{{program.machines.front(), program.ports.at(port)}, nullptr, &program};
+    }
+    if (const auto* door = door_on_localhost(doors_, port)) return Destination{door->inside, door};
   }
   const char* why = "no simulated server has that address";
   if (port == 9092 && !addresses_.contains("kafka")) why = "the scenario has no [cluster]";

@@ -14,10 +14,13 @@ class AddressBook {
  public:
   struct Destination {
     sim::Address address;
-    const Door* door = nullptr;  // null for another program
+    const Door* door = nullptr;            // null for another program
+    const ProgramPlan* service = nullptr;  // any copy of this program will do
   };
 
-  AddressBook(std::vector<Door> doors, const std::vector<ProgramPlan>& programs);
+  /// `programs` must outlive it. `has_services` adds an address for all copies of each program, and
+  /// one for the schema registry.
+  AddressBook(std::vector<Door> doors, const std::vector<ProgramPlan>& programs, bool has_services);
 
   std::map<std::string, std::uint32_t> hosts_of(const ProgramPlan& program) const;
   /// Errors: not_found, with the address as text.
@@ -26,10 +29,13 @@ class AddressBook {
 
  private:
   void add(const std::string& machine, const std::string& alias);
+  void add_services();
 
   std::vector<Door> doors_;
+  const std::vector<ProgramPlan>& programs_;
   std::map<std::string, std::uint32_t> addresses_;
   std::map<std::uint32_t, std::string> machines_;
+  std::map<std::uint32_t, const ProgramPlan*> services_;
 };
 
 }  // namespace logquake::scenario

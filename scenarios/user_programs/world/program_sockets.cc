@@ -1,7 +1,10 @@
 #include "scenarios/user_programs/world/program_sockets.h"
 
+#include <algorithm>
 #include <cerrno>
+#include <cstring>
 #include <deque>
+#include <optional>
 #include <utility>
 
 #include "scenarios/user_programs/facts.h"
@@ -27,7 +30,7 @@ class RawStream : public Interpreter {
 
 }  // namespace
 
-struct ProgramSockets::Link {
+struct ProgramSockets::Link : std::enable_shared_from_this<Link> {
   std::int32_t id = 0;
   std::string peer;
   std::unique_ptr<Interpreter> interpreter;
@@ -36,6 +39,12 @@ struct ProgramSockets::Link {
   std::deque<sim::Payload> outbox;
   bool is_closed = false;  // by the program; what it sent before is still passed on
   bool is_over = false;
+  bool is_raw = false;
+
+  std::optional<ProgramNetwork::Peer> other_end;  // once it is established
+  KeepaliveTimer timer;
+  std::optional<Instant> timer_armed;
+  int timer_error = 0;
 };
 
 std::shared_ptr<ProgramSockets::Link> ProgramSockets::add_link(std::int32_t id, std::string peer,
@@ -43,6 +52,7 @@ std::shared_ptr<ProgramSockets::Link> ProgramSockets::add_link(std::int32_t id, 
   auto link = links_[id] = std::make_shared<Link>();
   link->id = id;
   link->peer = std::move(peer);
+  link->is_raw = door == nullptr;
   link->interpreter = door == nullptr
                           ? std::make_unique<RawStream>()
                           : door->interpreter([](const sim::Address& inside) { return inside; });
@@ -52,7 +62,9 @@ std::shared_ptr<ProgramSockets::Link> ProgramSockets::add_link(std::int32_t id, 
 void ProgramSockets::connect(std::int32_t id, const AddressBook::Destination& to) {
   node_.spawn("connection", [this, to, link = add_link(id, to.address.host, to.door)] {
     constexpr Duration timeout = 127s;  // Linux: six retransmissions of a SYN
-    auto connection = node_.connect(to.address, timeout);
+    const auto address = network_.route(node_, to);
+    link->peer = address.host;
+    auto connection = node_.connect(address, timeout);
     if (link->is_over) return;
     if (!connection)
       return end(*link, connection.is(ErrorCode::timed_out) ? ETIMEDOUT : ECONNREFUSED);
@@ -66,6 +78,7 @@ void ProgramSockets::listen(std::uint16_t port) {
   auto opened = node_.listen(port);
   if (!opened) return;  // a second socket of the process on that port
   listeners_[port] = std::make_shared<sim::Listener>(std::move(*opened));
+  network_.open_ports(node_.name()).insert(port);
   node_.spawn("listener", [this, port, listener = listeners_[port]] {
     while (auto connection = listener->accept()) {
       const auto link = add_link(--last_incoming_, connection->peer().host, nullptr);
@@ -77,6 +90,7 @@ void ProgramSockets::listen(std::uint16_t port) {
 }
 
 void ProgramSockets::unlisten(std::uint16_t port) {
+  network_.open_ports(node_.name()).erase(port);
   if (const auto listener = listeners_.extract(port)) listener.mapped()->close();
 }
 
@@ -88,11 +102,25 @@ void ProgramSockets::send(std::int32_t id, std::string_view bytes) {
   interpret(*link);
 }
 
-void ProgramSockets::close(std::int32_t id) {
-  if (const auto link = links_.extract(id)) {
-    link.mapped()->is_closed = true;
-    interpret(*link.mapped());
-  }
+void ProgramSockets::set_keepalive(std::int32_t id, std::string_view options) {
+  loader::KeepaliveOptions parsed{};
+  if (!links_.contains(id) || options.size() != sizeof parsed) return;
+  std::memcpy(&parsed, options.data(), sizeof parsed);
+  const auto link = links_.at(id);
+  link->timer.set_options(parsed);
+  transmit(*link);
+  arm_timer(*link);
+}
+
+void ProgramSockets::close(std::int32_t id, bool is_reset) {
+  const auto entry = links_.extract(id);
+  if (!entry) return;
+  auto& link = *entry.mapped();
+  link.is_closed = true;
+  if (is_reset && link.is_raw)
+    link.outbox.emplace_back(StreamBytes{.content = {}, .is_reset = true});
+  if (link.timer.is_enabled() || is_reset) transmit(link);
+  interpret(link);
 }
 
 void ProgramSockets::close_all() {
@@ -101,13 +129,25 @@ void ProgramSockets::close_all() {
 }
 
 void ProgramSockets::receive(Link& link) {
+  link.other_end = network_.peer_at(link.peer);
+  link.timer.received(node_.simulation().now());
+  arm_timer(link);
   Passage greeting;
   link.interpreter->on_connected(greeting);
   pass(link, std::move(greeting));
   while (!link.is_over) {
     const auto message = link.connection.receive(sim::forever);
     if (link.is_over) return;
+    if (link.timer_error != 0) {
+      node_.record(ProgramConnectionLost{
+          link.peer, link.timer_error == ETIMEDOUT ? "ETIMEDOUT" : "ECONNRESET"});
+      return end(link, link.timer_error);
+    }
     if (!message) return end(link, message.is(ErrorCode::closed) ? 0 : ECONNRESET);
+    if (const auto* stream = message->as<StreamBytes>(); stream != nullptr && stream->is_reset)
+      return end(link, ECONNRESET);
+    link.timer.received(node_.simulation().now());
+    arm_timer(link);
     Passage passage;
     link.interpreter->on_message(*message, passage);
     pass(link, std::move(passage));
@@ -142,15 +182,55 @@ void ProgramSockets::pass(Link& link, Passage passage) {
                         .bytes = std::string(logquake::text_of(passage.outward))});
   // The queue keeps the order when send() blocks and the link's other task comes here.
   for (auto& message : passage.inward) link.outbox.push_back(std::move(message));
+  transmit(link);
+  if (!passage.hang_up) return;
+  if (!passage.hang_up->empty())
+    callbacks_.unsupported(format("protocol error ({}: {})", link.peer, *passage.hang_up));
+  end(link, 0);
+}
+
+void ProgramSockets::transmit(Link& link) {
+  if (link.outbox.empty()) return;
+  if (link.timer.is_enabled() && link.other_end && !link.is_closed) {
+    link.timer.sent(node_.simulation().now(), network_.reply_of(*link.other_end, node_.id()));
+    arm_timer(link);
+    // The network would deliver it after the partition, even if the user timeout has discarded it.
+    if (link.timer.has_user_timeout() && network_.is_blocked(node_.id(), link.other_end->node))
+      return;
+  }
   while (!link.outbox.empty() && !link.is_over) {
     auto message = std::move(link.outbox.front());
     link.outbox.pop_front();
     (void)link.connection.send(std::move(message));  // receive() reports a broken connection
   }
-  if (!passage.hang_up) return;
-  if (!passage.hang_up->empty())
-    callbacks_.unsupported(format("protocol error ({}: {})", link.peer, *passage.hang_up));
-  end(link, 0);
+}
+
+// The timer runs outside the node's tasks, because the kernel of a paused process keeps probing.
+void ProgramSockets::arm_timer(Link& link) {
+  const auto due = link.timer.due();
+  if (!due || !link.other_end || (link.timer_armed && *link.timer_armed <= *due)) return;
+  auto& simulation = node_.simulation();
+  const auto at = std::max(*due, simulation.now());
+  link.timer_armed = at;
+  // A link dies with its process, and so before this object.
+  simulation.after(at - simulation.now(), [this, at, weak = link.weak_from_this()] {
+    if (const auto alive = weak.lock(); alive && alive->timer_armed == at) on_timer(*alive);
+  });
+}
+
+void ProgramSockets::on_timer(Link& link) {
+  link.timer_armed.reset();
+  const auto due = link.timer.due();
+  if (!due || !link.other_end || !link.connection.is_open()) return;
+  if (const auto now = node_.simulation().now(); now >= *due) {
+    link.timer_error = link.timer.expire(now, network_.reply_of(*link.other_end, node_.id()));
+    if (link.timer_error != 0) {
+      if (link.is_raw) (void)link.connection.send(StreamBytes{.content = {}, .is_reset = true});
+      return link.connection.close();  // wakes receive()
+    }
+    transmit(link);
+  }
+  arm_timer(link);
 }
 
 void ProgramSockets::end(Link& link, int error) {

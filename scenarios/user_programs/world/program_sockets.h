@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "harness/programs/program_host.h"
-#include "scenarios/user_programs/world/address_book.h"
+#include "scenarios/user_programs/world/program_network.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
@@ -20,13 +20,19 @@ class ProgramSockets {
     std::function<void(const std::string&)> unsupported;
   };
 
-  ProgramSockets(sim::Node& node, Callbacks callbacks)
-      : node_(node), callbacks_(std::move(callbacks)) {}
+  ProgramSockets(sim::Node& node, ProgramNetwork& network, Callbacks callbacks)
+      : node_(node), network_(network), callbacks_(std::move(callbacks)) {}
+  ProgramSockets(const ProgramSockets&) = delete;
+  ProgramSockets& operator=(const ProgramSockets&) = delete;
+  ~ProgramSockets() { network_.open_ports(node_.name()).clear(); }
 
   void connect(std::int32_t id, const AddressBook::Destination& to);
   /// Blocks only under a `bandwidth` fault.
   void send(std::int32_t id, std::string_view bytes);
-  void close(std::int32_t id);
+  /// `options` are the bytes of a `keepalive` frame.
+  void set_keepalive(std::int32_t id, std::string_view options);
+  /// A reset reaches only programs. The simulated servers treat both alike.
+  void close(std::int32_t id, bool is_reset = false);
   void listen(std::uint16_t port);
   void unlisten(std::uint16_t port);
   void close_all();
@@ -37,9 +43,13 @@ class ProgramSockets {
   void receive(Link& link);
   void interpret(Link& link);
   void pass(Link& link, Passage passage);
+  void transmit(Link& link);
   void end(Link& link, int error);
+  void arm_timer(Link& link);
+  void on_timer(Link& link);
 
   sim::Node& node_;
+  ProgramNetwork& network_;
   Callbacks callbacks_;
   std::map<std::int32_t, std::shared_ptr<Link>> links_;
   std::map<std::uint16_t, std::shared_ptr<sim::Listener>> listeners_;

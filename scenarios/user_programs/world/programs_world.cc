@@ -6,7 +6,6 @@
 #include <string>
 #include <string_view>
 
-#include "harness/run/run_programs.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/user_programs/world/supervisor.h"
 #include "sim/injector.h"
@@ -18,12 +17,12 @@ namespace {
 class ProgramsWorld : public World {
  public:
   ProgramsWorld(const std::vector<ProgramPlan>& programs, const std::vector<HttpWorkload>& requests,
-                std::vector<Door> doors, Platform& platform)
+                std::vector<Door> doors, Duration start_patience, Platform& platform)
       : programs_(programs),
         requests_(requests),
         platform_(platform),
-        context_(std::make_shared<ProgramContext>(
-            ProgramContext{program_host_of(platform.simulation), {std::move(doors), programs}})) {
+        context_(std::make_shared<ProgramContext>(platform.simulation, programs, std::move(doors),
+                                                  start_patience)) {
     platform.simulation.injector().add_action(
         "stop-program", [this](std::string_view name) -> Status {
           bool has_stopped = false;
@@ -73,8 +72,12 @@ class ProgramsWorld : public World {
   std::vector<Pending> pending() const override {
     if (!context_->failure.empty())
       return {{.line = hopeless().front().pending, .kind = "program failure"}};
+    if (context_->has_obstacles())
+      return {{.line = "a program has met an obstacle", .kind = "program failure"}};
     std::vector<Pending> all;
     for (const auto& [machine, supervisor] : supervisors_) {
+      if (const auto awaited = supervisor->awaited(); !awaited.empty())
+        all.push_back({format("{} waits for {}", machine, awaited), {}});
       if (!supervisor->is_stable())
         all.push_back({machine + " is restarting", {}, supervisor->last_failure()});
     }
@@ -127,8 +130,10 @@ class ProgramsWorld : public World {
 
 std::unique_ptr<World> programs_world(const std::vector<ProgramPlan>& programs,
                                       const std::vector<HttpWorkload>& requests,
-                                      std::vector<Door> doors, Platform& platform) {
-  return std::make_unique<ProgramsWorld>(programs, requests, std::move(doors), platform);
+                                      std::vector<Door> doors, Duration start_patience,
+                                      Platform& platform) {
+  return std::make_unique<ProgramsWorld>(programs, requests, std::move(doors), start_patience,
+                                         platform);
 }
 
 }  // namespace logquake::scenario

@@ -12,19 +12,14 @@ namespace logquake::scenario {
 
 using loader::FrameKind;
 
-void ProgramContext::fail(sim::Node& node, const std::string& why) {
-  if (!failure.empty()) return;
-  failure = format("{}: {}", node.name(), why);
-  node.record(ProgramFailed{why});
-}
-
 RunningProgram::RunningProgram(sim::Node& node, const ProgramPlan& program, ProgramContext& context)
     : node_(node),
       program_(program),
       context_(context),
       input_arrived_(node, "input for a program"),
-      sockets_(node, {std::bind_front(&RunningProgram::deliver, this),
-                      std::bind_front(&RunningProgram::unsupported, this)}),
+      sockets_(node, context.network,
+               {std::bind_front(&RunningProgram::deliver, this),
+                [this](const std::string& what) { unsupported(what); }}),
       console_(node, program) {}
 
 std::optional<ProgramExited> RunningProgram::run() {
@@ -107,8 +102,11 @@ void RunningProgram::perform(const ProgramFrame& frame) {
       has_used_network_ = true;
       return sockets_.send(frame.id, frame.bytes);
     case FrameKind::close:
-      return sockets_.close(frame.id);
+      return sockets_.close(frame.id, frame.value == ECONNRESET);
+    case FrameKind::keepalive:
+      return sockets_.set_keepalive(frame.id, frame.bytes);
     case FrameKind::listen:
+      context_.start_order.listened(node_.name(), static_cast<std::uint16_t>(frame.value));
       return sockets_.listen(static_cast<std::uint16_t>(frame.value));
     case FrameKind::unlisten:
       return sockets_.unlisten(static_cast<std::uint16_t>(frame.value));
@@ -117,7 +115,7 @@ void RunningProgram::perform(const ProgramFrame& frame) {
         context_.fail(node_, status.error().message);
       return;
     case FrameKind::unsupported:
-      return unsupported(frame.bytes);
+      return unsupported(frame.bytes, frame.value == 1);
     case FrameKind::wait:
       input_arrived_.wait_until(
           [this] { return !input_.empty() || exit_code_; },
@@ -141,15 +139,12 @@ void RunningProgram::connect(const ProgramFrame& frame) {
 }
 
 // A program that catches the error may drop a record, and would be blamed for our limit.
-void RunningProgram::unsupported(const std::string& what) {
+void RunningProgram::unsupported(const std::string& what, bool is_harmless) {
   if (!reported_.insert(what).second) return;
   node_.record(ProgramUnsupported{program_.name, what});
-  if (std::ranges::none_of(program_.tolerate, [&what](const auto& part) {
-        return what.find(part) != std::string::npos;
-      }))
-    context_.fail(
-        node_, format("unsupported: {}; if the program works without it, add tolerate = [\"{}\"]",
-                      what, what.substr(0, what.find(" ("))));
+  const auto covers = [&what](const auto& part) { return what.find(part) != std::string::npos; };
+  if (!is_harmless && std::ranges::none_of(program_.tolerate, covers))
+    context_.add_obstacle(node_, program_, what);
 }
 
 }  // namespace logquake::scenario

@@ -9,19 +9,11 @@
 
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/world/program_console.h"
+#include "scenarios/user_programs/world/program_context.h"
 #include "scenarios/user_programs/world/program_sockets.h"
 #include "sim/schedule/sync.h"
 
 namespace logquake::scenario {
-
-/// What the programs of a run share. Their tasks own it, because they outlive the world.
-struct ProgramContext {
-  std::shared_ptr<ProgramHost> host;
-  AddressBook addresses;
-  std::string failure{};  // why the run cannot be judged; all programs end then
-
-  void fail(sim::Node& node, const std::string& why);
-};
 
 /// Must live as long as the node's tasks.
 class RunningProgram {
@@ -41,7 +33,7 @@ class RunningProgram {
   void deliver(ProgramFrame frame);
   void perform(const ProgramFrame& frame);
   void connect(const ProgramFrame& frame);
-  void unsupported(const std::string& what);
+  void unsupported(const std::string& what, bool is_harmless = false);
 
   sim::Node& node_;
   const ProgramPlan& program_;

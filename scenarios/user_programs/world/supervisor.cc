@@ -7,6 +7,7 @@ namespace logquake::scenario {
 
 void Supervisor::run(sim::Node& node) {
   std::shared_ptr<RunningProgram> running;
+  await_start(node);
   if (!is_finished_ && context_->failure.empty()) {
     if (back_off_ > program_.restart_delay) node.sleep_for(back_off_ - program_.restart_delay);
     running_ = running = std::make_shared<RunningProgram>(node, program_, *context_);
@@ -15,15 +16,38 @@ void Supervisor::run(sim::Node& node) {
     const auto exit = running->run();
     running_.reset();
     if (exit) {
-      node.record(*exit);
-      judge_exit(node, *exit, running->has_used_network());
-      if (program_.restarts_after(exit->code, exit->was_stopped))
-        node.exit(format("exit code {}", exit->code));
+      // After an obstacle it would fail in the same way, and an exit code is not its fault.
+      const bool is_restarted =
+          !context_->has_obstacles() && program_.restarts_after(exit->code, exit->was_stopped);
+      if (!context_->has_obstacles()) {
+        node.record(*exit);
+        judge_exit(node, *exit, running->has_used_network());
+      }
+      context_->start_order.exited(node.name(), exit->code == 0 && !exit->was_stopped,
+                                   is_restarted);
+      if (is_restarted) node.exit(format("exit code {}", exit->code));
     }
   }
   // The node stays up, because healing would start it again.
   is_finished_ = true;
   for (;;) node.sleep_for(1h);
+}
+
+void Supervisor::await_start(sim::Node& node) {
+  for (; context_->failure.empty(); node.sleep_for(50ms)) {
+    const auto wait = context_->start_order.wait_of(program_);
+    if (wait.text.empty()) return;
+    if (context_->has_obstacles()) continue;
+    if (wait.is_in_vain) {
+      context_->fail(node, format("never started: `after` waits for {}, but that has failed and is "
+                                  "not restarted",
+                                  wait.text));
+    } else if (healed_ && node.simulation().now() > *healed_ + context_->start_patience) {
+      context_->fail(node, format("never started: `after` still waits for {}; correct its `ports`, "
+                                  "or take it out of `after`",
+                                  wait.text));
+    }
+  }
 }
 
 bool Supervisor::stop() {

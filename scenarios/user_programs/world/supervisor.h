@@ -25,9 +25,12 @@ class Supervisor {
   bool is_finished() const { return is_finished_; }
   /// Whether a process runs, and has outlasted the start-up in which the last one failed.
   bool is_stable() const;
+  /// What its first start waits for; empty if nothing.
+  std::string awaited() const { return context_->start_order.wait_of(program_).text; }
   const std::string& last_failure() const { return last_failure_; }
 
  private:
+  void await_start(sim::Node& node);
   void judge_exit(sim::Node& node, const ProgramExited& exit, bool has_used_network);
 
   const ProgramPlan& program_;

@@ -1,0 +1,47 @@
+#include "scenarios/user_programs/world/program_context.h"
+
+#include <utility>
+
+#include "harness/run/run_programs.h"
+#include "scenarios/user_programs/facts.h"
+
+namespace logquake::scenario {
+
+ProgramContext::ProgramContext(sim::Simulation& simulation,
+                               const std::vector<ProgramPlan>& programs, std::vector<Door> doors,
+                               Duration patience)
+    : host(program_host_of(simulation)),
+      addresses(std::move(doors), programs, !replays_journal_up_to(*host, 1)),
+      network(simulation),
+      start_order(programs),
+      start_patience(patience) {}
+
+void ProgramContext::fail(sim::Node& node, const std::string& why) {
+  if (!failure.empty()) return;
+  failure = format("{}: {}", node.name(), why);
+  node.record(ProgramFailed{why});
+  if (!has_obstacles()) return;
+  obstacles_.add_line(failure);
+  report_obstacles(*host, obstacles_.lines());
+}
+
+void ProgramContext::add_obstacle(sim::Node& node, const ProgramPlan& program,
+                                  const std::string& what) {
+  // Chosen: a consumer has joined its group and handled its first records by then.
+  constexpr Duration collecting = 15s;
+  if (replays_journal_up_to(*host, 1))
+    return fail(node,
+                format("unsupported: {}; if the program works without it, add tolerate = [\"{}\"]",
+                       what, what.substr(0, what.find(" ("))));
+  if (!failure.empty()) return;
+  if (!has_obstacles()) {
+    node.simulation().after(collecting, [this] {
+      if (failure.empty()) failure = obstacles_.lines().front();
+    });
+  }
+  if (!obstacles_.add(program.name, node.name(), what)) return;
+  node.record(ProgramFailed{"unsupported: " + what});
+  report_obstacles(*host, obstacles_.lines());
+}
+
+}  // namespace logquake::scenario

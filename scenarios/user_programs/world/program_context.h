@@ -1,0 +1,39 @@
+// What the programs of a run share.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "harness/programs/program_host.h"
+#include "scenarios/user_programs/world/address_book.h"
+#include "scenarios/user_programs/world/program_network.h"
+#include "scenarios/user_programs/world/program_obstacles.h"
+#include "scenarios/user_programs/world/start_order.h"
+
+namespace logquake::scenario {
+
+/// The programs' tasks own it, because they outlive the world.
+class ProgramContext {
+ public:
+  ProgramContext(sim::Simulation& simulation, const std::vector<ProgramPlan>& programs,
+                 std::vector<Door> doors, Duration patience);
+
+  /// The run cannot be judged, and all programs end.
+  void fail(sim::Node& node, const std::string& why);
+  /// The same after a while, in which the programs go on and may meet further obstacles.
+  void add_obstacle(sim::Node& node, const ProgramPlan& program, const std::string& what);
+  bool has_obstacles() const { return !obstacles_.empty(); }
+
+  std::shared_ptr<ProgramHost> host;
+  AddressBook addresses;
+  ProgramNetwork network;
+  StartOrder start_order;
+  Duration start_patience;  // how long after healing a program waits for those in its `after`
+  std::string failure;      // why the run cannot be judged; all programs end then
+
+ private:
+  ProgramObstacles obstacles_;
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,30 @@
+// Everything that the programs of a run asked for and that is not simulated, with advice.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace logquake::scenario {
+
+class ProgramObstacles {
+ public:
+  /// `what` is "name (detail)". False if another copy of the program has met it, or many are known.
+  bool add(const std::string& program, const std::string& machine, const std::string& what);
+  /// What else went wrong meanwhile, as a whole line.
+  void add_line(const std::string& line);
+  bool empty() const { return met_.empty(); }
+  /// One for each program and remedy, so that its `hosts` or `tolerate` can be pasted.
+  std::vector<std::string> lines() const;
+
+ private:
+  struct Met {
+    std::string program;
+    std::string machine;
+    std::vector<std::string> whats;
+  };
+
+  std::vector<Met> met_;
+  std::vector<std::string> further_lines_;
+};
+
+}  // namespace logquake::scenario

@@ -1,0 +1,83 @@
+#include <string>
+
+#include "harness/run/journaled_run.h"
+#include "scenarios/user_programs/world/scripted_testing.h"
+
+namespace logquake::scenario::scripted {
+namespace {
+
+using FailedStart = ScriptedPrograms;
+
+void refuse(Process& self, const std::string& what) { self.emit(Kind::unsupported, 0, 0, what); }
+
+TEST_F(FailedStart, ListsEveryObstacleOnceWithItsOwnAdvice) {
+  scripts["app"] = [](Process& self) {
+    refuse(self, "io_uring_setup");
+    refuse(self, "lookup of the unknown host kafka.prod (map it to a machine in `hosts`)");
+    self.connect(1, "localhost", 6379);
+    self.connect(2, "localhost", 5432);
+    self.connect(3, "kafka", 9092);
+    self.at(1s, [&self] { self.emit(Kind::send, 3, 0, "\x16\x03\x01\x02 a ClientHello"); });
+    self.at(9s, [&self] { refuse(self, "mknod (devices)"); });
+  };
+  const runs::Played run("length = \"2s\"\n" + runs::one_broker + program("app", "copies = 2"));
+
+  EXPECT_EQ(run.report.verdict, report::Verdict::unknown);
+  const auto& lines = run.report.doubts;
+  ASSERT_EQ(lines.size(), 4U) << run.trouble();
+  EXPECT_TRUE(has(lines[0], R"(tolerate = ["io_uring_setup", "mknod"])")) << lines[0];
+  EXPECT_TRUE(has(lines[1], R"(hosts = { "kafka.prod" = "broker-1" })")) << lines[1];
+  EXPECT_TRUE(has(lines[2], "add ports = [6379]") && has(lines[2], "engine = \"postgres\""));
+  EXPECT_TRUE(has(lines[3], "turn TLS off")) << lines[3];
+  EXPECT_EQ(run.trouble().find("tolerate"), run.trouble().rfind("tolerate"));
+}
+
+TEST_F(FailedStart, DoesNotBlameTheProgramForWhatFollows) {
+  for (const auto* consequence : {"logquake: never lost\n", "Traceback\n"}) {
+    scripts["app"] = [consequence](Process& self) {
+      refuse(self, "mknod (Xy7-hunter2)");
+      self.emit(Kind::print, 1, 0, consequence);
+      self.emit(Kind::exit, 139);
+    };
+    const auto keys = std::string("env.PASSWORD = \"Xy7-hunter2\"\n");
+    const runs::Played refused(program("app", keys));
+    const runs::Played tolerated(program("app", keys + "tolerate = [\"mknod\"]"));
+
+    EXPECT_EQ(refused.report.verdict, report::Verdict::unknown);
+    EXPECT_TRUE(has(refused.trouble(), "unsupported: mknod") && !has(refused.trouble(), "hunter2"));
+    EXPECT_EQ(tolerated.report.verdict, report::Verdict::violated);
+  }
+}
+
+TEST_F(FailedStart, AHarmlessCallIsOnlyNoted) {
+  scripts["app"] = [](Process& self) { self.emit(Kind::unsupported, 0, 1, "UDP to port 8125"); };
+  const runs::Played run("length = \"1s\"\n" + program("app"));
+
+  EXPECT_EQ(run.trouble(), "");
+  EXPECT_TRUE(std::ranges::any_of(run.report.promises, [](const auto& promise) {
+    return has(promise.summary, "UDP to port 8125");
+  }));
+}
+
+TEST_F(FailedStart, ReplaysFromItsJournal) {
+  scripts["app"] = [](Process& self) {
+    refuse(self, "mknod");
+    self.at(3s, [&self] { refuse(self, "io_uring_setup"); });
+  };
+  Catalog catalog;
+  catalog.add(kafka_kit()).add(services_kit({}));
+  Problems problems("test.toml");
+  const auto scenario =
+      read_scenario(parse_document(program("app", "copies = 2"), problems).value(), "test.toml",
+                    catalog, {}, problems);
+  ProgramJournal journal;
+  const auto recorded = run(*scenario, {}, {.record = &journal}).report;
+  const auto stored = ProgramJournal::decode(journal.encode());
+  const auto replayed = run(*scenario, {}, {.replay = &*stored}).report;
+
+  EXPECT_TRUE(has(replayed.stop, "mknod, io_uring_setup")) << replayed.stop;
+  EXPECT_EQ(replayed.fingerprint, recorded.fingerprint);
+}
+
+}  // namespace
+}  // namespace logquake::scenario::scripted
