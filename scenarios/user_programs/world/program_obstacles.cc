@@ -79,8 +79,9 @@ std::string address_advice(const std::string& what) {
   if (name.starts_with("127."))
     return format(
         R"({0}: add ports = [{1}] to the [[program]] that serves it, or name a server, as in )"
-        R"(hosts = {{ "localhost:{1}" = "broker-1" }})",
-        what, name.substr(colon + 1));
+        R"(hosts = {{ "localhost:{1}" = "{2}" }})",
+        what, name.substr(colon + 1),
+        name.find("909", colon) != std::string::npos ? "broker-1" : "NAME");
   return format(
       R"({}: name the node or [[program]] that stands for it, as in hosts = {{ "{}" = "NAME" }})",
       what, name.substr(0, colon));

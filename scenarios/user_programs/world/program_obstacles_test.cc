@@ -1,3 +1,5 @@
+#include <fstream>
+#include <sstream>
 #include <string>
 
 #include "harness/run/journaled_run.h"
@@ -77,6 +79,24 @@ TEST_F(FailedStart, ReplaysFromItsJournal) {
 
   EXPECT_TRUE(has(replayed.stop, "mknod, io_uring_setup")) << replayed.stop;
   EXPECT_EQ(replayed.fingerprint, recorded.fingerprint);
+}
+
+// Recorded when a name meant one copy, and the first unsupported call ended the run.
+TEST_F(FailedStart, AJournalOfVersion1KeepsItsRules) {
+  const std::string stored = LOGQUAKE_SOURCE_DIR "/scenarios/user_programs/testdata/version-1";
+  Catalog catalog;
+  catalog.add(kafka_kit()).add(services_kit({}));
+  Problems problems("");
+  const auto scenario = load_scenario(stored + ".toml", catalog, {}, problems);
+  std::ostringstream file;
+  file << std::ifstream(stored + ".journal", std::ios::binary).rdbuf();
+  const auto journal = ProgramJournal::decode(file.str());
+  ProgramJournal copy;
+  const auto report = run(*scenario, {.seed = 1}, {.replay = &*journal, .record = &copy}).report;
+
+  EXPECT_TRUE(has(report.stop, R"(add tolerate = ["127.0.0.1:8081"])")) << report.stop;
+  EXPECT_EQ(copy.version, 1);
+  EXPECT_TRUE(copy.turns() == journal->turns());
 }
 
 }  // namespace
