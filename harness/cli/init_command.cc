@@ -31,6 +31,33 @@ bool write_new_file(const std::string& path, std::string_view content) {
   return false;
 }
 
+/// Returns the exit code.
+int write_programs_draft(const ScenarioDraft::Programs& draft, const std::string& folder,
+                         const std::string& program) {
+  const auto path =
+      (std::filesystem::path(folder) / "logquake-programs.toml").lexically_normal().string();
+  if (draft.toml.empty() && draft.skipped.empty()) return 0;
+  print("\n");
+  if (!draft.toml.empty() && !write_new_file(path, draft.toml)) {
+    if (errno != EEXIST)
+      return harness_trouble(format("{}: cannot be written: {}", path, std::strerror(errno)));
+    print(format("{} exists and is not overwritten.\n", path));
+    return 0;
+  }
+  print_draft_section("Your programs, in place of the simulated clients", draft.found);
+  print_draft_section("Guessed for the programs", draft.guessed);
+  print_draft_section("Skipped for the programs", draft.skipped);
+  if (draft.toml.empty()) return 0;
+  print(format("Wrote {}. Nothing was built or started. Next:\n", path));
+  if (folder != ".") print(format("  cd {}\n", shell_quoted(folder)));
+  for (const auto& command : draft.build_commands) print("  " + report::readable(command) + "\n");
+  print(format(
+      "  {0} run logquake-programs.toml --allow-programs --set faults.intensity=0    # correct the "
+      "guesses until it passes\n  {0} hunt logquake-programs.toml --allow-programs\n",
+      shell_quoted(program)));
+  return 0;
+}
+
 }  // namespace
 
 int init_command(const Settings& settings, const Catalog& catalog) {
@@ -58,7 +85,7 @@ int init_command(const Settings& settings, const Catalog& catalog) {
   print_draft_section("Skipped", draft.skipped);
   print(format("Wrote {0}. Next:\n  {1} advise {2}    # which settings to change\n  {1} hunt {2}\n",
                path, shell_quoted(catalog.program()), shell_quoted(path)));
-  return 0;
+  return write_programs_draft(draft.programs, folder, catalog.program());
 }
 
 }  // namespace logquake::scenario

@@ -33,6 +33,17 @@ struct ScenarioDraft {
   std::vector<std::string> skipped;
   std::string error{};  // why no scenario can be written; `toml` is then not used
   std::vector<std::string> environments{};  // that `init --environment` can choose
+
+  /// A second scenario, in which the project's own programs replace the simulated clients. Its
+  /// lists have only the lines that the first one lacks.
+  struct Programs {
+    std::string toml{};  // empty: there is none
+    std::vector<std::string> found{};
+    std::vector<std::string> guessed{};
+    std::vector<std::string> skipped{};
+    std::vector<std::string> build_commands{};  // for a shell in the project's folder
+  };
+  Programs programs{};
 };
 
 ///     Catalog catalog;

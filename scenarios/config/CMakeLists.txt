@@ -17,6 +17,7 @@ add_library(logquake_config
   mysql_image.cc
   patterns.cc
   postgres_image.cc
+    program_environment.cc
   service_roles.cc
   setting_edits.cc
   settings.cc

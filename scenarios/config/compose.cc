@@ -24,10 +24,6 @@ const YamlNode& services_of(const YamlNode& root) {
 struct ServiceLayers {
   ComposeService service;
   Settings from_env_files;
-  Settings build_arguments;
-  std::string context;
-  std::string dockerfile = "Dockerfile";
-  std::string target{};
 };
 
 class ComposeReader {
@@ -45,9 +41,7 @@ class ComposeReader {
       auto& service = layers.service;
       for (const auto& variable : layers.from_env_files.all)
         service.environment.set_default(variable);
-      if (!layers.context.empty())
-        apply_dockerfile(layers.context, layers.dockerfile, layers.target, layers.build_arguments,
-                         service);
+      if (!service.launch.context.empty()) apply_dockerfile(service);
       services.push_back(std::move(service));
     }
     return services;
@@ -152,8 +146,9 @@ class ComposeReader {
     for (const auto& entry : node.children) {
       const auto& key = entry.key;
       const bool replaces = entry.tag == "!override" || entry.tag == "!reset";
+      apply_launch(entry, root, service);
       if (key == "image") {
-        service.image = text(entry);
+        service.image = service.launch.image = text(entry);
       } else if (key == "environment") {
         if (replaces) service.environment = {};
         add_variables(entry, service.environment, service.deferred);
@@ -163,18 +158,15 @@ class ComposeReader {
       } else if (key == "command" || key == "entrypoint") {
         (key == "command" ? service.command : service.entrypoint) = command_line(entry);
       } else if (key == "volumes") {
-        if (replaces) service.mounts.clear();
+        if (replaces) {
+          service.mounts.clear();
+          service.launch.binds.clear();
+          service.launch.volumes.clear();
+        }
         for (const auto& volume : entry.as_list()) add_volume(volume, service);
       } else if (key == "configs") {
         for (const auto& use : entry.as_list())
           add_config(root["configs"][text(use["source"])], use, service);
-      } else if (key == "build") {
-        layers.context = path_beside(file_of(entry),
-                                     text(entry.is_map() ? entry["context"] : entry) +
-                                         (entry.is_map() && entry["context"].is_null() ? "." : ""));
-        if (!entry["dockerfile"].is_null()) layers.dockerfile = text(entry["dockerfile"]);
-        if (!entry["target"].is_null()) layers.target = text(entry["target"]);
-        add_variables(entry["args"], layers.build_arguments, service.deferred);
       } else if (key == "container_name" || key == "hostname") {
         service.hosts.push_back(text(entry));
       } else if (key == "networks") {
@@ -183,7 +175,7 @@ class ComposeReader {
             service.hosts.push_back(text(alias));
         }
       } else if (key == "ports") {
-        for (const auto& port : entry.as_list()) service.ports.push_back(text(port));
+        for (const auto& port : entry.as_list()) service.ports.push_back(port_text(port));
       } else if (key == "scale" || key == "deploy") {
         service.replicas =
             number_value<std::uint8_t>(text(key == "scale" ? entry : entry["replicas"]))
@@ -200,6 +192,50 @@ class ComposeReader {
                                                key));
       }
     }
+  }
+
+  void apply_launch(const YamlNode& entry, const YamlNode& root, ComposeService& service) const {
+    auto& launch = service.launch;
+    const auto& key = entry.key;
+    if (key == "build") {
+      launch.context = path_beside(file_of(entry),
+                                   text(entry.is_map() ? entry["context"] : entry) +
+                                       (entry.is_map() && entry["context"].is_null() ? "." : ""));
+      if (!entry["dockerfile"].is_null()) launch.dockerfile = text(entry["dockerfile"]);
+      if (!entry["target"].is_null()) launch.target = text(entry["target"]);
+      add_variables(entry["args"], launch.build_arguments, service.deferred);
+    } else if ((key == "command" || key == "entrypoint") && !entry.is_null()) {
+      auto words = shell_words(text(entry));
+      for (const auto& word : entry.children) words.push_back(text(word));
+      (key == "command" ? launch.command : launch.entrypoint) = std::move(words);
+    } else if (key == "working_dir" || key == "restart") {
+      (key == "restart" ? launch.restart : launch.working_dir) = text(entry);
+    } else if (key == "deploy" && !entry["restart_policy"].is_null()) {
+      const auto condition = text(entry["restart_policy"]["condition"]);
+      launch.restart = condition == "none"         ? "no"
+                       : condition == "on-failure" ? condition
+                                                   : "always";
+    } else if (key == "depends_on" || key == "links") {
+      for (const auto& other : entry.children) {
+        const auto name = entry.is_map() ? other.key : text(other);
+        launch.depends_on[name.substr(0, name.find(':'))] = text(other["condition"]);
+      }
+    } else if (key == "expose") {
+      for (const auto& port : entry.as_list()) launch.expose.push_back(text(port));
+    } else if (key == "secrets") {
+      for (const auto& use : entry.as_list()) {
+        const auto name = text(use.is_map() ? use["source"] : use);
+        const auto target = use["target"].is_null() ? name : text(use["target"]);
+        if (const auto& file = root["secrets"][name]["file"]; !file.is_null())
+          launch.binds.push_back({path(file), path_beside("/run/secrets/", target), use.at});
+      }
+    }
+  }
+
+  std::string port_text(const YamlNode& port) const {
+    if (!port.is_map()) return text(port);
+    return (port["published"].is_null() ? "" : text(port["published"]) + ":") +
+           text(port["target"]);
   }
 
   void add_variables(const YamlNode& node, Settings& into, Problems& problems) const {
@@ -253,13 +289,19 @@ class ComposeReader {
     const auto target =
         volume.is_map() ? text(volume["target"]) : captured(text(volume), ":([^:]*)");
     const bool is_named_volume = source.find_first_of("./") == std::string::npos;
-    if (!is_named_volume)
+    if (!is_named_volume) {
       service.mounts.push_back({path_beside(file_of(volume), source), target, volume.at});
+      service.launch.binds.push_back(service.mounts.back());
+    } else if (!source.empty()) {
+      service.launch.volumes.push_back(target);
+    }
   }
 
   void add_config(const YamlNode& config, const YamlNode& use, ComposeService& service) const {
-    if (!config["file"].is_null())
+    if (!config["file"].is_null()) {
       service.mounts.push_back({path(config["file"]), text(use["target"]), use.at});
+      service.launch.binds.push_back(service.mounts.back());
+    }
     if (!config["content"].is_null())
       service.mounts.push_back(
           {{}, text(use["target"]), config["content"].at, text(config["content"])});

@@ -2,6 +2,7 @@
 // Source: the Compose Specification.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,6 +21,23 @@ struct Mount {
   std::optional<std::string> content;  // of a config that is written in the compose file
 };
 
+/// What it takes to start a service as a [[program]].
+struct ComposeLaunch {
+  std::optional<std::vector<std::string>> entrypoint;  // without a value, the image's counts
+  std::optional<std::vector<std::string>> command;
+  std::string image;    // as the file names it
+  std::string context;  // empty: it is not built
+  std::string dockerfile = "Dockerfile";
+  std::string target;
+  Settings build_arguments;
+  std::string working_dir;
+  std::string restart;
+  std::map<std::string, std::string> depends_on;  // with the condition, if any
+  std::vector<std::string> expose;
+  std::vector<Mount> binds;          // also secrets
+  std::vector<std::string> volumes;  // the paths of named ones
+};
+
 struct ComposeService {
   std::string name;
   Location at;
@@ -35,6 +53,7 @@ struct ComposeService {
   /// Reported only if the service is simulated: an application's missing env_file does not matter.
   Problems deferred{""};
   std::string folder = "?";  // of its Dockerfile; "?" is the start of no path
+  ComposeLaunch launch{};
 
   /// The words of entrypoint and command, with those of a `sh -c` script in its place.
   std::vector<std::string> words() const;

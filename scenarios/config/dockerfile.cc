@@ -5,6 +5,8 @@
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/variables.h"
 #include "sim/base/ascii.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::config {
@@ -34,8 +36,41 @@ void add_copies(const std::vector<std::string>& words, const std::string& contex
 
 }  // namespace
 
-void apply_dockerfile(const std::string& context, const std::string& name,
-                      const std::string& target, Settings arguments, ComposeService& service) {
+std::vector<Setting> dockerfile_instructions(const PlacedText& dockerfile) {
+  std::vector<Setting> instructions;
+  // A comment may stand between continued lines. A here-document holds no instructions.
+  constexpr std::string_view continuation = R"(\\[ \t\r]*\n(?:[ \t\r]*(?:#.*)?\n)*+)";
+  for (const auto& line :
+       all_matches(dockerfile.text,
+                   format(R"re((?m)^[ \t]*(\w+)[ \t]+((?:{}|<<-?["']?(\w+)(?s:.*?)^\3\b|.)*+))re",
+                          continuation))) {
+    auto arguments = line.groups[2];
+    for (const auto& each : all_matches(line.groups[2], continuation))
+      arguments.replace(each.begin, each.end - each.begin, each.end - each.begin, ' ');
+    instructions.push_back({upper_case(line.groups[1]), std::string(trimmed_value(arguments)),
+                            location_in(dockerfile, line.begin)});
+  }
+  return instructions;
+}
+
+std::vector<std::string> instruction_words(const std::string& arguments) {
+  if (!has_match(arguments, R"(^\[\s*["\]])")) return shell_words(arguments);
+  std::vector<std::string> words;
+  for (const auto& word : all_matches(arguments, R"re("((?:[^"\\]|\\.)*+)")re")) {
+    auto& text = words.emplace_back();
+    for (const auto& part : all_matches(word.groups[1], R"(\\(.)|[^\\]+)"))
+      text += part.groups[1].empty()  ? part.groups[0]
+              : part.groups[1] == "n" ? "\n"
+                                      : part.groups[1];
+  }
+  return words;
+}
+
+void apply_dockerfile(ComposeService& service) {
+  const auto& context = service.launch.context;
+  const auto& name = service.launch.dockerfile;
+  const auto& target = service.launch.target;
+  auto arguments = service.launch.build_arguments;
   service.folder = captured(path_beside(context + "/", name), "(.*/)");
   Problems unreadable(service.deferred.file());
   const auto file = load_file(path_beside(context + "/", name), service.at, unreadable);
@@ -43,10 +78,9 @@ void apply_dockerfile(const std::string& context, const std::string& name,
   if (!file) return;
   ComposeService stage;
   std::map<std::string, ComposeService> earlier;
-  for (const auto& line : all_matches(file->text, R"((?m)^[ \t]*(\w+)[ \t]+((?:\\\n|.)*+))")) {
-    const auto instruction = upper_case(line.groups[1]);
-    auto rest =
-        interpolated({instruction, line.groups[2], location_in(*file, line.begin)}, arguments);
+  for (const auto& line : dockerfile_instructions(*file)) {
+    const auto& instruction = line.name;
+    auto rest = interpolated(line, arguments);
     if (rest.value.starts_with('['))
       rest.value = replaced(captured(rest.value, R"((?s)\[(.*)\])"), "\",", "\" ");
     const auto words = command_words(rest.value);

@@ -6,6 +6,7 @@
 #include "scenarios/config/definitions.h"
 #include "scenarios/config/importers.h"
 #include "scenarios/config/patterns.h"
+#include "scenarios/config/program_environment.h"
 #include "scenarios/config/service_roles.h"
 #include "scenarios/config/variables.h"
 #include "sim/base/format.h"
@@ -338,6 +339,7 @@ class DocumentImport {
 
 void import_configuration(Value& document, Problems& problems) {
   DocumentImport(document, problems).run();
+  import_program_environments(document, problems);
 }
 
 }  // namespace logquake::scenario::config

@@ -135,4 +135,16 @@ std::vector<std::string> command_words(std::string_view line) {
   return words;
 }
 
+std::vector<std::string> shell_words(std::string_view line) {
+  constexpr std::string_view piece = R"re("((?:[^"\\]|\\.)*+)"|'([^']*)'|\\(.)|(\S))re";
+  std::vector<std::string> words;
+  for (const auto& word : all_matches(line, "(?s)(?:" + std::string(piece) + ")++")) {
+    auto& text = words.emplace_back();
+    for (const auto& part : all_matches(word.groups[0], "(?s)" + std::string(piece)))
+      text +=
+          replaced(part.groups[1], "\\\"", "\"") + part.groups[2] + part.groups[3] + part.groups[4];
+  }
+  return words;
+}
+
 }  // namespace logquake::scenario::config

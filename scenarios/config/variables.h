@@ -28,4 +28,7 @@ std::size_t closing_brace(std::string_view text, std::size_t open);
 /// The words of a command line without their quotes. Line ends, `;` and `&&` become ";".
 std::vector<std::string> command_words(std::string_view line);
 
+/// The arguments of one command, split and unquoted as a shell does, but without its operators.
+std::vector<std::string> shell_words(std::string_view line);
+
 }  // namespace logquake::scenario::config

@@ -1,5 +1,6 @@
 add_library(logquake_init
   application_search.cc
+  build_steps.cc
   client_calls.cc
   clients.cc
   cluster.cc
@@ -8,11 +9,17 @@ add_library(logquake_init
   database.cc
   draft.cc
   environments.cc
+  image.cc
   init.cc
   modules.cc
   postgres_rows.cc
   postgres_server.cc
+  program_flows.cc
+  program_layout.cc
+  program_search.cc
+  programs.cc
   project.cc
+  project_folder.cc
   rendered.cc
   row_changes.cc
   server_sites.cc

@@ -63,15 +63,6 @@ class ClientDraft {
     return error.empty();
   }
 
-  void declare(const std::string& topic) {
-    if (contains(draft_.topics(), topic)) return;
-    draft_.add(
-        {.header = "[[topic]]",
-         .keys = {{"name", toml_text(topic)}},
-         .guesses = {format("topic {}, with the brokers' defaults: no file creates it", topic)},
-         .part = "topic " + topic});
-  }
-
   void add_streams(const FoundClient& client) {
     const auto label = "Streams application " + client.group;
     auto inputs = client.topics;
@@ -82,12 +73,12 @@ class ClientDraft {
     std::vector<std::string> lines;
     const auto output = client.outputs.empty() ? "" : *client.outputs.begin();
     for (const auto& topic : inputs) {
-      declare(topic);
+      declare_topic(topic, draft_);
       lines.push_back(
           format("from \"{}\" | {}", topic,
                  output.empty() ? "group by key | count" : format("to \"{}\"", output)));
     }
-    if (!output.empty()) declare(output);
+    if (!output.empty()) declare_topic(output, draft_);
     if (!add_client({.header = "[[streams]]",
                      .keys = {{"name", toml_text(client.group)},
                               {"topology", toml_text(joined(lines, "\n"))}},
@@ -147,7 +138,7 @@ class ClientDraft {
         left_out_.push_back("topic " + topic);
         continue;
       }
-      if (!cluster_.creates_topics) declare(topic);
+      if (!cluster_.creates_topics) declare_topic(topic, draft_);
       // A new group joins after 3 s, and with auto.offset.reset=latest would miss earlier records.
       const bool has_group =
           !application_.streams.empty() ||
@@ -201,6 +192,14 @@ class ClientDraft {
 };
 
 }  // namespace
+
+void declare_topic(const std::string& topic, Draft& draft) {
+  if (contains(draft.topics(), topic)) return;
+  draft.add({.header = "[[topic]]",
+             .keys = {{"name", toml_text(topic)}},
+             .guesses = {format("topic {}, with the brokers' defaults: no file creates it", topic)},
+             .part = "topic " + topic});
+}
 
 void add_clients(FoundApplication application, const DraftedCluster& cluster,
                  ConnectorTopics topics, Draft& draft) {

@@ -211,32 +211,54 @@ std::string Draft::add(DraftTable table) {
   constexpr int most_repairs = 16;
   std::string first_error;
   for (int repairs = 0; repairs <= most_repairs; ++repairs) {
-    Problems problems(file_);
-    auto document = imported(result_.toml + table.toml(), problems);
-    const auto scenario = problems.empty()
-                              ? read_scenario(std::move(document), file_, catalog_, {}, problems)
-                              : std::nullopt;
-    if (scenario) scenario->setup->rehearse(scenario->document, problems);
-    if (scenario && problems.empty()) {
-      result_.toml += table.toml();
-      if (const auto* setup = dynamic_cast<const PlatformSetup*>(scenario->setup.get()))
-        pipeline_ = setup->pipeline();
-      for (const auto& guess : table.guesses) {
-        guessed(guess);
-        if (table.part.empty()) continue;
-        subjects_[guess] =
-            "part = " + toml_text(table.part) +
-            (table.overrides.contains(guess) ? ", setting = " + toml_text(table.overrides.at(guess))
-                                             : "");
-      }
-      return {};
-    }
-    const auto message = described(problems.sorted().front());
+    const auto message = add_together({table});
+    if (message.empty()) return {};
     if (first_error.empty()) first_error = message;
     if (!repair(table, message))
       return message == first_error ? message : first_error + "; with that changed: " + message;
   }
   return first_error;
+}
+
+std::string Draft::add_together(const std::vector<DraftTable>& tables) {
+  auto toml = result_.toml;
+  for (const auto& table : tables) toml += table.toml();
+  Problems problems(file_);
+  auto document = imported(toml, problems);
+  const auto scenario = problems.empty()
+                            ? read_scenario(std::move(document), file_, catalog_, {}, problems)
+                            : std::nullopt;
+  if (scenario) scenario->setup->rehearse(scenario->document, problems);
+  for (const auto& problem : problems.sorted()) {
+    // The user builds a program after init.
+    if (!scenario || !has_match(problem.message, "^mounts: .* does not exist"))
+      return described(problem);
+  }
+  result_.toml = std::move(toml);
+  if (const auto* setup =
+          scenario ? dynamic_cast<const PlatformSetup*>(scenario->setup.get()) : nullptr)
+    pipeline_ = setup->pipeline();
+  for (const auto& table : tables) {
+    for (const auto& guess : table.guesses) {
+      guessed(guess);
+      if (table.part.empty()) continue;
+      subjects_[guess] =
+          "part = " + toml_text(table.part) +
+          (table.overrides.contains(guess) ? ", setting = " + toml_text(table.overrides.at(guess))
+                                           : "");
+    }
+  }
+  return {};
+}
+
+void Draft::propose(const DraftTable& table) {
+  result_.toml += "\n";
+  for (const auto& line : config::all_matches(table.toml(), ".+"))
+    result_.toml += (line.groups[0].starts_with('#') ? "" : "# ") + line.groups[0] + "\n";
+}
+
+void Draft::retract(std::string_view pattern) {
+  std::erase_if(result_.skipped, [pattern](const auto& line) { return has_match(line, pattern); });
 }
 
 }  // namespace logquake::scenario::init

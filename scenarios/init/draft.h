@@ -39,6 +39,12 @@ class Draft {
   /// Adds the table. A setting that the check refuses is overridden, which is reported as a guess.
   /// Returns why the table cannot be added even so; empty if it was.
   std::string add(DraftTable table);
+  /// For tables that refer to each other: adds all or none, and returns the first error.
+  std::string add_together(const std::vector<DraftTable>& tables);
+  /// Adds the table as a comment, for the user to complete.
+  void propose(const DraftTable& table);
+  /// Removes the skipped lines that match the regular expression.
+  void retract(std::string_view pattern);
   /// Overrides the setting that the error message is about. False if no override can help.
   bool repair(DraftTable& table, const std::string& message) const;
   /// The text that the table's `parts` add up to, or the first error.

@@ -4,8 +4,10 @@
 #include "scenarios/init/cluster.h"
 #include "scenarios/init/connectors.h"
 #include "scenarios/init/environments.h"
+#include "scenarios/init/programs.h"
 #include "scenarios/init/rendered.h"
 #include "scenarios/init/topics.h"
+#include "sim/base/contains.h"
 
 namespace logquake::scenario {
 extern const std::string_view init_example_toml;  // example.toml
@@ -28,6 +30,18 @@ std::string covers_toml(const ScenarioDraft& draft, const Draft& subjects) {
   return text;
 }
 
+void add_faults(Draft& draft) {
+  draft.add({"[faults]",
+             "Each seed injects different faults, aimed at replication, commits and recovery.",
+             {{"mix", toml_text("aimed")}}});
+}
+
+std::vector<std::string> new_lines(std::vector<std::string> lines,
+                                   const std::vector<std::string>& known) {
+  std::erase_if(lines, [&known](const auto& line) { return contains(known, line); });
+  return lines;
+}
+
 }  // namespace
 
 ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
@@ -45,10 +59,9 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
   for (const auto& group : application.groups)
     consumed.insert(consumed.end(), group.topics.begin(), group.topics.end());
   const auto topics = add_connectors(project, cluster, consumed, draft);
+  auto with_programs = draft;
   add_clients(application, cluster, topics, draft);
-  draft.add({"[faults]",
-             "Each seed injects different faults, aimed at replication, commits and recovery.",
-             {{"mix", toml_text("aimed")}}});
+  add_faults(draft);
   for (const auto& file : draft.outside_files())
     draft.found(file + ": it is outside the project, and reports can contain its text");
   auto result = draft.result();
@@ -60,6 +73,19 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
         "Debezium, Kafka and a JDBC sink"};
   }
   result.toml += covers_toml(result, draft);
+  if (result.found.empty()) return result;
+
+  const auto builds = add_programs(folder, project, application, cluster, topics, with_programs);
+  auto& programs = result.programs;
+  if (builds) {
+    add_faults(with_programs);
+    programs.toml =
+        with_programs.result().toml + covers_toml(with_programs.result(), with_programs);
+    programs.found = new_lines(with_programs.result().found, result.found);
+    programs.guessed = new_lines(with_programs.result().guessed, result.guessed);
+    programs.build_commands = *builds;
+  }
+  programs.skipped = new_lines(with_programs.result().skipped, result.skipped);
   return result;
 }
 

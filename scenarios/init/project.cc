@@ -52,7 +52,7 @@ std::vector<std::string> candidate_files(const std::string& folder, Draft& draft
   constexpr std::uintmax_t most_bytes = 1 << 20;
   const auto wanted =
       Regex::parse(
-          R"([^\x00-\x1f]*(\.(ya?ml|json|properties|sql|cnf|md|txt|sh|http|py|[mc]?[jt]s|go|java|kts?|scala|groovy|cs|rs|rb|php|template|tpl|example|tf|tfvars|toml|ini|cfg|conf|env[\w.-]*|gradle|sbt|csproj|out|describe)|Makefile|Dockerfile[\w.-]*|pom\.xml|go\.mod|(poetry|uv)\.lock))",
+          R"([^\x00-\x1f]*(\.(ya?ml|json|properties|sql|cnf|md|txt|sh|http|py|[mc]?[jt]s|go|java|kts?|scala|groovy|cs|rs|rb|php|template|tpl|example|tf|tfvars|toml|ini|cfg|conf|env[\w.-]*|gradle|sbt|csproj|out|describe)|Makefile|Procfile|Dockerfile[\w.-]*|pom\.xml|go\.mod|(poetry|uv)\.lock))",
           Regex::Case::ignored)
           .value();
   std::vector<std::string> names;

@@ -24,6 +24,9 @@ Choice program_keys() {
         "folders that survive a restart, as /data does: PATH or NAME:PATH, absolute or relative "
         "to the working directory; each copy has its own"},
        {"env", "a table", "", "environment variables; {copy} and {machine} are replaced"},
+       {"env_file", "a file's name, or a list of them", "",
+        "further variables, which `env` overrides: from a .env file, a Dockerfile, or "
+        "\"compose.yml#SERVICE\""},
        {"hosts", "a table", "",
         "further host names, IPv4 addresses or \"localhost:PORT\", each with the node or program "
         "that it means"},

@@ -46,6 +46,7 @@ ProgramPlan read_program(TableReader& table) {
   const auto directory = table.text("directory");
   program.directory = std::filesystem::absolute(directory.empty() ? "." : directory);
   program.environment = read_text_table(table, "env");
+  table.know("env_file");  // has been imported into `env`
   read_program_paths(table, program);
   program.is_spared = table.boolean("spare", false);
   const auto restart = table.choice("restart", {"on-failure", "always", "never"}, "on-failure");
