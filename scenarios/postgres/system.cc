@@ -47,7 +47,7 @@ class SlotReaders : public World {
   std::vector<std::string> idle() const override {
     std::vector<std::string> lines;
     for (const auto& load : loads_) {
-      if (load->done_so_far == 0 && (!load->is_processing || load->trouble.starts_with("ERROR 42")))
+      if (load->done_so_far == 0 && !load->is_processing)
         lines.push_back(format("a slot-reader got no transaction{}{}",
                                load->trouble.empty() ? "" : ": ", load->trouble));
     }

@@ -134,9 +134,9 @@ Status BinlogStream::take_rows(const database::RowsEvent& rows) {
   const auto changes = database::rows_of(rows, map, *table);
   if (!changes || table->columns.size() != map.columns.size()) {
     return connect_error(
-        format("Error processing row in {}, internal schema size {}, but row size {} , restart "
+        format("Error processing row in {}, {} {}, but row size {} , restart "
                "connector with schema recovery mode.",
-               map.name, table->columns.size(), map.columns.size()));
+               map.name, wrong_row_size, table->columns.size(), map.columns.size()));
   }
   // A signal can ask for a blocking snapshot of its own table, which replaces `*table`.
   std::optional<database::TableSchema> signals;

@@ -28,7 +28,8 @@ Status CaptureTask::reopen() {
 
 void CaptureTask::interrupt(const Error& reason) {
   if (!context_.stop.raised())
-    context_.node.record(CaptureInterrupted{context_.id.connector, reason.message});
+    context_.node.record(
+        CaptureInterrupted{context_.id.connector, reason.message, lacks_publication()});
   stop();
 }
 

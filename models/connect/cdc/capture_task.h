@@ -23,6 +23,8 @@ class CaptureTask : public SourceTask {
   virtual Status snapshot() = 0;
   /// Starts the stream, or reads it for at most poll.interval.ms.
   virtual Status stream() = 0;
+  /// Whether stream() has failed because the server does not know the publication.
+  virtual bool lacks_publication() const { return false; }
 
   Status configure(const Properties& properties);
   Status reopen();

@@ -17,6 +17,13 @@ inline constexpr std::string_view missing_history =
     "to recovery.";
 /// And one whose history lacks a table, as where a snapshot ended between DROP and CREATE.
 inline constexpr std::string_view unknown_schema = "whose schema isn't known to this connector";
+/// And one whose history has another definition of the table than the row event.
+inline constexpr std::string_view wrong_row_size = "internal schema size";
+/// And one that cannot read or write its history.
+inline constexpr std::string_view history_unreachable = "The schema history cannot be reached";
+/// And one that is told to recover its history, but has no offset.
+inline constexpr std::string_view nothing_to_recover =
+    "Could not find existing binlog information while attempting schema only recovery snapshot";
 
 /// A position in PostgreSQL's WAL: "0/1517630".
 inline std::string lsn_text(std::int64_t lsn) {
@@ -61,6 +68,8 @@ struct CaptureInterrupted {
   static constexpr sim::Level level = sim::Level::warn;
   std::string connector{};
   std::string reason{};
+  /// PostgreSQL ended the stream for that reason. Not in the fingerprint, which has `reason`.
+  bool lacks_publication = false;
   LOGQUAKE_FIELDS(connector, reason);
   std::string sentence() const { return format("{} will restart: {}", connector, reason); }
 };

@@ -62,10 +62,7 @@ Status CdcTask::plan(const Json& stored) {
     begins_anew = begins_anew || !*is_there;
   }
   if (begins_anew) {
-    if (mode == "recovery")
-      return connect_error(
-          "Could not find existing binlog information while attempting schema only recovery "
-          "snapshot");
+    if (mode == "recovery") return connect_error(std::string(nothing_to_recover));
     if (mode != "never")
       snapshot_ = mode == "no_data" ? SnapshotOf::structures : SnapshotOf::everything;
     return {};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/client/admin.h"
+#include "models/connect/cdc/cdc_facts.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -12,7 +13,7 @@ namespace {
 constexpr Duration history_budget = 60s;  // chosen: as long as an API call of a client may take
 
 Error history_failure(const std::string& cause) {
-  return {ErrorCode::retriable, "The schema history cannot be reached: " + cause};
+  return {ErrorCode::retriable, format("{}: {}", history_unreachable, cause)};
 }
 
 }  // namespace

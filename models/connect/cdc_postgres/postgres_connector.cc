@@ -52,6 +52,7 @@ class PostgresTask final : public CaptureTask {
 
   ChangeEvents* events() override { return capture_ ? &capture_->events : nullptr; }
   bool needs_snapshot() const override { return needs_snapshot_; }
+  bool lacks_publication() const override { return stream_ && stream_->lacks_publication(); }
   bool may_confirm() const {
     return settings_.postgres.confirms && stream_ && stream_->may_confirm();
   }

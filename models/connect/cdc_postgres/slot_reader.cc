@@ -84,6 +84,7 @@ Result<std::optional<postgres::StreamMessage>> SlotReader::next(Duration timeout
   if (link.failure) return *link.failure;
   auto message = link.client.next(timeout);
   if (!message) {
+    lacks_publication_ = message.error().sqlstate == "42704";  // undefined_object
     if (message.error().sqlstate != "08006") return retriable_error(message.error());
     // The driver notices a lost connection only when it next writes (PG-DBZ-24).
     if (!link.failure && timeout > Duration::zero()) link.ended.wait(timeout);

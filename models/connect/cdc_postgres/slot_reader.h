@@ -24,6 +24,8 @@ class SlotReader {
   /// Another task may call it, and the reader may be gone when it returns.
   void confirm(postgres::Lsn lsn);
   void close();
+  /// Whether next() has failed because the publication does not exist.
+  bool lacks_publication() const { return lacks_publication_; }
 
  private:
   struct Link;
@@ -31,6 +33,7 @@ class SlotReader {
 
   WalCapture& capture_;
   std::shared_ptr<Link> link_;  // shared with the keep-alive thread
+  bool lacks_publication_ = false;
 };
 
 }  // namespace logquake::connect

@@ -21,6 +21,7 @@ class WalStream {
   /// Not before the second pass has received a message (PG-DBZ-9).
   bool may_confirm() const { return has_received_; }
   void confirm(postgres::Lsn lsn) { reader_.confirm(lsn); }
+  bool lacks_publication() const { return reader_.lacks_publication(); }
 
  private:
   using Message = postgres::StreamMessage;

@@ -1,6 +1,7 @@
 #include "scenarios/connect/views/captured_changes.h"
 
 #include <algorithm>
+#include <array>
 
 #include "models/connect/cdc/cdc_offset.h"
 #include "models/connect/facts.h"
@@ -16,6 +17,14 @@ namespace {
 
 std::uint64_t sequence_of(const std::string& gtid) {
   return database::parse_gtids(gtid).value().front().sequence;
+}
+
+bool is_about_history(const std::string& reason) {
+  using namespace connect;
+  return std::ranges::any_of(
+      std::array{missing_history, unknown_schema, wrong_row_size, history_unreachable,
+                 nothing_to_recover},
+      [&reason](std::string_view part) { return reason.find(part) != std::string::npos; });
 }
 
 }  // namespace
@@ -117,9 +126,7 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
   } else if (const auto* failed = event.as<connect::TaskFailed>(); own(failed)) {
     // One that its settings keep from ever starting is for failures-are-explained to tell.
     never_ran_ = life_ == 0 && !has_struck_;
-    const bool lacks_structure = failed->reason.find("history") != std::string::npos ||
-                                 failed->reason.find("schema") != std::string::npos;
-    if (lacks_structure && !excuse_) excuse_ = why_structures_lack();
+    if (is_about_history(failed->reason) && !excuse_) excuse_ = why_structures_lack();
   } else if (own(event.as<connect::ConnectorRemoved>())) {
     for (Task& task : tasks_) task.is_streaming = false;  // by the operator, who posts it again
   } else if (const auto* status = event.as<connect::StatusWritten>();

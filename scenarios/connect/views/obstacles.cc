@@ -179,6 +179,9 @@ void Obstacles::on_broker_fact(const sim::TraceEvent& event) {
         Obstacle{format("broker {} rejects records for {}: {}", refused->broker, refused->partition,
                         refused->error),
                  {event.id}};
+    invalid_.erase(refused->partition);
+    if (refused->error == name_of(kafka::ErrorCode::invalid_record))
+      invalid_.insert(refused->partition);
   } else if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
     refused_.erase(acknowledged->partition);
   }
@@ -188,7 +191,7 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
   if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
     // Only the response says what is invalid, such as a record without a key in a compacted topic.
     const auto refused = refused_.find(to_string(failed->partition));
-    if (refused != refused_.end() && refused->second.why.ends_with("INVALID_RECORD"))
+    if (refused != refused_.end() && invalid_.erase(refused->first) > 0)
       refused->second.why += ": " + failed->message;
   } else if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
     groups_.insert(changed->group);

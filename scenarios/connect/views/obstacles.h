@@ -88,11 +88,12 @@ class Obstacles {
   bool has_placeholders_ = false;
   std::optional<Obstacle> worker_;                  // it cannot start
   std::map<std::string, Obstacle> refused_topics_;  // that cannot be created
-  std::map<std::string, Obstacle> refused_;         // the last refusal of a produce, by partition
-  std::map<std::string, Obstacle> exits_;           // why its program ended, by machine
-  std::map<std::string, std::string> machines_;     // the last one known of a group
-  std::map<std::string, Obstacle> states_;          // of groups that are not stable
-  std::set<std::string> groups_;                    // that a coordinator has heard of
+  std::set<std::string> invalid_;  // partitions whose refusal awaits the reason in the response
+  std::map<std::string, Obstacle> refused_;      // the last refusal of a produce, by partition
+  std::map<std::string, Obstacle> exits_;        // why its program ended, by machine
+  std::map<std::string, std::string> machines_;  // the last one known of a group
+  std::map<std::string, Obstacle> states_;       // of groups that are not stable
+  std::set<std::string> groups_;                 // that a coordinator has heard of
 };
 
 /// Whether a sink's failure is PostgreSQL's refusal of a text as JSON.

@@ -65,7 +65,7 @@ void WalCapture::on_fact(const sim::TraceEvent& event) {
   } else if (own(event.as<connect::SlotUnavailable>())) {
     waits_for_slot_ = true;
   } else if (const auto* ended = event.as<connect::CaptureInterrupted>(); own(ended)) {
-    lacks_publication_ = ended->reason.starts_with("publication");
+    lacks_publication_ = ended->lacks_publication;
   } else if (own(event.as<connect::OffsetUnavailable>())) {
     lacks_offset_ = true;
   } else if (own(event.as<connect::TaskFailed>())) {

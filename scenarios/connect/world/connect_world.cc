@@ -113,10 +113,9 @@ std::vector<Hopeless> ConnectWorld::stuck_on_postgres() const {
   return all;
 }
 
-void ConnectWorld::explain_stall(Outage& stall) const {
+void ConnectWorld::explain_table_stall(Outage& stall) const {
   const auto& wait = obstacles_->last_slot_wait();
-  if (wait && stall.cause.cause == causes::unknown.name &&
-      stall.what.message.find("from table ") != std::string::npos)
+  if (wait && stall.cause.cause == causes::unknown.name)
     stall.cause = {stall.cause.excuse, wait->why, wait->facts, std::string(causes::slot_wait.text),
                    causes::slot_wait.name};
 }

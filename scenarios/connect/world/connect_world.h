@@ -57,7 +57,7 @@ class ConnectWorld : public World {
   std::vector<Hopeless> rows_of_busy_sinks(const World& whole) const;
 
   /// Names a wait for a slot as the cause of a table's stall that has no other.
-  void explain_stall(Outage& stall) const;
+  void explain_table_stall(Outage& stall) const;
 
   bool lacks_rows() const;
   /// Whether a connector has yet to begin, or rows that no checker compares are still in flight.

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "models/database/replication_facts.h"
+#include "models/database/values/sql_error.h"
 #include "scenarios/database/excuses.h"
 
 namespace logquake::scenario::ledger {
@@ -20,6 +21,7 @@ void ReplicaFlows::on_fact(const sim::TraceEvent& event) {
       promote(replica, steered->position, event.id);
     }
   } else if (const auto* failed = event.as<database::ReplicaFailed>()) {
+    errors_[std::string(event.node_name)] = failed->number;
     if (failed->stops) stops_[std::string(event.node_name)] = event.id;
   }
 }
@@ -129,7 +131,10 @@ Outcome ReplicaFlows::why_different(const std::string& replica, bool has_settled
             fact};
   if (!state.runs) {
     // The primary may refuse a replica for many reasons, but a row only conflicts after a divergence.
-    const bool is_explained = excuse || state.trouble.starts_with("Got fatal error");
+    constexpr auto refused =
+        static_cast<std::int32_t>(database::SqlErrorCode::cannot_read_binary_log);
+    const auto error = errors_.find(replica);
+    const bool is_explained = excuse || (error != errors_.end() && error->second == refused);
     return {Column::lost, is_explained ? causes::failed_replica : causes::none, state.trouble,
             fact};
   }

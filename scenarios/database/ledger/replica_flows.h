@@ -33,6 +33,7 @@ class ReplicaFlows {
   sim::SharedView<ReplicaLag> lag_;
   std::map<std::string, std::string> primaries_;  // by replica
   std::map<std::string, sim::EventId> stops_;     // likewise
+  std::map<std::string, std::int32_t> errors_;    // likewise, the number of the last one
   std::vector<report::Flow> failovers_;
   struct Link {
     std::map<std::string, Instant> unapplied;  // by GTID

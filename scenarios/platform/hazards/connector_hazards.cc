@@ -37,10 +37,10 @@ class ConnectorHazards : public HazardWatch {
       if (altered_.contains(done->table))
         snapshots_[done->connector] = {event.id, altered_.at(done->table)};
     } else if (const auto* failed = event.as<connect::TaskFailed>()) {
-      const auto has = [&](const char* part) {
+      const auto has = [&](std::string_view part) {
         return failed->reason.find(part) != std::string::npos;
       };
-      if (has("internal schema size") && snapshots_.contains(failed->connector)) {
+      if (has(connect::wrong_row_size) && snapshots_.contains(failed->connector)) {
         failures_[failed->reason] = {&excuses::altered_before_snapshot,
                                      "a blocking snapshot read the table's new definition before "
                                      "the rows from before the ALTER were streamed",

@@ -137,7 +137,8 @@ std::vector<Outage> statement_outages(const Loads& clients) {
 }
 
 std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
-                                const ClientTroubles& troubles, Instant end) {
+                                const ClientTroubles& troubles, Instant end,
+                                const std::function<void(Outage&)>& explain_table) {
   std::vector<Outage> all;
   for (const auto& timing : timings) {
     const auto topic = topic_in(timing.is_write ? timing.to : timing.from);
@@ -158,6 +159,7 @@ std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
           cause,
           topic.empty() ? std::vector<std::string>() : std::vector{report::topic_scope(topic)}));
       all.back().is_unexplained = !has_cause && stall.to >= end;
+      if (timing.from.starts_with("table ")) explain_table(all.back());
     }
   }
   return all;

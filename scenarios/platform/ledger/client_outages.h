@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -35,7 +36,9 @@ class ApplicationTroubles {
 std::vector<Outage> client_outages(const ClientTroubles& troubles,
                                    const std::set<std::string>& internal);
 std::vector<Outage> statement_outages(const Loads& clients);
+/// `explain_table` may give the stall of a flow from a table another cause.
 std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
-                                const ClientTroubles& troubles, Instant end);
+                                const ClientTroubles& troubles, Instant end,
+                                const std::function<void(Outage&)>& explain_table);
 
 }  // namespace logquake::scenario::ledger

@@ -272,9 +272,9 @@ std::vector<Outage> KafkaWorld::outages(const std::vector<report::Timing>& timin
   const auto end = plan_.is_served || !plan_.commands.empty() ? Instant::max() : ledger_->now();
   for (auto more :
        {application_troubles_->outages(), ledger::statement_outages(databases_.clients()),
-        ledger::long_stalls(timings, troubles, end)})
+        ledger::long_stalls(timings, troubles, end,
+                            [this](Outage& stall) { connect_.explain_table_stall(stall); })})
     std::ranges::move(more, std::back_inserter(all));
-  for (auto& each : all) connect_.explain_stall(each);
   return all;
 }
 

@@ -9,8 +9,8 @@
 namespace logquake::scenario {
 namespace {
 
-database::SqlError stream_until_error(const SlotReader& reader, sim::Node& node,
-                                      Progress& progress) {
+database::SqlError stream_until_error(const SlotReader& reader, sim::Node& node, Progress& progress,
+                                      bool was_refused) {
   using Kind = postgres::StreamMessage::Kind;
   const auto& server = reader.server;
   auto client = postgres::Client::connect(node, server.address,
@@ -26,7 +26,7 @@ database::SqlError stream_until_error(const SlotReader& reader, sim::Node& node,
   if (const auto started = client->start_replication({reader.slot, 0, {reader.publication}});
       !started)
     return started.error();
-  progress.is_processing = true;
+  progress.is_processing |= !was_refused;
   postgres::Lsn position = 0;
   for (auto due = node.now() + reader.every;;) {
     const auto next = client->next(std::max(due - node.now(), Duration::zero()));
@@ -75,8 +75,13 @@ SlotReader SlotReader::read(TableReader& parameters, const KafkaPlan& plan) {
 }
 
 void SlotReader::run(sim::Node& node, Progress& progress) const {
-  for (node.sleep_for(after);; node.sleep_for(1s))
-    progress.trouble = to_string(stream_until_error(*this, node, progress));
+  bool was_refused = false;
+  for (node.sleep_for(after);; node.sleep_for(1s)) {
+    const auto error = stream_until_error(*this, node, progress, was_refused);
+    progress.trouble = to_string(error);
+    was_refused = error.sqlstate.starts_with("42");  // such as an unknown publication
+    if (was_refused) progress.is_processing = false;
+  }
 }
 
 }  // namespace logquake::scenario

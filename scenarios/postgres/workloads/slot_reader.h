@@ -17,7 +17,8 @@ struct SlotReader {
 
   static Choice choice();
   static SlotReader read(TableReader& parameters, const KafkaPlan& plan);
-  /// Counts transactions, and sets `is_processing` once it has streamed. Never returns.
+  /// Counts transactions, and sets `is_processing` once it has streamed, unless its last error was
+  /// about its request. Never returns.
   void run(sim::Node& node, Progress& progress) const;
 };
 
