@@ -14,7 +14,10 @@ namespace {
 
 // What released headers offer to users' programs, though nobody here asks for it.
 constexpr auto offered = std::to_array<std::string_view>({
+    "changed_by",
+    "has_lost",
     "has_news",
+    "may_be_renaming",
     "sinks_write_rows",
     "held_count",
     "is_isr_change_in_flight",

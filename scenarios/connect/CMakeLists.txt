@@ -1,8 +1,8 @@
 logquake_library(connect_system
   SOURCES
     checkers/catalog.cc
+    checkers/cdc/captures_are_explained.cc
     checkers/cdc/changes_are_captured.cc
-    checkers/cdc/flows_are_explained.cc
     checkers/cdc/slots_follow_offsets.cc
     checkers/cdc/table_is_mirrored.cc
     checkers/cdc/wal_is_captured.cc
@@ -12,13 +12,16 @@ logquake_library(connect_system
     checkers/offsets_are_stored.cc
     checkers/rows_converge.cc
     checkers/sinks_write_rows.cc
-  checkers/sources_write_once.cc
+    checkers/sources_write_once.cc
     checkers/table_is_fold.cc
     checkers/tasks_resume.cc
     checkers/tasks_run_once.cc
     ledger/capture_flow.cc
+    ledger/connector_flows.cc
     ledger/connectors.cc
     ledger/copy_flow.cc
+    ledger/event_ledger.cc
+    ledger/mirror_evidence.cc
     ledger/query_answer.cc
     ledger/row_times.cc
     ledger/table_comparison.cc

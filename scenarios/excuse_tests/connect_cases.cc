@@ -113,6 +113,7 @@ std::vector<ExcuseCase> connect_cases() {
   const auto unlogged =
       mirrored(by_key) +
       sql_at("3s", "database-1: set sql_log_bin=0; insert into shop.items values (99, 1)");
+  const auto nulled = mirrored(by_key, "\"update items set owner = null where id = {n} - 7\"");
   return {
       {"database.unsynced-commit", {"tables-cdc-unsynced-log"}, without<sim::NodeLostPower>()},
       {"database.vanished-client",
@@ -177,14 +178,11 @@ std::vector<ExcuseCase> connect_cases() {
        {"defects/reconnect-in-transaction"},
        found_by("sources-write-once", without<connect::CaptureInterrupted>())},
       {"connect.default-for-null",
-       {mirrored(by_key, "\"update items set owner = null where id = {n} - 7\""),
-        1,
-        {"database.0.sql=create table items(id int primary key, owner int default 5)"}},
-       with<database::RowUpdated>([](auto& fact) {
-         for (auto& column : fact.row) {
-           if (fact.table == "copy.items" && column.column == "owner") column.value = "6";
-         }
-       })},
+       {nulled, 1, {"database.0.sql=create table items(id int primary key, owner int default 5)"}},
+       {.sets = {"database.0.sql=create table items(id int primary key, owner int default 5)"},
+        .runs_again = true,
+        .scenario =
+            nulled + sql_at("20s", "dwh: update copy.items set owner = 6 where owner = 5")}},
 
       {"jdbc.update-only",
        {mirrored(by_key),
@@ -249,7 +247,7 @@ std::vector<ExcuseCase> connect_cases() {
        without<connect::SnapshotTaken, sim::FaultStruck, database::RowUpdated>()},
       {"cdc.between-snapshots", {"tables-cdc-two-snapshots"}, without<connect::SnapshotTaken>()},
       {"cdc.zombie-source", {"cdc-swarm", 810245}, with<database::RowUpdated>([](auto& fact) {
-         if (fact.table.starts_with("copy.")) fact.row.back().value = "0";
+         if (fact.table.starts_with("copy.")) fact.before.back().value = "0";
        })},
       {"cdc.dropped-delete",
        {mirrored(by_key, "\"delete from items where id = {n} - 7\"")},

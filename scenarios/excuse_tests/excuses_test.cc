@@ -10,6 +10,7 @@
 #include <memory>
 #include <set>
 #include <stdexcept>
+#include <utility>
 
 #include "harness/document/document.h"
 #include "harness/run/runner.h"
@@ -141,17 +142,20 @@ class SecondOpinion {
         if (findings.violations().empty()) checker->on_fact(heard, findings);
       }
     };
-    if (near_miss_.relay) return near_miss_.relay(event, listener);
-    listener(event);
+    if (near_miss_.relay) {
+      near_miss_.relay(event, listener);
+    } else {
+      listener(event);
+    }
+    // While the servers still run, because table-is-mirrored reads their tables.
+    if (const auto* phase = event.as<PhaseBegan>(); phase != nullptr && phase->phase == "judging")
+      end({event.at, true, {}});
   }
 
   Texts objections(const report::RunReport& report) {
+    end({Instant(report.simulated), report.pending.empty(), report.pending, {}, report.pending});
     Texts texts;
-    for (auto& [checker, findings] : judges_) {
-      if (findings.violations().empty())
-        checker->at_end(
-            {Instant(report.simulated), report.pending.empty(), report.pending, {}, report.pending},
-            findings);
+    for (const auto& [checker, findings] : judges_) {
       if (near_miss_.is_unknown) {
         for (const auto& why : findings.unknowns())
           texts.push_back(findings.checker() + ": " + why);
@@ -163,7 +167,15 @@ class SecondOpinion {
   }
 
  private:
+  void end(const Ending& ending) {
+    if (std::exchange(has_ended_, true)) return;
+    for (auto& [checker, findings] : judges_) {
+      if (findings.violations().empty()) checker->at_end(ending, findings);
+    }
+  }
+
   NearMiss near_miss_;
+  bool has_ended_ = false;
   std::vector<std::pair<std::unique_ptr<Checker>, Findings>> judges_;
 };
 

@@ -171,7 +171,6 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
          [](TableReader& parameters, KafkaPlan& plan) {
            auto mirror = read_mirror(parameters, plan);
            plan.folded_topics.push_back(mirror.topic);
-           if (mirror.is_by_ledger) return copy_is_explained(mirror.from, mirror.to);
            return table_is_mirrored(std::move(mirror));
          }},
     {.name = "rows-converge",

@@ -62,7 +62,7 @@ CheckerFactory table_is_fold(std::string topic, std::string table);
 CheckerFactory changes_are_captured(std::vector<PlannedCapture> captures);
 
 /// C-INV-64: in the end the copy has the rows of its source, key by key; each difference has a clause
-/// that allows it.
+/// that allows it. It reads the tables of running servers, so hand-made events are not enough.
 CheckerFactory table_is_mirrored(Mirror mirror);
 
 /// C-INV-40: one of several Connect workers that has joined runs no task that it was not given, and

@@ -62,6 +62,13 @@ Connectors::Connectors(const ClusterSettings& cluster, Topics& topics, Readers& 
     wal_ = shared_wal_captures(cluster);
 }
 
+void Connectors::assume_servers(const Server* of_sources, const Server* of_sinks) {
+  source_server_ = of_sources;
+  sink_server_ = of_sinks;
+  for (auto& [name, connector] : connectors_)
+    connector.server = connector.placed.is_source() ? of_sources : of_sinks;
+}
+
 void Connectors::on_fact(const sim::TraceEvent& event) {
   if (wal_) wal_->on_fact(event);
   transactions_.on_fact(event);
@@ -106,7 +113,8 @@ void Connectors::configure(const connect::ConnectorConfigured& fact, sim::EventI
   connector.wal = wal_ && connector.cdc ? (*wal_)->find(fact.connector) : nullptr;
   const auto login = connector.placed.login();
   const auto address = cluster_.resolve_database(login ? login->host_and_port : "");
-  const auto* server = login && address ? databases_.find(address->host) : nullptr;
+  const auto* assumed = connector.placed.is_source() ? source_server_ : sink_server_;
+  const auto* server = login && address ? databases_.find(address->host) : assumed;
   if (connector.server != nullptr && server != connector.server) {
     connector.moved = id;
     connector.reached = 0;

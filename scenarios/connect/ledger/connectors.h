@@ -98,6 +98,8 @@ class Connectors {
   void on_fact(const sim::TraceEvent& event);
   /// Only workers write to that topic. Without this call, source offsets may go back at any time.
   void rely_on_offsets_in(std::string topic) { offsets_topic_ = std::move(topic); }
+  /// For a cluster whose settings are unknown: the servers of all sources and of all sinks.
+  void assume_servers(const Server* of_sources, const Server* of_sinks);
   const std::map<std::string, Connector>& all() const { return connectors_; }
   TopicReader& reader_of(const Connector& sink, const std::string& topic);
   /// Whether a row's record is in that topic, so that its records must not be forgotten.
@@ -135,6 +137,8 @@ class Connectors {
   Topics& topics_;
   Readers& readers_;
   const Databases& databases_;
+  const Server* source_server_ = nullptr;  // see assume_servers()
+  const Server* sink_server_ = nullptr;
   std::map<std::string, Connector> connectors_;
   Index<Handler> handlers_;  // by the type of a fact
   sim::KindFilter kinds_;

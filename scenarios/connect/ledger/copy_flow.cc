@@ -1,6 +1,7 @@
 #include "scenarios/connect/ledger/copy_flow.h"
 
 #include <algorithm>
+#include <array>
 #include <span>
 
 #include "models/connect/cdc_postgres/wal_types.h"
@@ -43,6 +44,25 @@ bool has_microseconds(const std::string& time) {
   return point != std::string::npos && time.find_first_not_of('0', point + 4) != std::string::npos;
 }
 
+/// False if the copy has another text: Debezium sends times as numbers or in UTC, and bits as bytes.
+bool is_comparable_after_cdc(const std::string& table, const database::Column& column,
+                             const connect::CdcSettings& cdc) {
+  using Kind = database::TypeKind;
+  const auto kind = column.type.kind;
+  if (!cdc.columns.passes(cdc.id_of(table) + "." + column.name)) return false;
+  if (cdc.is_postgres()) {
+    constexpr auto plain = std::to_array<std::string_view>(
+        {"text", "varchar", "bpchar", "json", "jsonb", "timestamptz", "float4", "float8"});
+
+    if (kind == Kind::enumeration || contains(plain, column.type.native_name)) return true;
+    if (kind == Kind::longblob) return cdc.binary_mode == "bytes";
+    if (kind == Kind::longtext) return false;  // arrays, intervals and unknown types
+  }
+  if (kind == Kind::decimal) return cdc.decimal_mode != "double";
+  return kind <= Kind::bigint || kind == Kind::date || kind == Kind::datetime ||
+         (kind >= Kind::character && kind <= Kind::longtext);
+}
+
 class Comparison {
  public:
   Comparison(const CopyRoute& route, const EndState& end)
@@ -53,7 +73,7 @@ class Comparison {
         end_(end),
         tables_{{.from = capture_.table(), .to = route.table, .key = "(several)"}} {}
 
-  report::Flow flow() && {
+  ComparedTables result() && {
     report::Flow flow{
         .kind = "copy",
         .from = capture_.table() == connect::own_query ? "query of " + source_.placed.name
@@ -62,10 +82,24 @@ class Comparison {
         .unit = "row",
         .scopes = {report::table_scope(capture_.name()), report::table_scope(route_.table)},
         .not_checked = prepare()};
-    if (!flow.not_checked.empty()) return flow;
+    if (!flow.not_checked.empty()) return {std::move(flow), std::move(tables_)};
     flow.total = std::ssize(capture_.keys());
-    for (const auto& [key, history] : capture_.keys()) count(flow, outcome_of(key, history));
-    return flow;
+    std::vector<RowDifference> differences;
+    std::int64_t matched = 0;
+    for (const auto& [key, history] : capture_.keys()) {
+      auto row = rows_of(key, &history);
+      matched += row.copies.empty() ? 0 : 1;
+      row.outcome = outcome_of(row);
+      count(flow, row.outcome);
+      if (row.outcome.column != Column::delivered) differences.push_back(std::move(row));
+    }
+    for (auto copy = copies_.begin(); copy != copies_.end() && matched < std::ssize(copies_);
+         ++copy) {
+      if (!capture_.keys().contains(copy->first))
+        differences.push_back(rows_of(copy->first, nullptr));
+    }
+    for (auto& row : differences) row.copy_history = copy_history_of(row.key);
+    return {std::move(flow), std::move(tables_), std::move(owned_target_), std::move(differences)};
   }
 
  private:
@@ -179,32 +213,44 @@ class Comparison {
     const RowImage* row;
   };
 
-  Outcome outcome_of(const std::string& key, const KeyHistory& history) const {
-    const auto row = capture_.contents().rows.find(key);
+  RowDifference rows_of(const std::string& key, const KeyHistory* history) const {
+    RowDifference rows{key, history};
+    const auto& source = capture_.contents().rows;
+    if (const auto row = source.find(key); row != source.end()) rows.row = &row->second;
+    if (const auto copies = copies_.find(key); copies != copies_.end())
+      std::ranges::transform(copies->second, std::back_inserter(rows.copies), &Copy::row);
+    return rows;
+  }
+
+  const KeyHistory* copy_history_of(const std::string& key) const {
+    const auto& keys = sink_.server->history(target_name_).keys;
     const auto copies = copies_.find(key);
-    const bool is_live = row != capture_.contents().rows.end();
-    const bool is_there = copies != copies_.end();
-    std::vector<const RowImage*> rows;
-    if (is_there) std::ranges::transform(copies->second, std::back_inserter(rows), &Copy::row);
-    const auto state =
-        tables_.state_of(is_live ? &row->second : nullptr, rows, TableComparison::Absent::nulls);
+    const auto own = keys.find(copies == copies_.end() ? key : *copies->second.back().key);
+    return own == keys.end() ? nullptr : &own->second;
+  }
+
+  Outcome outcome_of(const RowDifference& compared) const {
+    const auto& key = compared.key;
+    const auto& history = *compared.history;
+    const auto& rows = compared.copies;
+    const auto state = tables_.state_of(compared.row, rows, TableComparison::Absent::nulls);
     if (state == KeyState::equal && rows.size() == 1)
-      return outcome_of_unsent(row->second, *rows.front());
+      return outcome_of_unsent(*compared.row, *rows.front());
     if (state == KeyState::equal) return rows.size() > 1 ? why_twice(key, history) : Outcome{};
     if (state == KeyState::defaulted) {
       return {Column::stale, excuses::default_for_null,
               "the converter replaces NULL with the column's default"};
     }
-    if (state == KeyState::different && has_only_placeholders(key, history, row->second, rows)) {
+    if (state == KeyState::different && has_only_placeholders(key, history, *compared.row, rows)) {
       return {Column::stale, excuses::toast_placeholder,
               format("an update left a large value unchanged, and the sink replaced it with {}",
                      source_.cdc->postgres.placeholder),
               history.changes.back().fact};
     }
-    auto outcome = why_different(key, history, is_live);
+    auto outcome = why_different(key, history, compared.row != nullptr);
     outcome.is_upstream = false;  // earlier flows count records, not rows
     if (outcome.column == Column::lost || outcome.column == Column::stale)
-      outcome.column = is_there ? Column::stale : Column::lost;
+      outcome.column = rows.empty() ? Column::lost : Column::stale;
     return outcome;
   }
 
@@ -427,15 +473,16 @@ class Comparison {
   const EndState& end_;
   TableComparison tables_;
   std::string target_name_ = without_server(route_.table);  // on its server
-  TableContents target_;
+  std::unique_ptr<TableContents> owned_target_ = std::make_unique<TableContents>();
+  TableContents& target_ = *owned_target_;
   std::vector<database::Column> unsent_;
   CachedMap<std::string, std::vector<Copy>> copies_;  // by the source's key
 };
 
 }  // namespace
 
-report::Flow copy_flow(const CopyRoute& route, const EndState& end) {
-  return Comparison(route, end).flow();
+ComparedTables compare_tables(const CopyRoute& route, const EndState& end) {
+  return Comparison(route, end).result();
 }
 
 }  // namespace logquake::scenario::ledger

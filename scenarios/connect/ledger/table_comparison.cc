@@ -1,30 +1,10 @@
 #include "scenarios/connect/ledger/table_comparison.h"
 
 #include <algorithm>
-#include <array>
 
 #include "models/database/values/key_label.h"
-#include "sim/base/contains.h"
 
 namespace logquake::scenario::ledger {
-
-bool is_comparable_after_cdc(const std::string& table, const database::Column& column,
-                             const connect::CdcSettings& cdc) {
-  using Kind = database::TypeKind;
-  const auto kind = column.type.kind;
-  if (!cdc.columns.passes(cdc.id_of(table) + "." + column.name)) return false;
-  if (cdc.is_postgres()) {
-    constexpr auto plain = std::to_array<std::string_view>(
-        {"text", "varchar", "bpchar", "json", "jsonb", "timestamptz", "float4", "float8"});
-
-    if (kind == Kind::enumeration || contains(plain, column.type.native_name)) return true;
-    if (kind == Kind::longblob) return cdc.binary_mode == "bytes";
-    if (kind == Kind::longtext) return false;  // arrays, intervals and unknown types
-  }
-  if (kind == Kind::decimal) return cdc.decimal_mode != "double";
-  return kind <= Kind::bigint || kind == Kind::date || kind == Kind::datetime ||
-         (kind >= Kind::character && kind <= Kind::longtext);
-}
 
 void TableComparison::note_default(const database::Column& column) {
   if (!column.default_value.value.is_null())
@@ -61,9 +41,8 @@ KeyState TableComparison::state_of(const database::RowImage* source,
   for (const auto* copy : copies) {
     if (losses_on(route, *source, *copy)) return KeyState::equal;
     const auto is_added_later = [&](const database::ColumnImage& column) {
-      return absent != Absent::none && find_column(*copy, name_in_copy(column.column)) == nullptr &&
-             (!column.value ||
-              (absent == Absent::nulls_and_defaults && defaults.contains(column.column)));
+      return absent == Absent::nulls && !column.value &&
+             find_column(*copy, name_in_copy(column.column)) == nullptr;
     };
     const auto is_defaulted = [&](const database::ColumnImage& column) {
       return !column.value && defaults.contains(column.column) &&

@@ -1,26 +1,21 @@
 // The rules by which rows of a source table and of its copy are compared. The ledger applies them to
-// the tables, and `rows-converge` and `table-is-mirrored` to the rows in trace events.
+// the tables, and `rows-converge` to the rows in trace events.
 #pragma once
 
 #include <map>
 #include <set>
 
-#include "models/connect/cdc/cdc_settings.h"
 #include "models/database/values/schema.h"
 #include "scenarios/connect/views/row_images.h"
 
 namespace logquake::scenario::ledger {
-
-/// False if the copy has another text: Debezium sends times as numbers or in UTC, and bits as bytes.
-bool is_comparable_after_cdc(const std::string& table, const database::Column& column,
-                             const connect::CdcSettings& cdc);
 
 /// What the target has of one key of the source.
 enum class KeyState : std::uint8_t { equal, defaulted, different, missing, undeleted };
 
 struct TableComparison {
   /// Columns that the target's row may lack, because they were added after it was written.
-  enum class Absent : std::uint8_t { none, nulls, nulls_and_defaults };
+  enum class Absent : std::uint8_t { none, nulls };
 
   RowRoute route;
   std::map<std::string, std::set<std::string>> defaults{};  // all that each source column has had

@@ -31,8 +31,6 @@ struct Mirror {
   bool only_updates = false;                   // insert.mode=update
   /// A command changes or deletes the source connector, so the world does not wait for it.
   bool is_steered = false;
-  /// The ledger compares the tables; otherwise the checker follows the binary log.
-  bool is_by_ledger = false;
   std::string former_server{};  // that it read before a command pointed it at `capture.server`
 };
 

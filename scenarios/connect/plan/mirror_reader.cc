@@ -152,8 +152,6 @@ Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan) {
         continue;
       mirror.sink = sink.name;
       mirror.to_server = server_of_connector(plan, sink.name);
-      mirror.is_by_ledger =
-          source.uses_postgres() || sink.uses_postgres() || has_twin_databases(plan.cluster);
       why = complete(mirror, source, sink);
       if (why.empty()) return mirror;
     }

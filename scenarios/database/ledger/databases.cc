@@ -83,11 +83,29 @@ void Server::compare_counters() {
   }
 }
 
+void Server::define(const std::string& table, const std::vector<std::string>& columns,
+                    sim::EventId fact) {
+  auto& history = tables_[table];
+  history.columns = columns;
+  if (keeps_history_) history.definitions[fact] = columns;
+  note_foreign_keys();
+}
+
+// Trace events do not show them.
+void Server::note_foreign_keys() {
+  const auto running = engine();
+  if (!running || !keeps_history_) return;
+  for (const auto& [name, table] : running->tables()) {
+    if (!table->schema().foreign_keys.empty()) tables_[name].had_foreign_keys = true;
+  }
+}
+
 void Server::on_definition(const sim::TraceEvent& event) {
   if (const auto* started = event.as<database::ServerStarted>()) {
     engine_ = started->engine;
     flush_log_at_commit_ = started->flush_log_at_commit;
     compare_counters();
+    note_foreign_keys();
   } else if (postgres_ && event.as<database::Recovered>() != nullptr) {
     const auto last = event.as<database::Recovered>()->last_commit.value();
     const auto outcome = [&](const Grant& grant) {
@@ -136,10 +154,12 @@ void Server::on_definition(const sim::TraceEvent& event) {
     is_replica_ = !steered->primary.empty();
   } else if (const auto* created = event.as<database::TableCreated>()) {
     created_ = created->table;
-    tables_[created->table].columns = created->columns;
+    define(created->table, created->columns, event.id);
   } else if (const auto* altered = event.as<database::TableAltered>()) {
     tables_[altered->table].was_redefined = true;
-    tables_[altered->table].columns = altered->columns;
+    define(altered->table, altered->columns, event.id);
+  } else if (const auto* unlogged = event.as<database::ChangeUnlogged>()) {
+    if (keeps_history_ && !unlogged->replicated) unlogged_.insert(unlogged->commit.value());
   } else if (const auto* emptied = event.as<database::TableEmptied>()) {
     auto& table = tables_[emptied->table];
     table.was_emptied = table.was_emptied || !table.keys.empty();
@@ -162,6 +182,7 @@ LOGQUAKE_HOT void Server::change(const std::string& table, const std::string& ke
     // brings it along. In the last case a row that had gone with the old table is back.
     if (table != created_) return;
     history.was_redefined = true;
+    row.renamed = change.fact;
     if (!row.changes.empty() && row.changes.back().kind == KeyChange::Kind::truncate) {
       row.changes.pop_back();
     } else {
@@ -258,6 +279,12 @@ std::int64_t Server::commit_before(const LogPosition& position, const std::strin
          gtid_sequence(groups_.at(next->second).gtid) <= last)
     ++next;
   return next == positions_.end() ? last_commit_ : next->second - 1;
+}
+
+std::optional<LogPosition> Server::position_of(std::int64_t commit) const {
+  const auto group = groups_.find(commit);
+  if (group == groups_.end()) return std::nullopt;
+  return LogPosition{group->second.file, group->second.position};
 }
 
 bool Server::is_logged(const std::string& table, std::int64_t commit) const {

@@ -42,14 +42,17 @@ struct KeyHistory {
   std::vector<KeyChange> changes{};
   std::vector<database::RowImage> older{};  // the current version is in the table itself
   bool lost_commit = false;
+  sim::EventId renamed{};  // the last time that RENAME TABLE brought the row along
 };
 
 struct TableHistory {
   std::vector<std::string> columns{};  // as facts define them: "id int(11)"
+  std::map<sim::EventId, std::vector<std::string>> definitions{};  // all values of `columns`
   CachedMap<std::string, KeyHistory> keys{};
   std::map<std::int64_t, std::int64_t> changed{};  // rows, by commit
   bool was_redefined = false;                      // by ALTER TABLE or RENAME TABLE
   bool was_emptied = false;
+  bool had_foreign_keys = false;
   bool has_counter_gone_back = false;  // AUTO_INCREMENT, in a restart that lost no commit
 };
 
@@ -89,6 +92,10 @@ class Server {
   /// The last commit that lies before that place. A snapshot without a lock reads its GTID after its
   /// position, and streaming goes on from the GTID: commits up to `gtid` count as before, too.
   std::int64_t commit_before(const LogPosition& position, const std::string& gtid = {}) const;
+  /// Where the commit's transaction began in the binary log; nothing if it was never logged.
+  std::optional<LogPosition> position_of(std::int64_t commit) const;
+  /// Whether a session made the commit with sql_log_bin=0.
+  bool bypassed_log(std::int64_t commit) const { return unlogged_.contains(commit); }
   /// Whether the binary log got every row that the commit changed in the table.
   bool is_logged(const std::string& table, std::int64_t commit) const;
   /// Rows changed by the logged transactions, and by those of them that come after `gtid`.
@@ -106,6 +113,8 @@ class Server {
               const database::RowImage* before);
   void lose_commits_after(std::int64_t commit, const Outcome& why);
   void compare_counters();
+  void define(const std::string& table, const std::vector<std::string>& columns, sim::EventId fact);
+  void note_foreign_keys();
   void on_definition(const sim::TraceEvent& event);
   friend class Databases;
 
@@ -120,6 +129,7 @@ class Server {
   std::map<std::int64_t, std::int64_t> rows_;  // changed, by commit
   std::map<std::int64_t, database::GroupLogged> groups_;
   std::map<LogPosition, std::int64_t> positions_;
+  std::set<std::int64_t> unlogged_;
   std::int32_t flush_log_at_commit_ = 1;
   std::int64_t sync_binlog_ = 1;
   bool has_disk_faults_ = false;

@@ -41,25 +41,28 @@ RecordFates::RecordFates(const PartitionRecords& records, RecordNumber end,
       fates_(index_of(end), records.is_deleted ? Fate::deleted : Fate::lost) {
   if (fates_.empty()) return;
   const auto logs = history.logs().partitions().find(records.name);
-  if (simulation != nullptr && !records.is_deleted && logs != history.logs().partitions().end()) {
-    find_in_log(*simulation, records.leader, Fate::in_log);
+  if (!records.is_deleted && logs != history.logs().partitions().end()) {
+    find_in_log(simulation, records.leader, Fate::in_log);
     for (const auto& [broker, log] : logs->second.replicas) {
-      if (!records.is_led) find_in_log(*simulation, broker, Fate::leaderless);
+      if (!records.is_led) find_in_log(simulation, broker, Fate::leaderless);
     }
   }
   explain_missing();
   find_retries();
 }
 
-void RecordFates::find_in_log(sim::Simulation& simulation, kafka::BrokerId broker, Fate fate) {
+void RecordFates::find_in_log(sim::Simulation* simulation, kafka::BrokerId broker, Fate fate) {
   const auto* log = history_->logs().find(records_->name, broker);
-  if (log == nullptr || find_in_files(simulation, broker, fate)) return;
-  // A damaged or torn file, which the broker has yet to recover: go by what it appended.
+  if (log == nullptr || (simulation != nullptr && find_in_files(*simulation, broker, fate))) return;
+  // Records that are being retired lie below the log's start: no need to search it.
+  if (simulation == nullptr && end_ < records_->end()) return;
+  // No disk, or a damaged or torn file that the broker has yet to recover: go by what it appended.
   for (const auto& [base, batch] : log->batches) {
     const auto is_it = [this, epoch = batch.epoch.value()](RecordNumber each) {
       return (*records_)[each].epoch == epoch;
     };
-    for (auto offset = base.value(); offset <= batch.last_offset.value(); ++offset)
+    const auto first = simulation == nullptr ? std::max(base, log->start) : base;
+    for (auto offset = first.value(); offset <= batch.last_offset.value(); ++offset)
       found(records_->find(offset, is_it), fate);
   }
 }

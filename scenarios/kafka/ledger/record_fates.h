@@ -27,7 +27,8 @@ enum class Fate : std::uint8_t {
 
 class RecordFates {
  public:
-  /// Of the records below `end`. `simulation` is null for records that no replica has any more.
+  /// Of the records below `end`. Without a `simulation` no disk is read: trace events tell what the
+  /// replicas have.
   RecordFates(const PartitionRecords& records, RecordNumber end, const CleanHistory& history,
               sim::Simulation* simulation);
 
@@ -53,7 +54,7 @@ class RecordFates {
   std::size_t index_of(RecordNumber number) const {
     return static_cast<std::size_t>(number - records_->begin());
   }
-  void find_in_log(sim::Simulation& simulation, kafka::BrokerId broker, Fate fate);
+  void find_in_log(sim::Simulation* simulation, kafka::BrokerId broker, Fate fate);
   /// False where the files cannot be read to their ends.
   bool find_in_files(sim::Simulation& simulation, kafka::BrokerId broker, Fate fate);
   void found(RecordNumber number, Fate fate);

@@ -2,17 +2,13 @@
 
 #include <algorithm>
 
-#include "models/connect/generic_sink/sink_delivery.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/served_facts.h"
-#include "scenarios/connect/ledger/connector_flows.h"
-#include "scenarios/connect/ledger/copy_flow.h"
 #include "scenarios/connect/ledger/row_times.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/plan/planned_brokers.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
-#include "sim/base/contains.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
 #include "sim/injector.h"
@@ -98,8 +94,11 @@ std::shared_ptr<Ledger> Ledger::open(sim::Simulation& simulation, const KafkaPla
   if (may_have_leads_to(plan))
     (void)sim::SharedView<LedgerLink>("", {alive}).fed_by(simulation.trace());
   if (plan.cluster.connect_workers > 0) {
-    const auto count = [&self = *ledger] { return self.settled_connector_flows(); };
-    (void)sim::SharedView<ConnectorFlows>("", {count}).fed_by(simulation.trace());
+    const auto at_end = [&self = *ledger](const ConnectorFlowsLink::Reader& read) {
+      const auto fates = self.fates_now();
+      read(self.connector_flows(fates, true));
+    };
+    (void)sim::SharedView<ConnectorFlowsLink>("", {at_end}).fed_by(simulation.trace());
   }
   if (plan.is_served) {
     const auto count = [&self = *ledger] { return self.missing_outputs(); };
@@ -253,8 +252,6 @@ std::vector<RecordFates> Ledger::fates_now() const {
 
 std::vector<report::Flow> Ledger::flows(bool has_settled) {
   const auto fates = fates_now();
-  const EndState end{fates, has_settled,
-                     [this](const Connector& each) { return obstacle_of(each); }};
   std::vector<report::Flow> all;
   const auto add = [&all](std::vector<report::Flow> more) {
     std::ranges::move(more, std::back_inserter(all));
@@ -264,7 +261,7 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
                                 simulation_.now(), has_settled})
                       .flow);
   std::set<std::string> absorbed;
-  add(connector_flows(end, absorbed));
+  add(connector_flows(fates, has_settled).flows(absorbed));
   add(idle_connectors());
   for (const auto& reader : readers_.all()) {
     if (reader.is_hidden) continue;
@@ -287,16 +284,6 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
     return flow.total == 0 && flow.adds_up() && flow.not_checked.empty();
   });
   return all;
-}
-
-const std::vector<report::Flow>& Ledger::settled_connector_flows() {
-  if (!settled_flows_) {
-    const auto fates = fates_now();
-    std::set<std::string> absorbed;
-    settled_flows_ = connector_flows(
-        {fates, true, [this](const Connector& each) { return obstacle_of(each); }}, absorbed);
-  }
-  return *settled_flows_;
 }
 
 void Ledger::start_load() { load_began_ = simulation_.now(); }
@@ -323,56 +310,6 @@ std::vector<LeadsToResult> Ledger::judge_leads_to(bool has_settled) {
     results.push_back(judge(leads, {plan_.cluster, fates, databases_, readers_, programs_,
                                     simulation_.now(), has_settled}));
   return results;
-}
-
-// `absorbed` gets the topics that only compared sinks read: a duplicate there harms nobody unless
-// the copy has it too.
-std::vector<report::Flow> Ledger::connector_flows(const EndState& end,
-                                                  std::set<std::string>& absorbed) {
-  std::vector<report::Flow> flows;
-  std::vector<Capture> captures;
-  for (const auto& [name, connector] : connectors_.all()) {
-    if (connector.placed.is_source()) {
-      std::ranges::move(captures_by(connector, end), std::back_inserter(captures));
-      continue;
-    }
-    for (const auto& records : topics_.partitions()) {
-      if (!connector.placed.reads(records.topic)) continue;
-      auto& reader = connectors_.reader_of(connector, records.topic);
-      reader.is_hidden = false;
-      reader.is_idempotent = connector.placed.description().is_idempotent(connector.placed.config);
-    }
-  }
-  std::vector<CopyRoute> routes;
-  for (const auto& capture : captures) {
-    for (const auto& [name, sink] : connectors_.all()) {
-      if (sink.placed.is_source() || !capture.topic() || !sink.placed.reads(*capture.topic()))
-        continue;
-      auto table = sink.placed.table_of(*capture.topic());
-      if (!table.empty())
-        routes.push_back(
-            {capture, sink, connectors_.reader_of(sink, *capture.topic()), std::move(table)});
-    }
-  }
-  for (auto& route : routes) {
-    const auto& topic = *route.capture.topic();
-    const bool is_shared =
-        std::ranges::any_of(pipeline_->writers_of(topic_id(topic)), [](const Link* each) {
-          return each->kind != Link::Kind::connector && each->kind != Link::Kind::program;
-        });
-    route.has_other_writers = is_shared || has_clients(route.table) ||
-                              std::ranges::count(routes, route.table, &CopyRoute::table) > 1;
-    flows.push_back(copy_flow(route, end));
-    if (!flows.back().not_checked.empty() || is_shared) continue;
-    connectors_.reader_of(route.sink, topic).is_hidden = true;
-    absorbed.insert(topic);
-  }
-  for (const auto& reader : readers_.all()) {
-    if (!reader.is_hidden) absorbed.erase(reader.options().topic);
-  }
-  for (const auto& capture : captures)
-    flows.push_back(capture.flow(capture.topic() && absorbed.contains(*capture.topic())));
-  return flows;
 }
 
 std::vector<report::Flow> Ledger::produce_flows(const std::vector<RecordFates>& fates,
@@ -440,47 +377,25 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
   return flows;
 }
 
+ConnectorFlows Ledger::connector_flows(const std::vector<RecordFates>& fates, bool has_settled) {
+  const auto is_shared = [this](const std::string& topic) {
+    return std::ranges::any_of(pipeline_->writers_of(topic_id(topic)), [](const Link* each) {
+      return each->kind != Link::Kind::connector && each->kind != Link::Kind::program;
+    });
+  };
+  return {connectors_,
+          topics_,
+          readers_,
+          {fates, has_settled,
+           [this](const Connector& each) { return obstacle_of(each, *obstacles_); }},
+          {is_shared, [this](const std::string& table) { return has_clients(table); }}};
+}
+
 std::vector<report::Flow> Ledger::idle_connectors() const {
-  std::vector<report::Flow> flows;
-  for (const auto& [name, connector] : connectors_.all()) {
-    const auto& placed = connector.placed;
-    const auto is_read = [&placed](const PartitionRecords& records) {
-      return records.acknowledged > 0 && placed.reads(records.topic);
-    };
-    // For a [[connector]] the result's coverage says this.
-    if (placed.is_generic_sink() && !contains(plan_.operations.names, name))
-      flows.push_back({.kind = "sink",
-                       .from = "sink " + name,
-                       .to = "its target",
-                       .not_checked = connect::delivery_of(placed.config).text()});
-    if (connector.is_removed) continue;
-    if (!placed.is_source() && std::ranges::none_of(topics_.partitions(), is_read)) {
-      flows.push_back({.kind = "sink",
-                       .from = "topics " + placed.value("topics") + placed.value("topics.regex"),
-                       .to = "sink " + name,
-                       .not_checked = "no matching topic has a record"});
-    } else if (placed.is_source() && connector.server != nullptr && tables_of(connector).empty()) {
-      const auto wanted = placed.value("table.include.list") + placed.value("table.whitelist");
-      flows.push_back({.kind = "capture",
-                       .from = "source " + name,
-                       .to = "its topics",
-                       .not_checked = format("the source {} captures no table{}", name,
-                                             wanted.empty() ? "" : ": none matches " + wanted)});
-    }
-  }
-  return flows;
+  return idle_flows(connectors_, topics_, plan_.operations.names);
 }
 
 Instant Ledger::now() const { return simulation_.now(); }
-
-std::string Ledger::obstacle_of(const Connector& connector) const {
-  const auto& name = connector.placed.name;
-  if (connector.is_removed) return format("connector {} was deleted", name);
-  if (connector.is_at_rest) return format("connector {} is paused or stopped", name);
-  if (!connector.refusal.empty()) return connector.refusal;
-  const auto obstacle = obstacles_->of_named(name);
-  return obstacle ? obstacle->why : std::string();
-}
 
 bool Ledger::has_clients(const std::string& table) const {
   const auto bare = table.substr(table.find('.') + 1);

@@ -9,7 +9,7 @@
 #include "harness/scenario/checker.h"
 #include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
-#include "scenarios/connect/ledger/capture_flow.h"
+#include "scenarios/connect/ledger/connector_flows.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/database/ledger/replica_flows.h"
 #include "scenarios/platform/ledger/leads_to_flow.h"
@@ -47,13 +47,10 @@ class Ledger {
   traffic::MissingOutputs missing_outputs();
   void retire_old_records(PartitionRecords& records);
   std::vector<RecordFates> fates_now() const;
-  /// For checkers, when the run is over.
-  const std::vector<report::Flow>& settled_connector_flows();
-  std::vector<report::Flow> connector_flows(const EndState& end, std::set<std::string>& absorbed);
+  ConnectorFlows connector_flows(const std::vector<RecordFates>& fates, bool has_settled);
   std::vector<report::Flow> produce_flows(const std::vector<RecordFates>& fates,
                                           const std::set<std::string>& absorbed) const;
   std::vector<report::Flow> real_group_flows(const std::vector<RecordFates>& fates) const;
-  std::string obstacle_of(const Connector& connector) const;
   bool has_clients(const std::string& table) const;
 
   sim::Simulation& simulation_;
@@ -69,7 +66,6 @@ class Ledger {
   std::shared_ptr<const Obstacles> obstacles_;
   std::vector<LeadsTo> leads_to_;
   std::map<std::string, report::Flow> retired_;  // by topic
-  std::optional<std::vector<report::Flow>> settled_flows_;
   bool has_run_sql_ = false;
   std::optional<Instant> first_look_;
   Instant next_look_{};

@@ -11,6 +11,7 @@
 #include "harness/run/runner.h"
 #include "harness/scenario/scenario.h"
 #include "scenarios/platform/kafka_kit.h"
+#include "scenarios/platform/service_runs/pipelines_testing.h"
 
 namespace logquake::scenario {
 namespace {
@@ -91,6 +92,29 @@ TEST_F(Mirrors, AreBrokenByWhoeverElseWritesTheCopy) {  // C-INV-64
   without_cascades();
   with_copy("create table users(id int primary key, name varchar(20))");
   add_statement("update copy.users set name = 'other' where id = 1002");
+  EXPECT_EQ(said(), Said{"!C-INV-64"});
+}
+
+TEST_F(Mirrors, AreBrokenByARowThatTheSourceNeverHad) {  // C-INV-64
+  without_cascades();
+  with_copy(
+      "create table users(id int primary key, name varchar(20)); insert into users values (9999, "
+      "'own')");
+  EXPECT_EQ(said(), Said{"!C-INV-64"});
+}
+
+// The binary log has no row events for a new column, but it has them for later changes of it.
+TEST_F(Mirrors, LeaveOutOnlyWhatAnAlterTableChanged) {  // C-INV-64
+  without_cascades();
+  replace("[[expect]]",
+          runs::sql_at("6s", "database-1: alter table shop.users add level int default 3") +
+              "[[expect]]");
+  replace("into users values ({n}", "into users(id, name) values ({n}");
+  with_copy("create table users(id int primary key, name varchar(20), level int)");
+  EXPECT_EQ(said(), Said{});
+  replace("[[expect]]",
+          runs::sql_at("7s", "database-1: update copy.users set name = 'other' where id = 1002") +
+              "[[expect]]");
   EXPECT_EQ(said(), Said{"!C-INV-64"});
 }
 

@@ -16,7 +16,5 @@ CheckerFactory wal_is_captured(ClusterSettings cluster, std::vector<PlacedConnec
 CheckerFactory slots_follow_offsets(const ClusterSettings& cluster);
 /// PG-INV-9 by the ledger, which also follows the rows of snapshots.
 CheckerFactory captures_are_explained(std::string database);
-/// C-INV-64 by the ledger, which compares the tables themselves.
-CheckerFactory copy_is_explained(std::string from, std::string to);
 
 }  // namespace logquake::scenario

@@ -1,0 +1,107 @@
+#include "scenarios/connect/ledger/connector_flows.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "models/connect/generic_sink/sink_delivery.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario::ledger {
+
+ConnectorFlows::ConnectorFlows(Connectors& connectors, const Topics& topics, Readers& readers,
+                               EndState end, OtherWriters others)
+    : connectors_(connectors),
+      topics_(topics),
+      readers_(readers),
+      end_(std::move(end)),
+      others_(std::move(others)) {
+  for (const auto& [name, connector] : connectors.all()) {
+    if (connector.placed.is_source()) {
+      std::ranges::move(captures_by(connector, end_), std::back_inserter(captures_));
+      continue;
+    }
+    for (const auto& records : topics.partitions()) {
+      if (!connector.placed.reads(records.topic)) continue;
+      auto& reader = connectors.reader_of(connector, records.topic);
+      reader.is_hidden = false;
+      reader.is_idempotent = connector.placed.description().is_idempotent(connector.placed.config);
+    }
+  }
+  for (const auto& capture : captures_) {
+    for (const auto& [name, sink] : connectors.all()) {
+      if (sink.placed.is_source() || !capture.topic() || !sink.placed.reads(*capture.topic()))
+        continue;
+      auto table = sink.placed.table_of(*capture.topic());
+      if (!table.empty())
+        routes_.push_back(
+            {capture, sink, connectors.reader_of(sink, *capture.topic()), std::move(table)});
+    }
+  }
+  for (auto& route : routes_) {
+    route.has_other_writers = others_.of_topic(*route.capture.topic()) ||
+                              others_.of_table(route.table) ||
+                              std::ranges::count(routes_, route.table, &CopyRoute::table) > 1;
+  }
+}
+
+std::vector<report::Flow> ConnectorFlows::flows(std::set<std::string>& absorbed) {
+  std::vector<report::Flow> flows;
+  for (const auto& route : routes_) {
+    const auto& topic = *route.capture.topic();
+    flows.push_back(compare_tables(route, end_).flow);
+    if (!flows.back().not_checked.empty() || others_.of_topic(topic)) continue;
+    connectors_.reader_of(route.sink, topic).is_hidden = true;
+    absorbed.insert(topic);
+  }
+  for (const auto& reader : readers_.all()) {
+    if (!reader.is_hidden) absorbed.erase(reader.options().topic);
+  }
+  for (const auto& capture : captures_)
+    flows.push_back(capture.flow(capture.topic() && absorbed.contains(*capture.topic())));
+  return flows;
+}
+
+std::string obstacle_of(const Connector& connector, const Obstacles& obstacles) {
+  const auto& name = connector.placed.name;
+  if (connector.is_removed) return format("connector {} was deleted", name);
+  if (connector.is_at_rest) return format("connector {} is paused or stopped", name);
+  if (!connector.refusal.empty()) return connector.refusal;
+  const auto obstacle = obstacles.of_named(name);
+  return obstacle ? obstacle->why : std::string();
+}
+
+std::vector<report::Flow> idle_flows(const Connectors& connectors, const Topics& topics,
+                                     const std::vector<std::string>& planned) {
+  std::vector<report::Flow> flows;
+  for (const auto& [name, connector] : connectors.all()) {
+    const auto& placed = connector.placed;
+    const auto is_read = [&placed](const PartitionRecords& records) {
+      return records.acknowledged > 0 && placed.reads(records.topic);
+    };
+    // For a [[connector]] the result's coverage says this.
+    if (placed.is_generic_sink() && !contains(planned, name))
+      flows.push_back({.kind = "sink",
+                       .from = "sink " + name,
+                       .to = "its target",
+                       .not_checked = connect::delivery_of(placed.config).text()});
+    if (connector.is_removed) continue;
+    if (!placed.is_source() && std::ranges::none_of(topics.partitions(), is_read)) {
+      flows.push_back({.kind = "sink",
+                       .from = "topics " + placed.value("topics") + placed.value("topics.regex"),
+                       .to = "sink " + name,
+                       .not_checked = "no matching topic has a record"});
+    } else if (placed.is_source() && connector.server != nullptr && tables_of(connector).empty()) {
+      const auto wanted = placed.value("table.include.list") + placed.value("table.whitelist");
+      flows.push_back({.kind = "capture",
+                       .from = "source " + name,
+                       .to = "its topics",
+                       .not_checked = format("the source {} captures no table{}", name,
+                                             wanted.empty() ? "" : ": none matches " + wanted)});
+    }
+  }
+  return flows;
+}
+
+}  // namespace logquake::scenario::ledger
