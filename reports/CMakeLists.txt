@@ -29,6 +29,7 @@ add_library(logquake_reports
   plain_text.cc
   story/row_content.cc
   run_report.cc
+  seen_program.cc
   machine/schema.cc
   story/story.cc
   text/pipeline_text.cc

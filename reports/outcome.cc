@@ -26,6 +26,14 @@ bool is_headline_harm(Harm harm) {
   return harm != Harm::filtering && harm != Harm::stale_reads && harm != Harm::lost_locks;
 }
 
+bool is_from_program(const RunReport& report, const Flow& flow, const FlowCause& cause) {
+  // A `leads-to` with at-most-once passes with a loss, which is then by design.
+  const bool breaks_leads_to =
+      flow.kind == "leads-to" && cause.harm == Harm::loss && report.verdict == Verdict::violated;
+  return cause.is_program_bug() ||
+         (cause.allowed_by == by_application && (flow.kind == "outside" || breaks_leads_to));
+}
+
 /// The setting behind a dead end of this flow, or else the last symptom.
 std::string why_undelivered(const RunReport& report, const Flow& flow, const FlowCause& cause) {
   for (const auto& anomaly : report.anomalies) {
@@ -65,7 +73,7 @@ std::vector<HarmTotal> outcome_of(const RunReport& report) {
             why_undelivered(report, flow, cause));
       } else {
         add(cause.harm, flow.unit, cause.count, cause.allowed_by,
-            flow.kind == "outside" && cause.allowed_by == by_application);
+            is_from_program(report, flow, cause));
       }
     }
   }

@@ -13,6 +13,7 @@
 #include "reports/covers.h"
 #include "reports/flow.h"
 #include "reports/pipeline_view.h"
+#include "reports/seen_program.h"
 #include "reports/threads.h"
 #include "sim/base/time.h"
 #include "sim/network/message_recorder.h"
@@ -167,6 +168,7 @@ struct RunReport {
   Covers covers{};
   FaultSummary fault_summary{};  // not stored
   PipelineView pipeline{};       // only of recorded runs
+  std::vector<SeenProgram> programs{};
 };
 
 /// "The verdict changed: ..." for such a replay; empty for every other run.

@@ -22,6 +22,10 @@ std::string harm_text(const Symptom& symptom) {
                 symptom.cause.empty() ? "cause unknown" : symptom.cause);
 }
 
+bool needs_code_change(const Remainder& left) {
+  return left.symptom.entry.starts_with("program.") && left.symptom.entry != "program.exit";
+}
+
 std::string time_text(Duration time) {
   if (time >= 10ms) return report::rounded_text(time);
   return format("{}.{} ms", time / 1ms, time % 1ms / 100us);
@@ -146,8 +150,10 @@ std::string headline_of(const Advice& advice) {
   if (left.empty())
     return format("{}{}. No harm remains in {} runs.", start, fixes,
                   advice.seeds + advice.fresh_seeds);
-  if (advice.fixes.empty()) return format("{}No fix found for: {}.", start, joined(left));
-  return format("{}{}. No fix found for: {}.", start, fixes, joined(left));
+  const auto rest = std::ranges::any_of(advice.remaining, needs_code_change)
+                        ? format("Your program needs a change. No setting fixes: {}.", joined(left))
+                        : format("No fix found for: {}.", joined(left));
+  return advice.fixes.empty() ? start + rest : format("{}{}. {}", start, fixes, rest);
 }
 
 std::vector<std::vector<std::string>> table_of(const Advice& advice) {
@@ -170,8 +176,9 @@ std::vector<Entry> entries_of(const Advice& advice) {
   for (std::size_t at = 0; at < fixes.size(); ++at) entries.push_back(entry_of(fixes, at, advice));
   for (const auto* remainder : ranked(advice.remaining)) {
     const auto& left = *remainder;
-    Entry entry{format("Not fixed: {}, in {} of {} runs", harm_text(left.symptom), left.runs,
-                       advice.seeds + advice.fresh_seeds)};
+    Entry entry{format("{}: {}, in {} of {} runs",
+                       needs_code_change(left) ? "Change your code" : "Not fixed",
+                       harm_text(left.symptom), left.runs, advice.seeds + advice.fresh_seeds)};
     add_needs(entry, left.example);
     for (const auto& note : left.notes) entry.rows.emplace_back("Note", note);
     add_evidence(entry, left.symptom, left.example);

@@ -238,6 +238,15 @@ class Adviser {
         attempts.note("The budget ended the search for a fix; raise --runs.");
       }
     }
+    // A violation names no cause, but it may quote a harm of its run that does.
+    for (const auto& harm : symptoms_in({failing.front()})) {
+      if (symptom.kind != "violation" || harm.kind == symptom.kind || harm.why.empty() ||
+          symptom.why.find(harm.why) == std::string::npos)
+        continue;
+      for (const auto& remedy : fixed.kit->remedies(fixed.document, harm)) {
+        if (remedy.changes.empty()) attempts.note(remedy.note);
+      }
+    }
     if (attempts.notes.empty() && symptom.kind != "unjudged")
       attempts.note("logquake knows no further setting for this.");
     const auto seed = failing.front()->run.seed;

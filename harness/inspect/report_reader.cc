@@ -104,6 +104,8 @@ void read_lists(const Json& json, report::RunReport& report) {
     report.flows.push_back(read_flow(flow));
   if (json.contains("pipeline"))
     report.pipeline = from_json_line<report::PipelineView>(printed_json(json.at("pipeline")));
+  for (const auto& program : json.value("programs", Json::array()))
+    report.programs.push_back(from_json_line<report::SeenProgram>(printed_json(program)));
   if (const auto covers = json.find("covers"); covers != json.end())
     report.covers = {covers->at("files"), covers->at("guessed"), covers->at("left_out")};
   report.refusals = json.value("refusals", report.refusals);

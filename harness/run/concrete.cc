@@ -36,6 +36,7 @@ void draw_nothing(Value& document) {
   auto* faults = document.find("faults");
   if (faults == nullptr) return;
   faults->remove("intensity");
+  faults->remove("errors");
   faults->remove("mix");
   faults->remove("sequence");
   if (faults->entries().empty()) {

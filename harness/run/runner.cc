@@ -442,6 +442,7 @@ class OneRun {
     report.facts_stated = simulation_.trace().facts();
     report.simulated = simulation_.now().time_since_epoch();
     if (world_) report.counts = world_->counts();
+    if (world_) report.programs = world_->seen_programs();
     report.refusals = std::move(refusals_);
     for (const auto id : simulation_.nodes()) {
       report.nodes.push_back({simulation_.node(id).name(), simulation_.node(id).group()});

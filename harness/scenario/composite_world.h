@@ -29,6 +29,7 @@ class CompositeWorld : public World {
   bool has_work_in_flight() const override;
   std::vector<Outage> outages(const std::vector<report::Timing>& timings) const override;
   std::map<std::string, std::int64_t> counts() const override;
+  std::vector<report::SeenProgram> seen_programs() const override;
   std::vector<report::Flow> flows(bool has_settled) const override;
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
 

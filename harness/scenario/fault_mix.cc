@@ -53,6 +53,27 @@ class Draw {
     }
   }
 
+  /// A kind comes at most once in a window. It has one try with `intensity` for each 4 of its weight.
+  void errors(Ratio intensity) {
+    const auto window = std::max<Duration>(20s, length_ / most_attacks);
+    const auto warm_up = std::min<Duration>(length_ / 8, 8s);
+    const auto last = length_ * 4 / 5;
+    for (Duration begin = warm_up; begin < last; begin += window) {
+      int number = 0;
+      for (const auto& each : targets_.errors) {
+        auto random = root_.split(format("errors/{}/{}", begin.count(), number++));
+        bool is_drawn = false;
+        for (int left = each.weight; left > 0; left -= 4) is_drawn |= random.chance(intensity);
+        if (!is_drawn) continue;
+        const Duration start = std::chrono::floor<std::chrono::milliseconds>(
+            random.between(begin, std::min(begin + window, last)));
+        AttackScript script{targets_, random, start, length_ - start};
+        each.write(script);
+        std::ranges::move(script.chains, std::back_inserter(drawn_));
+      }
+    }
+  }
+
   std::vector<sim::FaultStep> take() {
     std::stable_sort(
         drawn_.begin(), drawn_.end(),
@@ -285,6 +306,7 @@ std::vector<sim::FaultStep> draw_faults(const FaultMix& mix, const FaultTargets&
                                         Duration length, std::uint64_t seed, int first_step) {
   Draw draw(targets, length, seed, first_step);
   for (const auto family : mix.families) draw.family(family, mix.intensity);
+  if (mix.errors && mix.families.contains(FaultFamily::aimed)) draw.errors(mix.intensity);
   return draw.take();
 }
 

@@ -16,6 +16,7 @@ namespace logquake::scenario {
 struct FaultMix {
   std::set<FaultFamily> families;
   Ratio intensity{1, 4};  // the chance that a window of 10 s sees a fault of one family
+  bool errors = false;    // whether `aimed` includes FaultTargets::errors
   bool operator==(const FaultMix&) const = default;
 };
 

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/scenario/attack.h"
 #include "harness/scenario/fault_reader.h"
 
 namespace logquake::scenario {
@@ -27,6 +28,23 @@ TEST(FaultMix, IsAFunctionOfTheSeed) {
             text_of(draw_faults(everything, targets, 180s, 7)));
   EXPECT_NE(text_of(draw_faults(everything, targets, 180s, 7)),
             text_of(draw_faults(everything, targets, 180s, 8)));
+}
+
+TEST(FaultMix, AddsErrorsToAimedFaultsOnRequest) {
+  auto targets = three_brokers();
+  const auto plain = text_of(draw_faults({{FaultFamily::aimed}}, targets, 600s, 7));
+  targets.errors.push_back({[](AttackScript& script) {
+    script.at(0s, sim::Invoke{"fail-it", ""});
+    return Duration::zero();
+  }});
+  const auto has_errors = [&targets](const FaultMix& mix) {
+    return text_of(draw_faults(mix, targets, 600s, 7)).find("fail-it") != std::string::npos;
+  };
+
+  EXPECT_EQ(text_of(draw_faults({{FaultFamily::aimed}}, targets, 600s, 7)), plain);
+  EXPECT_TRUE(has_errors({{FaultFamily::aimed}, {1, 4}, true}));
+  EXPECT_FALSE(has_errors({{FaultFamily::aimed}, {0, 1}, true}));
+  EXPECT_FALSE(has_errors({{FaultFamily::crash}, {1, 4}, true}));
 }
 
 TEST(FaultMix, DrawsNothingFromNothing) {

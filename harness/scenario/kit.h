@@ -21,6 +21,7 @@
 #include "harness/serve/endpoint/door.h"
 #include "harness/serve/endpoint/sight.h"
 #include "reports/pipeline_view.h"
+#include "reports/seen_program.h"
 #include "reports/threads.h"
 #include "reports/timing.h"
 #include "sim/defect.h"
@@ -119,6 +120,8 @@ struct FaultTargets {
   std::vector<Attack> attacks{};
   /// What is wrong with the argument of an action, or an empty text. May be null.
   std::function<std::string(std::string_view action, std::string_view argument)> argument_problem{};
+  /// Requests of users' programs that fail. They destroy no data, so they may overlap `attacks`.
+  std::vector<Attack> errors{};
 };
 
 /// What must still happen before a run may be judged.
@@ -228,6 +231,8 @@ class World {
   virtual bool has_work_in_flight() const { return false; }
   /// What the workloads did, for the report: {"records acknowledged", 312}.
   virtual std::map<std::string, std::int64_t> counts() const { return {}; }
+  /// What the requests of users' programs have shown, for the report.
+  virtual std::vector<report::SeenProgram> seen_programs() const { return {}; }
   /// How things stand, for who watches a served platform or waits for it.
   virtual Sight sight() const { return {}; }
   /// The ledger: what has happened to the data so far. Asked at the end, and of slow runs before.

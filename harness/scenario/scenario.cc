@@ -175,7 +175,9 @@ std::vector<Choice> common_keys() {
        "[faults]: random faults that each seed adds; mix = \"aimed\" (the default), or any of "
        "aimed, network, crash, disk, clock, partition, slowness, refusal, succession, moment, "
        "hold, damage, "
-       "bandwidth, deed (admin operations), absence, client; intensity = \"1/4\"; buggify = true "
+       "bandwidth, deed (admin operations), absence, client; intensity = \"1/4\"; errors = false: "
+       "aimed "
+       "does not make the requests of programs fail; buggify = true "
        "enables rare but legal behaviour, see `logquake list buggify`"},
       {"healing",
        "[healing]: who = \"all\", \"quorum\" or \"drawn\" (either, at random): whether all nodes "

@@ -55,9 +55,10 @@ struct Scenario {
   std::vector<Problem> notices;  // what a person should know of the file, though it is good
   /// What came from outside while the platform was served; the load lasts as long as this does.
   std::optional<Journal> journal;
-  Bans bans;                     // what `forbid` names, by harm
-  bool has_own_settle = false;   // the file or --set gives `settle`
-  bool has_default_mix = false;  // `faults.mix` is in the document, but not in the file
+  Bans bans;                        // what `forbid` names, by harm
+  bool has_own_settle = false;      // the file or --set gives `settle`
+  bool has_default_mix = false;     // `faults.mix` is in the document, but not in the file
+  bool has_default_errors = false;  // likewise `faults.errors`
   /// The steps with `branch = true`. They count from 0 here, and follow the random steps in a run.
   sim::FaultPlan branch_plan{};
 

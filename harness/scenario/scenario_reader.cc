@@ -208,6 +208,7 @@ class Reader {
     if (!mix->has("mix"))
       scenario_.mix.families.insert(fault_families.begin(), fault_families.end());
     scenario_.mix.intensity = mix->ratio("intensity", scenario_.mix.intensity);
+    scenario_.mix.errors = mix->boolean("errors", false);
     scenario_.buggify = mix->boolean("buggify", false);
     scenario_.buggify_off = mix->texts("buggify-off");
     std::vector<std::string> sites;

@@ -67,6 +67,8 @@ Outcome<ConsumerSubscription> decode_subscription(ByteView bytes) {
   const auto count = in.array_count();
   for (std::int32_t i = 0; i < count && in.ok(); ++i) subscription.topics.push_back(in.string());
   subscription.user_data = in.nullable_bytes();
+  // kafka-go sends version 1 with the fields of version 0, which are all that a broker reads.
+  if (version == with_owned_partitions && in.ok() && in.left() == 0) return subscription;
   if (version >= with_owned_partitions) subscription.owned_partitions = read_partitions(in);
   if (version >= with_generation) subscription.generation = Generation(in.int32());
   if (!in.ok()) return inconsistent("a subscription", in);

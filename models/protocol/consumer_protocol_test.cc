@@ -31,6 +31,15 @@ TEST(ConsumerSubscriptions, OfLaterVersionsMayGoOn) {
   EXPECT_EQ(decode_subscription(bytes).value().topics.size(), 2U);
 }
 
+TEST(ConsumerSubscriptions, OfKafkaGoLackTheOwnedPartitions) {
+  auto bytes = encode(ConsumerSubscription{{"a", "b"}, {}});
+  bytes.resize(bytes.size() - 4);
+  EXPECT_EQ(decode_subscription(bytes).value().topics.size(), 2U);
+
+  bytes.pop_back();
+  EXPECT_FALSE(decode_subscription(bytes).ok());
+}
+
 TEST(ConsumerAssignments, ComeBackGroupedByTopic) {
   const ConsumerAssignment assignment{{{"a", 0}, {"a", 2}, {"b", 1}}};
 

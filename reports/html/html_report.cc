@@ -288,14 +288,17 @@ class Page {
     out_ += table;
     list("not-checked", "Not checked", not_checked_of(report_));
     list("refusals", "Rejected client requests", report_.refusals);
+    list("seen", "Seen on the wire", seen_lines(report_.programs), false);
   }
 
-  void list(std::string_view id, std::string_view title, const std::vector<std::string>& lines) {
+  void list(std::string_view id, std::string_view title, const std::vector<std::string>& lines,
+            bool is_odd = true) {
     if (lines.empty()) return;
     section(id, title);
     out_ += "<ul class=\"card plain\">\n";
     const auto shown = std::min(lines.size(), row_limit);
-    for (std::size_t index = 0; index < shown; ++index) item("odd", "?", e(lines[index]));
+    for (std::size_t index = 0; index < shown; ++index)
+      item(is_odd ? "odd" : "soft", is_odd ? "?" : "·", e(lines[index]));
     out_ += "</ul>\n";
     more(lines.size(), shown);
   }

@@ -117,6 +117,7 @@ Json harms_of(const RunReport& report) {
     out.push_back({{"harm", name_of(total.harm)},
                    {"counts", total.counts},
                    {"allowed_by", total.allowed_by}});
+    if (total.by_program > 0) out.back()["by_program"] = total.by_program;
   }
   return out;
 }
@@ -171,6 +172,8 @@ std::string json_report(const RunReport& report) {
     out["covers"] = {{"files", files}, {"guessed", guessed}, {"left_out", left_out}};
   if (!report.pipeline.parts.empty())
     out["pipeline"] = parsed_json<Json>(to_json(DescribedView(report.pipeline)));
+  for (const auto& program : report.programs)
+    out["programs"].push_back(parsed_json<Json>(to_json(DescribedView(program))));
   if (const auto& then = report.changed_from) {
     auto& change = out["changed_from"];
     if (then->verdict) change["verdict"] = name_of(*then->verdict);

@@ -39,7 +39,8 @@ constexpr std::string_view result_schema = R"json({
       "properties": {
         "harm": {"type": "string", "description": "the anomaly class, as in --forbid"},
         "counts": {"type": "object", "additionalProperties": {"type": "integer"}, "description": "by unit"},
-        "allowed_by": {"type": "array", "items": {"type": "string"}, "description": "the settings and faults that allow it"}}}},
+        "allowed_by": {"type": "array", "items": {"type": "string"}, "description": "the settings and faults that allow it"},
+        "by_program": {"type": "integer", "description": "how many of the counts a bug in your program caused; absent if none"}}}},
     "flows": {"type": "array", "description": "record counts per data flow: total is the sum of the six columns after it", "items": {
       "type": "object", "required": ["kind", "from", "to", "total"],
       "properties": {
@@ -61,6 +62,19 @@ constexpr std::string_view result_schema = R"json({
       "description": "lists of texts: the files that the result rests on, what was guessed, and what was left out"},
     "pipeline": {"type": "object", "required": ["parts", "arrows"],
       "description": "topics, tables, queues and their clients, with the settings that decide delivery and their origins"},
+    "programs": {"type": "array", "description": "what the requests of each [[program]] showed", "items": {
+      "type": "object", "required": ["name", "consumers", "producers"],
+      "properties": {
+        "name": {"type": "string"},
+        "consumers": {"type": "array", "items": {"type": "object", "properties": {
+          "group": {"type": "string", "description": "empty for partitions that are read without a group"},
+          "topics": {"type": "array", "items": {"type": "string"}},
+          "session_timeout_ms": {"type": "integer"}, "isolation_level": {"type": "string"},
+          "commit_order": {"enum": ["after-write", "before-write", "mixed", "in-transaction", "none", "unknown"]},
+          "commits_after_write": {"type": "integer"}, "commits_before_write": {"type": "integer"}}}},
+        "producers": {"type": "array", "items": {"type": "object", "properties": {
+          "topic": {"type": "string"}, "acks": {"type": "string"},
+          "idempotent": {"type": "boolean"}, "transactional": {"type": "boolean"}}}}}}},
     "refusals": {"type": "array", "items": {"type": "string"}, "description": "requests of real clients that were rejected"},
     "nodes": {"type": "array", "items": {
       "type": "object", "required": ["name", "group"],

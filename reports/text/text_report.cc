@@ -194,12 +194,14 @@ class TextWriter {
     out_ += table;
     list("Not checked", not_checked_of(report_));
     list("Rejected client requests", report_.refusals);
+    list("Seen on the wire", seen_lines(report_.programs), "  ");
   }
 
-  void list(std::string_view title, const std::vector<std::string>& lines) {
+  void list(std::string_view title, const std::vector<std::string>& lines,
+            std::string_view bullet = "  ? ") {
     if (!lines.empty()) section(title);
     for (std::size_t index = 0; index < std::min(lines.size(), limited(flow_lines)); ++index)
-      paragraph("  ? ", lines[index]);
+      paragraph(bullet, lines[index]);
     rest(lines.size(), limited(flow_lines), "line");
   }
 

@@ -9,6 +9,7 @@ logquake_library(scenario_common
     outcome.cc
     pipeline.cc
     pipeline_view.cc
+    plan/item_filter.cc
     plan/leads_to.cc
     rhythm.cc
     section.cc

@@ -79,6 +79,8 @@ struct System {
                                   const Symptom& symptom) = nullptr;
   /// What the user can do where no setting helps; null if the cause is another system's.
   const char* (*explanation)(const Symptom& symptom) = nullptr;
+  /// The same for a scenario with a [[program]]. It takes precedence over `explanation`.
+  const char* (*code_change)(const Symptom& symptom) = nullptr;
 };
 
 /// The models' arrays, one after another.

@@ -71,6 +71,7 @@ logquake_library(kafka_system
     views/stuck_followers.cc
     views/unheard_settings.cc
     workloads/admin_actions.cc
+    workloads/avro_values.cc
     workloads/consume_load.cc
     workloads/consume_workload.cc
     workloads/final_read.cc

@@ -169,7 +169,7 @@ System kafka_system() {
       .keys = cluster_keys(),
       .file_keys = {"cluster.properties", "cluster.zoo_cfg", "topic.*.properties",
                     "broker.*.properties", "workload.*.properties",
-                    "workload.*.producer_properties"},
+                    "workload.*.producer_properties", "workload.*.avro_schema"},
       .workloads = {produce_load().choice(), consume_load().choice()},
       .checkers = kafka_checker_table().list(),
       .roles = {{"leader-of:PARTITION", "the partition's leader, as in leader-of:orders-0"},

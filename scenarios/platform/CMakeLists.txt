@@ -4,8 +4,10 @@ logquake_library(kafka_scenarios
     attacks.cc
     kafka_kit.cc
     ledger/client_outages.cc
+    ledger/item_parts.cc
     ledger/leads_to_flow.cc
     ledger/leads_to_items.cc
+    ledger/leads_to_verdict.cc
     ledger/ledger.cc
     plan/pipeline.cc
     platform_kit.cc

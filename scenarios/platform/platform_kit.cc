@@ -84,6 +84,9 @@ class PlatformKit : public Kit {
                           std::back_inserter(found));
       if (system.explanation != nullptr && explanation == nullptr)
         explanation = system.explanation(symptom);
+      if (system.code_change != nullptr && root.has("program")) {
+        if (const auto* change = system.code_change(symptom)) explanation = change;
+      }
     }
     std::erase_if(found, [](const Remedy& each) { return each.changes.empty(); });
     if (explanation != nullptr) found.push_back({{}, explanation});

@@ -8,6 +8,7 @@
 #include "scenarios/queue/system.h"
 #include "scenarios/services/system.h"
 #include "scenarios/streams/system.h"
+#include "scenarios/user_programs/stubs/system.h"
 #include "scenarios/user_programs/system.h"
 
 namespace logquake::scenario {
@@ -15,8 +16,12 @@ namespace {
 
 /// Their order decides that of nodes and fault targets, and so the fingerprints: add at the end.
 std::vector<System> application_systems(const OwnCode& code = {}) {
-  return {streams_system(code.topologies), queue_system(), services_system(code.handlers),
-          programs_system(), program_traffic_system()};
+  return {streams_system(code.topologies),
+          queue_system(),
+          services_system(code.handlers),
+          stubs_system(),
+          programs_system(),
+          program_traffic_system()};
 }
 
 }  // namespace

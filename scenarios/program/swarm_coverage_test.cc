@@ -45,6 +45,9 @@ std::map<std::string, std::string> exemptions() {
        "program.copies, program.directory, program.env, program.events, program.exits, "
        "program.hosts, program.name, program.restart, program.restart_delay, program.stop_grace, "
        "program.tolerate, workload=http"},
+      {"only programs call stubs or read these; conformance/programs tests them",
+       "action=fail-http, stub.body, stub.delay, stub.headers, stub.idempotency_key, stub.name, "
+       "stub.port, stub.route, stub.status, produce.avro_schema, produce.headers"},
       {"accepted and listed as left out, but not simulated",
        "/connection.restart.on.errors, /flush.max.retries, /table.naming.strategy, "
        "/use.reduction.buffer, /column.propagate.source.type, /connect.keep.alive, "

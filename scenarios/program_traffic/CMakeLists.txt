@@ -7,12 +7,14 @@ logquake_library(program_traffic
     checkers/open_transactions.cc
     checkers/rebalance_storms.cc
     checkers/zombie_writes.cc
+    code_changes.cc
     ledger/program_records.cc
     program_attacks.cc
     system.cc
     views/activity.cc
     views/consumer_lag.cc
     views/processes.cc
+    views/seen_clients.cc
     wire/kafka_observer.cc
     wire/sql_observer.cc
     world/catch_up.cc

@@ -77,5 +77,15 @@ inline constexpr std::array of_programs{&program_early_commit,     &program_lost
 namespace logquake::scenario::causes {
 
 inline constexpr CauseEntry program_exit{"program.exit", "an exit of your program"};
+inline constexpr CauseEntry program_ignored_error{"program.ignored-error", "an ignored error"};
+inline constexpr CauseEntry program_skipped_record{"program.skipped-record",
+                                                   "a commit without a write"};
+inline constexpr CauseEntry program_dual_write{"program.dual-write",
+                                               "two writes that are not atomic"};
+inline constexpr CauseEntry program_early_response{"program.early-response",
+                                                   "a response before the write"};
+inline constexpr CauseEntry program_early_delete{"program.early-delete",
+                                                 "a delete before the send"};
+inline constexpr CauseEntry repeated_call{"http.repeated-call", "a repeated HTTP request"};
 
 }  // namespace logquake::scenario::causes

@@ -15,6 +15,10 @@
 
 namespace logquake::scenario::traffic {
 
+/// The error with which random faults fail a program's send or commit. No client library retries it,
+/// and it says nothing about the record, so no program may take it as a reason to drop one.
+inline constexpr std::string_view injected_error = "UNKNOWN_SERVER_ERROR";
+
 struct Connected {
   static constexpr std::string_view kind = "traffic.connected";
   static constexpr sim::Level level = sim::Level::trace;
@@ -32,6 +36,7 @@ struct Joining {
   std::string program{};
   std::string group{};
   std::vector<std::string> topics{};
+  std::int64_t session_timeout_ms = 0;  // not hashed; 0 with the consumer protocol
   LOGQUAKE_FIELDS(program, group, topics);
   std::string sentence() const { return format("asks to join group {}", group); }
 };
@@ -72,6 +77,9 @@ struct FetchStarted {
   std::string program{};
   std::string partition{};
   std::int64_t offset = 0;
+  // Not hashed.
+  bool reads_committed = false;
+  std::weak_ptr<const void> while_open{};  // its connection
   LOGQUAKE_FIELDS(program, partition, offset);
   std::string sentence() const {
     return format("starts to fetch {} at offset {}", partition, offset);
@@ -172,6 +180,7 @@ struct ProduceFailed {
   std::string program{};
   std::string partition{};
   std::string error{};
+  kafka::RecordData batch{};  // not hashed
   LOGQUAKE_FIELDS(program, partition, error);
   std::string sentence() const { return format("gets {} for its batch to {}", error, partition); }
 };

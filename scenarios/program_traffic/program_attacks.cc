@@ -7,7 +7,9 @@
 #include <utility>
 
 #include "harness/scenario/attack.h"
+#include "models/broker/request_fault.h"
 #include "scenarios/program_traffic/facts.h"
+#include "scenarios/user_programs/workloads/http_request.h"
 
 namespace logquake::scenario::traffic {
 namespace {
@@ -76,7 +78,78 @@ Duration lose_sql_reply(AttackScript& script, const ProgramPlan& program) {
   return 2s;
 }
 
+void fail_kafka_requests(AttackScript& script, const ProgramPlan& program, std::string_view api) {
+  // Not always the next request: a handler may send several for one record.
+  const auto* share = script.random.chance({1, 2}) ? "" : " share=1/2";
+  const auto count = script.random.between(1, 2);
+  for (const auto& machine : program.machines)
+    script.at(0s, sim::Invoke{std::string(kafka::fail_requests_action),
+                              format("{} error={} count={}{} client={}", api, injected_error, count,
+                                     share, machine)});
+}
+
+/// Requests fail before they take effect, on old connections and on new ones.
+void disconnect(AttackScript& script, const std::string& client, const std::string& server) {
+  script.at(0s, sim::RefuseConnects{"all " + client, "all " + server, script.span(500ms, 3s)});
+  script.then(0s, sim::Break{"all " + client, "all " + server});
+}
+
+void fail_sql(AttackScript& script, const ProgramPlan& program) {
+  if (script.random.chance({2, 3})) return disconnect(script, program.name, "database");
+  // Within a transaction, where no connection pool can hide it.
+  script.on(event_of(program, SqlWritten::kind), 0s, sim::Break{"teller", "all database"});
+}
+
+// Which program calls which is not known before the run.
+void fail_calls(AttackScript& script, const ProgramPlan& caller,
+                const std::vector<ProgramPlan>& programs) {
+  for (const auto& other : programs) {
+    if (other.name == caller.name) continue;
+    if (script.random.chance({2, 3})) {
+      disconnect(script, caller.name, other.name);
+    } else {
+      script.at(0s, sim::LoseReply{"all " + other.name, "all " + caller.name, 1, 3s});
+    }
+  }
+}
+
 }  // namespace
+
+void add_program_errors(const std::vector<ProgramPlan>& programs, const ClusterSettings& cluster,
+                        FaultTargets& targets) {
+  using ProgramError = std::function<void(AttackScript&, const ProgramPlan&)>;
+  const auto add = [&](const ProgramError& error, int weight) {
+    const auto write = [programs, error](AttackScript& script) {
+      for (const auto& program : programs) error(script, program);
+      return Duration::zero();
+    };
+    if (!programs.empty()) targets.errors.push_back({write, weight});
+  };
+  if (cluster.brokers > 0) {
+    add([](auto& script, const auto& program) { fail_kafka_requests(script, program, "Produce"); },
+        8);
+    add([](auto& script,
+           const auto& program) { fail_kafka_requests(script, program, "OffsetCommit"); },
+        4);
+  }
+  if (!cluster.databases.empty()) add(fail_sql, 8);
+  if (programs.size() > 1)
+    add([programs](auto& script, const auto& caller) { fail_calls(script, caller, programs); }, 8);
+}
+
+void add_call_attack(const std::vector<ProgramPlan>& programs, FaultTargets& targets) {
+  const auto write = [programs](AttackScript& script) {
+    const auto downtime = script.span(200ms, 2s);
+    for (const auto& program : programs) {
+      const auto& machine = script.random.pick(program.machines);
+      script.on({std::string(CallReceived::kind), {}, {{"caller", machine}}}, 0s,
+                sim::ProcessCrash{machine});
+      script.then(downtime, sim::Restart{machine});
+    }
+    return downtime;
+  };
+  targets.attacks.push_back({write, main_weight});
+}
 
 void add_program_attacks(const std::vector<ProgramPlan>& programs, const ClusterSettings& cluster,
                          FaultTargets& targets) {

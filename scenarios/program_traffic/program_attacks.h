@@ -12,4 +12,11 @@ namespace logquake::scenario::traffic {
 void add_program_attacks(const std::vector<ProgramPlan>& programs, const ClusterSettings& cluster,
                          FaultTargets& targets);
 
+/// Sends, commits, SQL statements and calls to other programs that fail.
+void add_program_errors(const std::vector<ProgramPlan>& programs, const ClusterSettings& cluster,
+                        FaultTargets& targets);
+
+/// Kills a program between a call to a stub and the step that belongs to it, such as a commit.
+void add_call_attack(const std::vector<ProgramPlan>& programs, FaultTargets& targets);
+
 }  // namespace logquake::scenario::traffic

@@ -9,6 +9,7 @@
 
 #include "harness/scenario/thread_reader.h"
 #include "scenarios/program_traffic/checkers/checkers.h"
+#include "scenarios/program_traffic/code_changes.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/program_attacks.h"
 #include "scenarios/program_traffic/wire/observer.h"
@@ -67,7 +68,10 @@ traffic::CatchUp::Options catch_up_options(const Value& root) {
 class TrafficPart : public Part {
  public:
   TrafficPart(const Value& root, std::vector<ProgramPlan> programs, const KafkaPlan& plan)
-      : programs_(std::move(programs)), plan_(plan), options_(catch_up_options(root)) {}
+      : programs_(std::move(programs)),
+        plan_(plan),
+        options_(catch_up_options(root)),
+        has_stubs_(root.find("stub") != nullptr) {}
 
   Stage stage() const override { return Stage::programs; }
   bool add_workload(const std::string& /*type*/, TableReader& /*parameters*/) override {
@@ -90,18 +94,21 @@ class TrafficPart : public Part {
   void add_targets(FaultTargets& targets) const override {
     auto attacked = programs_;
     std::erase_if(attacked, [](const ProgramPlan& program) { return program.is_spared; });
-    if (has_traffic() && !attacked.empty())
-      traffic::add_program_attacks(attacked, plan_.cluster, targets);
+    if (attacked.empty()) return;
+    if (has_traffic()) traffic::add_program_attacks(attacked, plan_.cluster, targets);
+    traffic::add_program_errors(attacked, plan_.cluster, targets);
+    if (has_stubs_) traffic::add_call_attack(attacked, targets);
   }
 
   // Only an upper bound: the world decides when to stop waiting.
   Duration further_settle() const override {
-    return has_traffic() ? 2 * traffic::CatchUp::longest_client_timeout + options_.within
-                         : Duration::zero();
+    return is_awaited() ? 2 * traffic::CatchUp::longest_client_timeout + options_.within
+                        : Duration::zero();
   }
 
   std::unique_ptr<World> build(Platform& platform) const override {
-    return has_traffic() ? traffic::traffic_world(platform, programs_, options_) : nullptr;
+    return is_awaited() ? traffic::traffic_world(platform, programs_, has_traffic(), options_)
+                        : nullptr;
   }
 
  private:
@@ -109,9 +116,14 @@ class TrafficPart : public Part {
     return !programs_.empty() && (plan_.cluster.brokers > 0 || !plan_.cluster.databases.empty());
   }
 
+  bool is_awaited() const {
+    return has_traffic() || (!programs_.empty() && !plan_.leads_to.empty());
+  }
+
   std::vector<ProgramPlan> programs_;
   const KafkaPlan& plan_;
   traffic::CatchUp::Options options_;
+  bool has_stubs_;
 };
 
 }  // namespace
@@ -146,7 +158,8 @@ System program_traffic_system() {
           .checkers = std::move(choices),
           .excuses = list_of(excuses::of_programs),
           .facts = sim::shapes_of<ProgramTrafficFacts>,
-          .threads = follow_fetches};
+          .threads = follow_fetches,
+          .code_change = traffic::code_change_for};
 }
 
 }  // namespace logquake::scenario

@@ -6,8 +6,13 @@ logquake_library(user_programs
     plan/program_paths.cc
     plan/program_reader.cc
     program_keys.cc
+    stubs/stub_plan.cc
+    stubs/stub_world.cc
+    stubs/system.cc
     system.cc
     views/assertion_line.cc
+    workloads/call_observer.cc
+    workloads/http_request.cc
     workloads/http_workload.cc
     world/address_book.cc
     world/keepalive_timer.cc

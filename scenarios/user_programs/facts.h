@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -126,6 +127,7 @@ struct HttpAnswered {
   std::string body{};       //of the request
   std::int64_t status = 0;  //0 without a response
   std::string error{};
+  std::map<std::string, std::string> headers{};  // of the request; not hashed
   LOGQUAKE_FIELDS(program, request, body, status, error);
   std::string sentence() const {
     return format("{} {}: {}", request, body, status == 0 ? error : format("HTTP {}", status));

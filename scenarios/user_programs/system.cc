@@ -124,6 +124,7 @@ class ProgramsPart : public Part {
   // No file says what a program reads and writes. With a single one, `leads-to` does.
   void describe(Pipeline& pipeline) const override {
     const auto store_of = [](const ledger::LeadsTo::End& end) {
+      if (end.is_http) return StoreId{StoreId::Kind::external, end.name};
       return StoreId{end.is_table ? StoreId::Kind::table : StoreId::Kind::topic, end.name};
     };
     for (const auto& program : programs_) {
@@ -131,8 +132,9 @@ class ProgramsPart : public Part {
       for (const auto& leads : setup_.plan.leads_to) {
         if (leads.from.is_http ? leads.from.name != program.name : programs_.size() > 1) continue;
         if (!leads.from.is_http)
-          link.reads.push_back({store_of(leads.from), leads.from.text(), link.title});
-        link.writes.push_back({store_of(leads.to), leads.from.text(), leads.to.text()});
+          link.reads.push_back({store_of(leads.from), leads.from_text(), link.title});
+        for (const auto& target : leads.to)
+          link.writes.push_back({store_of(target), leads.from_text(), leads.to_text()});
       }
       pipeline.add(std::move(link));
     }

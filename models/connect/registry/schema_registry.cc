@@ -3,13 +3,31 @@
 #include <memory>
 #include <utility>
 
-#include "models/connect/registry/subjects.h"
+#include "models/connect/registry/stored_subjects.h"
 #include "sim/base/format.h"
 #include "sim/disk/disk.h"
 #include "sim/schedule/sync.h"
 
 namespace logquake::connect {
 namespace {
+
+constexpr std::string_view schemas_file = "schemas";
+
+/// Returns the size of the lines that are whole.
+std::size_t replay_requests(std::string_view text, Subjects& subjects) {
+  std::size_t begin = 0;
+  for (auto end = text.find('\n'); end != text.npos; end = text.find('\n', begin)) {
+    const auto line = parse_json(text.substr(begin, end - begin));
+    if (!line || line->array() == nullptr || line->array()->size() != 3) break;  // torn
+    const auto part = [&line](std::size_t at) {
+      const std::string* word = (*line->array())[at].text();
+      return word == nullptr ? std::string() : *word;
+    };
+    subjects.answer({part(0), part(1), part(2)});
+    begin = end + 1;
+  }
+  return begin;
+}
 
 /// Its file has the requests that changed something, a line each.
 class SchemaRegistry {
@@ -34,23 +52,12 @@ class SchemaRegistry {
   }
 
   void recover() {
-    auto file = node_.disk().open("schemas", sim::Open::create);
+    auto file = node_.disk().open(schemas_file, sim::Open::create);
     expect(file.ok());
     file_ = std::move(*file);
     const auto bytes = file_.read_all();
     expect(bytes.ok());
-    const std::string_view text = text_of(*bytes);
-    std::size_t begin = 0;
-    for (auto end = text.find('\n'); end != text.npos; end = text.find('\n', begin)) {
-      const auto line = parse_json(text.substr(begin, end - begin));
-      if (!line || line->array() == nullptr || line->array()->size() != 3) break;  // torn
-      const auto part = [&line](std::size_t at) {
-        const std::string* word = (*line->array())[at].text();
-        return word == nullptr ? std::string() : *word;
-      };
-      subjects_.answer({part(0), part(1), part(2)});
-      begin = end + 1;
-    }
+    const auto begin = replay_requests(text_of(*bytes), subjects_);
     expect(file_.truncate(static_cast<std::int64_t>(begin)).ok() && file_.sync().ok());
   }
 
@@ -92,6 +99,13 @@ Result<Json> ask_registry(sim::Node& node, const HttpRequest& request, std::stri
 }  // namespace
 
 void run_schema_registry(sim::Node& node) { SchemaRegistry(node).run(); }
+
+Subjects stored_subjects(sim::Node* registry) {
+  Subjects subjects;
+  const auto file = registry == nullptr ? std::nullopt : registry->disk().inspect(schemas_file);
+  if (file) replay_requests(text_of(registry->disk().peek(schemas_file, 0, file->size)), subjects);
+  return subjects;
+}
 
 RegistryAccess registry_access(sim::Node& node) {
   RegistryAccess access;

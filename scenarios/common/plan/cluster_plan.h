@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "models/client/config.h"
@@ -47,6 +48,8 @@ struct ProduceWorkload {
   std::int64_t abort_every = 0;      // transactions; zero: none is aborted on purpose
   std::string table{};               // in the scenario: "workload.0"
   std::string library{};             // empty: the Java client
+  std::vector<std::pair<std::string, std::string>> headers{};  // of every record; {n} as above
+  std::string avro_schema{};  // if not empty, `values` are JSON and are sent as Avro
 };
 
 struct ConsumeWorkload {

@@ -9,6 +9,7 @@
 
 #include "harness/document/table_reader.h"
 #include "harness/scenario/choice.h"
+#include "scenarios/common/plan/item_filter.h"
 #include "sim/base/result.h"
 
 namespace logquake::scenario::ledger {
@@ -20,24 +21,35 @@ struct LeadsTo {
   struct End {
     std::string name;
     bool is_table = false;
-    /// Of a table a column, or empty for its primary key. Of a topic "key", "value", or a path into
-    /// their JSON: "value.order.id".
+    /// Of a table a column, or empty for its primary key. Otherwise a part: "key", "value.order.id",
+    /// "header.trace-id".
     std::string match{};
-    bool is_http = false;  // the requests of `http` workloads to the program `name`
+    /// As an input, the requests of `http` workloads to the program `name`. As an output, those of
+    /// programs to that stub or program.
+    bool is_http = false;
+    ItemFilter filter{};
+    /// Tried where an output lacks `match`: a dead letter is usually a copy of its input.
+    std::string fallback_match{};
 
-    std::string text() const {
-      if (is_http) return "HTTP clients of " + name;
-      return (is_table ? "table " : "topic ") + name;
-    }
+    bool is_topic() const { return !is_table && !is_http; }
   };
   enum class Times : std::uint8_t { at_least_once, once, at_most_once };
 
   End from;
-  End to;
+  std::vector<End> to;  // each input must reach one of them; the first is its usual target
   Times times = Times::at_least_once;
   std::optional<Duration> within{};
   bool in_order = false;
+  Place place_of_to{};
+
+  std::string from_text() const;
+  /// "topic invoices or topic orders.DLT".
+  std::string to_text() const;
+  bool names_topic(const std::string& topic) const;
 };
+
+/// "table shop.orders", "HTTP service payments".
+std::string target_text(const LeadsTo::End& end);
 
 std::vector<KeyChoice> leads_to_keys();
 /// A name that begins with one of `databases` and a dot is a table, unless "topic=" is before it.

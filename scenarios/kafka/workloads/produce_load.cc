@@ -3,7 +3,9 @@
 
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
+#include "scenarios/common/rhythm.h"
 #include "scenarios/kafka/plan/client_settings.h"
+#include "scenarios/kafka/workloads/avro_values.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "sim/base/format.h"
 
@@ -26,6 +28,10 @@ std::vector<KeyChoice> produce_keys() {
        "the values to send in each round instead of generated ones; `{n}` is the round's number, "
        "\"null\" a tombstone"},
       text_key("key", "", "the key of those `values`"),
+      {"headers", "a table", "", "the headers of every record; `{n}` is the round's number"},
+      file_key("avro_schema",
+               "an Avro schema, which is registered as TOPIC-value; `values` are then written as "
+               "JSON and sent as Avro"),
       number_key("burst", 0, most_rounds, "0",
                  "number of rounds after which the producer pauses; 0: never"),
       duration_key("pause", usual.pause, "length of the pause after a `burst`"),
@@ -56,6 +62,27 @@ std::vector<std::string> list_in(TableReader& parameters, std::string_view key) 
   return texts;
 }
 
+void read_headers(TableReader& parameters, ProduceWorkload& workload) {
+  auto headers = parameters.table("headers");
+  if (!headers) return;
+  for (const auto& name : headers->keys()) workload.headers.emplace_back(name, headers->text(name));
+}
+
+void read_avro_schema(TableReader& parameters, ProduceWorkload& workload) {
+  workload.avro_schema = parameters.text("avro_schema");
+  if (!parameters.has("avro_schema")) return;
+  auto json = connect::parse_json(workload.avro_schema);
+  if (!json) return parameters.fail("avro_schema", "expected JSON: " + to_string(json.error()));
+  const auto schema = connect::parse_avro_schema(*std::move(json));
+  if (!schema) return parameters.fail("avro_schema", schema.error().message);
+  if (workload.values.empty())
+    parameters.fail("avro_schema", "expected `values` to encode with it, found none");
+  for (const auto& value : workload.values) {
+    const auto encoded = avro_value(statement_of(value, 1), **schema, 0);
+    if (!encoded && value != "null") parameters.fail("values", encoded.error().message);
+  }
+}
+
 void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   ProduceWorkload workload{.table = parameters.path()};
   workload.topic = parameters.required_text("topic");
@@ -65,6 +92,9 @@ void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.keys = parameters.integer("keys", workload.keys, 0, most_keys);
   workload.key = parameters.text("key");
   workload.values = list_in(parameters, "values");
+  read_headers(parameters, workload);
+  read_avro_schema(parameters, workload);
+  plan.cluster.has_schema_registry |= !workload.avro_schema.empty();
   workload.value_bytes = parameters.integer("value_bytes", 0, 0, most_value_bytes);
   workload.burst = parameters.integer("burst", 0, 0, most_rounds);
   workload.pause = parameters.duration("pause", workload.pause);

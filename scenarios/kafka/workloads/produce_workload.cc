@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "models/client/producer.h"
+#include "models/connect/registry/schema_registry.h"
 #include "scenarios/common/rhythm.h"
+#include "scenarios/kafka/workloads/avro_values.h"
 #include "scenarios/kafka/workloads/transaction_loop.h"
 #include "sim/base/format.h"
 #include "sim/base/hot.h"
@@ -17,13 +19,52 @@ namespace {
 
 constexpr Duration patience_at_closing = 30s;  // chosen: for a producer that closes
 
-/// One round's records as the scenario spells them.
-std::vector<kafka::ProducerRecord> records_of(const ProduceWorkload& workload, std::int64_t round) {
+struct RegisteredSchema {
+  connect::AvroSchema type;  // null without Avro
+  std::int32_t id = 0;
+};
+
+/// Blocks until the registry has accepted the workload's schema, or the workload is stopped.
+RegisteredSchema register_schema(sim::Node& node, const ProduceWorkload& workload,
+                                 Progress& progress) {
+  while (!workload.avro_schema.empty() && !progress.is_stopped) {
+    const auto id =
+        connect::registry_access(node).add(workload.topic + "-value", workload.avro_schema);
+    if (id)
+      return {connect::parse_avro_schema(connect::json_or_null(workload.avro_schema)).value(), *id};
+    progress.trouble = "cannot register its Avro schema: " + id.error().message;
+    rest(node, progress, 1s);
+  }
+  return {};
+}
+
+std::vector<kafka::RecordHeader> headers_of(const ProduceWorkload& workload, std::int64_t round) {
+  std::vector<kafka::RecordHeader> headers;
+  for (const auto& [name, value] : workload.headers)
+    headers.push_back({name, to_bytes(statement_of(value, round))});
+  return headers;
+}
+
+/// One round's records as the scenario spells them. A value that fits its schema only in the first
+/// round counts as a failed send.
+std::vector<kafka::ProducerRecord> records_of(const ProduceWorkload& workload, std::int64_t round,
+                                              const RegisteredSchema& schema, Progress& progress) {
   std::vector<kafka::ProducerRecord> records;
   for (const auto& value : workload.values) {
-    auto& record = records.emplace_back(kafka::ProducerRecord{.topic = workload.topic});
-    record.key = to_bytes(statement_of(workload.key, round));
+    kafka::ProducerRecord record{.topic = workload.topic,
+                                 .key = to_bytes(statement_of(workload.key, round)),
+                                 .headers = headers_of(workload, round)};
     if (value != "null") record.value = to_bytes(statement_of(value, round));
+    if (record.value && schema.type) {
+      auto encoded = avro_value(statement_of(value, round), *schema.type, schema.id);
+      if (!encoded) {
+        progress.trouble = encoded.error().message;
+        ++progress.failed;
+        continue;
+      }
+      record.value = *std::move(encoded);
+    }
+    records.push_back(std::move(record));
   }
   return records;
 }
@@ -55,6 +96,7 @@ sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> 
     };
     auto producer = create();
     rest(node, *progress, workload.after);
+    const auto schema = register_schema(node, workload, *progress);
     TransactionLoop transactions(node, workload.config, *progress);
     if (!progress->is_stopped) transactions.init(*producer);
     auto began = node.now();
@@ -80,12 +122,14 @@ sim::Program produce_client(ProduceWorkload workload, std::shared_ptr<Progress> 
       transactions.begin(*producer);
       node.set_cause({});  // a record comes from none that was sent before
       if (!workload.values.empty()) {
-        for (auto& record : records_of(workload, number)) producer->send(std::move(record), count);
+        for (auto& record : records_of(workload, number, schema, *progress))
+          producer->send(std::move(record), count);
         rest(node, *progress, workload.every);
         continue;
       }
       kafka::ProducerRecord record{.topic = workload.topic,
                                    .value = numbered_bytes(prefix, number, workload.value_bytes)};
+      if (!workload.headers.empty()) record.headers = headers_of(workload, number);
       if (workload.keys > 0)
         record.key = numbered_bytes("key-", (number - 1) % workload.keys + 1, 0);
       producer->send(std::move(record), count);

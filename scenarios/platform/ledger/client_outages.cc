@@ -67,8 +67,9 @@ void ApplicationTroubles::on_fact(const sim::TraceEvent& event) {
           causes::program_exit);
   } else if (const auto* failed = event.as<traffic::ProduceFailed>()) {
     // Whether a client library gives up after a retriable error cannot be seen on the wire.
+    // No program can avoid the injected one; what counts is whether it loses the record.
     const auto error = kafka::error_named(failed->error);
-    if (error && !kafka::is_retriable(*error))
+    if (error && failed->error != traffic::injected_error && !kafka::is_retriable(*error))
       add(event, excuses::failed_write,
           format("a batch of program {} for topic {} was rejected with {}", failed->program,
                  topic_of(failed->partition), failed->error),

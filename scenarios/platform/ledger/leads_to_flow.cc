@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "reports/plain_text.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/ledger/leads_to_items.h"
+#include "scenarios/program_traffic/excuses.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::ledger {
@@ -18,45 +20,48 @@ using Cause = ProgramRecords::Cause;
 class Matching {
  public:
   Matching(const LeadsTo& leads, const LeadsToSources& sources) : leads_(leads), sources_(sources) {
-    const auto scope = [](const LeadsTo::End& end) {
-      return end.is_table ? report::table_scope(end.name) : report::topic_scope(end.name);
-    };
     result_.flow = {.kind = std::string(leads_to_name),
-                    .from = leads.from.text(),
-                    .to = leads.to.text(),
-                    .unit = leads.from.is_table ? "row" : "acknowledged record",
-                    .scopes = {scope(leads.from), scope(leads.to)}};
-    if (leads.from.is_http) {
-      result_.flow.unit = "successful request";
-      result_.flow.scopes = {scope(leads.to)};
-    }
+                    .from = leads.from_text(),
+                    .to = leads.to_text(),
+                    .unit = leads.from.is_http    ? "successful request"
+                            : leads.from.is_table ? "row"
+                                                  : "acknowledged record"};
+    const auto add_scope = [this](const LeadsTo::End& end) {
+      if (end.is_http) return;
+      result_.flow.scopes.push_back(end.is_table ? report::table_scope(end.name)
+                                                 : report::topic_scope(end.name));
+    };
+    add_scope(leads.from);
+    std::ranges::for_each(leads.to, add_scope);
   }
 
   LeadsToResult judge() && {
     auto& flow = result_.flow;
-    inputs_ = items_of(leads_.from, true, sources_);
-    outputs_ = items_of(leads_.to, false, sources_);
+    inputs_ = inputs_of(leads_, sources_);
+    outputs_ = outputs_of(leads_, sources_);
     due_until_ = end_of_due_inputs();
     flow.not_checked = outputs_.not_checked.empty() ? inputs_.not_checked : outputs_.not_checked;
-    const auto has_text = [](const Item& item) { return item.is_promised && item.text; };
-    if (flow.not_checked.empty() && std::ranges::none_of(inputs_.items, has_text)) {
-      flow.not_checked = std::ranges::any_of(inputs_.items, &Item::is_promised)
-                             ? format("no input of {} has \"{}\"", flow.from, leads_.from.match)
-                             : format("{} got no input", flow.from);
-    }
+    if (flow.not_checked.empty()) flow.not_checked = why_without_inputs();
     if (!flow.not_checked.empty()) return std::move(result_);
+    find_unreadable_outputs();
     for (const auto& output : outputs_.items) {
       if (output.text) by_text_[*output.text].outputs.push_back(&output);
     }
     for (const auto& input : inputs_.items) {
-      if (input.text) by_text_[*input.text].inputs.push_back(&input);
+      if (input.text && input.is_excluded) excluded_.insert(*input.text);
+      if (input.text && !input.is_excluded) by_text_[*input.text].inputs.push_back(&input);
       if (!input.is_promised) continue;
       ++flow.total;
-      if (!input.text)
+      if (input.is_excluded) {
+        count(flow,
+              {Column::removed, causes::no_match, "they do not have " + leads_.from.filter.text()});
+      } else if (!input.text) {
         count(flow, {Column::removed, causes::no_match, "they have no " + leads_.from.match});
+      }
     }
     for (const auto& [text, both] : by_text_) account(text, both);
     count_unstored();
+    sum_up();
     if (sources_.has_settled) report_failures();
     return std::move(result_);
   }
@@ -78,6 +83,78 @@ class Matching {
     }
   };
 
+  std::string why_without_inputs() const {
+    const auto& from = result_.flow.from;
+    const auto has = [this](auto property) {
+      return std::ranges::any_of(
+          inputs_.items, [&](const Item& each) { return each.is_promised && property(each); });
+    };
+    if (has([](const Item& each) { return each.text && !each.is_excluded; })) return {};
+    if (has([](const Item& each) { return each.text.has_value(); }))
+      return format("no input of {} has {}", from, leads_.from.filter.text());
+    if (!has([](const Item& /*each*/) { return true; })) return format("{} got no input", from);
+    const auto& why = inputs_.items.front().unreadable;
+    return format("no input of {} has \"{}\"{}", from, leads_.from.match,
+                  why.empty() ? "" : ": they are " + why);
+  }
+
+  // An output that only lacks the field is of another kind, if its target has others with it. A copy
+  // of an unreadable input is that input's dead letter.
+  void find_unreadable_outputs() {
+    std::set<std::uint64_t> copies;
+    for (const auto& input : inputs_.items) {
+      if (!input.text) copies.insert(input.digest);
+    }
+    std::set<std::size_t> readable;
+    for (const auto& output : outputs_.items) {
+      if (output.text) readable.insert(output.target);
+    }
+    for (const auto& output : outputs_.items) {
+      if (!output.text && !copies.contains(output.digest) &&
+          (!output.unreadable.empty() || !readable.contains(output.target)))
+        last_unreadable_ = &output;
+    }
+  }
+
+  /// Empty where it is certain that the input has no output.
+  std::string why_uncertain(const std::string& text, const Item& input) const {
+    if (outputs_.unanswered.contains(text))
+      return "their HTTP request arrived, and no response shows whether it was executed";
+    if (last_unreadable_ == nullptr || last_unreadable_->fact < input.fact) return {};
+    const auto& target = leads_.to[last_unreadable_->target];
+    return last_unreadable_->unreadable.empty()
+               ? format("no output in {} has \"{}\"; correct `match`", target_text(target),
+                        target.match)
+               : format("{} has outputs that are {}; use a key or a header in `match`",
+                        target_text(target), last_unreadable_->unreadable);
+  }
+
+  void sum_up() {
+    const auto& flow = result_.flow;
+    for (const auto& [why, inputs] : uncertain_)
+      result_.doubts.push_back(format("{} of {} cannot be compared with {}: {}",
+                                      report::counted(inputs, flow.unit), flow.from, flow.to, why));
+    std::vector<std::int64_t> reached(leads_.to.size());
+    for (const auto& [input, first] : firsts_) ++reached[first.first->target];
+    std::vector<std::string> targets;
+    for (const auto& target : leads_.to)
+      targets.push_back(format("{} ({})", target_text(target), reached[targets.size()]));
+    result_.targets = targets.size() > 1 ? joined(targets, " and ") : flow.to;
+    if (reached.front() == 0 && !firsts_.empty() && uncertain_.empty())
+      result_.doubts.push_back(
+          format("no input of {} reached its first target: {}", flow.from, result_.targets));
+    if (result_.missing.due > 0 || has_shared_outputs_ || firsts_.empty()) return;
+    for (const auto& target : leads_.to) {
+      if (target.is_topic()) result_.missing.complete_outputs.insert(target.name);
+    }
+    for (const auto& fates : sources_.fates) {
+      const auto& records = fates.records();
+      if (leads_.from.is_topic() && records.topic == leads_.from.name)
+        result_.missing.complete_inputs.emplace(
+            sources_.programs.reader_name(records.name, target_topic()), records.topic);
+    }
+  }
+
   // A source that never stops always has inputs in flight, which cannot be judged.
   Instant end_of_due_inputs() const {
     if (!sources_.has_programs()) return Instant::max();
@@ -97,12 +174,17 @@ class Matching {
   void account(const std::string& text, const Both& both) {
     const auto shown = format("\"{}\"", report::clipped(report::readable(text), 60));
     if (both.inputs.empty()) {
-      account_invented(text, shown, *both.outputs.front());
+      // What `where` excludes may well be a dead letter.
+      const auto output = std::ranges::find_if(both.outputs, [&](const Item* each) {
+        return each->target == 0 || !excluded_.contains(text);
+      });
+      if (output != both.outputs.end()) account_invented(text, shown, **output);
       return;
     }
     const auto promised = std::ranges::count_if(both.inputs, &Item::is_promised);
     auto left = std::ssize(both.outputs);
     const bool is_shared = leads_.times == LeadsTo::Times::at_least_once && left > 0;
+    has_shared_outputs_ = has_shared_outputs_ || (is_shared && left < promised);
     auto surplus = left - std::max<std::int64_t>(promised, 1);
     if (promised == 0 && surplus > 0) repeated_.add(shown, {both.outputs.back()->fact});
     for (const auto* input : both.inputs) {
@@ -121,7 +203,18 @@ class Matching {
         }
         ++result_.missing.due;
         if (is_still_deliverable(*input)) ++result_.missing.uncommitted;
+        if (const auto why = why_uncertain(text, *input); !why.empty()) {
+          ++uncertain_[why];
+          count(result_.flow, pending(why).upstream());
+          continue;
+        }
         outcome = why_missing(text, *input, proof);
+        if (is_within_its_time(*input, outcome)) {
+          const auto* early = "the run ended before their `within`; raise `settle`";
+          ++uncertain_[early];
+          count(result_.flow, pending(early).upstream());
+          continue;
+        }
         if (outcome.column != Column::pending) {
           missing_.add(format("{}: {}", shown, outcome.why), proof);
         } else if (leads_.within && sources_.now - input->at > *leads_.within) {
@@ -152,7 +245,9 @@ class Matching {
     const bool is_initial = output.fact <= inputs_.items.front().fact && !end;
     if ((is_initial && aborted == inputs_.discarded.end()) || output.at > due_until_) return;
     std::vector<sim::EventId> proof{output.fact};
-    if (aborted != inputs_.discarded.end()) {
+    if (excluded_.contains(text)) {
+      shown += format(": its input does not have {}", leads_.from.filter.text());
+    } else if (aborted != inputs_.discarded.end()) {
       shown += ": its input is in an aborted transaction; read with isolation.level=read_committed";
     } else if (inputs_.lost_commits) {
       shown += format(": the database lost commits ({})", inputs_.lost_commits->allowed_by.text);
@@ -168,12 +263,20 @@ class Matching {
     return cause.why;
   }
 
-  std::string target_topic() const { return leads_.to.is_table ? "" : leads_.to.name; }
+  std::string target_topic() const {
+    const auto& target = leads_.to.front();
+    return target.is_table ? "" : (target.is_http ? "http=" : "") + target.name;
+  }
+
+  /// A program may hold what it has committed, in a file for example, until `within` is over.
+  bool is_within_its_time(const Item& input, const Outcome& missing) const {
+    return sources_.has_programs() && leads_.within && sources_.now - input.at < *leads_.within &&
+           missing.column == Column::lost && !missing.is_upstream;
+  }
 
   void count_unstored() {
     for (const auto& fates : sources_.fates) {
-      if (leads_.from.is_table || leads_.from.is_http || fates.records().topic != leads_.from.name)
-        continue;
+      if (!leads_.from.is_topic() || fates.records().topic != leads_.from.name) continue;
       for (const auto& [content, send] : fates.records().unstored) {
         const auto outcome = fates.outcome(send, sources_.now).upstream();
         ++result_.flow.total;
@@ -194,23 +297,31 @@ class Matching {
   }
 
   /// Of a row or a request.
-  std::string why_unsent(const Item& input, std::vector<sim::EventId>& proof) const {
+  Cause why_unsent(const Item& input, const Outcome* failure) const {
+    if (failure != nullptr)
+      return {failure->why + ", and no later attempt succeeded",
+              {failure->fact},
+              causes::program_ignored_error};
     for (const auto& [name, server] : sources_.databases.servers()) {
       for (const auto& [key, row] : server.history(without_server(leads_.from.name)).keys) {
         if (row.changes.empty() || row.changes.front().fact != input.fact ||
             !row.changes.back().removes())
           continue;
-        proof.push_back(row.changes.back().fact);
-        const auto deleter = sources_.programs.end_after_write(proof.back());
-        return deleter ? cite(*deleter, proof) + " after they were deleted, and had not sent them"
-                       : "they were deleted, and nothing was written for them";
+        const auto removal = row.changes.back().fact;
+        const auto deleter = sources_.programs.end_after_write(removal);
+        if (!deleter) return {"they were deleted, and nothing was written for them", {removal}};
+        return {deleter->why + " after they were deleted, and had not sent them",
+                {removal, deleter->facts.front()},
+                causes::program_early_delete};
       }
     }
     const auto end = leads_.from.is_http ? sources_.programs.end_after(leads_.from.name, input.at)
                                          : sources_.programs.end_after_write(input.fact);
-    if (!end) return "nothing was written for them";
-    return format("{} after it {} them, and nothing was written for them", cite(*end, proof),
-                  leads_.from.is_http ? "answered" : "committed");
+    if (!end) return {"nothing was written for them"};
+    return {format("{} after it {} them, and nothing was written for them", end->why,
+                   leads_.from.is_http ? "answered" : "committed"),
+            end->facts,
+            leads_.from.is_http ? causes::program_early_response : causes::program_dual_write};
   }
 
   /// Whether the input is in its topic, and whoever consumes it has not committed it. Real clients of
@@ -239,36 +350,41 @@ class Matching {
     const auto lost = [&](std::string why) {
       return Outcome{Column::lost, causes::application, std::move(why), input.fact};
     };
+    const auto lost_by = [&](const Cause& cause) {
+      auto outcome = lost(cite(cause, proof));
+      // With at-most-once a loss is by design.
+      if (leads_.times != LeadsTo::Times::at_most_once) outcome.allowed_by = cause.allowed_by;
+      return outcome;
+    };
+    const auto failed = outputs_.failures.find(text);
+    const auto* failure = failed == outputs_.failures.end() ? nullptr : &failed->second;
     if (is_still_deliverable(input))
       return pending("their offsets are not committed, so they are read again");
     if (!outputs_.absent.empty()) return lost(outputs_.absent);
-    if (!outputs_.items.empty() && std::ranges::none_of(outputs_.items, [](const Item& each) {
-          return each.text.has_value();
-        }))
-      return lost(format("no output has \"{}\"", leads_.to.match));
     if (const auto found = outputs_.discarded.find(text); found != outputs_.discarded.end()) {
       auto gone = found->second;
       proof.push_back(gone.fact);
       if (gone.column != Column::lost || gone.allowed_by.empty())
         return lost("they were sent, but " + gone.why);
-      gone.why = format("{} lost them ({}): {}", leads_.to.text(), gone.allowed_by.text, gone.why);
+      gone.why = format("{} lost them ({}): {}", result_.flow.to, gone.allowed_by.text, gone.why);
       return gone.upstream();
     }
     if (auto gone = outputs_.lost_commits; gone && input.fact < gone->fact) {
       gone->why = format("the database lost commits ({}): {}", gone->allowed_by.text, gone->why);
       return gone->upstream();
     }
-    if (input.fates == nullptr) return lost(why_unsent(input, proof));
+    if (input.fates == nullptr) return lost_by(why_unsent(input, failure));
     auto stored = input.fates->outcome(input.record);
     if (stored.column == Column::lost) {
       stored.why =
-          format("{} lost them ({}): {}", leads_.from.text(), stored.allowed_by.text, stored.why);
+          format("{} lost them ({}): {}", result_.flow.from, stored.allowed_by.text, stored.why);
       return stored.upstream();
     }
     if (auto unread = at_readers(input, Column::lost)) return *unread;
     const auto& records = input.fates->records();
-    if (const auto cause = sources_.programs.why_unwritten(records, input.record, target_topic()))
-      return lost(cite(*cause, proof));
+    if (const auto cause =
+            sources_.programs.why_unwritten(records, input.record, target_topic(), failure))
+      return lost_by(*cause);
     for (const auto& [group, offsets] : sources_.readers.other_commits()) {
       const auto committed = offsets.find(records.id);
       if (committed != offsets.end() && committed->second > records[input.record].offset)
@@ -282,15 +398,24 @@ class Matching {
   Outcome why_repeated(const Item& input, const Both& both,
                        std::vector<sim::EventId>& proof) const {
     for (const auto* output : both.outputs) {
+      if (output->was_unanswered && output != both.outputs.back())
+        return {Column::duplicated, causes::repeated_call,
+                "their request was executed, but its response was lost, and it was sent again",
+                output->fact};
       if (output->fates == nullptr || !output->is_promised) continue;
       auto stored = output->fates->outcome(output->record);
-      stored.why = format("{} has them twice ({}): {}", leads_.to.text(), stored.allowed_by.text,
-                          stored.why);
+      if (const auto& first = *both.outputs.front(); first.fates != nullptr)
+        stored = sources_.programs
+                     .why_retried(first.fates->records()[first.record],
+                                  output->fates->records()[output->record])
+                     .value_or(stored);
+      stored.why = format("{} has them twice ({}): {}", target_text(leads_.to[output->target]),
+                          stored.allowed_by.text, stored.why);
       if (stored.column == Column::duplicated) return stored.upstream();
     }
     if (input.fates != nullptr) {
       auto stored = input.fates->outcome(input.record);
-      stored.why = format("{} has them twice ({}): {}", leads_.from.text(), stored.allowed_by.text,
+      stored.why = format("{} has them twice ({}): {}", result_.flow.from, stored.allowed_by.text,
                           stored.why);
       if (stored.column == Column::duplicated) return stored.upstream();
       if (auto again = at_readers(input, Column::duplicated)) return *again;
@@ -336,12 +461,12 @@ class Matching {
     if (!leads_.in_order) return;
     Offence overtaken;
     // Outputs are in order only within one partition of theirs, or within a table.
-    std::map<std::pair<const RecordFates*, const RecordFates*>, const Item*> last;
+    std::map<std::tuple<const RecordFates*, const RecordFates*, std::size_t>, const Item*> last;
     for (const auto& input : inputs_.items) {
       const auto first = firsts_.find(&input);
       if (first == firsts_.end()) continue;
       const auto& [output, shown] = first->second;
-      auto& before = last[{input.fates, output->fates}];
+      auto& before = last[{input.fates, output->fates, output->target}];
       if (before != nullptr && output < before) overtaken.add(shown, {input.fact, output->fact});
       before = output;
     }
@@ -355,6 +480,10 @@ class Matching {
   LeadsToItems outputs_;
   std::map<std::string, Both> by_text_;
   std::map<const Item*, std::pair<const Item*, std::string>> firsts_;  // output and text, by input
+  std::set<std::string> excluded_;                                     // texts of inputs
+  const Item* last_unreadable_ = nullptr;
+  std::map<std::string, std::int64_t> uncertain_;  // inputs, by reason
+  bool has_shared_outputs_ = false;
   Instant due_until_;
   Offence missing_;
   Offence repeated_;

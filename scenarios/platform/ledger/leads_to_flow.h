@@ -22,6 +22,8 @@ struct LeadsToResult {
   };
   std::vector<Failure> failures{};
   traffic::MissingOutputs missing{};
+  std::vector<std::string> doubts{};  // why some inputs cannot be judged
+  std::string targets{};              // as `flow.to`; of several, with the count of each
 };
 
 struct LeadsToSources {
@@ -32,6 +34,7 @@ struct LeadsToSources {
   const ProgramRecords& programs;
   Instant now;
   bool has_settled = false;
+  sim::Simulation& simulation;
 
   bool has_programs() const { return !programs.processes().all().empty(); }
 };

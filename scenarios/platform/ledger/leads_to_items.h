@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,16 +19,26 @@ struct LeadsToItems {
     bool is_promised = true;  // acknowledged, or committed
     const RecordFates* fates = nullptr;
     RecordNumber record = no_record;
+    std::size_t target = 0;       // of an output: its place in `to`
+    bool is_excluded = false;     // by `where`
+    std::string unreadable{};     // see ItemPart
+    std::uint64_t digest = 0;     // of the value, where there is no text
+    bool was_unanswered = false;  // a request whose response was dropped
   };
 
   std::vector<Item> items{};  // in the order in which they were written
   /// Records that were written and do not count, by their text: aborted ones, and lost outputs.
   std::map<std::string, Outcome> discarded{};
+  std::map<std::string, Outcome> failures{};  // the last send or request that got an error
+  /// Requests that may have been executed: the program that got them gave no response.
+  std::set<std::string> unanswered{};
   std::optional<Outcome> lost_commits{};  // of the table's server
   std::string absent{};                   // "there is no table shop.orders"
   std::string not_checked{};
 };
 
-LeadsToItems items_of(const LeadsTo::End& end, bool is_input, const LeadsToSources& sources);
+LeadsToItems inputs_of(const LeadsTo& leads, const LeadsToSources& sources);
+/// Of all targets together.
+LeadsToItems outputs_of(const LeadsTo& leads, const LeadsToSources& sources);
 
 }  // namespace logquake::scenario::ledger

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "reports/plain_text.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/served_facts.h"
 #include "scenarios/connect/ledger/row_times.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/plan/planned_brokers.h"
+#include "scenarios/platform/ledger/leads_to_verdict.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
@@ -34,24 +34,8 @@ class LeadsToChecker : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     const auto ledger = link_->ledger.lock();
     if (!ledger || !is_first_) return;
-    for (const auto& [flow, failures, missing] : ledger->judge_leads_to(ending.pending.empty())) {
-      if (!flow.not_checked.empty()) {
-        findings.unknown(flow.not_checked);
-      } else if (!ending.pending.empty()) {
-        findings.unknown(format("{} cannot be compared with {}: {}", flow.from, flow.to,
-                                ending.pending.front()));
-      } else if (failures.empty() && flow.pending == 0) {
-        findings.promise(
-            "", format("{} {}s of {} compared with {}", flow.total, flow.unit, flow.from, flow.to));
-      }
-      if (flow.not_checked.empty() && ending.pending.empty() && flow.pending > 0) {
-        findings.unknown(
-            format("{} of {} have not reached {} yet: their offsets are not committed, so they may "
-                   "still arrive; set `within` to bound the wait",
-                   report::counted(flow.pending, flow.unit), flow.from, flow.to));
-      }
-      for (const auto& failure : failures) findings.violation("", failure.message, failure.facts);
-    }
+    for (const auto& result : ledger->judge_leads_to(ending.pending.empty()))
+      report_result(result, ending, findings);
   }
 
  private:
@@ -179,7 +163,7 @@ void Ledger::on_fact(const sim::TraceEvent& event) {
   // Chosen: longer than a producer waits for an answer, or a consumer holds a fetched record.
   constexpr Duration grace = 10min;
   const auto is_compared = [&records](const LeadsTo& leads) {
-    return leads.from.name == records.topic || leads.to.name == records.topic;
+    return leads.names_topic(records.topic);
   };
   if (connectors_.has_rows_in(records.topic) || std::ranges::any_of(leads_to_, is_compared)) return;
   const auto start = topics_.history().logs().partitions().at(records.name).lowest_start().value();
@@ -234,11 +218,7 @@ bool Ledger::is_in_flight() {
 traffic::MissingOutputs Ledger::missing_outputs() {
   if (missing_outputs_ && missing_outputs_->due == missing_outputs_->all) return *missing_outputs_;
   traffic::MissingOutputs sum;
-  for (const auto& result : judge_leads_to(false)) {
-    sum.all += result.missing.all;
-    sum.due += result.missing.due;
-    sum.uncommitted += result.missing.uncommitted;
-  }
+  for (const auto& result : judge_leads_to(false)) sum.add(result.missing);
   missing_outputs_ = sum;
   return sum;
 }
@@ -258,7 +238,7 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
   };
   for (const auto& leads : leads_to_)
     all.push_back(judge(leads, {plan_.cluster, fates, databases_, readers_, programs_,
-                                simulation_.now(), has_settled})
+                                simulation_.now(), has_settled, simulation_})
                       .flow);
   std::set<std::string> absorbed;
   add(connector_flows(fates, has_settled).flows(absorbed));
@@ -272,7 +252,9 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
     all.push_back(std::move(flow));
   }
   add(replicas_.flows(has_settled));
-  add(produce_flows(fates, absorbed));
+  auto produced = produce_flows(fates, absorbed);
+  programs_.count_retries(produced, fates);
+  add(std::move(produced));
   add(programs_.flows(fates));
   if (plan_.is_served) add(real_group_flows(fates));
   for (const auto& [name, server] : databases_.servers()) {
@@ -308,7 +290,7 @@ std::vector<LeadsToResult> Ledger::judge_leads_to(bool has_settled) {
   const auto fates = fates_now();
   for (const auto& leads : leads_to_)
     results.push_back(judge(leads, {plan_.cluster, fates, databases_, readers_, programs_,
-                                    simulation_.now(), has_settled}));
+                                    simulation_.now(), has_settled, simulation_}));
   return results;
 }
 

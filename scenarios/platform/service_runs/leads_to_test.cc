@@ -92,6 +92,27 @@ TEST(LeadsTo, DoesNotPassAMisspeltName) {
       has(trouble_of("to = \"shop.orders\"\nmatch = \"id:id\""), "expected \"key\", \"value\""));
 }
 
+TEST(LeadsTo, SelectsInputsWithWhere) {
+  const auto steps = store_order + "\ndelete from orders where id > 9";
+  const auto with = [&steps](std::string_view where) {
+    return storing(steps, format("where = {}", where));
+  };
+
+  EXPECT_EQ(columns_to(with("'value.id < 10'"), "table shop.orders"),
+            "20: 9 once, 11 removed (match)");
+  EXPECT_EQ(with(R"(['key ~ ^\d$', 'header.kind != "a b"', 'value.id >= 0.5'])").trouble(), "");
+  EXPECT_TRUE(has(with("'value.id <= 10'").trouble(), "1 of 20 acknowledged records"));
+  EXPECT_TRUE(has(with("{ value.id = 3 }").trouble(), "its input does not have value.id = 3"));
+  EXPECT_TRUE(has(with("'value.di = 3'").trouble(), "no input of topic orders has value.di = 3"));
+}
+
+TEST(LeadsTo, SelectsOutputsWithOutputWhere) {
+  const auto steps = store_order + "\ninsert into orders values (99)";
+
+  EXPECT_EQ(storing(steps, "output_where = 'id != 99'").trouble(), "");
+  EXPECT_TRUE(has(storing(steps, "output_where = 'di != 99'").trouble(), "has no column di"));
+}
+
 TEST(LeadsTo, FollowsATableIntoATopic) {
   const Played run(one_broker + ten_items() + capture_of_items() +
                    "[[expect]]\nchecker = \"leads-to\"\nfrom = \"shop.items\"\n"

@@ -76,9 +76,9 @@ class Script {
     advanced.offset = kafka::Offset(1);
     return add(appended, "broker-1").add(advanced, "broker-1");
   }
-  Script& write(const std::string& value) {
+  Script& write(const std::string& value, const std::string& partition = "out-0") {
     batch_ = batch_with(value);
-    return send().store("out-0");
+    return add(ProduceSent{"app", partition, 1, -1, "", batch_}).store(partition);
   }
   Script& kill() { return add(sim::NodeCrashed{"app-1"}); }
   Script& evict() {
@@ -150,6 +150,18 @@ TEST(ProgramSends, IgnoresSendsThatAreStoredOrRedone) {
   EXPECT_EQ(Script(lost_sends()).fetch(0).send().fetch(0).commit(1).found(), "");
 }
 
+TEST(ProgramSends, IgnoresARejectedSendThatIsReplaced) {
+  const auto after_rejection = [](const std::string& partition, const std::string& value) {
+    Script script(lost_sends());
+    script.fetch(0).send().add(ProduceFailed{"app", "out-0", "UNKNOWN_SERVER_ERROR"});
+    return script.write(value, partition).commit(1).found();
+  };
+
+  EXPECT_EQ(after_rejection("in.DLT-0", "first"), "");
+  EXPECT_EQ(after_rejection("out-0", "with a new timestamp"), "");
+  EXPECT_EQ(after_rejection("audit-0", "first"), "program.lost-send");
+}
+
 TEST(ProgramZombies, ReportsAWriteAfterATakeover) {
   for (const std::string value : {"same", "other"}) {
     Script script(zombie_writes());
@@ -198,6 +210,31 @@ TEST(ProgramRebalances, IgnoresFaultsAndScaling) {
 TEST(ProgramLag, ReportsRecordsThatAreNeverConsumed) {
   EXPECT_EQ(Script(lasting_lag()).store("in-0").found(), "program.lasting-lag");
   EXPECT_EQ(Script(lasting_lag()).store("in-0").fetch(0).commit(0).found(), "program.lasting-lag");
+}
+
+TEST(ProgramLag, CountsAReaderWithoutAGroupOnlyWhileItFollowsTheTopicOfOthers) {
+  const auto open = std::make_shared<int>();
+  const auto reading = [](const std::shared_ptr<int>& connection) {
+    Script script(lasting_lag());
+    script.add(FetchStarted{"app", "out-0", 0, false, connection});
+    return script;
+  };
+
+  EXPECT_EQ(reading(open).store("out-0").found(), "program.lasting-lag");
+  EXPECT_EQ(reading(nullptr).store("out-0").kill().found(), "program.lasting-lag");
+  EXPECT_EQ(reading(nullptr).store("out-0").found(), "");
+  EXPECT_EQ(reading(open).write("state").found(), "");
+}
+
+TEST(ProgramLag, IgnoresOnlyAnInjectedFailureOfTheLastCommit) {
+  const auto after = [](std::string_view error) {
+    Script script(lasting_lag());
+    script.store("in-0").fetch(0).add(CommitSent{"app", "g", "in-0", 1});
+    return script.add(CommitFailed{"app", "g", "in-0", 1, std::string(error)}).found();
+  };
+
+  EXPECT_EQ(after(injected_error), "");
+  EXPECT_EQ(after("UNKNOWN_MEMBER_ID"), "program.lasting-lag");
 }
 
 TEST(ProgramLag, IgnoresAClusterThatHasNotRecovered) {

@@ -12,7 +12,9 @@
 #include "scenarios/program_traffic/checkers/checkers.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
+#include "scenarios/program_traffic/views/awaited_outputs.h"
 #include "scenarios/program_traffic/views/processes.h"
+#include "scenarios/user_programs/workloads/http_request.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::traffic {
@@ -24,7 +26,9 @@ class EarlyCommits : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& /*findings*/) override {
     processes_.on_fact(event);
-    const auto* process = processes_->on(event.node_name);
+    outputs_.on_fact(event);
+    const auto* call = event.as<CallReceived>();
+    const auto* process = processes_->on(call != nullptr ? call->caller : event.node_name);
     if (process == nullptr) return;
     auto& own = unprocessed_[process->number];
     if (const auto* fetched = event.as<Fetched>()) {
@@ -35,7 +39,7 @@ class EarlyCommits : public Checker {
       if (records != own.end() && !commit->is_transactional)
         records->second = {records->second.first, commit->offset, commit->group, event.id};
     } else if (event.as<ProduceSent>() != nullptr || event.as<SqlWritten>() != nullptr ||
-               event.as<SqlRead>() != nullptr) {
+               event.as<SqlRead>() != nullptr || call != nullptr) {
       const auto is_open = [](const auto& each) { return each.second.has_uncommitted(); };
       if (!own.empty())
         commit_first_votes_[process->program] +=
@@ -50,7 +54,9 @@ class EarlyCommits : public Checker {
       if (process.is_running() || commit_first_votes_[process.program] <= 0) continue;
       for (const auto& [partition, records] : partitions) {
         const auto end = std::min(records.end, processes_->committed(records.group, partition));
-        if (end <= records.first) continue;
+        if (end <= records.first ||
+            outputs_->count().complete_inputs.contains({process.program, topic_of(partition)}))
+          continue;
         report_finding(
             findings, excuses::program_early_commit,
             {{},
@@ -83,6 +89,7 @@ class EarlyCommits : public Checker {
   }
 
   sim::SharedView<Processes> processes_;
+  sim::SharedView<AwaitedOutputs> outputs_;
   std::map<std::size_t, std::map<std::string, Records>> unprocessed_;  // by process and partition
   std::map<std::string, std::int64_t> commit_first_votes_;  // by program: for, minus against
 };

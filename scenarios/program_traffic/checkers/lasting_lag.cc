@@ -17,11 +17,12 @@ class LastingLag : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& /*findings*/) override {
     processes_.on_fact(event);
     lag_.on_fact(event);
+    outputs_.on_fact(event);
   }
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (!ending.healed || !ending.pending.empty()) return;
-    for (const auto& lag : lag_->behind(processes_->due_until(ending.now))) {
+    for (const auto& lag : lag_->behind(processes_->due_until(ending.now), outputs_->count())) {
       const bool is_running = std::ranges::any_of(processes_->all(), [&lag](const Process& each) {
         return each.program == lag.program && each.is_running();
       });
@@ -38,6 +39,7 @@ class LastingLag : public Checker {
  private:
   sim::SharedView<Processes> processes_;
   sim::SharedView<ConsumerLag> lag_;
+  sim::SharedView<AwaitedOutputs> outputs_;
 };
 
 }  // namespace

@@ -1,5 +1,7 @@
 // Records that no broker stored, although a program committed their input or sent them with acks=0
 // (S-PRG-12).
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -16,7 +18,9 @@
 #include "scenarios/program_traffic/checkers/checkers.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
+#include "scenarios/program_traffic/views/awaited_outputs.h"
 #include "scenarios/program_traffic/views/processes.h"
+#include "sim/base/ascii.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::traffic {
@@ -35,10 +39,18 @@ std::vector<Content> contents_of(const std::string& partition, ByteView bytes) {
   return contents;
 }
 
+bool is_for_dead_letters(const std::string& topic) {
+  constexpr std::array words{"dlq", "dlt", "dead", "retry", "error", "fail"};
+  return std::ranges::any_of(words, [name = lower_case(topic)](const char* word) {
+    return name.find(word) != std::string::npos;
+  });
+}
+
 class LostSends : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& /*findings*/) override {
     processes_.on_fact(event);
+    outputs_.on_fact(event);
     if (const auto* batch = event.as<kafka::BatchAppended>()) {
       if (!batch->as_leader || unstored_.empty()) return;
       for (const auto& content : contents_of(batch->partition, batch->bytes)) {
@@ -50,12 +62,15 @@ class LostSends : public Checker {
   }
 
   void at_end(const Ending& ending, Findings& findings) override {
+    if (unstored_.empty()) return;
+    const auto complete = outputs_->count().complete_outputs;
     for (const auto& [content, send] : unstored_) {
       const auto& process = processes_->all()[send.process];
       const bool may_retry = process.is_running() && (!ending.pending.empty() ||
                                                       send.at > processes_->due_until(ending.now));
       if (!send.inputs.empty() || may_retry) continue;
       const auto& topic = std::get<std::string>(content);
+      if (complete.contains(topic)) continue;
       const auto message =
           send.has_acks_0
               ? format("no broker stored a record that {} sent to {} with acks=0", process.machine,
@@ -91,6 +106,7 @@ class LostSends : public Checker {
         if (reading.has_uncommitted()) send.inputs[partition] = reading.next;
       }
       for (const auto& content : contents_of(sent->partition, sent->batch.view())) {
+        forget_replaced(process, content);
         if ((has_input || send.has_acks_0) && !stored_.contains(content))
           unstored_.try_emplace(content, send);
       }
@@ -116,7 +132,20 @@ class LostSends : public Checker {
     }
   }
 
+  /// A rejected send is handled if, before the commit, a dead letter follows it, or a record with its
+  /// key: a retry may have a new timestamp or id in its value.
+  void forget_replaced(const Process& process, const Content& next) {
+    std::erase_if(unstored_, [&](const auto& each) {
+      const auto& [content, send] = each;
+      if (send.process != process.number || send.error.empty() || send.inputs.empty()) return false;
+      if (std::get<0>(content) != std::get<0>(next)) return is_for_dead_letters(std::get<0>(next));
+      return content != next && std::get<1>(content) == std::get<1>(next) &&
+             std::get<1>(next) != kafka::client::digest_of(std::nullopt);
+    });
+  }
+
   sim::SharedView<Processes> processes_;
+  sim::SharedView<AwaitedOutputs> outputs_;
   std::map<Content, Send> unstored_;
   std::set<Content> stored_;
 };

@@ -1,11 +1,13 @@
 #include "scenarios/program_traffic/ledger/program_records.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "models/broker/storage_facts.h"
 #include "models/database/facts.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
 
@@ -25,8 +27,12 @@ void ProgramRecords::on_fact(const sim::TraceEvent& event) {
   processes_.on_fact(event);
   if (processes_->all().empty()) return;
   if (const auto* answer = event.as<HttpAnswered>()) {
-    requests_.push_back(
-        {answer->program, answer->body, answer->status / 100 == 2, event.id, event.at});
+    requests_.push_back({answer->program, answer->body, answer->status / 100 == 2, event.id,
+                         event.at, answer->request, answer->headers});
+  } else if (const auto* call = event.as<CallReceived>()) {
+    on_call(*call, event);
+  } else if (const auto* answered = event.as<CallAnswered>()) {
+    on_answer(*answered, event);
   } else if (const auto* writer = processes_->writer_of(event)) {
     writes_[event.id] = Step{writer->number, event.id, event.at};
   } else if (const auto* batch = event.as<kafka::BatchAppended>();
@@ -36,6 +42,22 @@ void ProgramRecords::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* process = processes_->on(event.node_name)) {
     on_traffic(*process, event);
   }
+}
+
+void ProgramRecords::on_call(const CallReceived& call, const sim::TraceEvent& event) {
+  calls_.push_back({call.service, call.data, event.id, event.at});
+  const auto* caller = processes_->on(call.caller);
+  if (caller == nullptr) return;
+  writes_[event.id] = Step{caller->number, event.id, event.at};
+  targets_.emplace(caller->program, "http=" + call.service);
+}
+
+void ProgramRecords::on_answer(const CallAnswered& answer, const sim::TraceEvent& event) {
+  auto& call = *std::ranges::find(calls_.rbegin(), calls_.rend(), answer.data, &Call::request);
+  call.status = answer.status;
+  call.is_replay = answer.is_replay;
+  call.is_dropped = answer.is_dropped;
+  call.answer = event.id;
 }
 
 void ProgramRecords::on_traffic(const traffic::Process& process, const sim::TraceEvent& event) {
@@ -59,6 +81,9 @@ void ProgramRecords::on_traffic(const traffic::Process& process, const sim::Trac
     if (!commits.empty() && commits.back().first == failed->offset) commits.pop_back();
   } else if (const auto* sent = event.as<traffic::ProduceSent>()) {
     targets_.emplace(process.program, topic_of(sent->partition));
+  } else if (const auto* rejected = event.as<traffic::ProduceFailed>()) {
+    failed_sends_.push_back(
+        {topic_of(rejected->partition), rejected->error, rejected->batch, event.id});
   } else if (event.as<traffic::SqlWritten>() != nullptr) {
     targets_.emplace(process.program, "");
   }
@@ -114,7 +139,10 @@ std::vector<report::Flow> ProgramRecords::flows(const std::vector<RecordFates>& 
   std::set<std::pair<std::string, std::string>> ends;  // topic and program
   for (const auto& [partition, readers] : readings_) {
     for (const auto& [program, reading] : readers) {
-      if (!reading.starts.empty()) ends.emplace(topic_of(partition), program);
+      // It restores state from a changelog, and does not read what it writes afterwards.
+      const bool is_own =
+          reading.commits.empty() && targets_.contains({program, topic_of(partition)});
+      if (!reading.starts.empty() && !is_own) ends.emplace(topic_of(partition), program);
     }
   }
   std::vector<report::Flow> all;
@@ -139,6 +167,60 @@ std::vector<report::Flow> ProgramRecords::flows(const std::vector<RecordFates>& 
     all.push_back(std::move(flow));
   }
   return all;
+}
+
+std::optional<Outcome> ProgramRecords::why_retried(const StoredRecord& first,
+                                                   const StoredRecord& second) const {
+  const auto writer_of = [this](const StoredRecord& record) {
+    const auto write = writes_.find(record.fact);
+    return write != writes_.end() && write->second ? std::optional(write->second->process)
+                                                   : std::nullopt;
+  };
+  const bool is_copy = !first.is_acknowledged && second.is_acknowledged && first.producer < 0 &&
+                       first.key == second.key && first.value == second.value &&
+                       first.timestamp < second.timestamp;
+  if (!is_copy || !writer_of(first) || writer_of(first) != writer_of(second)) return std::nullopt;
+  return Outcome{Column::duplicated, excuses::retry_without_idempotence,
+                 "the program sent them again after it got no acknowledgement", second.fact};
+}
+
+void ProgramRecords::count_retries(std::vector<report::Flow>& flows,
+                                   const std::vector<RecordFates>& fates) const {
+  if (processes_->all().empty()) return;
+  // By topic, because a retry without a key may go to another partition.
+  using Content = std::tuple<std::string, std::int64_t, std::int64_t>;
+  std::multimap<Content, const StoredRecord*> unacknowledged;
+  std::map<sim::EventId, std::vector<std::pair<const RecordFates*, RecordNumber>>> acknowledged;
+  for (const auto& each : fates) {
+    const auto& records = each.records();
+    std::set<RecordNumber> known;  // RecordFates has counted them
+    for (auto number = records.begin(); number < records.end(); ++number)
+      known.insert(each.retries_of(number).begin(), each.retries_of(number).end());
+    for (auto number = records.begin(); number < records.end(); ++number) {
+      const auto& record = records[number];
+      if (each[number] != Fate::in_log || record.producer >= 0 || known.contains(number)) continue;
+      if (record.is_acknowledged) {
+        acknowledged[record.fact].emplace_back(&each, number);
+      } else {
+        unacknowledged.emplace(Content{records.topic, record.key, record.value}, &record);
+      }
+    }
+  }
+  for (const auto& [fact, batch] : acknowledged) {
+    for (const auto& [own, number] : batch) {
+      const auto& record = own->records()[number];
+      const auto& topic = own->records().topic;
+      const auto [first, end] = unacknowledged.equal_range({topic, record.key, record.value});
+      const auto copy = std::find_if(first, end, [&](const auto& each) {
+        return why_retried(*each.second, record).has_value();
+      });
+      if (copy == end || own->outcome(number).column != Column::delivered) continue;
+      auto& flow = *std::ranges::find(flows, "topic " + topic, &report::Flow::to);
+      --flow.delivered;
+      count(flow, *why_retried(*copy->second, record));
+      unacknowledged.erase(copy);
+    }
+  }
 }
 
 // A second fetch is no duplicate: clients prefetch, and drop what they hold in a rebalance.
@@ -176,8 +258,16 @@ const std::pair<const std::string, ProgramRecords::Reading>* ProgramRecords::rea
                                                    : nullptr;
 }
 
-std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(
-    const PartitionRecords& records, RecordNumber number, const std::string& target) const {
+std::string ProgramRecords::reader_name(const std::string& partition,
+                                        const std::string& target) const {
+  const auto* reader = reader_of(partition, target);
+  return reader == nullptr ? "" : reader->first;
+}
+
+std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const PartitionRecords& records,
+                                                                   RecordNumber number,
+                                                                   const std::string& target,
+                                                                   const Outcome* failure) const {
   const auto* reader = reader_of(records.name, target);
   if (reader == nullptr) return std::nullopt;
   const auto& [program, reading] = *reader;
@@ -188,7 +278,8 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(
     if (!skipped) return Cause{format("program {} never fetched them", program)};
     return Cause{
         format("program {} skipped them ({}): {}", program, skipped->allowed_by.text, skipped->why),
-        {skipped->fact}};
+        {skipped->fact},
+        skipped->allowed_by};
   }
   const auto& fetch = fetches.back();
   const auto commit = std::ranges::find_if(reading.commits, [&](const auto& each) {
@@ -200,11 +291,31 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(
                program),
         {fetch.fact}};
   const auto& step = commit->second;
-  if (const auto end = end_soon_after(processes_->all()[step.process], step.at))
+  if (failure != nullptr && failure->fact > fetch.fact && failure->fact < step.fact)
+    return Cause{format("{}, and program {} committed their offsets", failure->why, program),
+                 {fetch.fact, failure->fact, step.fact},
+                 causes::program_ignored_error};
+  // A process that stored a write for a later fetch probably did not die with this one in its buffer.
+  const auto later =
+      std::find_if(reading.fetches.upper_bound(record.offset), reading.fetches.end(),
+                   [&step](const auto& each) { return each.second.fact > step.fact; });
+  const bool has_gone_on = later != reading.fetches.end() &&
+                           std::any_of(writes_.upper_bound(later->second.fact), writes_.end(),
+                                       [&step](const auto& each) {
+                                         return each.second && each.second->process == step.process;
+                                       });
+  const auto end = end_soon_after(processes_->all()[step.process], step.at);
+  if (end && !has_gone_on)
     return Cause{end->why + " after it committed their offsets, and had not written them",
-                 {fetch.fact, step.fact, end->facts.front()}};
+                 {fetch.fact, step.fact, end->facts.front()},
+                 excuses::program_early_commit};
+  if (failure != nullptr && failure->fact > step.fact)
+    return Cause{format("program {} committed their offsets, and then {}", program, failure->why),
+                 {fetch.fact, step.fact, failure->fact},
+                 excuses::program_early_commit};
   return Cause{format("program {} committed their offsets without writing them", program),
-               {fetch.fact, step.fact}};
+               {fetch.fact, step.fact},
+               causes::program_skipped_record};
 }
 
 std::optional<ProgramRecords::Cause> ProgramRecords::why_fetched_again(

@@ -4,14 +4,17 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "models/protocol/record.h"
 #include "scenarios/kafka/ledger/record_fates.h"
 #include "scenarios/program_traffic/views/processes.h"
+#include "scenarios/user_programs/workloads/http_request.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::ledger {
@@ -25,28 +28,60 @@ class ProgramRecords {
     bool has_succeeded = false;
     sim::EventId fact{};
     Instant at{};
+    std::string line{};  // "POST /orders?id=1"
+    std::map<std::string, std::string> headers{};
+  };
+  /// A request of a program to a stub or to another program.
+  struct Call {
+    std::string service;
+    std::shared_ptr<const SentRequest> request;
+    sim::EventId fact{};
+    Instant at{};
+    std::int64_t status = 0;  // zero while it is unanswered
+    bool is_replay = false;
+    bool is_dropped = false;
+    sim::EventId answer{};
+  };
+  /// A batch that a broker rejected.
+  struct FailedSend {
+    std::string topic;
+    std::string error;
+    kafka::RecordData batch;
+    sim::EventId fact{};
   };
   /// In words that fit a flow, "... them", and the events of one example.
   struct Cause {
     std::string why;
     std::vector<sim::EventId> facts{};
+    AllowedBy allowed_by = causes::application;
   };
 
   void on_fact(const sim::TraceEvent& event);
 
   const traffic::Processes& processes() const { return *processes_; }
   const std::vector<Request>& requests() const { return requests_; }
+  const std::vector<Call>& calls() const { return calls_; }
+  const std::vector<FailedSend>& failed_sends() const { return failed_sends_; }
+  /// The program that reads the partition on its way to `target`; empty where none does, or several.
+  std::string reader_name(const std::string& partition, const std::string& target) const;
   /// From each topic to each program that reads it: whether the records were fetched.
   std::vector<report::Flow> flows(const std::vector<RecordFates>& fates) const;
+
+  /// KafkaJS gives a retry a new timestamp, so RecordFates takes it for another record. If `second`
+  /// is such a retry of `first`, the duplicate's cause.
+  std::optional<Outcome> why_retried(const StoredRecord& first, const StoredRecord& second) const;
+  /// Counts those retries as duplicates in the flows from producers to topics.
+  void count_retries(std::vector<report::Flow>& flows, const std::vector<RecordFates>& fates) const;
 
   /// If a workload wrote the record while the program was still starting, and the program starts at
   /// the end of the log. The test then begins with the program's first assignment.
   std::optional<Outcome> before_first_assignment(const PartitionRecords& records,
                                                  RecordNumber number,
                                                  const std::string& target) const;
-  /// `target` is the topic that the output belongs in, or empty for a table.
+  /// `target` is the topic that the output belongs in, "http=NAME", or empty for a table. `failure` is
+  /// the last failed attempt to write it, if there was one.
   std::optional<Cause> why_unwritten(const PartitionRecords& records, RecordNumber number,
-                                     const std::string& target) const;
+                                     const std::string& target, const Outcome* failure) const;
   std::optional<Cause> why_fetched_again(const PartitionRecords& records, RecordNumber number,
                                          const std::string& target) const;
   /// If a program made the append or row change `write`, and its process ended soon afterwards:
@@ -79,6 +114,8 @@ class ProgramRecords {
     std::optional<Outcome> why_skipped(const StoredRecord& record) const;
   };
 
+  void on_call(const CallReceived& call, const sim::TraceEvent& event);
+  void on_answer(const CallAnswered& answer, const sim::TraceEvent& event);
   void on_traffic(const traffic::Process& process, const sim::TraceEvent& event);
   /// Null where no program fits, or several do.
   const std::pair<const std::string, Reading>* reader_of(const std::string& partition,
@@ -90,6 +127,8 @@ class ProgramRecords {
   std::map<sim::EventId, std::optional<Step>>
       writes_;  // all appends and commits; nothing: of others
   std::vector<Request> requests_;
+  std::vector<Call> calls_;
+  std::vector<FailedSend> failed_sends_;
 };
 
 }  // namespace logquake::scenario::ledger

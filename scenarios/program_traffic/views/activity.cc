@@ -5,6 +5,7 @@
 #include "models/broker/transaction_facts.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/workloads/http_request.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::traffic {
@@ -16,6 +17,10 @@ void Activity::on_fact(const sim::TraceEvent& event) {
     if (changed->to == "Ongoing") open_transactions_.insert(changed->transactional_id);
   } else if (event.as<sim::FaultStruck>() != nullptr) {
     for (auto& [machine, state] : machines_) state.was_disturbed = true;
+  } else if (const auto* call = event.as<CallReceived>()) {
+    // Calls between programs may be health checks, which never end.
+    if (processes_->on(event.node_name) == nullptr && call->data->method != "GET")
+      latest_ = event.at;
   } else if (const auto* process = processes_->on(event.node_name)) {
     on_traffic(*process, event);
   }
@@ -43,6 +48,8 @@ void Activity::on_traffic(const Process& process, const sim::TraceEvent& event) 
     state.unacknowledged.erase(acknowledged->partition);
     working_.insert(process.program);
     latest_ = event.at;
+  } else if (const auto* failed = event.as<ProduceFailed>()) {
+    if (failed->error == injected_error) state.unacknowledged.erase(failed->partition);
   } else if (const auto* written = event.as<SqlWritten>()) {
     if (!written->has_failed()) working_.insert(process.program);
     if (written->rows > 0) latest_ = event.at;

@@ -17,7 +17,7 @@ class Activity {
  public:
   void on_fact(const sim::TraceEvent& event);
 
-  /// The last start, assignment, fetch of records, send or change of rows.
+  /// The last start, assignment, fetch of records, send, change of rows, or request to a stub.
   Instant latest() const { return latest_; }
   /// The longest time that a program is known to rest between two SELECTs.
   Duration poll_interval() const;

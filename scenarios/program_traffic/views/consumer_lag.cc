@@ -30,6 +30,14 @@ void ConsumerLag::on_fact(const sim::TraceEvent& event) {
     subscription.commits = true;
   } else if (const auto* started = event.as<FetchStarted>()) {
     subscriptions_[started->program][""].partitions.insert(started->partition);
+    if (const auto* process = processes_->on(event.node_name))
+      fetchers_[started->partition][process->number].push_back(started->while_open);
+  } else if (const auto* sent = event.as<ProduceSent>()) {
+    written_.emplace(sent->program, topic_of(sent->partition));
+  } else if (const auto* failed = event.as<CommitFailed>()) {
+    const auto* process = processes_->on(event.node_name);
+    if (process != nullptr && failed->error == injected_error)
+      rejected_[{process->number, failed->partition}] = failed->offset;
   } else if (const auto* batch = event.as<kafka::BatchAppended>(); batch && batch->as_leader) {
     auto& times = appended_[batch->partition];
     times.erase(times.lower_bound(batch->base_offset.value()), times.end());
@@ -46,7 +54,8 @@ std::vector<Lag> ConsumerLag::behind(Instant until) const {
     for (const auto& [program, groups] : subscriptions_) {
       for (const auto& [group, subscription] : groups) {
         if (!subscription.covers(partition) ||
-            (group.empty() && std::ranges::count_if(groups, reads) > 1))
+            (group.empty() &&
+             (std::ranges::count_if(groups, reads) > 1 || has_only_restored(program, partition))))
           continue;
         Lag lag{program, group, partition, 0, state->second.high_watermark.value()};
         lag.offset = std::max(consumed(lag, subscription.commits), state->second.log_start.value());
@@ -61,8 +70,50 @@ std::vector<Lag> ConsumerLag::behind(Instant until) const {
   return lags;
 }
 
+std::vector<Lag> ConsumerLag::behind(Instant until, const MissingOutputs& outputs) const {
+  auto lags = behind(until);
+  std::erase_if(lags, [&](const Lag& lag) {
+    const auto reads = [&lag](const auto& each) {
+      return !each.first.empty() && each.second.covers(lag.partition);
+    };
+    const auto has_fetched_all = [&lag](const Process& process) {
+      const auto reading = process.readings.find(lag.partition);
+      return process.program == lag.program && process.is_running() &&
+             reading != process.readings.end() && reading->second.next >= lag.end;
+    };
+    // With two groups it is not known which of them `leads-to` is about.
+    return outputs.complete_inputs.contains({lag.program, topic_of(lag.partition)}) &&
+           std::ranges::count_if(subscriptions_.at(lag.program), reads) == 1 &&
+           std::ranges::any_of(processes_->all(), has_fetched_all);
+  });
+  return lags;
+}
+
+// Kafka Streams reads a changelog once and then writes it. Others load a table at their start, and
+// close that consumer.
+bool ConsumerLag::has_only_restored(const std::string& program,
+                                    const std::string& partition) const {
+  if (written_.contains({program, topic_of(partition)})) return true;
+  const auto fetchers = fetchers_.find(partition);
+  if (fetchers == fetchers_.end()) return false;
+  bool has_closed = false;
+  for (const auto& [number, connections] : fetchers->second) {
+    const auto& process = processes_->all()[number];
+    if (process.program != program || !process.is_running()) continue;
+    if (!std::ranges::all_of(connections, &std::weak_ptr<const void>::expired)) return false;
+    has_closed = true;
+  }
+  return has_closed;
+}
+
 std::int64_t ConsumerLag::consumed(const Lag& lag, bool commits) const {
   auto offset = processes_->committed(lag.group, lag.partition);
+  // A program need not repeat a failed commit: its next one covers it, if another record comes.
+  for (const auto& [key, rejected] : rejected_) {
+    const auto& process = processes_->all()[key.first];
+    if (key.second == lag.partition && process.program == lag.program && process.is_running())
+      offset = std::max(offset, rejected);
+  }
   if (commits && offset >= 0) return offset;
   for (const auto& process : processes_->all()) {
     const auto reading = process.readings.find(lag.partition);

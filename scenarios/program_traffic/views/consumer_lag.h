@@ -3,12 +3,14 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/program_traffic/views/awaited_outputs.h"
 #include "scenarios/program_traffic/views/processes.h"
 #include "sim/trace/shared_view.h"
 
@@ -32,6 +34,9 @@ class ConsumerLag {
 
   /// Where a program has not consumed a record that was appended up to that instant.
   std::vector<Lag> behind(Instant until = Instant::max()) const;
+  /// Without the lag that only says that a commit is missing: the program still runs and has fetched
+  /// everything, and `leads-to` has found all outputs.
+  std::vector<Lag> behind(Instant until, const MissingOutputs& outputs) const;
 
  private:
   struct Subscription {
@@ -43,12 +48,18 @@ class ConsumerLag {
   };
 
   std::int64_t consumed(const Lag& lag, bool commits) const;
+  bool has_only_restored(const std::string& program, const std::string& partition) const;
 
   sim::SharedView<Processes> processes_;
   ClusterView cluster_;
   /// By program and group. Fetches name no group, so they are all under the empty name.
   std::map<std::string, std::map<std::string, Subscription>> subscriptions_;
   std::map<std::string, std::map<std::int64_t, Instant>> appended_;  // by partition and last offset
+  std::set<std::pair<std::string, std::string>> written_;            // program and topic
+  /// The connections on which each process has fetched it, by partition.
+  std::map<std::string, std::map<std::size_t, std::vector<std::weak_ptr<const void>>>> fetchers_;
+  /// The offset of a commit that got the injected error, by process and partition.
+  std::map<std::pair<std::size_t, std::string>, std::int64_t> rejected_;
 };
 
 }  // namespace logquake::scenario::traffic

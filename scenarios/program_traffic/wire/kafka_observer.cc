@@ -38,6 +38,15 @@ std::map<std::string, std::int64_t> offsets_in(const Request& commit) {
   return offsets;
 }
 
+kafka::RecordData batch_for(const kafka::ProduceRequest& request, const std::string& partition) {
+  for (const auto& topic : request.topic_data) {
+    for (const auto& each : topic.partition_data) {
+      if (partition_name(topic.name, each.index) == partition) return each.records;
+    }
+  }
+  return {};
+}
+
 class KafkaObserver : public Observer {
  public:
   using Observer::Observer;
@@ -94,7 +103,10 @@ class KafkaObserver : public Observer {
         const auto name = partition_name(topic.topic, each.partition);
         const auto offset = each.fetch_offset.value();
         auto& position = positions_[name];
-        if (offset != position.next) record(passage, FetchStarted{{}, name, offset});
+        const bool reads_committed =
+            request.isolation_level == kafka::IsolationLevel::read_committed;
+        if (offset != position.next)
+          record(passage, FetchStarted{{}, name, offset, reads_committed, while_open()});
         position = {offset, offset};
       }
     }
@@ -117,7 +129,8 @@ class KafkaObserver : public Observer {
   static void sent(const kafka::JoinGroupRequest& request, Passage& passage) {
     if (request.protocol_type != kafka::consumer_protocol_type || request.protocols.empty()) return;
     if (const auto subscription = kafka::decode_subscription(request.protocols.front().metadata))
-      record(passage, Joining{{}, request.group_id, subscription->topics});
+      record(passage,
+             Joining{{}, request.group_id, subscription->topics, request.session_timeout_ms});
   }
 
   void answered(const kafka::FetchRequest& /*request*/, const kafka::FetchResponse& response,
@@ -141,8 +154,8 @@ class KafkaObserver : public Observer {
     }
   }
 
-  static void answered(const kafka::ProduceRequest& /*request*/,
-                       const kafka::ProduceResponse& response, Passage& passage) {
+  static void answered(const kafka::ProduceRequest& request, const kafka::ProduceResponse& response,
+                       Passage& passage) {
     for (const auto& topic : response.responses) {
       for (const auto& each : topic.partition_responses) {
         const auto name = partition_name(topic.name, each.index);
@@ -150,7 +163,9 @@ class KafkaObserver : public Observer {
             each.error_code == kafka::ErrorCode::duplicate_sequence_number) {
           record(passage, ProduceAcknowledged{{}, name, each.base_offset.value()});
         } else {
-          record(passage, ProduceFailed{{}, name, std::string(name_of(each.error_code))});
+          record(passage,
+                 ProduceFailed{
+                     {}, name, std::string(name_of(each.error_code)), batch_for(request, name)});
         }
       }
     }

@@ -7,19 +7,23 @@
 
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/views/activity.h"
+#include "scenarios/program_traffic/views/seen_clients.h"
 
 namespace logquake::scenario::traffic {
 namespace {
 
 class TrafficWorld : public World {
  public:
-  TrafficWorld(Platform& platform, std::vector<ProgramPlan> programs, CatchUp::Options options)
+  TrafficWorld(Platform& platform, std::vector<ProgramPlan> programs, bool has_servers,
+               CatchUp::Options options)
       : simulation_(platform.simulation),
         programs_(std::move(programs)),
         processes_(sim::SharedView<Processes>().fed_by(simulation_.trace())),
         lag_(sim::SharedView<ConsumerLag>().fed_by(simulation_.trace())),
         outputs_(sim::SharedView<AwaitedOutputs>().fed_by(simulation_.trace())),
         activity_(platform.listening(std::make_shared<Activity>())),
+        seen_(platform.listening(std::make_shared<SeenClients>())),
+        has_servers_(has_servers),
         catch_up_(options) {}
 
   void start_load() override {}
@@ -57,6 +61,7 @@ class TrafficWorld : public World {
   // A program that uses no server may be a stub that the others call.
   std::vector<std::string> idle() const override {
     std::vector<std::string> lines;
+    if (!has_servers_) return lines;
     for (const auto& program : programs_) {
       const bool has_connected = activity_->has_connected(program.name);
       if (activity_->working().contains(program.name) ||
@@ -68,6 +73,8 @@ class TrafficWorld : public World {
     }
     return lines;
   }
+
+  std::vector<report::SeenProgram> seen_programs() const override { return seen_->programs(); }
 
  private:
   bool have_all_exited() const {
@@ -86,6 +93,8 @@ class TrafficWorld : public World {
   std::shared_ptr<const ConsumerLag> lag_;
   std::shared_ptr<const AwaitedOutputs> outputs_;
   std::shared_ptr<const Activity> activity_;
+  std::shared_ptr<const SeenClients> seen_;
+  bool has_servers_;
   // The runner polls is_settled(); a timer of our own would change the run.
   mutable CatchUp catch_up_;
   mutable Instant next_sample_{};
@@ -95,8 +104,8 @@ class TrafficWorld : public World {
 }  // namespace
 
 std::unique_ptr<World> traffic_world(Platform& platform, std::vector<ProgramPlan> programs,
-                                     CatchUp::Options options) {
-  return std::make_unique<TrafficWorld>(platform, std::move(programs), options);
+                                     bool has_servers, CatchUp::Options options) {
+  return std::make_unique<TrafficWorld>(platform, std::move(programs), has_servers, options);
 }
 
 }  // namespace logquake::scenario::traffic

@@ -10,7 +10,8 @@
 
 namespace logquake::scenario::traffic {
 
+/// `has_servers`: the scenario has brokers or databases, which programs are then expected to use.
 std::unique_ptr<World> traffic_world(Platform& platform, std::vector<ProgramPlan> programs,
-                                     CatchUp::Options options);
+                                     bool has_servers, CatchUp::Options options);
 
 }  // namespace logquake::scenario::traffic

@@ -40,6 +40,8 @@ Result<PrintedAssertion> parse_assertion(std::string_view line) {
   constexpr std::string_view marker = "logquake: ";
   const auto start = line.find(marker);  // a logger may put a time stamp before it
   if (start == std::string_view::npos) return ErrorCode::not_found;
+  // The simulated databases' own error, "not modelled by logquake: ...", in a program's log.
+  if (line.substr(0, start).ends_with("modelled by ")) return ErrorCode::not_found;
   auto rest = trimmed_value(line.substr(start + marker.size()));
   const auto kind = rest.substr(0, rest.find(' '));
   rest = trimmed_value(rest.substr(kind.size()));

@@ -42,6 +42,11 @@ TEST(AssertionLine, ReadsAntithesisLines) {
       parse_assertion(antithesis_line("always", true, false, false)).is(ErrorCode::not_found));
 }
 
+TEST(AssertionLine, IgnoresALoggedErrorOfTheDatabase) {
+  EXPECT_TRUE(parse_assertion("WARN 1235: not modelled by logquake: the statement CALL")
+                  .is(ErrorCode::not_found));
+}
+
 TEST(AssertionLine, DoesNotIgnoreAMalformedAssertion) {
   for (const auto* line : {"logquake: allways x false", "logquake: always x",
                            "logquake: always false", "logquake: ", R"({"antithesis_assert": {)"})

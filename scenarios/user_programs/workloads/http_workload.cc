@@ -113,6 +113,8 @@ void send_http_requests(sim::Node& node, const HttpWorkload& load, Progress& pro
     node.set_cause({});
     HttpAnswered answer{load.program, format("{} {}", load.method, for_round(load.path, round)),
                         for_round(load.body, round)};
+    for (const auto& [name, value] : load.headers)
+      answer.headers[lower_case(name)] = for_round(value, round);
     for (auto retries = load.retries;; --retries) {
       auto connection = connect_to_copy(node, load, turn, progress);
       if (connection) (void)connection->send(StreamBytes{request_text(load, round)});

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/workloads/call_observer.h"
 #include "scenarios/user_programs/workloads/stream_bytes.h"
 #include "sim/base/hash.h"
 #include "sim/schedule/sync.h"
@@ -82,6 +83,7 @@ void ProgramSockets::listen(std::uint16_t port) {
   node_.spawn("listener", [this, port, listener = listeners_[port]] {
     while (auto connection = listener->accept()) {
       const auto link = add_link(--last_incoming_, connection->peer().host, nullptr);
+      link->interpreter = call_observer(std::move(link->interpreter), link->peer);
       link->connection = std::move(*connection);
       callbacks_.deliver({.kind = loader::FrameKind::incoming, .id = link->id, .value = port});
       node_.spawn("connection", [this, link] { receive(*link); });

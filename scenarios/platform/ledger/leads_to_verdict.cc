@@ -1,0 +1,28 @@
+#include "scenarios/platform/ledger/leads_to_verdict.h"
+
+#include "reports/plain_text.h"
+
+namespace logquake::scenario::ledger {
+
+void report_result(const LeadsToResult& result, const Ending& ending, Findings& findings) {
+  const auto& flow = result.flow;
+  for (const auto& failure : result.failures)
+    findings.violation("", failure.message, failure.facts);
+  if (!flow.not_checked.empty()) return findings.unknown(flow.not_checked);
+  if (!ending.pending.empty())
+    return findings.unknown(
+        format("{} cannot be compared with {}: {}", flow.from, flow.to, ending.pending.front()));
+  for (const auto& doubt : result.doubts) findings.unknown(doubt);
+  if (!result.doubts.empty()) return;
+  if (flow.pending > 0) {
+    findings.unknown(
+        format("{} of {} have not reached {} yet: their offsets are not committed, so they may "
+               "still arrive; set `within` to bound the wait",
+               report::counted(flow.pending, flow.unit), flow.from, flow.to));
+  } else if (result.failures.empty()) {
+    findings.promise("", format("{} {}s of {} compared with {}", flow.total, flow.unit, flow.from,
+                                result.targets));
+  }
+}
+
+}  // namespace logquake::scenario::ledger
