@@ -142,6 +142,15 @@ def test_a_retry_with_a_new_timestamp_is_a_duplicate(cli: Cli, tmp_path: Path) -
     assert flow["causes"][0]["allowed_by"] == "enable.idempotence=false"
 
 
+@pytest.mark.parametrize("kind, code", [("BASE TABLE", 0), ("SYSTEM VIEW", 2)])
+def test_debezium_may_list_the_base_tables_of_information_schema(cli: Cli, tmp_path: Path, kind: str, code: int) -> None:
+    statement = f"SHOW FULL TABLES IN information_schema WHERE Table_Type = '{kind}'"
+    workload = f'[[workload]]\ntype = "sql"\ndatabase = "shop"\nstatements = ["{statement}"]\n'
+    (tmp_path / "case.toml").write_text('length = "1s"\n' + DATABASE + workload)
+
+    cli("run", "case.toml", code=code)
+
+
 WRITERS = {
     "bill": leads_to(),
     "store": DATABASE + leads_to("shop.items", "value.id:id"),
@@ -155,7 +164,8 @@ def test_default_faults_find_an_ignored_error(cli: Cli, tmp_path: Path, name: st
     write(tmp_path, ORDERS + program(name.split()[0] + " swallow") + WRITERS[name] + AIMED)
     hunt = ["hunt", "case.toml", "--allow-programs", "--seeds", "1..10", "--until-fail", "--jobs", "1"]
 
-    assert "never reached" in cli(*hunt, code=1).stdout
+    found = cli(*hunt, code=1).stdout
+    assert "never reached" in found and "allowed by this configuration:\n    S-PRG" not in found
     cli(*hunt, "--set", "program.0.command.3=correct", code=0)
 
 

@@ -373,10 +373,17 @@ std::string to_text(const HuntReport& report, bool names_coverage) {
              logquake::to_text(Duration(milliseconds * 1ms)), rate / 10, rate % 10,
              logquake::to_text(std::chrono::duration_cast<std::chrono::seconds>(report.simulated)),
              report.simulated / 1ms / milliseconds, report.events);
-  if (!report.anomalies.empty()) text += "  anomalies allowed by this configuration:\n";
-  for (const auto& anomaly : report.anomalies) {
-    text += format("    {} {}: {} in {} runs, first in seed {}\n", anomaly.clause, anomaly.checker,
-                   anomaly.count, anomaly.runs, anomaly.first_seed);
+  for (const bool is_of_program : {true, false}) {
+    std::string lines;
+    for (const auto& anomaly : report.anomalies) {
+      if (anomaly.clause.starts_with("S-PRG-") != is_of_program) continue;
+      lines += format("    {} {}: {} in {} runs, first in seed {}\n", anomaly.clause,
+                      anomaly.checker, anomaly.count, anomaly.runs, anomaly.first_seed);
+    }
+    if (lines.empty()) continue;
+    text += is_of_program ? "  bugs in your program:\n"
+                          : "  anomalies allowed by this configuration:\n";
+    text += lines;
   }
   text += idle_lines(report.idle);
   if (names_coverage) {

@@ -220,9 +220,27 @@ SqlResult<ResultSet> unfiltered(StatementContext& session, const Show& show) {
   return ResultSet{};
 }
 
+/// Debezium asks every database for its base tables. information_schema has only system views.
+bool selects_no_system_view(StatementContext& session, const Show& show) {
+  if (show.what != What::full_tables || !same_name(show.table.database, "information_schema") ||
+      show.where.empty() || has_subquery(show.where))
+    return false;
+  TableSchema shape;
+  shape.columns.push_back({"Table_type", text_column("Table_type").type});
+  RowFilter filter{.where = show.where};
+  if (!bind_filter(filter, {&shape, {}, &session.view}).ok()) return false;
+  const auto is_selected = matches(session, filter, Row{Value::text("SYSTEM VIEW")});
+  return is_selected.ok() && !*is_selected;
+}
+
 }  // namespace
 
 SqlResult<ResultSet> show(StatementContext& session, const Show& show) {
+  if (selects_no_system_view(session, show)) {
+    ResultSet none;
+    none.columns = {text_column("Tables_in_information_schema"), text_column("Table_type")};
+    return none;
+  }
   auto result = unfiltered(session, show);
   if (!result || show.where.empty()) return result;
   if (has_subquery(show.where)) return not_modelled("subqueries in SHOW");
