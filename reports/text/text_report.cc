@@ -194,7 +194,7 @@ class TextWriter {
     out_ += table;
     list("Not checked", not_checked_of(report_));
     list("Rejected client requests", report_.refusals);
-    list("Seen on the wire", seen_lines(report_.programs), "  ");
+    list("Seen on the wire", seen_lines(report_.programs), "  - ");
   }
 
   void list(std::string_view title, const std::vector<std::string>& lines,
