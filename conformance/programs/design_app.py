@@ -1,4 +1,6 @@
 """Services for test_designs.py, with and without planted bugs. Usage: design_app.py FUNCTION [ARGUMENT]"""
+from __future__ import annotations
+
 import http.client
 import json
 import os
