@@ -22,9 +22,16 @@ add_executable(logquake_loader
   base/calls.cc
   base/channel.cc
   base/runtime.cc
+  files/disk.cc
   files/file.cc
   files/file_calls.cc
+  files/generated_files.cc
   files/host_files.cc
+  files/inotify.cc
+  files/journal.cc
+  files/locks.cc
+  files/overlay.cc
+  files/page_cache.cc
   files/path_calls.cc
   files/paths.cc
   files/system_files.cc
@@ -34,26 +41,36 @@ add_executable(logquake_loader
   io/devices.cc
   io/epoll.cc
   io/event_calls.cc
+  io/pipe.cc
   io/poll_calls.cc
   io/transfer.cc
   main.cc
+  net/addresses.cc
   net/interfaces.cc
   net/socket_calls.cc
+  net/socket_options.cc
   net/stream.cc
   net/tcp.cc
   net/udp.cc
+  net/unix_socket.cc
+  process/address_space.cc
+  process/child_calls.cc
   process/elf_image.cc
   process/exec.cc
   process/filter.cc
   process/identity_calls.cc
   process/instructions.cc
   process/memory.cc
+  process/processes.cc
+  process/shared_memory.cc
   process/traps.cc
   process/vdso.cc
   process/watchdog.cc
   threads/clock_calls.cc
   threads/futex.cc
+  threads/kill_calls.cc
   threads/scheduler.cc
+  threads/signal_timer.cc
   threads/signals.cc
   threads/thread_calls.cc)
 target_include_directories(logquake_loader PRIVATE ${PROJECT_SOURCE_DIR})
@@ -68,7 +85,8 @@ set_source_files_properties(base/runtime.cc PROPERTIES COMPILE_OPTIONS -fno-buil
 
 if(LOGQUAKE_BUILD_TESTS)
   add_executable(logquake_test_guest
-    test_guest/file_cases.cc test_guest/io_cases.cc test_guest/main.cc test_guest/process_cases.cc)
+    test_guest/child_cases.cc test_guest/disk_cases.cc test_guest/file_cases.cc test_guest/io_cases.cc
+    test_guest/main.cc test_guest/process_cases.cc test_guest/socket_cases.cc)
   target_include_directories(logquake_test_guest PRIVATE ${PROJECT_SOURCE_DIR})
   target_compile_options(logquake_test_guest PRIVATE ${warnings})
   target_link_options(logquake_test_guest PRIVATE -pthread)

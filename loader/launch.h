@@ -7,17 +7,22 @@ namespace logquake::loader {
 
 inline constexpr int channel_fd = 3;  // a stream socket for the frames
 inline constexpr int volume_fd = 4;   // a memfd with the machine's files, all zeros at first
-inline constexpr std::int64_t volume_bytes = std::int64_t{1} << 47;  // sparse
+inline constexpr std::int64_t volume_bytes = std::int64_t{1} << 58;  // sparse
 
 /// Positions on the command line. Without arguments, the loader exits with a `Support`.
 enum LaunchArgument {
   seed_argument = 1,
   machine_argument,
   directory_argument,
-  hosts_argument,    // lines of "ADDRESS NAME"; the address is one decimal number
-  exposed_argument,  // lines: entries of the host's /tmp and /data that the program may read
-  command_argument,  // the executable, followed by its arguments
+  hosts_argument,  // lines of "ADDRESS NAME"; the address is one decimal number
+  mounts_argument,  // pairs of lines, outer paths first: a path, and the host's path or, for a volume, nothing
+  disk_clock_argument,  // the time of this start, on a clock that goes on across power losses
+  power_loss_argument,  // "TIME FATE" on that clock, if the power failed since the last start
+  command_argument,     // the executable, followed by its arguments
 };
+
+/// As sim::PowerFate.
+enum class PowerLossFate { drawn, kept, lost, torn, suffix };
 
 enum class Support { complete, no_seccomp = 10, no_tsc_trap };
 

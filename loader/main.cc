@@ -14,13 +14,15 @@
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
 #include "loader/base/text.h"
-#include "loader/files/host_files.h"
-#include "loader/files/paths.h"
+#include "loader/files/disk.h"
+#include "loader/files/journal.h"
+#include "loader/files/page_cache.h"
 #include "loader/files/system_files.h"
 #include "loader/launch.h"
 #include "loader/net/tcp.h"
 #include "loader/process/exec.h"
 #include "loader/process/filter.h"
+#include "loader/process/processes.h"
 #include "loader/process/traps.h"
 #include "loader/process/watchdog.h"
 #include "loader/threads/signals.h"
@@ -34,7 +36,13 @@ void receive_frame(const FrameHeader& header, std::string_view bytes) {
       follow_wall_clock_step(header.value - machine.wall_offset);
       break;
     case FrameKind::signal:
-      send_signal(header.id);
+      send_signal(*find_process(main_process_id), header.id, {SI_USER});
+      break;
+    case FrameKind::synced:
+    case FrameKind::write_result:
+    case FrameKind::check_writes:
+    case FrameKind::bit_rot:
+      receive_disk_frame(header, bytes);
       break;
     default:
       receive_tcp_frame(header, bytes);
@@ -62,13 +70,26 @@ void read_arguments(const char* const* arguments) {
   machine.entropy.state = seeds.next();
   start_scheduler(seeds.next());
   machine.name = arguments[machine_argument];
-  working_directory = arguments[directory_argument];
   for (std::string_view lines = arguments[hosts_argument]; !lines.empty();) {
     const auto address = static_cast<std::uint32_t>(parse_number(take_until(lines, ' ')));
     machine.hosts.push_back({take_until(lines, '\n'), address});
   }
-  for (std::string_view lines = arguments[exposed_argument]; !lines.empty();)
-    exposed_paths.emplace_back(take_until(lines, '\n'));
+}
+
+void mount_files(const char* const* arguments) {
+  disk_clock_offset = parse_number(arguments[disk_clock_argument]) - machine.now;
+  mount_volume();
+  if (std::string_view loss = arguments[power_loss_argument]; !loss.empty()) {
+    const long at = parse_number(take_until(loss, ' '));
+    const auto fate = static_cast<PowerLossFate>(parse_number(loss));
+    if (const auto names = lose_power({at, fate, {machine.entropy.next()}}); !names.empty())
+      emit(FrameKind::files_lost, 0, 0, names);
+  }
+  for (auto& inode : all_inodes()) {
+    if (inode.durable.is_mapped) watch_contents(inode);
+  }
+  own_process().working_directory =
+      create_system_files(arguments[mounts_argument], arguments[directory_argument]);
 }
 
 long number_in_environment(const char* const* environment, std::string_view name) {
@@ -95,18 +116,24 @@ extern "C" void loader_main(long argument_count, const char* const* arguments) {
   detach_from_simulator();
   read_arguments(arguments);
   read_auxiliary_vector(environment);
+  machine.processors = static_cast<int>(
+      std::clamp(number_in_environment(environment, "LOGQUAKE_PROCESSORS"), 1L, 32L));
+  install_trap_handler();
+  start_main_process();
   open_channel(receive_frame);
-  mount_volume();
-  create_system_files();
+  mount_files(arguments);
   for (const auto device : {Device::null, Device::standard_output, Device::standard_error})
     open_device(device, O_RDWR);
   for (const auto install :
-       {install_clock_calls, install_descriptor_calls, install_epoll_calls, install_event_calls,
-        install_exec_calls, install_file_calls, install_futex_calls, install_identity_calls,
-        install_memory_calls, install_path_calls, install_poll_calls, install_signal_calls,
-        install_socket_calls, install_thread_calls, install_transfer_calls, install_tree_calls})
+       {install_child_calls,         install_clock_calls,    install_descriptor_calls,
+        install_epoll_calls,         install_event_calls,    install_exec_calls,
+        install_file_calls,          install_futex_calls,    install_identity_calls,
+        install_inotify_calls,       install_kill_calls,     install_memory_calls,
+        install_path_calls,          install_pipe_calls,     install_poll_calls,
+        install_shared_memory_calls, install_signal_calls,   install_socket_calls,
+        install_socket_option_calls, install_sync_calls,     install_thread_calls,
+        install_timer_calls,         install_transfer_calls, install_tree_calls})
     install();
-  install_trap_handler();
   start_watchdog(number_in_environment(environment, "LOGQUAKE_BUSY_SECONDS"));
   if (install_filter() != Support::complete)
     fail("this computer refuses seccomp filters or PR_SET_TSC");

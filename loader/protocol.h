@@ -14,11 +14,14 @@ enum class FrameKind : std::int32_t {
   listen,       // on port `value`
   unlisten,     // port `value`
   print,        // bytes for standard output (`id` 1) or standard error (2)
-  unsupported,  // the bytes name a refused call, once each: "fork (child processes)"
+  unsupported,  // the bytes name a refused call, once each: "ptrace"; `value` 1: it is harmless
   wait,         // nothing to do before `value`, unless a frame arrives
   exit,         // `id` is the exit code, 128 + N after signal N
   failure,      // the program cannot be simulated any further; the bytes say why
   keepalive,    // the bytes are the `KeepaliveOptions` of connection `id`, after each change
+  sync,         // of the file that the bytes name; `synced` answers with the same `id`
+  disk_write,   // may the file that the bytes name be written? `write_result` answers at once
+  files_lost,   // the bytes say what a power loss took from the volumes
 
   // From the simulator. A turn ends with `go`.
   connected = 101,  // connection `id`
@@ -28,7 +31,15 @@ enum class FrameKind : std::int32_t {
   signal,           // number `id`
   quiet,            // no frame comes before `value`, unless the program causes it
   go,               // `value` is the wall clock minus the monotonic clock
+  synced,           // `value` is the `SyncOutcome` of sync `id`
+  write_result,     // `value` is an errno, or 0
+  check_writes,     // the disk has had a fault: from now on, ask with `disk_write`
+  bit_rot,          // flips `value` bits of the file that the bytes name
 };
+
+inline constexpr auto last_loader_frame = FrameKind::files_lost;
+
+enum class SyncOutcome { durable, failed, page_lost, page_misdirected };
 
 /// Followed by `size` bytes. Times are nanoseconds of the machine's monotonic clock.
 struct FrameHeader {

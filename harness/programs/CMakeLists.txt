@@ -8,7 +8,9 @@ if(TARGET logquake_loader)
 endif()
 
 if(TARGET logquake_test_guest)
-  logquake_test(program_host SOURCES command_test.cc real_host_test.cc LIBRARIES logquake::programs)
+  logquake_test(program_host
+    SOURCES child_processes_test.cc command_test.cc program_files_test.cc real_host_test.cc
+    LIBRARIES logquake::programs)
   add_dependencies(program_host_test logquake_test_guest)
   target_compile_definitions(program_host_test PRIVATE LOGQUAKE_TEST_GUEST="$<TARGET_FILE:logquake_test_guest>")
 endif()

@@ -27,15 +27,15 @@ constexpr auto standard_path = "/usr/local/bin:/usr/bin:/bin";
 
 struct Launcher {
   std::string_view names;  // with a space on both sides of each
-  std::string_view instead;
+  std::string_view why;
 };
 
 constexpr auto launchers = std::to_array<Launcher>({
-    {" npm npx yarn pnpm nodemon ", R"(["node", "index.js"])"},
-    {" mvn mvnw gradle gradlew sbt ", R"(["java", "-jar", "app.jar"], after building the jar)"},
-    {" go cargo make ", R"(["./app"], after building it)"},
-    {" uv poetry pipenv conda gunicorn ", R"([".venv/bin/python", "app.py"])"},
-    {" docker podman sudo ", R"(["python3", "app.py"])"},
+    {" mvn mvnw gradle gradlew sbt ",
+     R"(would build the program at each start: build the jar first, and write ["java", "-jar", "app.jar"])"},
+    {" go cargo ", R"(would build the program at each start: build it first, and write ["./app"])"},
+    {" docker podman sudo ",
+     R"(needs privileges that a simulated program lacks: write its command, as in ["python3", "app.py"])"},
 });
 
 Error bad_command(std::string message) { return {ErrorCode::invalid_argument, std::move(message)}; }
@@ -49,13 +49,30 @@ bool is_executable_file(const fs::path& file) {
   return fs::is_regular_file(file, ignored) && ::access(file.c_str(), R_OK | X_OK) == 0;
 }
 
+fs::path working_directory(const ProgramLaunch& launch) {
+  return launch.workdir.empty() ? launch.directory : launch.workdir;
+}
+
+// Where this computer has the file that the program sees at that path.
+fs::path on_host(const fs::path& path, const ProgramLaunch& launch) {
+  auto found = path;
+  for (const auto& [target, source] : launch.mounts) {
+    const auto below = path.lexically_normal().lexically_relative(target);
+    if (below == ".")
+      found = source;
+    else if (!below.empty() && *below.begin() != "..")
+      found = source / below;
+  }
+  return found;
+}
+
 std::vector<fs::path> search_directories(const ProgramLaunch& launch) {
   const char* path = launch.environment.contains("PATH") ? launch.environment.at("PATH").c_str()
                                                          : std::getenv("PATH");
   std::istringstream entries(path ? path : standard_path);
   std::vector<fs::path> directories;
   for (std::string entry; std::getline(entries, entry, ':');) {
-    const auto directory = fs::path(launch.directory) / entry;
+    const auto directory = working_directory(launch) / entry;
     const auto real = is_shim_directory(directory) ? directories_behind(directory, launch.directory)
                                                    : std::vector{directory};
     directories.insert(directories.end(), real.begin(), real.end());
@@ -66,12 +83,12 @@ std::vector<fs::path> search_directories(const ProgramLaunch& launch) {
 Result<fs::path> find_in(const std::vector<fs::path>& directories, const std::string& name,
                          const ProgramLaunch& launch) {
   for (const auto& directory : directories) {
-    if (is_executable_file(directory / name)) return directory / name;
+    if (is_executable_file(on_host(directory / name, launch))) return directory / name;
   }
   std::error_code ignored;
   std::string advice = "install it, or give its path";
   if (name.find(' ') != std::string::npos) advice = "write each argument as a string of its own";
-  if (fs::is_regular_file(fs::path(launch.directory) / name, ignored))
+  if (fs::is_regular_file(on_host(working_directory(launch) / name, launch), ignored))
     advice = format("write \"./{}\", or put its interpreter first", name);
   return bad_command(format("\"{}\" is not in PATH: {}", name, advice));
 }
@@ -81,12 +98,12 @@ Result<fs::path> find_executable(const std::string& name, const ProgramLaunch& l
     return bad_command(format(R"(a jar needs the JVM: write ["java", "-jar", "{}"])", name));
   if (name.find('/') == std::string::npos) return find_in(search_directories(launch), name, launch);
   // Links stay unresolved, because Python finds its venv by this path.
-  const auto file = fs::path(launch.directory) / (name.starts_with("./") ? name.substr(2) : name);
+  const auto file = working_directory(launch) / (name.starts_with("./") ? name.substr(2) : name);
   std::error_code ignored;
-  if (!fs::exists(file, ignored))
+  if (!fs::exists(on_host(file, launch), ignored))
     return bad_command(
         format("{} does not exist: build it first, or correct the path", file.string()));
-  if (!is_executable_file(file))
+  if (!is_executable_file(on_host(file, launch)))
     return bad_command(format(
         "{} is not executable: run chmod +x on it, or put its interpreter first", file.string()));
   if (is_shim_directory(file.parent_path()))
@@ -123,12 +140,20 @@ void drop_plain_env(std::vector<std::string>& words) {
     words.erase(words.begin(), next);
 }
 
-// Only what goes on to search for another command gets this computer's PATH.
-std::string search_path_for(const fs::path& executable, const ProgramLaunch& launch) {
-  std::string path;
-  if (is_named_in(" sh ash bash dash ksh zsh env nice nohup stdbuf ", executable)) {
-    for (const auto& directory : search_directories(launch)) path += directory.string() + ":";
+// A run depends on PATH, so only what exists to start other commands gets this computer's. Each command finds its neighbours, such as the tools of its venv.
+std::string search_path_for(const std::vector<fs::path>& chain, const ProgramLaunch& launch) {
+  constexpr std::string_view starters =
+      " sh ash bash dash ksh zsh env nice nohup stdbuf timeout tini dumb-init make npm npx yarn "
+      "pnpm "
+      "nodemon uv poetry pipenv conda honcho supervisord ";
+  std::vector<fs::path> directories;
+  if (std::ranges::any_of(chain, [&](const auto& file) { return is_named_in(starters, file); }))
+    directories = search_directories(launch);
+  for (const auto& file : chain) {
+    if (file.parent_path().filename() == "bin") directories.push_back(file.parent_path());
   }
+  std::string path;
+  for (const auto& directory : directories) path += directory.string() + ":";
   return path + standard_path;
 }
 
@@ -142,14 +167,12 @@ Result<ResolvedCommand> resolve_command(const ProgramLaunch& launch) {
   if (!fs::is_directory(launch.directory, ignored))
     return bad_command(format("the directory {} does not exist", launch.directory));
   auto words = launch.command;
+  std::vector<fs::path> chain;  // the command, and the interpreters of its #! lines
   for (int depth = 0; depth < max_nested_scripts; ++depth) {
     drop_plain_env(words);
-    for (const auto& [names, instead] : launchers) {
+    for (const auto& [names, why] : launchers) {
       if (is_named_in(names, words.front()))
-        return bad_command(
-            format("{} starts the program as a child process, which cannot be simulated: start it "
-                   "directly, as in {}",
-                   words.front(), instead));
+        return bad_command(format("{} {}", words.front(), why));
     }
     const auto file = find_executable(words.front(), launch);
     if (!file)
@@ -158,14 +181,15 @@ Result<ResolvedCommand> resolve_command(const ProgramLaunch& launch) {
           file.error().message);
     if (is_shim_directory(file->parent_path()))
       return bad_command(
-          format("{} is a version manager's shim, which needs child processes: write the path that "
+          format("{} is a version manager's shim, whose settings the program cannot see: write the "
+                 "path that "
                  "the manager's `which` command prints",
                  file->string()));
-    words.front() = *file;
-    const auto interpreter = interpreter_words(*file);
+    words.front() = chain.emplace_back(*file);
+    const auto interpreter = interpreter_words(on_host(*file, launch));
     if (!interpreter) return interpreter.error();
     if (interpreter->empty())
-      return ResolvedCommand{std::move(words), search_path_for(*file, launch)};
+      return ResolvedCommand{std::move(words), search_path_for(chain, launch)};
     words.insert(words.begin(), interpreter->begin(), interpreter->end());
   }
   return bad_command(format("the #! line of {} leads to no executable", launch.command.front()));

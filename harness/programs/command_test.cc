@@ -18,11 +18,13 @@ TEST_F(ProgramCommand, RunsScriptsThatEndInExec) {
   EXPECT_EQ(output_of({"./start", "me"}), "me app-1 /data billing\n");
 }
 
-TEST_F(ProgramCommand, ExplainsAScriptThatNeedsChildProcesses) {
-  start({"sh", "-c", "cd $(dirname /a/b)"});
-  advance();
+TEST_F(ProgramCommand, RunsAShellEntrypoint) {
+  write_file("entrypoint.sh",
+             "#!/bin/bash\nset -eo pipefail\ncd \"$(dirname \"$0\")\"\nmkdir logs\n"
+             "seq 3 > logs/out &\nwait\ntimeout 5 sleep 60 || echo late >/dev/stderr\n"
+             "paste -s <(sort -r logs/out)\nrm -r logs\n");
 
-  EXPECT_TRUE(text_of(Kind::failure).ends_with("end with `exec`"));
+  EXPECT_EQ(output_of({"./entrypoint.sh"}), "late\n3\t2\t1\n");
 }
 
 TEST_F(ProgramCommand, SeesThroughShims) {
@@ -53,7 +55,7 @@ TEST_F(ProgramCommand, SaysWhatToWriteInstead) {
       {"./circle", "leads to no executable"},
       {"./foreign", "not built for x86-64"},
       {"app.jar", "\"-jar\""},
-      {"npm", "[\"node\""},
+      {"mvn", "build the jar first"},
       {"asdf/shims/tool", "`which`"},
   };
 

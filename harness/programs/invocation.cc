@@ -27,6 +27,8 @@ std::map<std::string, std::string> environment_for(const ProgramLaunch& launch,
       {"HOSTNAME", launch.machine},
       {"LANG", "C.UTF-8"},
       {"NO_COLOR", "1"},
+      {"NO_UPDATE_NOTIFIER", "1"},
+      {"NPM_CONFIG_UPDATE_NOTIFIER", "false"},              // npm would ask its registry
       {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},  // without RDRAND and RDSEED
       {"PATH", command.search_path},
       {"PYTHONDONTWRITEBYTECODE", "1"},
@@ -75,11 +77,7 @@ class ExposedPaths {
     }
   }
 
-  std::string lines() const {
-    std::string text;
-    for (const auto& path : paths_) text += path + "\n";
-    return text;
-  }
+  const std::set<std::string>& paths() const { return paths_; }
 
  private:
   void add_top_entry(const std::string& path) {
@@ -91,6 +89,29 @@ class ExposedPaths {
 
   std::set<std::string> paths_;
 };
+
+std::string without_last_slash(const fs::path& path) {
+  const auto normal = path.lexically_normal();
+  return normal.has_filename() ? normal : normal.parent_path();
+}
+
+// A volume at the path of a mount comes second, and starts with the mount's files.
+std::string mounts_lines(const ProgramLaunch& launch, const ExposedPaths& exposed,
+                         const fs::path& workdir) {
+  std::error_code ignored;
+  std::multimap<std::string, std::string> mounts{{"/data", ""}};
+  for (const auto& path : exposed.paths()) mounts.emplace(path, path);
+  for (const auto& [path, source] : launch.mounts) {
+    // What is mounted at /data is what that volume starts with.
+    const auto target = without_last_slash(path);
+    mounts.emplace_hint(target == "/data" ? mounts.lower_bound(target) : mounts.upper_bound(target),
+                        target, fs::weakly_canonical(source, ignored));
+  }
+  for (const auto& path : launch.volumes) mounts.emplace(without_last_slash(workdir / path), "");
+  std::string lines;
+  for (const auto& [path, source] : mounts) lines += format("{}\n{}\n", path, source);
+  return lines;
+}
 
 std::string hosts_lines(std::map<std::string, std::uint32_t> hosts) {
   constexpr std::uint32_t loopback = 0x7f000001;
@@ -123,9 +144,15 @@ LoaderInvocation invocation_for(const ProgramLaunch& launch, const ResolvedComma
   arguments.resize(loader::command_argument);
   arguments[loader::seed_argument] = std::to_string(launch.seed);
   arguments[loader::machine_argument] = launch.machine;
-  arguments[loader::directory_argument] = directory;
+  const auto workdir = launch.workdir.empty() ? directory : fs::path(launch.workdir);
+  arguments[loader::directory_argument] = workdir;
   arguments[loader::hosts_argument] = hosts_lines(launch.hosts);
-  arguments[loader::exposed_argument] = exposed.lines();
+  arguments[loader::mounts_argument] = mounts_lines(launch, exposed, workdir);
+  arguments[loader::disk_clock_argument] =
+      std::to_string(launch.disk_time + 1);  // zero means never
+  if (const auto& loss = launch.power_loss)
+    arguments[loader::power_loss_argument] =
+        format("{} {}", loss->at + 1, static_cast<int>(loss->fate));
   arguments.insert(arguments.end(), command.words.begin(), command.words.end());
   return invocation;
 }

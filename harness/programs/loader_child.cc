@@ -4,6 +4,7 @@
 #include <spawn.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
+#include <sys/sendfile.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -11,6 +12,7 @@
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstddef>
 #include <cstring>
 #include <string>
 #include <string_view>
@@ -72,6 +74,20 @@ Result<LoaderFd> create_volume() {
   return volume;
 }
 
+Result<LoaderFd> copy_volume(const LoaderFd& volume) {
+  auto copy = create_volume();
+  if (!copy) return copy;
+  for (off64_t at = 0; (at = ::lseek64(volume.get(), at, SEEK_DATA)) >= 0;) {
+    const off64_t end = ::lseek64(volume.get(), at, SEEK_HOLE);
+    ::lseek64(copy->get(), at, SEEK_SET);
+    while (at < end) {
+      if (::sendfile64(copy->get(), volume.get(), &at, static_cast<std::size_t>(end - at)) <= 0)
+        return start_error("copying the program's files");
+    }
+  }
+  return copy;
+}
+
 Result<LoaderChild> LoaderChild::start(const LoaderInvocation& invocation, const LoaderFd& volume) {
   const auto executable = loader_executable();
   if (!executable) return executable.error();
@@ -80,6 +96,9 @@ Result<LoaderChild> LoaderChild::start(const LoaderInvocation& invocation, const
     return start_error("socketpair");
   LoaderFd ours(ends[0]);
   const LoaderFd theirs(ends[1]);
+  // The others keep the channel open when one of the processes is killed, so reads must not wait for good.
+  const timeval patience{0, 100'000};
+  ::setsockopt(ours.get(), SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
 
   posix_spawn_file_actions_t actions;
   ::posix_spawn_file_actions_init(&actions);
@@ -99,24 +118,39 @@ Result<LoaderChild> LoaderChild::start(const LoaderInvocation& invocation, const
   return LoaderChild(id, std::move(ours));
 }
 
-LoaderChild::LoaderChild(pid_t id, LoaderFd channel) : id_(id), channel_(std::move(channel)) {}
+LoaderChild::LoaderChild(pid_t id, LoaderFd channel)
+    : id_(id), parent_(::getpid()), channel_(std::move(channel)) {}
 
 LoaderChild::LoaderChild(LoaderChild&& other) noexcept
-    : id_(std::exchange(other.id_, 0)), channel_(std::move(other.channel_)) {}
+    : id_(std::exchange(other.id_, 0)),
+      parent_(other.parent_),
+      channel_(std::move(other.channel_)) {}
 
 LoaderChild::~LoaderChild() {
-  // waitpid() fails in a fork of the parent, which must leave the process alone.
-  if (id_ == 0 || ::waitpid(id_, nullptr, WNOHANG) != 0) return;
-  ::kill(id_, SIGKILL);
-  wait();
+  // A fork of the parent must leave the processes alone.
+  if (::getpid() != parent_) return;
+  reap();
+  if (id_ != 0) ::kill(-id_, SIGKILL);
+  while (id_ != 0) wait();
 }
 
 int LoaderChild::wait() {
   int status = 0;
-  while (id_ != 0 && ::waitpid(id_, &status, 0) < 0 && errno == EINTR) {
+  while (id_ != 0 && ::waitpid(-id_, &status, 0) < 0) {
+    if (errno != EINTR) id_ = 0;
   }
-  id_ = 0;
   return status;
+}
+
+int LoaderChild::reap() {
+  while (id_ != 0) {
+    int status = 0;
+    const pid_t ended = ::waitpid(-id_, &status, WNOHANG);
+    if (ended < 0) id_ = 0;
+    if (ended <= 0) break;
+    if (WIFSIGNALED(status)) return WTERMSIG(status);
+  }
+  return 0;
 }
 
 }  // namespace logquake::scenario

@@ -27,7 +27,9 @@ class LoaderFd {
 /// An empty volume for one machine. It is only in memory, so a killed worker leaves nothing behind.
 Result<LoaderFd> create_volume();
 
-/// The process is killed when this is destroyed, and when its parent dies.
+Result<LoaderFd> copy_volume(const LoaderFd& volume);
+
+/// The loader and the processes that it forks, which are all children of this one, in one process group. They are killed when this is destroyed, and when their parent dies.
 class LoaderChild {
  public:
   static Result<LoaderChild> start(const LoaderInvocation& invocation, const LoaderFd& volume);
@@ -37,13 +39,17 @@ class LoaderChild {
 
   int channel() const { return channel_.get(); }
 
-  /// Blocks until the process has ended, and returns its status as waitpid() does.
+  /// Blocks until the first of them has ended, and returns its status as waitpid() does.
   int wait();
+
+  /// Collects those that have ended. Returns the signal that killed one, or zero.
+  int reap();
 
  private:
   LoaderChild(pid_t id, LoaderFd channel);
 
-  pid_t id_;
+  pid_t id_;  // of the group; zero once it is empty
+  pid_t parent_;
   LoaderFd channel_;
 };
 

@@ -3,9 +3,11 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "loader/launch.h"
 #include "loader/protocol.h"
 
 namespace logquake::scenario {
@@ -19,16 +21,29 @@ struct ProgramFrame {
   bool operator==(const ProgramFrame&) const = default;
 };
 
+struct ProgramPowerLoss {
+  std::int64_t at = 0;  // on the clock of `ProgramLaunch::disk_time`
+  loader::PowerLossFate fate{};
+};
+
 struct ProgramLaunch {
-  std::string machine;  // its host name; launches of one machine share /data
+  std::string machine;  // its host name; launches of one machine share its volumes
   std::vector<std::string> command;
-  std::string directory;                             // the working directory, absolute
+  std::string directory;                             // the project's folder, absolute
   std::map<std::string, std::string> environment{};  // on top of a fixed one
   std::map<std::string, std::uint32_t> hosts{};      // IPv4 addresses by name, `machine` included
   std::uint64_t seed = 0;
+  std::string workdir{};                        // as the program sees it; empty: `directory`
+  std::map<std::string, std::string> mounts{};  // this computer's paths, by the program's
+  std::vector<std::string>
+      volumes{};               // besides /data; absolute, or relative to the working directory
+  std::int64_t disk_time = 0;  // nanoseconds since the start of the run
+  std::optional<ProgramPowerLoss> power_loss{};  // since the machine's last launch
 };
 
-/// One process, which is killed when this is destroyed.
+enum class DiskReplacement { wipe, take_snapshot, restore_snapshot };
+
+/// A process with all its descendants. They are killed when this is destroyed.
 class ProgramProcess {
  public:
   virtual ~ProgramProcess() = default;
@@ -41,6 +56,8 @@ class ProgramHost {
  public:
   virtual ~ProgramHost() = default;
   virtual std::unique_ptr<ProgramProcess> start(const ProgramLaunch& launch) = 0;
+  /// Only a snapshot may be taken while the machine has a process.
+  virtual void replace_disk(const std::string& /*machine*/, DiskReplacement /*how*/) {}
 };
 
 }  // namespace logquake::scenario

@@ -32,6 +32,7 @@ class HostedProgram : public ::testing::Test {
   void start(std::vector<std::string> command) {
     process.reset();
     frames.clear();
+    answers.clear();
     now = 0;
     launch.command = std::move(command);
     process = host->start(launch);
@@ -40,7 +41,15 @@ class HostedProgram : public ::testing::Test {
   /// Returns the last frame of the turn.
   ProgramFrame turn(Frames input = {}) {
     input.push_back({Kind::go, 0, now, wall_offset});
-    for (auto& frame : process->turn(input)) frames.push_back(std::move(frame));
+    input.insert(input.begin(), answers.begin(), answers.end());
+    answers.clear();
+    for (auto& frame : process->turn(input)) {
+      if (frame.kind == Kind::sync)
+        answers.push_back({Kind::synced, frame.id, frame.at, static_cast<int>(sync_outcome)});
+      if (frame.kind == Kind::disk_write)
+        answers.push_back({Kind::write_result, 0, frame.at, write_error});
+      frames.push_back(std::move(frame));
+    }
     now = frames.back().at;
     return frames.back();
   }
@@ -48,7 +57,10 @@ class HostedProgram : public ::testing::Test {
   /// Lets time pass until the program ends or waits for input.
   ProgramFrame advance(Frames input = {}) {
     auto last = turn(std::move(input));
-    for (; last.kind == Kind::wait && last.value != loader::never; last = turn()) now = last.value;
+    for (; last.kind == Kind::wait && (last.value != loader::never || !answers.empty());
+         last = turn()) {
+      if (answers.empty()) now = last.value;
+    }
     return last;
   }
 
@@ -94,6 +106,9 @@ class HostedProgram : public ::testing::Test {
   std::unique_ptr<ProgramHost> host = real_program_host();
   std::unique_ptr<ProgramProcess> process;
   Frames frames;
+  Frames answers;  // of the disk, for the next turn
+  loader::SyncOutcome sync_outcome = loader::SyncOutcome::durable;
+  int write_error = 0;
   std::int64_t now = 0;
   std::int64_t wall_offset = 1'800'000'000 * second;
 };

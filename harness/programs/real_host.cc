@@ -36,6 +36,7 @@ class LoaderProcess final : public ProgramProcess {
   std::vector<ProgramFrame> turn(const std::vector<ProgramFrame>& input) override {
     const auto now = input.empty() ? 0 : input.back().at;
     if (!child_) return {{.kind = FrameKind::failure, .at = now, .bytes = child_.error().message}};
+    if (++turns_ % turns_per_reaping == 0 && killed_by_ == 0) killed_by_ = child_->reap();
     send(input);
     std::vector<ProgramFrame> output;
     for (;;) {
@@ -67,7 +68,7 @@ class LoaderProcess final : public ProgramProcess {
     constexpr std::int64_t max_frame_bytes = 1 << 28;
     loader::FrameHeader header{};
     if (!read(reinterpret_cast<char*>(&header), sizeof header)) return false;
-    is_garbled_ = header.kind < FrameKind::connect || header.kind > FrameKind::failure ||
+    is_garbled_ = header.kind < FrameKind::connect || header.kind > loader::last_loader_frame ||
                   header.size < 0 || header.size > max_frame_bytes;
     if (is_garbled_) return false;
     frame = {header.kind, header.id, header.at, header.value};
@@ -79,7 +80,9 @@ class LoaderProcess final : public ProgramProcess {
     for (std::size_t done = 0; done < size;) {
       if (unread_.empty()) {
         const auto count = ::read(child_->channel(), incoming_.data(), incoming_.size());
-        if (count < 0 && errno == EINTR) continue;
+        const bool is_late = count < 0 && (errno == EINTR || errno == EAGAIN);
+        if (is_late && killed_by_ == 0) killed_by_ = child_->reap();
+        if (is_late && killed_by_ == 0) continue;
         if (count <= 0) return false;
         unread_ = {incoming_.data(), static_cast<std::size_t>(count)};
       }
@@ -92,14 +95,20 @@ class LoaderProcess final : public ProgramProcess {
 
   std::string cause_of_death() {
     if (is_garbled_) return "the program overwrote the loader's memory";
-    const int status = child_->wait();
-    if (!WIFSIGNALED(status)) return "the program's process ended unexpectedly";
+    if (killed_by_ == 0) {
+      const int status = child_->wait();
+      killed_by_ = WIFSIGNALED(status) ? WTERMSIG(status) : child_->reap();
+    }
+    if (killed_by_ == 0) return "the program's process ended unexpectedly";
     return format("the program's process was ended by signal {} from outside the simulation{}",
-                  WTERMSIG(status),
-                  WTERMSIG(status) == SIGKILL ? "; this computer may be out of memory" : "");
+                  killed_by_, killed_by_ == SIGKILL ? "; this computer may be out of memory" : "");
   }
 
+  static constexpr std::int64_t turns_per_reaping = 32;
+
   Result<LoaderChild> child_;
+  std::int64_t turns_ = 0;
+  int killed_by_ = 0;  // a signal from outside
   std::string outgoing_;
   std::array<char, 1 << 16> incoming_{};
   std::string_view unread_;  // of incoming_
@@ -110,6 +119,16 @@ class RealHost final : public ProgramHost {
  public:
   std::unique_ptr<ProgramProcess> start(const ProgramLaunch& launch) override {
     return std::make_unique<LoaderProcess>(start_child(launch));
+  }
+
+  void replace_disk(const std::string& machine, DiskReplacement how) override {
+    const bool is_snapshot = how == DiskReplacement::take_snapshot;
+    auto& to = is_snapshot ? snapshots_ : volumes_;
+    const auto& from = is_snapshot ? volumes_ : snapshots_;
+    to.erase(machine);
+    if (how == DiskReplacement::wipe || !from.contains(machine)) return;
+    const auto& source = from.at(machine);
+    to.emplace(machine, source ? copy_volume(*source) : Result<LoaderFd>(source.error()));
   }
 
  private:
@@ -124,6 +143,7 @@ class RealHost final : public ProgramHost {
   }
 
   std::map<std::string, Result<LoaderFd>> volumes_;
+  std::map<std::string, Result<LoaderFd>> snapshots_;
 };
 
 std::string platform_problem() {

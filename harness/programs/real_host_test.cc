@@ -5,7 +5,6 @@
 #include <linux/seccomp.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
@@ -34,7 +33,8 @@ TEST_P(SystemCalls, BehaveAsOnLinuxAndRepeatTheirFrames) {
     }
 
     EXPECT_TRUE(runs[0] == runs[1]);
-    EXPECT_EQ(text_of(Kind::unsupported), "");
+    for (const auto& frame : frames)
+      EXPECT_FALSE(frame.kind == Kind::unsupported && frame.value == 0) << frame.bytes;
   }
 }
 
@@ -42,7 +42,10 @@ INSTANTIATE_TEST_SUITE_P(Families, SystemCalls,
                          ::testing::Values("Clocks", "Threads", "Signals", "RestartedCalls",
                                            "Memory", "Randomness", "Pipes", "Readiness",
                                            "TimerDescriptors", "OwnPorts", "Interfaces",
-                                           "FileContents", "Directories"),
+                                           "FileContents", "Directories", "SparseFiles",
+                                           "FileWatches", "ProcessFiles", "TimersAndLimits",
+                                           "Forks", "Spawns", "ProcessGroups", "SharedMemory",
+                                           "FileLocks", "NamedPipes", "UnixSockets", "SharedPorts"),
                          [](const auto& each) { return each.param; });
 
 TEST_F(HostedProgram, TheSeedChoosesScheduleAndRandomBytes) {
@@ -101,11 +104,23 @@ TEST_F(HostedProgram, DiesOfUnhandledSignals) {
   EXPECT_EQ(advance().id, 128 + SIGABRT);
 }
 
-TEST_F(HostedProgram, KeepsOnlyItsOwnDataAcrossRestarts) {
-  EXPECT_EQ(output_of(guest("CountStarts")), "x\nx\n");
-  EXPECT_EQ(output_of(guest("CountStarts")), "xx\nx\n");
-  launch.machine = "app-2";
-  EXPECT_EQ(output_of(guest("CountStarts")), "x\nx\n");
+TEST_F(HostedProgram, PassesOnKeepaliveAndResets) {
+  start(guest("KeepaliveThenReset"));
+  advance();
+  const loader::KeepaliveOptions options{5 * second, 75 * second, 9, 0};
+  EXPECT_EQ(text_of(Kind::keepalive),
+            std::string(reinterpret_cast<const char*>(&options), sizeof options));
+
+  finish({{Kind::connected, 1, now}});
+
+  EXPECT_EQ(last_of(Kind::close).value, ECONNRESET);
+}
+
+TEST_F(HostedProgram, MetricsOverUdpAreHarmless) {
+  output_of(guest("UdpMetrics"));
+
+  EXPECT_EQ(text_of(Kind::unsupported), "UDP to port 8125 (datagrams are dropped)");
+  EXPECT_EQ(last_of(Kind::unsupported).value, 1);
 }
 
 TEST_F(HostedProgram, AFileWriteDoesNotOvertakeEarlierFrames) {
@@ -120,16 +135,6 @@ TEST_F(HostedProgram, AFileWriteDoesNotOvertakeEarlierFrames) {
   }
 }
 
-TEST_F(HostedProgram, CannotChangeTheHostsFiles) {
-  write_file("kept", "original");
-
-  output_of(guest("HostWrites"));
-
-  EXPECT_PRED_FORMAT2(::testing::IsSubstring, "/kept (this computer's files are read-only",
-                      text_of(Kind::unsupported));
-  EXPECT_EQ(output_of(guest("List")), ". .. kept ");
-}
-
 TEST_F(HostedProgram, DoesNotSeeOutputFoldersAppear) {
   for (const auto* name : {"out/hunt.jsonl", "store/run-1/trace.jsonl", "__pycache__/a.pyc"})
     write_file(name, "");
@@ -141,7 +146,7 @@ TEST_F(HostedProgram, DoesNotSeeOutputFoldersAppear) {
 
 TEST_F(HostedProgram, ReportsEachRefusalOnceByName) {
   output_of(guest("UnsupportedCalls"));
-  EXPECT_EQ(text_of(Kind::unsupported), "fork (child processes)inotify_init1");
+  EXPECT_EQ(text_of(Kind::unsupported), "ptracemsgget");
   output_of(guest("UnknownHost"));
   EXPECT_TRUE(
       text_of(Kind::unsupported).starts_with("lookup of the unknown host payments.invalid ("));
@@ -162,20 +167,6 @@ TEST_F(HostedProgram, HasBoundedTurns) {
 
   EXPECT_EQ(turn({{Kind::quiet, 0, now, loader::never}}).kind, Kind::wait);
   EXPECT_LT(text_of(Kind::print).size(), 2U << 20);
-}
-
-TEST_F(HostedProgram, EndsWithAKilledWorker) {
-  ::prctl(PR_SET_CHILD_SUBREAPER, 1);
-  if (::fork() == 0) {
-    start(guest("GracefulStop"));
-    advance();
-    std::raise(SIGKILL);
-  }
-  int ended = 0;
-  while (::wait(nullptr) > 0) ++ended;
-  ::prctl(PR_SET_CHILD_SUBREAPER, 0);
-
-  EXPECT_EQ(ended, 2);
 }
 
 // Makes this process look like one on a kernel without the option.

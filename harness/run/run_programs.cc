@@ -26,6 +26,8 @@ Fingerprint launch_digest(const ProgramLaunch& launch) {
 
 std::uint32_t digest_of_input(Fingerprint digest, const std::vector<ProgramFrame>& input) {
   for (const auto& frame : input) {
+    // Journals from before programs had disk faults lack these, and must still replay.
+    if (frame.kind == loader::FrameKind::check_writes) continue;
     digest.fold(static_cast<std::uint64_t>(frame.kind));
     digest.fold(static_cast<std::uint64_t>(frame.id));
     digest.fold(static_cast<std::uint64_t>(frame.at));
@@ -50,6 +52,10 @@ class RunHost final : public ProgramHost {
       return std::make_unique<Process>(*this, launch, nullptr);
     if (!real_) real_ = AllowPrograms::current_->make_host_();
     return std::make_unique<Process>(*this, launch, real_->start(launch));
+  }
+
+  void replace_disk(const std::string& machine, DiskReplacement how) override {
+    if (real_) real_->replace_disk(machine, how);
   }
 
   /// Why the run is not one of the scenario's programs; empty if it is.

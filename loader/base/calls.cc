@@ -14,10 +14,26 @@ namespace logquake::loader {
 namespace {
 
 // Calls that kernels may lack, so that runtimes probe for them and fall back. The same holds for all calls that are newer than the table of names.
-constexpr std::array optional_calls{SYS_rseq,     SYS_statx,           SYS_pkey_alloc,
-                                    SYS_capget,   SYS_get_mempolicy,   SYS_set_mempolicy,
-                                    SYS_mbind,    SYS_copy_file_range, SYS_preadv2,
-                                    SYS_pwritev2, SYS_sched_getattr,   SYS_perf_event_open};
+constexpr std::array optional_calls{SYS_rseq,
+                                    SYS_statx,
+                                    SYS_pkey_alloc,
+                                    SYS_capget,
+                                    SYS_get_mempolicy,
+                                    SYS_set_mempolicy,
+                                    SYS_mbind,
+                                    SYS_copy_file_range,
+                                    SYS_preadv2,
+                                    SYS_pwritev2,
+                                    SYS_sched_getattr,
+                                    SYS_perf_event_open,
+                                    SYS_io_setup,
+                                    SYS_kcmp,
+                                    SYS_name_to_handle_at,
+                                    SYS_get_robust_list,
+                                    SYS_ioprio_get,
+                                    SYS_keyctl,
+                                    SYS_adjtimex,
+                                    SYS_clock_adjtime};
 
 // In the order of their numbers on x86-64.
 constexpr std::string_view call_names =
@@ -82,6 +98,8 @@ long dispatch(unsigned long number, const CallArguments& arguments) {
   is_in_handler = false;
   return result;
 }
+
+void forget_running_call() { is_in_handler = false; }
 
 [[gnu::noinline]] void abandon_faulting_call() {
   if (!is_in_handler) return;

@@ -53,7 +53,11 @@ long dispatch(unsigned long number, const CallArguments& arguments);
 /// If a handler is running, abandons it and makes its call return EFAULT.
 void abandon_faulting_call();
 
+/// For a handler that does not return.
+void forget_running_call();
+
 // Each family of calls fills in its part of the table.
+void install_child_calls();
 void install_clock_calls();
 void install_descriptor_calls();
 void install_epoll_calls();
@@ -62,12 +66,19 @@ void install_exec_calls();
 void install_file_calls();
 void install_futex_calls();
 void install_identity_calls();
+void install_inotify_calls();
+void install_kill_calls();
 void install_memory_calls();
 void install_path_calls();
+void install_pipe_calls();
 void install_poll_calls();
+void install_shared_memory_calls();
 void install_signal_calls();
 void install_socket_calls();
+void install_socket_option_calls();
+void install_sync_calls();
 void install_thread_calls();
+void install_timer_calls();
 void install_transfer_calls();
 void install_tree_calls();
 

@@ -84,6 +84,15 @@ void settle_frames() {
   if (!channel.output.empty()) wait_for_simulator(machine.now);
 }
 
+void report_once(std::string_view what, bool is_harmless) {
+  // Notices cannot use up the room for refusals.
+  if (channel.refusals.size() >= (is_harmless ? max_refusals / 2 : max_refusals) ||
+      std::ranges::count(channel.refusals, what) > 0)
+    return;
+  channel.refusals.emplace_back(what);
+  emit(FrameKind::unsupported, 0, is_harmless ? 1 : 0, what);
+}
+
 // Does not allocate, because it also reports that memory has run out.
 [[noreturn]] void end_with(FrameKind kind, int id, std::string_view bytes) {
   write_to_simulator(channel.output);
@@ -128,12 +137,11 @@ void limit_turn() {
 }
 
 long refuse(std::string_view what, int error) {
-  if (channel.refusals.size() < max_refusals && std::ranges::count(channel.refusals, what) == 0) {
-    channel.refusals.emplace_back(what);
-    emit(FrameKind::unsupported, 0, 0, what);
-  }
+  report_once(what, false);
   return -error;
 }
+
+void give_notice(std::string_view what) { report_once(what, true); }
 
 void exit_program(int code) { end_with(FrameKind::exit, code, {}); }
 

@@ -26,6 +26,9 @@ void limit_turn();
 /// Reports each text once, and returns -error.
 long refuse(std::string_view what, int error);
 
+/// Reports each text once, as something harmless that the user may want to know.
+void give_notice(std::string_view what);
+
 [[noreturn]] void exit_program(int code);
 [[noreturn]] void fail(std::string_view why);
 

@@ -12,6 +12,7 @@ inline constexpr long page_bytes = 4096;
 inline constexpr long loader_base = 0x5000'0000'0000;  // as linked; all below is the program's
 inline constexpr long volume_base = loader_base + (1L << 32);
 inline constexpr long loader_heap_base = loader_base + (1L << 33);
+inline constexpr long host_state_base = loader_base + (1L << 31);  // one page, then the trap stack
 
 constexpr long page_floor(long address) { return address & -page_bytes; }
 constexpr long page_ceiling(long address) { return page_floor(address + page_bytes - 1); }

@@ -14,7 +14,8 @@
 
 namespace logquake::loader {
 
-inline constexpr int process_id = 2;
+inline constexpr int init_process_id = 1;  // it only adopts orphans
+inline constexpr int main_process_id = 2;
 inline constexpr int user_id = 1000;
 inline constexpr long microsecond = 1000;
 inline constexpr long millisecond = 1000 * microsecond;
@@ -47,6 +48,7 @@ struct Machine {
   long now = 0;  // the monotonic clock, in nanoseconds
   long wall_offset = 0;
   long cpu_time = 0;
+  int processors = 1;  // as reported; threads still run one at a time
   RandomStream entropy;
 
   long wall_clock() const { return now + wall_offset; }
@@ -77,6 +79,10 @@ long deadline_after(const Time* timeout) {
 
 inline bool is_wall_clock(int clock) {
   return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+}
+
+inline bool is_cpu_clock(int clock) {
+  return clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
 }
 
 }  // namespace logquake::loader

@@ -1,4 +1,6 @@
 // What the compiler and the standard containers need from a runtime. The loader cannot link the C library, because the thread pointer belongs to the program.
+#include "loader/base/runtime.h"
+
 #include <sys/mman.h>
 #include <sys/syscall.h>
 
@@ -34,8 +36,18 @@ after_host_system_call:
   ret
 )");
 
+extern "C" {
+using Constructor = void (*)();
+extern const Constructor __init_array_start[];  // also where the writable segment starts
+extern const Constructor __init_array_end[];
+extern char _end[];
+}
+
 namespace logquake::loader {
 namespace {
+
+// Mapped whole, because processes that share it could not see it grow.
+constexpr long heap_bytes = 1L << 32;
 
 // Blocks have sizes that are powers of two, and each size has a free list.
 struct alignas(16) BlockHeader {
@@ -45,16 +57,14 @@ struct alignas(16) BlockHeader {
 
 std::array<BlockHeader*, 65> free_blocks;
 long heap_used = loader_heap_base;
-long heap_mapped = loader_heap_base;
+bool is_state_shared = false;
 
 BlockHeader* grow_heap(long size) {
-  if (heap_used + size > heap_mapped) {
-    const long more = page_ceiling(size) + (1 << 20);
-    if (host(SYS_mmap, heap_mapped, more, PROT_READ | PROT_WRITE,
-             MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0) < 0)
-      fail("the loader is out of memory");
-    heap_mapped += more;
-  }
+  if (heap_used + size > loader_heap_base + heap_bytes ||
+      (heap_used == loader_heap_base &&
+       host(SYS_mmap, loader_heap_base, heap_bytes, PROT_READ | PROT_WRITE,
+            MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0) < 0))
+    fail("the loader is out of memory");
   heap_used += size;
   return word_cast<BlockHeader*>(heap_used - size);
 }
@@ -74,7 +84,25 @@ void free_block(void* memory) {
   free_blocks[block->size_class] = block;
 }
 
+bool make_shared(long start, long size, long used) {
+  const long copy = host(SYS_mmap, 0, size, PROT_READ | PROT_WRITE,
+                         MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (copy < 0) return false;
+  __builtin_memcpy(word_cast<void*>(copy), word_cast<void*>(start), used);
+  return host(SYS_mremap, copy, size, size, MREMAP_MAYMOVE | MREMAP_FIXED, start) == start;
+}
+
 }  // namespace
+
+bool share_loader_state() {
+  if (is_state_shared) return true;
+  const long start = page_floor(word_cast<long>(&__init_array_start[0]));
+  const long size = page_ceiling(word_cast<long>(&_end[0])) - start;
+  is_state_shared = make_shared(loader_heap_base, heap_bytes, heap_used - loader_heap_base) &&
+                    make_shared(start, size, size);
+  return is_state_shared;
+}
+
 }  // namespace logquake::loader
 
 void* operator new(std::size_t size) { return logquake::loader::allocate_block(size); }
@@ -96,10 +124,6 @@ void __throw_out_of_range_fmt(const char* /*format*/, ...) { __builtin_trap(); }
 }  // namespace std
 
 extern "C" {
-
-using Constructor = void (*)();
-extern const Constructor __init_array_start[];
-extern const Constructor __init_array_end[];
 
 void run_constructors() {
   for (const auto* constructor = __init_array_start; constructor != __init_array_end; ++constructor)

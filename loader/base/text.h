@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace logquake::loader {
@@ -24,6 +26,15 @@ inline std::uint64_t parse_number(std::string_view text) {
 
 inline std::string_view base_name(std::string_view path) {
   return path.substr(path.rfind('/') + 1);
+}
+
+/// "/" for a path directly in the root.
+inline std::string parent_path(std::string_view path) {
+  return std::string(path.substr(0, std::max<std::size_t>(path.rfind('/'), 1)));
+}
+
+inline std::string child_path(std::string_view directory, std::string_view name) {
+  return std::string(directory == "/" ? "" : directory).append("/").append(name);
 }
 
 inline bool is_within(std::string_view path, std::string_view directory) {

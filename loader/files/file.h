@@ -1,4 +1,4 @@
-// An open file or directory, of the volume or of the host. The host's are only ever read.
+// An open file or directory, of the machine or of the host. The host's are only ever read.
 #pragma once
 
 #include <fcntl.h>
@@ -24,7 +24,8 @@ class File final : public Description {
   explicit File(Location location);
   ~File() override;
 
-  long open_error() const { return std::min(host_fd_, 0L); }
+  long open_error() const { return open_error_; }
+  const Location& location() const { return location_; }
   const std::string& path() const { return location_.path; }
   std::string& path() { return location_.path; }
   Inode* inode() const { return location_.inode; }
@@ -41,6 +42,10 @@ class File final : public Description {
 
   long read_at(std::span<char> to, long offset) const;
   long write_at(std::string_view bytes, long offset) const;
+  long resize(long size) const;
+
+  /// Call it with the result of a write: with O_SYNC or O_DSYNC, the call blocks until that is durable.
+  long finish_write(long count) const;
 
   /// As getdents64, sorted by name.
   long list(std::span<char> to);
@@ -52,8 +57,11 @@ class File final : public Description {
   void load_listing();
 
   Location location_;
-  long host_fd_ = 0;   // unused for a file of the volume
+  InodeReference reference_;
+  long open_error_ = 0;
+  long host_fd_ = -1;  // only for a regular file of the host
   long position_ = 0;  // in a directory, an index into listing_
+  mutable bool has_written_ = false;
   std::vector<ListedFile> listing_;
 };
 

@@ -11,7 +11,6 @@
 #include "loader/base/calls.h"
 #include "loader/files/file.h"
 #include "loader/io/transfer.h"
-#include "loader/threads/signals.h"
 
 namespace logquake::loader {
 namespace {
@@ -28,6 +27,10 @@ long sys_pwrite(int fd, const char* from, std::size_t size, long offset) {
   return file ? file->write_at({from, size}, offset) : not_a_file(fd, ESPIPE);
 }
 
+long finish_write(int fd, long count) {
+  return count > 0 ? description_as<File>(fd)->finish_write(count) : count;
+}
+
 template <auto transfer>
 long for_each_part(int fd, const iovec* parts, unsigned count, long offset) {
   long total = 0;
@@ -42,8 +45,7 @@ long for_each_part(int fd, const iovec* parts, unsigned count, long offset) {
 long sys_ftruncate(int fd, long size) {
   const auto* file = description_as<File>(fd);
   if (!file || !file->is_open_for_writing()) return not_a_file(fd, EINVAL);
-  begin_file_change();
-  return file->inode()->resize(size);
+  return file->resize(size);
 }
 
 long sys_fallocate(int fd, int mode, long offset, long size) {
@@ -58,18 +60,12 @@ long sys_sendfile(int to, int from, long* offset, std::size_t size) {
   std::vector<char> bytes(std::min<std::size_t>(size, 1 << 20));
   long count = file->read_at(bytes, offset ? *offset : file->seek(0, SEEK_CUR));
   call_cost = Cost::normal;
+  // The offsets could not follow a write that waits for its sync.
+  if (description_at(to) && (description_at(to)->open_flags & O_DSYNC)) return -EINVAL;
   if (count > 0) count = write_to(to, one_part(bytes.data(), count));
   if (count > 0 && offset) *offset += count;
   if (count > 0 && !offset) file->seek(count, SEEK_CUR);
   return count;
-}
-
-long sys_fsync(int fd) {
-  constexpr long sync_time = millisecond;  // chosen: a fast disk
-  if (!description_as<File>(fd)) return not_a_file(fd, EINVAL);
-  constexpr auto all_signals = ~SignalSet{0};
-  mask_during_call(&all_signals);  // it never fails with EINTR
-  return block(ThreadState::asleep, machine.now + sync_time);
 }
 
 long sys_getdents(int fd, char* to, unsigned size) {
@@ -85,20 +81,21 @@ long sys_lseek(int fd, long offset, int whence) {
 
 void install_file_calls() {
   handle(SYS_pread64, sys_pread);
-  handle(SYS_pwrite64, sys_pwrite);
+  handle(SYS_pwrite64, [](int fd, const char* from, std::size_t size, long offset) {
+    return finish_write(fd, sys_pwrite(fd, from, size, offset));
+  });
   handle(SYS_preadv, for_each_part<sys_pread>);
-  handle(SYS_pwritev, for_each_part<sys_pwrite>);
+  handle(SYS_pwritev, [](int fd, const iovec* parts, unsigned count, long offset) {
+    return finish_write(fd, for_each_part<sys_pwrite>(fd, parts, count, offset));
+  });
   handle(SYS_lseek, sys_lseek, Cost::free);
   handle(SYS_getdents64, sys_getdents, Cost::free);
   handle(SYS_ftruncate, sys_ftruncate);
   handle(SYS_fallocate, sys_fallocate);
   handle(SYS_sendfile, sys_sendfile);
-  for (const int call : {SYS_fsync, SYS_fdatasync, SYS_syncfs, SYS_sync_file_range})
-    handle(call, sys_fsync);
-  for (const int call : {SYS_flock, SYS_fadvise64, SYS_readahead})
+  for (const int call : {SYS_fadvise64, SYS_readahead})
     handle(
         call, [](int fd) { return description_at(fd) ? 0 : -EBADF; }, Cost::free);
-  handle(SYS_sync, [] { return 0; });
 }
 
 }  // namespace logquake::loader

@@ -4,7 +4,6 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -16,6 +15,7 @@
 
 #include "loader/base/host.h"
 #include "loader/base/machine.h"
+#include "loader/base/text.h"
 
 namespace logquake::loader {
 namespace {
@@ -45,10 +45,8 @@ bool host_file_exists(const std::string& path) {
 
 // A package of the program may have the name `store` too.
 bool is_run_store(const std::string& path) {
-  const long fd = host(SYS_open, (path + "/").c_str(), O_RDONLY);
-  if (fd < 0) return false;
-  const auto files = list_host_directory(fd, path);
-  host(SYS_close, fd);
+  if (!host_file_exists(path + "/")) return false;
+  const auto files = list_host_directory(path);
   return files.empty() ||
          (host_file_exists(path + "/latest") &&
           std::ranges::none_of(files, [](const auto& file) { return file.name.ends_with(".py"); }));
@@ -67,17 +65,21 @@ bool is_generated(const std::string& directory, const dirent64& entry) {
 
 }  // namespace
 
-long host_status(const std::string& path, struct stat& status) {
-  struct stat real {};
-
+ino_t identity_of(std::string_view path) {
   std::uint64_t hash = 0xcbf29ce484222325;  // FNV-1a
   for (const char letter : path) hash = (hash ^ static_cast<unsigned char>(letter)) * 0x100000001b3;
-  if (const long error = cached_lstat(path, hash, real)) return error;
+  return hash >> 8;
+}
+
+long host_status(const std::string& path, struct stat& status) {
+  struct stat real {};
+  const auto identity = identity_of(path);
+  if (const long error = cached_lstat(path, identity, real)) return error;
   // Files keep their time, because Python checks its bytecode caches against it.
   const timespec time{S_ISDIR(real.st_mode) ? 1'700'000'000 : real.st_mtim.tv_sec, 0};
   const long size = S_ISDIR(real.st_mode) ? page_bytes : real.st_size;
   status = {.st_dev = 1,
-            .st_ino = hash >> 12,
+            .st_ino = identity,
             .st_nlink = 1,
             .st_mode = real.st_mode,
             .st_uid = user_id,
@@ -91,19 +93,20 @@ long host_status(const std::string& path, struct stat& status) {
   return 0;
 }
 
-std::vector<ListedFile> list_host_directory(long host_fd, const std::string& path) {
+std::vector<ListedFile> list_host_directory(const std::string& path) {
   std::vector<ListedFile> files;
   std::vector<char> buffer(1 << 15);
-  host(SYS_lseek, host_fd, 0, SEEK_SET);
+  const long host_fd = host(SYS_open, path.c_str(), O_RDONLY);
   for (long size = 0; (size = host(SYS_getdents64, host_fd, buffer.data(), buffer.size())) > 0;) {
     for (long at = 0; at < size;) {
       const auto& entry = *word_cast<const dirent64*>(&buffer[at]);
       const std::string_view name = entry.d_name;
       if (name != "." && name != ".." && !is_generated(path, entry))
-        files.push_back({entry.d_name, entry.d_type});
+        files.push_back({entry.d_name, entry.d_type, identity_of(child_path(path, name))});
       at += entry.d_reclen;
     }
   }
+  host(SYS_close, host_fd);
   return files;
 }
 

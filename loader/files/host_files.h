@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace logquake::loader {
@@ -11,15 +12,16 @@ namespace logquake::loader {
 struct ListedFile {
   std::string name;
   unsigned char type;  // DT_REG and so on
+  ino_t identity;
 };
 
-/// As lstat(). The inode number is derived from the path, which must be canonical.
+/// An inode number that is derived from a canonical path.
+ino_t identity_of(std::string_view path);
+
+/// As lstat(), with identity_of(path).
 long host_status(const std::string& path, struct stat& status);
 
 /// Leaves out what logquake and Python write next to a program.
-std::vector<ListedFile> list_host_directory(long host_fd, const std::string& path);
-
-/// The machine's /tmp and /data cover the host's, except for these entries: the program may be there.
-inline constinit std::vector<std::string> exposed_paths;
+std::vector<ListedFile> list_host_directory(const std::string& path);
 
 }  // namespace logquake::loader

@@ -14,6 +14,9 @@
 
 #include "loader/base/calls.h"
 #include "loader/files/file.h"
+#include "loader/files/overlay.h"
+#include "loader/io/pipe.h"
+#include "loader/process/processes.h"
 
 namespace logquake::loader {
 namespace {
@@ -24,9 +27,15 @@ long open_location(Location location, int flags) {
   return add_descriptor(std::move(file), flags);
 }
 
-long open_unnamed(unsigned mode, int flags) {
-  auto* inode = new_inode(S_IFREG | (mode & ALLPERMS));
-  return inode ? open_location({.inode = inode}, flags) : volume_full();
+long open_unnamed(unsigned mode, int flags, Storage storage) {
+  auto* inode = new_inode(S_IFREG | (mode & ALLPERMS), storage);
+  return inode ? open_location({.inode = inode, .storage = Storage::memory}, flags) : volume_full();
+}
+
+long open_special_file(const Location& location, int flags) {
+  if (location.description) return share_description(*location.description, flags);
+  if (S_ISCHR(location.inode->mode)) return open_device(location.inode->device, flags);
+  return S_ISFIFO(location.inode->mode) ? open_fifo(*location.inode, flags) : -ENXIO;
 }
 
 long sys_openat(int directory, const char* path, int flags, unsigned mode) {
@@ -36,19 +45,20 @@ long sys_openat(int directory, const char* path, int flags, unsigned mode) {
   if (must_be_new || ((flags & O_CREAT) && location.is_vacant))
     location.error = create_at(location, S_IFREG | (mode & ALLPERMS));
   if (location.error != 0) return location.error;
-  if (S_ISLNK(location.status.st_mode)) return -ELOOP;
   if ((flags & O_DIRECTORY) && !location.is_directory()) return -ENOTDIR;
-  if ((flags & O_TMPFILE) == O_TMPFILE)
-    return location.can_change_file() ? open_unnamed(mode, flags) : refuse_write(location);
-  if (location.inode && S_ISCHR(location.inode->mode))
-    return open_device(location.inode->device, flags);
-  if (flags & (O_ACCMODE | O_TRUNC)) {
+  if ((flags & O_PATH) && !location.description)
+    return open_location(std::move(location), flags & O_CLOEXEC);
+  if (S_ISLNK(location.status.st_mode)) return -ELOOP;
+  if ((flags & O_TMPFILE) == O_TMPFILE) return open_unnamed(mode, flags, location.storage);
+  const bool is_ordinary = S_ISREG(location.status.st_mode) || location.is_directory();
+  if (!is_ordinary && (location.inode || location.description))
+    return open_special_file(location, flags);
+  if (is_ordinary && (flags & (O_ACCMODE | O_TRUNC))) {
     if (location.is_directory()) return -EISDIR;
-    if (!location.can_change_file()) return refuse_write(location);
-  }
-  if (flags & O_TRUNC) {
-    begin_file_change();
-    location.inode->resize(0);
+    // In a volume, a power loss may undo the truncation, and bring the contents back.
+    const bool needs_contents = !(flags & O_TRUNC) || location.storage == Storage::volume;
+    if (const long error = copy_up(location, needs_contents)) return error;
+    if (flags & O_TRUNC) File(location).resize(0);
   }
   return open_location(std::move(location), flags);
 }
@@ -62,8 +72,7 @@ long sys_fstatat(int directory, const char* path, struct stat* status, int flags
 long sys_faccessat(int directory, const char* path, int mode, int flags) {
   const auto location = locate(directory, path, flags);
   if (location.error != 0) return location.error;
-  if ((mode & W_OK) && !location.can_change_file() && !S_ISCHR(location.status.st_mode))
-    return -EROFS;
+  if ((mode & W_OK) && location.is_generated) return -EROFS;
   return (mode & X_OK) && !(location.status.st_mode & 0111) ? -EACCES : 0;
 }
 
@@ -77,11 +86,12 @@ long sys_readlinkat(int directory, const char* path, char* to, unsigned size) {
 long change_directory(const Location& location) {
   if (location.error != 0) return location.error;
   if (!location.is_directory()) return -ENOTDIR;
-  working_directory = location.path;
+  own_process().working_directory = location.path;
   return 0;
 }
 
 long sys_getcwd(char* to, std::size_t size) {
+  const auto& working_directory = own_process().working_directory;
   if (size <= working_directory.size()) return -ERANGE;
   to[working_directory.copy(to, size)] = '\0';
   return std::ssize(working_directory) + 1;
@@ -94,6 +104,8 @@ long describe_file_system(const Location& location, struct statfs* to) {
          .f_blocks = blocks,
          .f_bfree = blocks / 2,
          .f_bavail = blocks / 2,
+         .f_files = blocks,
+         .f_ffree = blocks / 2,
          .f_namelen = 255,
          .f_frsize = page_bytes};
   return location.error;
@@ -111,7 +123,7 @@ void install_path_calls() {
     return sys_openat(AT_FDCWD, path, O_CREAT | O_WRONLY | O_TRUNC, mode);
   });
   handle_free(SYS_memfd_create, [](const char*, int flags) {
-    return open_unnamed(0777, O_RDWR | (flags & MFD_CLOEXEC ? O_CLOEXEC : 0));
+    return open_unnamed(0777, O_RDWR | (flags & MFD_CLOEXEC ? O_CLOEXEC : 0), Storage::memory);
   });
   handle_free(SYS_newfstatat, sys_fstatat);
   handle_free(SYS_stat,
@@ -140,8 +152,9 @@ void install_path_calls() {
   handle_free(SYS_fstatfs, [](int fd, struct statfs* to) {
     return describe_file_system(locate(fd, "", AT_EMPTY_PATH), to);
   });
-  handle_free(SYS_umask,
-              [](unsigned mask) { return std::exchange(creation_mask, mask & ACCESSPERMS); });
+  handle_free(SYS_umask, [](unsigned mask) {
+    return std::exchange(own_process().creation_mask, mask & ACCESSPERMS);
+  });
   for (int call = SYS_setxattr; call <= SYS_fremovexattr; ++call)
     handle_free(call, [] { return -EOPNOTSUPP; });
 }

@@ -1,5 +1,6 @@
 #include "loader/files/paths.h"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -10,25 +11,33 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
-#include "loader/base/channel.h"
 #include "loader/base/host.h"
 #include "loader/base/text.h"
 #include "loader/files/file.h"
-#include "loader/files/host_files.h"
+#include "loader/files/generated_files.h"
+#include "loader/files/system_files.h"
+#include "loader/process/processes.h"
 
 namespace logquake::loader {
 namespace {
 
 constexpr int max_links_followed = 40;
 
-// It and its ancestors are known to be directories of the host, which saves most calls to lstat.
-std::string last_host_directory;
+Location location_of(Description& description) {
+  if (description.kind() != DescriptionKind::file)
+    return {.description = &description, .status = description.status()};
+  auto location = static_cast<const File&>(description).location();
+  location.status = description.status();
+  return location;
+}
 
 class PathWalk {
  public:
-  PathWalk(std::string path, bool follows_last)
-      : text_(std::move(path)), rest_(text_), follows_last_(follows_last) {}
+  PathWalk(std::string path, bool follows_last) : follows_last_(follows_last) {
+    restart_at(std::move(path));
+  }
 
   Location walk() && {
     while (!rest_.empty() && at_.error == 0) {
@@ -36,7 +45,7 @@ class PathWalk {
       const auto name = take_until(rest_, '/');
       if (name.empty() || name == ".") continue;
       if (name == "..") {
-        restart_at(directory_above() + "/");
+        restart_at(parent_path(at_.path) + "/");
         continue;
       }
       enter(name);
@@ -47,66 +56,81 @@ class PathWalk {
         at_.error = -ENOTDIR;
       }
     }
-    if (at_.path.empty()) at_.path = "/";
-    if (at_.error == 0 && at_.status.st_ino == 0) at_.error = host_status(at_.path, at_.status);
+    if (at_.error == 0 && at_.inode) at_.status = at_.inode->status();
     at_.is_vacant = at_.error == -ENOENT && rest_.find_first_not_of('/') == std::string_view::npos;
     return std::move(at_);
   }
 
  private:
-  std::string directory_above() const { return at_.path.substr(0, at_.path.rfind('/')); }
-
   void restart_at(std::string path) {
     text_ = std::move(path.append(rest_));
     rest_ = text_;
-    at_ = {};
+    at_ = {.path = "/", .host_path = "/", .inode = root_directory, .status = {.st_mode = S_IFDIR}};
   }
 
   void follow_link(bool needs_directory) {
     if (++links_followed_ > max_links_followed) {
       at_.error = -ELOOP;
-      return;
+    } else if (at_.description && !needs_directory) {
+      at_ = location_of(*at_.description);  // /proc/self/fd/N leads to files without a name, too
+    } else {
+      followed_host_link_ = !at_.inode && !at_.is_generated;
+      const auto target = at_.link_target() + (needs_directory ? "/" : "");
+      restart_at(target.starts_with('/') ? target : parent_path(at_.path) + "/" + target);
     }
-    followed_host_link_ = !at_.inode;
-    const auto target = at_.link_target() + (needs_directory ? "/" : "");
-    restart_at(target.starts_with('/') ? target : directory_above() + "/" + target);
   }
 
   void enter(std::string_view name) {
-    const bool may_be_mount_point = at_.path.empty() || at_.path == "/etc" || at_.path == "/var";
-    at_.path.append("/").append(name);
-    at_.parent = at_.inode;
-    if (at_.parent) at_.inode = at_.parent->find(name);
-    if (may_be_mount_point) at_.inode = mount_points().find(at_.path);
+    const bool is_in_tmp = at_.path == "/tmp";
+    append_name(at_.path, name);
+    Inode* entry = at_.inode ? at_.inode->find(name) : nullptr;
+    // A link among the program's files, such as node_modules, exposes its target.
+    if (!entry && is_in_tmp && followed_host_link_) entry = expose_host_file(*at_.inode, at_.path);
+    at_.inode = nullptr;
     if (name.size() > NAME_MAX) {
       at_.error = -ENAMETOOLONG;
-    } else if (at_.inode) {
-      at_.status = at_.inode->status();
-    } else if (at_.parent && !is_exposed()) {
+    } else if (at_.is_generated || at_.path == "/proc" || at_.path == "/sys") {
+      enter_generated_file();
+    } else if (entry == &whiteout() || (!entry && at_.host_path.empty())) {
       at_.error = -ENOENT;
+    } else if (entry) {
+      enter_own_file(*entry);
     } else {
-      enter_host_file();
+      append_name(at_.host_path, name);
+      at_.error = host_status(at_.host_path, at_.status);
     }
   }
 
-  void enter_host_file() {
-    at_.parent = nullptr;
-    if (is_within(last_host_directory, at_.path)) {
-      at_.status = {.st_mode = S_IFDIR};
-      return;
+  void enter_own_file(Inode& inode) {
+    at_.host_path = inode.host_path;
+    at_.storage = inode.storage;
+    if (S_ISDIR(inode.mode) || inode.host_path.empty()) {
+      at_.inode = &inode;
+      at_.status.st_mode = inode.mode;
+    } else {
+      at_.error = host_status(at_.host_path, at_.status);
     }
-    at_.error = host_status(at_.path, at_.status);
-    if (at_.error == 0 && at_.is_directory()) last_host_directory = at_.path;
   }
 
-  // A link among the program's files, such as node_modules, exposes its target.
-  bool is_exposed() {
-    if (std::ranges::count(exposed_paths, at_.path) > 0) return true;
-    if (!followed_host_link_ || directory_above() != "/tmp" ||
-        host_status(at_.path, at_.status) != 0)
-      return false;
-    exposed_paths.push_back(at_.path);
-    return true;
+  void enter_generated_file() {
+    auto file = generated_file(at_.path);
+    at_ = {.error = file.mode == 0 ? -ENOENT : 0,
+           .path = std::move(at_.path),
+           .description = file.description,
+           .is_generated = true,
+           .text = std::move(file.text)};
+    at_.status = {.st_dev = 3,
+                  .st_ino = identity_of(at_.path),
+                  .st_nlink = 1,
+                  .st_mode = file.mode,
+                  .st_uid = user_id,
+                  .st_gid = user_id,
+                  .st_blksize = page_bytes};
+  }
+
+  static void append_name(std::string& path, std::string_view name) {
+    if (path != "/") path.push_back('/');
+    path.append(name);
   }
 
   std::string text_;
@@ -117,21 +141,14 @@ class PathWalk {
   Location at_;
 };
 
-Location locate_descriptor(int fd) {
-  const auto* description = description_at(fd);
-  if (!description) return {.error = -EBADF};
-  const auto* file = description_as<File>(fd);
-  return {.path = file ? file->path() : "",
-          .inode = file ? file->inode() : nullptr,
-          .status = description->status()};
-}
-
 }  // namespace
 
 std::string Location::link_target() const {
+  if (is_generated) return text;
   std::string target(PATH_MAX, '\0');
-  target.resize(std::max(inode ? inode->read(target, 0)
-                               : host(SYS_readlink, path.c_str(), target.data(), target.size()),
+  target.resize(std::max(inode
+                             ? inode->read(target, 0)
+                             : host(SYS_readlink, host_path.c_str(), target.data(), target.size()),
                          0L));
   return target;
 }
@@ -141,47 +158,34 @@ Location locate(int directory_fd, std::string_view path, int flags) {
   if (path.empty() && !(flags & AT_EMPTY_PATH)) return {.error = -ENOENT};
   std::string start;
   if (!path.starts_with('/') && directory_fd == AT_FDCWD) {
-    start = working_directory;
+    start = own_process().working_directory;
   } else if (!path.starts_with('/')) {
-    auto directory = locate_descriptor(directory_fd);
-    if (path.empty() || directory.error != 0) return directory;
+    if (!description_at(directory_fd)) return {.error = -EBADF};
+    auto directory = location_of(*description_at(directory_fd));
+    if (path.empty()) return directory;
     if (!directory.is_directory()) return {.error = -ENOTDIR};
     start = directory.path;
   }
   return PathWalk(std::move(start.append("/").append(path)), !(flags & AT_SYMLINK_NOFOLLOW)).walk();
 }
 
-long create_at(Location& location, unsigned mode) {
-  if (!location.is_vacant) return location.error != 0 ? location.error : -EEXIST;
-  if (!location.can_change_entry()) return refuse_write(location);
-  // The JVM manages without its counters for jstat. Their mapped file would slow every send.
-  if (location.path == "/tmp/hsperfdata_user") return -EACCES;
-  begin_file_change();
-  location.inode = new_inode(mode & ~creation_mask);
-  if (!location.inode) return volume_full();
-  location.status = location.inode->status();
-  return location.error = location.parent->link(base_name(location.path), *location.inode);
-}
-
-void follow_rename(const std::string& from, const std::string& to) {
-  const auto update = [&](std::string& path) {
-    if (is_within(path, from)) path.replace(0, from.size(), to);
-  };
-  update(working_directory);
-  for (int fd = 0; fd < max_descriptors; ++fd) {
-    if (auto* file = description_as<File>(fd)) update(file->path());
+std::vector<ListedFile> list_directory(const Location& directory) {
+  std::vector<ListedFile> files;
+  if (!directory.host_path.empty()) files = list_host_directory(directory.host_path);
+  for (std::string_view names = directory.text; !names.empty();) {
+    const auto name = take_until(names, '\n');
+    files.push_back({std::string(name), DT_UNKNOWN, identity_of(child_path(directory.path, name))});
   }
-}
-
-long refuse_write(const Location& location) {
-  const std::string_view path = location.path;
-  const bool is_optional = path.empty() || is_within(path, "/proc") || is_within(path, "/sys") ||
-                           is_within(path, "/dev") || is_within(path, "/var/lib/libuuid") ||
-                           path.find("/__pycache__") != std::string_view::npos;
-  if (is_optional) return -EROFS;
-  return refuse("write to " + location.path +
-                    " (this computer's files are read-only: write to a new path in /data or /tmp)",
-                EROFS);
+  if (const auto* own = directory.inode) {
+    std::erase_if(files, [own](const ListedFile& file) { return own->find(file.name); });
+    for (const auto* entry = own->entries; entry; entry = entry->next) {
+      if (entry->inode != &whiteout())
+        files.push_back({entry->name.data(), static_cast<unsigned char>(IFTODT(entry->inode->mode)),
+                         entry->inode->identity});
+    }
+  }
+  std::ranges::sort(files, {}, &ListedFile::name);
+  return files;
 }
 
 }  // namespace logquake::loader

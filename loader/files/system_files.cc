@@ -1,17 +1,17 @@
 #include "loader/files/system_files.h"
 
+#include <fcntl.h>
 #include <sys/stat.h>
 
 #include <array>
-#include <csignal>
 #include <string>
 #include <string_view>
 
 #include "loader/base/channel.h"
 #include "loader/base/machine.h"
 #include "loader/base/text.h"
-#include "loader/files/volume.h"
-#include "loader/process/memory.h"
+#include "loader/files/overlay.h"
+#include "loader/files/paths.h"
 
 namespace logquake::loader {
 namespace {
@@ -20,8 +20,6 @@ struct SystemFile {
   std::string_view path;
   std::string_view text;
 };
-
-static_assert(stack_top == 0x4fffc0000000 && stack_bytes == 8 << 20, "as /proc/self/maps says");
 
 constexpr auto fixed_files = std::to_array<SystemFile>({
     {"/etc/gai.conf", ""},
@@ -33,54 +31,47 @@ constexpr auto fixed_files = std::to_array<SystemFile>({
     {"/etc/passwd", "user:x:1000:1000::/data:/bin/sh\n"},
     {"/etc/resolv.conf", "nameserver 127.0.0.53\n"},
     {"/etc/timezone", "Etc/UTC\n"},
-    {"/proc/cpuinfo", "processor\t: 0\nmodel name\t: simulated\ncpu MHz\t\t: 1000.000\n\n"},
-    {"/proc/loadavg", "0.00 0.00 0.00 1/1 2\n"},
-    {"/proc/meminfo", "MemTotal: 2097152 kB\nMemFree: 1048576 kB\nMemAvailable: 1048576 kB\n"},
-    {"/proc/mounts", "root / ext4 ro 0 0\ndata /data ext4 rw 0 0\ntmp /tmp ext4 rw 0 0\n"},
-    {"/proc/self/limits",
-     "Max open files            4096                 4096                 files\n"},
-    {"/proc/self/maps", "4fffbf800000-4fffc0000000 rw-p 00000000 00:00 0 [stack]\n"},
-    {"/proc/self/stat",
-     "2 (program) R 1 2 2 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 0 268435456 16384 0 0 0 0 0 0 0 0 0 0 0 "
-     "0 0 17 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n"},
-    {"/proc/self/statm", "65536 16384 0 0 0 0 0\n"},
-    {"/proc/self/status", "Name:\tprogram\nPid:\t2\nVmSize:\t262144 kB\nVmRSS:\t65536 kB\n"},
-    {"/proc/stat", "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 0\n"},
-    {"/sys/devices/system/cpu/online", "0\n"},
-    {"/sys/devices/system/cpu/possible", "0\n"},
 });
 
 constexpr auto fixed_links = std::to_array<SystemFile>({
     {"/dev/fd", "/proc/self/fd"},
     {"/dev/random", "urandom"},
-    {"/dev/shm", "/tmp"},
-    {"/dev/stdin", "null"},
+    {"/dev/stdin", "/proc/self/fd/0"},
+    {"/dev/stdout", "/proc/self/fd/1"},
+    {"/dev/stderr", "/proc/self/fd/2"},
     {"/etc/localtime", "/usr/share/zoneinfo/Etc/UTC"},
-    {"/proc/2", "self"},
-    {"/proc/self/fd/0", "/dev/stdin"},
-    {"/proc/self/fd/1", "/dev/stdout"},
-    {"/proc/self/fd/2", "/dev/stderr"},
-    {"/proc/self/mounts", "/proc/mounts"},
-    {"/var/tmp", "/tmp"},
 });
 
-// Creates it, and the directories above it, unless they exist.
-Inode& system_inode(std::string_view path, unsigned mode) {
-  const auto above = path.substr(0, path.rfind('/'));
-  const bool is_mount_point = above.empty() || above == "/etc" || above == "/var";
-  auto& directory = is_mount_point ? mount_points() : system_inode(above, S_IFDIR | 0555);
-  const auto name = is_mount_point ? path : base_name(path);
-  if (auto* existing = directory.find(name)) return *existing;
-  auto* inode = new_inode(mode);
-  if (!inode || directory.link(name, *inode) != 0) fail("/data is full");
-  inode->is_writable = false;
+Inode& required_inode(unsigned mode, Storage storage) {
+  auto* inode = new_inode(mode, storage);
+  if (!inode) fail("the program's volumes hold too many files");
   return *inode;
 }
 
-void write_system_file(SystemFile file, unsigned mode = S_IFREG | 0444) {
-  auto& inode = system_inode(file.path, mode);
-  inode.resize(0);
-  inode.write(file.text, 0);
+Location ensure_directory(std::string_view path);
+
+// Not journalled: each start does it again.
+Inode& attach(std::string_view path, Inode& inode) {
+  const auto parent = ensure_directory(parent_path(path));
+  if (path == "/" || parent.inode->set_entry(base_name(path), &inode) != 0)
+    fail("cannot mount anything at " + std::string(path));
+  return inode;
+}
+
+// As `mkdir -p`. The location has an inode.
+Location ensure_directory(std::string_view path) {
+  auto location = locate(AT_FDCWD, path);
+  if (location.error == -ENOENT) {
+    attach(path, required_inode(S_IFDIR | 0755, location.storage));
+    location = locate(AT_FDCWD, path);
+  }
+  if (copy_up(location) != 0 || !location.is_directory())
+    fail(std::string(path) + " is not a directory");
+  return location;
+}
+
+void add_system_file(SystemFile file, unsigned mode = S_IFREG | 0644) {
+  attach(file.path, required_inode(mode, Storage::memory)).write(file.text, 0);
 }
 
 std::string hosts_file() {
@@ -93,25 +84,71 @@ std::string hosts_file() {
   return text;
 }
 
-}  // namespace
-
-void create_system_files() {
-  for (const auto& file : fixed_files) write_system_file(file);
-  for (const auto& link : fixed_links) write_system_file(link, S_IFLNK | 0777);
-  write_system_file({"/etc/hosts", hosts_file()});
-  write_system_file({"/etc/hostname", std::string(machine.name) + "\n"});
-  system_inode("/run", S_IFDIR | 0555);
-  system_inode("/tmp", S_IFDIR | 01777).is_writable = true;
-  system_inode("/dev/null", S_IFCHR | 0666).device = Device::null;
-  system_inode("/dev/stdout", S_IFCHR | 0666).device = Device::standard_output;
-  system_inode("/dev/stderr", S_IFCHR | 0666).device = Device::standard_error;
-  system_inode("/dev/urandom", S_IFCHR | 0666).device = Device::random;
-  system_inode("/dev/zero", S_IFCHR | 0666).device = Device::zero;
+Inode* stand_in_for(const std::string& host_path) {
+  struct stat status {};
+  if (host_status(host_path, status) != 0) return nullptr;
+  auto& inode = required_inode(status.st_mode, Storage::container);
+  inode.host_path = stored_text(host_path);
+  inode.identity = status.st_ino;
+  inode.modified = nanoseconds(status.st_mtim);
+  return &inode;
 }
 
-void describe_process(std::string_view executable, std::string_view command_line) {
-  write_system_file({"/proc/self/exe", executable}, S_IFLNK | 0777);
-  write_system_file({"/proc/self/cmdline", command_line});
+// As a named volume of Docker, it starts with the files that are at its path.
+void mount_named_volume(std::string_view path, const std::string& number) {
+  const auto location = locate(AT_FDCWD, path);
+  if (location.error == 0 && !location.is_directory())
+    fail("the volume " + std::string(path) + " is a file: name its folder in `volumes`");
+  if (location.storage == Storage::volume) {
+    ensure_directory(path);
+    return;
+  }
+  auto* root = volume_roots().find(number);
+  if (!root) {
+    root = &required_inode(S_IFDIR | 0755, Storage::volume);
+    if (location.error == 0) root->host_path = stored_text(location.host_path);
+    volume_roots().set_entry(number, root);
+  }
+  attach(location.error == 0 ? location.path : path, *root);
+}
+
+}  // namespace
+
+std::string create_system_files(std::string_view mounts, std::string_view working_directory) {
+  root_directory = stand_in_for("/");
+  root_directory->open_count = 1;
+  for (const auto* path : {"/dev", "/dev/shm"})
+    attach(path, required_inode(S_IFDIR | 01777, Storage::memory));
+  for (const auto* path : {"/data", "/run", "/tmp"})
+    attach(path, required_inode(S_IFDIR | 01777, Storage::container));
+  for (const auto& file : fixed_files) add_system_file(file);
+  for (const auto& link : fixed_links) add_system_file(link, S_IFLNK | 0777);
+  add_system_file({"/etc/hosts", hosts_file()});
+  add_system_file({"/etc/hostname", std::string(machine.name) + "\n"});
+  const auto add_device = [](std::string_view path, Device device) {
+    attach(path, required_inode(S_IFCHR | 0666, Storage::memory)).device = device;
+  };
+  add_device("/dev/null", Device::null);
+  add_device("/dev/urandom", Device::random);
+  add_device("/dev/zero", Device::zero);
+
+  for (int volumes = 0; !mounts.empty();) {
+    const auto path = take_until(mounts, '\n');
+    const std::string source(take_until(mounts, '\n'));
+    if (source.empty()) {
+      mount_named_volume(path, std::to_string(volumes++));
+    } else if (auto* inode = stand_in_for(source)) {
+      attach(path, *inode);
+    } else {
+      fail("cannot mount " + source + ": it does not exist");
+    }
+  }
+  return ensure_directory(working_directory).path;
+}
+
+Inode* expose_host_file(Inode& directory, const std::string& path) {
+  auto* inode = stand_in_for(path);
+  return inode && directory.set_entry(base_name(path), inode) == 0 ? inode : nullptr;
 }
 
 }  // namespace logquake::loader

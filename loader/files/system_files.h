@@ -1,13 +1,17 @@
-// /tmp, and what stands in for the host's /dev, /proc, /sys, /run and name service files.
+// The tree that a program starts with: /tmp, /dev, /run, the name service's files, mounts and volumes.
 #pragma once
 
+#include <string>
 #include <string_view>
+
+#include "loader/files/volume.h"
 
 namespace logquake::loader {
 
-void create_system_files();
+/// `mounts` is as in `mounts_argument`. Returns the canonical working directory, which is created if it is missing.
+std::string create_system_files(std::string_view mounts, std::string_view working_directory);
 
-/// Points /proc/self/exe and /proc/self/cmdline at a new program.
-void describe_process(std::string_view executable, std::string_view command_line);
+/// Shows the host's file of that path in a directory that hides the host's. Null if there is none.
+Inode* expose_host_file(Inode& directory, const std::string& path);
 
 }  // namespace logquake::loader

@@ -1,5 +1,6 @@
 // The system calls that change directories and the attributes of files.
 #include <fcntl.h>
+#include <sys/inotify.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 
@@ -8,11 +9,15 @@
 #include <cerrno>
 #include <cstdio>
 #include <ctime>
+#include <utility>
 
 #include "loader/base/calls.h"
 #include "loader/base/machine.h"
 #include "loader/base/text.h"
-#include "loader/files/paths.h"
+#include "loader/files/disk.h"
+#include "loader/files/file.h"
+#include "loader/files/inotify.h"
+#include "loader/files/overlay.h"
 
 namespace logquake::loader {
 namespace {
@@ -33,14 +38,25 @@ long sys_symlinkat(const char* target, int directory, const char* path) {
   return std::min(location.inode->write(target, 0), 0L);
 }
 
-long remove_entry(const Location& location, bool as_directory) {
+bool is_mount_point(const Location& location) {
+  return location.is_directory() &&
+         (location.path == "/tmp" ||
+          (location.storage == Storage::volume &&
+           locate(AT_FDCWD, parent_path(location.path)).storage != Storage::volume));
+}
+
+long removal_error(const Location& location, bool as_directory) {
   if (location.error != 0) return location.error;
   if (location.is_directory() != as_directory) return as_directory ? -ENOTDIR : -EISDIR;
-  if (!location.can_change_entry())
-    return location.can_change_file() ? -EBUSY : refuse_write(location);
-  if (location.inode->entries) return -ENOTEMPTY;
-  begin_file_change();
-  location.parent->unlink(base_name(location.path));
+  if (is_mount_point(location)) return -EBUSY;
+  return as_directory && !list_directory(location).empty() ? -ENOTEMPTY : 0;
+}
+
+long remove_entry(const Location& location, bool as_directory) {
+  if (const long error = removal_error(location, as_directory)) return error;
+  begin_file_change(location.storage);
+  if (const long error = unlink_at(location)) return error;
+  report_file_event(location, IN_DELETE);
   return 0;
 }
 
@@ -50,67 +66,82 @@ long sys_unlinkat(int directory, const char* path, int flags) {
 
 long sys_linkat(int from_directory, const char* from_path, int to_directory, const char* to_path,
                 int flags) {
-  const auto from = locate(from_directory, from_path,
-                           flags & AT_SYMLINK_FOLLOW ? flags : flags | AT_SYMLINK_NOFOLLOW);
+  auto from = locate(from_directory, from_path,
+                     flags & AT_SYMLINK_FOLLOW ? flags : flags | AT_SYMLINK_NOFOLLOW);
   const auto to = locate_entry(to_directory, to_path);
   if (from.error != 0) return from.error;
   if (!to.is_vacant) return to.error != 0 ? to.error : -EEXIST;
-  if (!to.can_change_entry()) return refuse_write(to);
-  if (!from.can_change_file()) return -EXDEV;
   if (from.is_directory()) return -EPERM;
-  begin_file_change();
-  return to.parent->link(base_name(to.path), *from.inode);
+  begin_file_change(to.storage);
+  if (const long error = copy_up(from)) return error;
+  if (const long error = link_at(to, *from.inode)) return error;
+  report_file_event(to, IN_CREATE);
+  return 0;
 }
 
 long sys_renameat(int from_directory, const char* from_path, int to_directory, const char* to_path,
                   int flags) {
   if (flags & ~RENAME_NOREPLACE) return -EINVAL;
-  const auto from = locate_entry(from_directory, from_path);
-  const auto to = locate_entry(to_directory, to_path);
+  auto from = locate_entry(from_directory, from_path);
+  auto to = locate_entry(to_directory, to_path);
   if (from.error != 0) return from.error;
   if (to.error != 0 && !to.is_vacant) return to.error;
-  if (!from.can_change_entry()) return refuse_write(from);
-  if (!to.can_change_entry()) return refuse_write(to);
-  if (to.inode && (flags & RENAME_NOREPLACE)) return -EEXIST;
-  if (to.inode == from.inode) return 0;
+  if (!to.is_vacant && (flags & RENAME_NOREPLACE)) return -EEXIST;
+  if (to.path == from.path || (to.inode && to.inode == from.inode)) return 0;
   if (is_within(to.path, from.path)) return -EINVAL;
-  begin_file_change();
-  if (const long error = to.inode ? remove_entry(to, from.is_directory()) : 0) return error;
-  if (const long error = to.parent->link(base_name(to.path), *from.inode)) return error;
-  from.parent->unlink(base_name(from.path));
-  if (from.is_directory()) follow_rename(from.path, to.path);
+  if (is_mount_point(from)) return -EBUSY;
+  if (const long error = to.is_vacant ? 0 : removal_error(to, from.is_directory())) return error;
+  begin_file_change(std::max(from.storage, to.storage));
+  if (const long error = copy_up(from)) return error;
+  if (const long error = link_at(to, *from.inode)) return error;
+  if (const long error = unlink_at(from, to.storage == Storage::volume)) return error;
+  follow_rename(from.path, to.path);
+  to.status = from.status;
+  report_file_event(from, IN_MOVED_FROM);
+  report_file_event(to, IN_MOVED_TO);
   return 0;
 }
 
-// Zero if the caller may go on to change the inode.
-long begin_change_of(const Location& location) {
-  if (location.error != 0) return location.error;
-  if (!location.can_change_file()) return refuse_write(location);
-  begin_file_change();
+// Copies a host's file up, and applies `change` to the inode.
+long change_inode(Location location, auto change) {
+  if (location.description) return 0;
+  // A descriptor of a host's file stays one, although another call may have copied the file since.
+  if (location.error == 0 && !location.inode)
+    location = locate_entry(AT_FDCWD, location.path.c_str());
+  if (location.error == 0) begin_file_change(location.storage);
+  if (const long error = copy_up(location)) return error;
+  change(*location.inode);
+  report_file_event(location, IN_ATTRIB);
   return 0;
 }
 
 long change_mode(const Location& location, unsigned mode) {
-  if (const long error = begin_change_of(location)) return error;
-  location.inode->mode = (location.inode->mode & S_IFMT) | (mode & ALLPERMS);
-  return 0;
+  return change_inode(
+      location, [mode](Inode& inode) { inode.mode = (inode.mode & S_IFMT) | (mode & ALLPERMS); });
 }
 
 long sys_truncate(const char* path, long size) {
-  const auto location = locate(AT_FDCWD, path);
-  if (const long error = begin_change_of(location)) return error;
-  return location.is_directory() ? -EISDIR : location.inode->resize(size);
+  auto location = locate(AT_FDCWD, path);
+  if (location.error == 0 && location.is_directory()) return -EISDIR;
+  if (const long error = copy_up(location)) return error;
+  return File(std::move(location)).resize(size);
 }
 
 // Only the second time, that of the last modification, is kept.
 long sys_utimensat(int directory, const char* path, const timespec* times, int flags) {
-  const auto location =
-      path ? locate(directory, path, flags) : locate(directory, "", AT_EMPTY_PATH);
-  if (const long error = begin_change_of(location)) return error;
-  if (times && times[1].tv_nsec == UTIME_OMIT) return 0;
-  location.inode->modified =
-      !times || times[1].tv_nsec == UTIME_NOW ? machine.wall_clock() : nanoseconds(times[1]);
-  return 0;
+  return change_inode(path ? locate(directory, path, flags) : locate(directory, "", AT_EMPTY_PATH),
+                      [times](Inode& inode) {
+                        if (times && times[1].tv_nsec == UTIME_OMIT) return;
+                        inode.modified = !times || times[1].tv_nsec == UTIME_NOW
+                                             ? machine.wall_clock()
+                                             : nanoseconds(times[1]);
+                      });
+}
+
+long sys_mknodat(int directory, const char* path, unsigned mode) {
+  if (S_ISCHR(mode) || S_ISBLK(mode) || S_ISDIR(mode)) return -EPERM;
+  auto location = locate_entry(directory, path);
+  return create_at(location, mode & S_IFMT ? mode : mode | S_IFREG);
 }
 
 long sys_utimes(const char* path, const timeval* times) {
@@ -138,6 +169,8 @@ void install_tree_calls() {
   });
   handle(SYS_rename,
          [](Path from, Path to) { return sys_renameat(AT_FDCWD, from, AT_FDCWD, to, 0); });
+  handle(SYS_mknodat, sys_mknodat);
+  handle(SYS_mknod, [](Path path, unsigned mode) { return sys_mknodat(AT_FDCWD, path, mode); });
   handle(SYS_truncate, sys_truncate);
   handle(SYS_utimensat, sys_utimensat);
   handle(SYS_utimes, sys_utimes);
@@ -150,11 +183,11 @@ void install_tree_calls() {
          [](int fd, unsigned mode) { return change_mode(locate(fd, "", AT_EMPTY_PATH), mode); });
   // There is one user, so a change of owner changes nothing.
   handle(SYS_fchownat, [](int directory, Path path, int, int, int flags) {
-    return begin_change_of(locate(directory, path, flags));
+    return locate(directory, path, flags).error;
   });
-  handle(SYS_chown, [](Path path) { return begin_change_of(locate(AT_FDCWD, path)); });
-  handle(SYS_lchown, [](Path path) { return begin_change_of(locate_entry(AT_FDCWD, path)); });
-  handle(SYS_fchown, [](int fd) { return begin_change_of(locate(fd, "", AT_EMPTY_PATH)); });
+  handle(SYS_chown, [](Path path) { return locate(AT_FDCWD, path).error; });
+  handle(SYS_lchown, [](Path path) { return locate_entry(AT_FDCWD, path).error; });
+  handle(SYS_fchown, [](int fd) { return locate(fd, "", AT_EMPTY_PATH).error; });
 }
 
 }  // namespace logquake::loader

@@ -4,16 +4,17 @@
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstddef>
 #include <ctime>
 #include <span>
 #include <string_view>
 #include <utility>
 
-#include "loader/base/calls.h"
 #include "loader/base/channel.h"
 #include "loader/base/machine.h"
 #include "loader/launch.h"
@@ -22,8 +23,10 @@ namespace logquake::loader {
 namespace {
 
 constexpr long max_files = 65535;
-constexpr long extent_bytes =
-    volume_bytes / (max_files + 1);  // also the limit for all files together
+constexpr long extent_bytes = volume_bytes / (max_files + 1);
+constexpr long max_allocated_bytes = 4L << 30;
+static_assert(extent_bytes == 4 * max_file_bytes,
+              "page_cache.cc keeps its data behind the contents");
 
 template <class Slot>
 struct SlotTable {
@@ -44,30 +47,50 @@ struct SlotTable {
 };
 
 struct VolumeTables {
-  long used_bytes;
   SlotTable<Inode> inodes;
   SlotTable<DirectoryEntry> entries;
+  std::size_t text_size;
+  std::array<char, 1 << 22> texts;
 };
+static_assert(sizeof(VolumeTables) <= volume_table_bytes);
 
 VolumeTables& tables() { return *word_cast<VolumeTables*>(volume_base); }
 
+long number_of(const Inode& inode) { return &inode - tables().inodes.slots.data() + 1; }
+
+long bytes_until_next_count = 0;
+
+// Counts what is allocated, so that holes are free. The real count is taken once per 16 MiB.
+bool has_room_for(long bytes) {
+  constexpr long count_interval = 16 << 20;
+  bytes_until_next_count -= page_ceiling(bytes);
+  if (bytes_until_next_count >= 0) return true;
+  struct stat memfd {};
+  host(SYS_fstat, volume_fd, &memfd);
+  if (memfd.st_blocks * 512 + bytes > max_allocated_bytes) return false;
+  bytes_until_next_count = count_interval;
+  return true;
+}
+
 }  // namespace
 
-long Inode::number() const { return this - tables().inodes.slots.data() + 1; }
-
-long Inode::extent() const { return number() * extent_bytes; }
+long Inode::extent() const { return number_of(*this) * extent_bytes; }
 
 struct stat Inode::status() const {
+  long allocated = is_sparse ? 0 : page_ceiling(size);
+  if (is_sparse)
+    for_each_allocated(extent(), page_ceiling(size),
+                       [&](long from, long to) { allocated += to - from; });
   const auto time = to_timespec(modified);
-  return {.st_dev = 2,
-          .st_ino = static_cast<ino_t>(number()),
+  return {.st_dev = 1,
+          .st_ino = identity,
           .st_nlink = static_cast<nlink_t>(link_count),
           .st_mode = mode,
           .st_uid = user_id,
           .st_gid = user_id,
           .st_size = size,
           .st_blksize = page_bytes,
-          .st_blocks = page_ceiling(size) / 512,
+          .st_blocks = allocated / 512,
           .st_atim = time,
           .st_mtim = time,
           .st_ctim = time};
@@ -80,19 +103,21 @@ long Inode::read(std::span<char> to, long offset) const {
 }
 
 long Inode::write(std::string_view bytes, long offset) {
-  if (bytes.empty()) return 0;
-  if (offset > extent_bytes) return volume_full();
-  if (const long error = resize(std::max(size, offset + std::ssize(bytes)))) return error;
-  return host(SYS_pwrite64, volume_fd, bytes.data(), bytes.size(), extent() + offset);
+  if (offset > max_file_bytes - std::ssize(bytes)) return -EFBIG;
+  if (!has_room_for(std::ssize(bytes))) return volume_full();
+  const long count = host(SYS_pwrite64, volume_fd, bytes.data(), bytes.size(), extent() + offset);
+  if (count <= 0) return count;
+  if (offset > size) is_sparse = true;
+  size = std::max(size, offset + count);
+  modified = machine.wall_clock();
+  return count;
 }
 
 long Inode::resize(long new_size) {
   if (new_size < 0) return -EINVAL;
-  if (new_size - size > extent_bytes - tables().used_bytes) return volume_full();
-  if (new_size < size)
-    host(SYS_fallocate, volume_fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, extent() + new_size,
-         extent_bytes - new_size);
-  tables().used_bytes += new_size - size;
+  if (new_size > max_file_bytes) return -EFBIG;
+  if (new_size < size) punch_hole(extent() + new_size, max_file_bytes - new_size);
+  if (new_size > size) is_sparse = true;
   size = new_size;
   modified = machine.wall_clock();
   return 0;
@@ -105,65 +130,90 @@ Inode* Inode::find(std::string_view name) const {
   return nullptr;
 }
 
-long Inode::link(std::string_view name, Inode& inode) {
-  auto* entry = tables().entries.take(&DirectoryEntry::inode);
-  if (!entry) return volume_full();
-  *entry = {&inode, entries, {}};
-  name.copy(entry->name.data(), entry->name.size() - 1);
-  entries = entry;
-  ++inode.link_count;
+long Inode::set_entry(std::string_view name, Inode* inode) {
+  auto** place = &entries;
+  while (*place && name != (*place)->name.data()) place = &(*place)->next;
+  Inode* const previous = *place ? (*place)->inode : nullptr;
+  if (inode && !previous) {
+    *place = tables().entries.take(&DirectoryEntry::inode);
+    if (!*place) return volume_full();
+    name.copy((*place)->name.data(), (*place)->name.size() - 1);
+  }
+  if (inode) {
+    (*place)->inode = inode;
+    ++inode->link_count;
+  } else if (previous) {
+    tables().entries.release(*std::exchange(*place, (*place)->next));
+  }
+  if (previous) {
+    --previous->link_count;
+    previous->free_if_unused();
+  }
   modified = machine.wall_clock();
   return 0;
 }
 
-void Inode::unlink(std::string_view name) {
-  auto** place = &entries;
-  while (name != (*place)->name.data()) place = &(*place)->next;
-  Inode& inode = *(*place)->inode;
-  tables().entries.release(*std::exchange(*place, (*place)->next));
-  --inode.link_count;
-  inode.free_if_unused();
-  modified = machine.wall_clock();
-}
-
 void Inode::free_if_unused() {
-  if (mode == 0 || link_count > 0 || open_count > 0) return;
-  while (entries) unlink(entries->name.data());
-  resize(0);
+  if (mode == 0 || link_count > 0 || open_count > 0 || journal_count > 0) return;
+  while (entries) set_entry(entries->name.data(), nullptr);
+  if (!S_ISDIR(mode)) punch_hole(extent(), extent_bytes);
   tables().inodes.release(*this);
 }
 
 void mount_volume() {
-  if (host(SYS_mmap, volume_base, sizeof(VolumeTables), PROT_READ | PROT_WRITE,
+  if (host(SYS_mmap, volume_base, 2 * volume_table_bytes, PROT_READ | PROT_WRITE,
            MAP_SHARED | MAP_FIXED, volume_fd, 0) < 0)
     fail("the loader cannot map the machine's files");
   if (tables().inodes.end == 0) {
-    new_inode(S_IFDIR)->link_count = 1;
-    mount_points().link("/data", *new_inode(S_IFDIR | 0755));
+    new_inode(S_IFDIR, Storage::volume)->link_count = 1;
+    new_inode(S_IFCHR, Storage::memory)->link_count = 1;
   }
-  // /data is the oldest entry, and so the last.
-  while (mount_points().entries->next) mount_points().unlink(mount_points().entries->name.data());
-  for (auto& inode : std::span(tables().inodes.slots).first(tables().inodes.end)) {
-    inode.open_count = 0;
-    inode.free_if_unused();
-  }
+  for (auto& inode : all_inodes()) inode.open_count = 0;
+  for (auto& inode : all_inodes()) inode.free_if_unused();
 }
 
-Inode& mount_points() { return tables().inodes.slots.front(); }
+Inode& volume_roots() { return tables().inodes.slots[0]; }
 
-Inode* new_inode(unsigned mode) {
+Inode& whiteout() { return tables().inodes.slots[1]; }
+
+std::span<Inode> all_inodes() {
+  return std::span(tables().inodes.slots).first(tables().inodes.end);
+}
+
+Inode* new_inode(unsigned mode, Storage storage) {
   auto* inode = tables().inodes.take(&Inode::mode);
-  if (inode) *inode = {.mode = mode, .is_writable = true, .modified = machine.wall_clock()};
+  if (inode)
+    *inode = {.mode = mode,
+              .storage = storage,
+              .identity = static_cast<ino_t>(number_of(*inode)),
+              .modified = machine.wall_clock()};
   return inode;
 }
 
-void begin_file_change() {
-  call_cost = Cost::normal;
-  wait_for_simulator(machine.now);
+std::string_view stored_text(std::string_view text) {
+  auto& texts = tables().texts;
+  auto at = std::string_view(texts.data(), tables().text_size).find(text);
+  if (at == std::string_view::npos) {
+    at = tables().text_size;
+    if (at + text.size() > texts.size()) fail("the program has changed too many directories");
+    tables().text_size += text.copy(&texts[at], text.size());
+  }
+  return {&texts[at], text.size()};
 }
 
 long volume_full() {
-  return refuse("disk full (/data and /tmp hold 2 GiB in 65,000 files)", ENOSPC);
+  return refuse("disk full (a program may write 65,000 files and 4 GiB; synced data counts twice)",
+                ENOSPC);
+}
+
+void punch_hole(long offset, long size) {
+  host(SYS_fallocate, volume_fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, offset, size);
+}
+
+std::pair<long, long> next_allocated(long offset) {
+  const long start = host(SYS_lseek, volume_fd, offset, SEEK_DATA);
+  if (start < 0) return {};
+  return {start, host(SYS_lseek, volume_fd, start, SEEK_HOLE)};
 }
 
 }  // namespace logquake::loader

@@ -9,16 +9,17 @@
 #include <memory>
 #include <span>
 #include <string_view>
+#include <utility>
 
 #include "loader/base/machine.h"
 
 namespace logquake::loader {
 
-inline constexpr int max_descriptors = 4096;
+inline constexpr int max_descriptors = 65536;  // the hard limit
 inline constexpr std::size_t max_transfer_bytes = 64
                                                   << 20;  // of one call; the rest is a short count
 
-enum class DescriptionKind { other, file, socket, epoll, timer, signals };
+enum class DescriptionKind { other, file, socket, epoll, timer, signals, inotify };
 
 /// An open file description: what a descriptor and its duplicates refer to.
 class Description {
@@ -44,7 +45,7 @@ class Description {
   void notify();
 
   int open_flags = 0;
-  int descriptor_count = 0;
+  int reference_count = 0;
   long change_count = 1;     // for edge-triggered epoll
   long receive_timeout = 0;  // zero: none
   long send_timeout = 0;
@@ -53,10 +54,37 @@ class Description {
   static struct stat status_with_mode(unsigned mode);
 };
 
+/// Descriptors, and messages that carry descriptors, own a description together.
+class DescriptionReference {
+ public:
+  DescriptionReference() = default;
+  explicit DescriptionReference(Description* description) : description_(description) {
+    if (description_) ++description_->reference_count;
+  }
+  DescriptionReference(const DescriptionReference& other) : DescriptionReference(other.get()) {}
+  DescriptionReference& operator=(DescriptionReference other) {
+    std::swap(description_, other.description_);
+    return *this;
+  }
+  ~DescriptionReference();
+
+  Description* get() const { return description_; }
+
+ private:
+  Description* description_ = nullptr;
+};
+
+struct Descriptor {
+  DescriptionReference description;
+  bool closes_on_exec = false;
+};
+
 /// Returns the lowest free descriptor. The flags are those of open().
 long add_descriptor(std::unique_ptr<Description> description, int flags);
-long duplicate_descriptor(int fd, int lowest, int flags);
+/// Another descriptor for a description that has one already.
+long share_description(Description& description, int flags, int lowest = 0);
 long close_descriptor(int fd);
+void close_descriptors(unsigned first, unsigned last);
 void close_descriptors_on_exec();
 
 /// Null if the descriptor is not open.

@@ -6,7 +6,6 @@
 #include <sys/syscall.h>
 #include <sys/timerfd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstdint>
 #include <cstring>
@@ -64,14 +63,11 @@ class TimerCounter final : public EventCounter, Timer {
   DescriptionKind kind() const override { return own_kind; }
   unsigned readiness() const override { return EventCounter::readiness() & POLLIN; }
 
-  itimerspec setting() const { return {to_timespec(interval()), to_timespec(remaining())}; }
+  using Timer::setting;
 
-  void set(const itimerspec& value, bool is_absolute) {
-    long delay = nanoseconds(value.it_value);
-    if (is_absolute && delay != 0)
-      delay = std::max(delay - (is_wall_clock(clock_) ? machine.wall_clock() : machine.now), 1L);
+  void restart(const itimerspec& value, bool is_absolute) {
     count_ = 0;
-    arm(delay, nanoseconds(value.it_interval));
+    set(value, clock_, is_absolute);
   }
 
  private:
@@ -93,8 +89,12 @@ class SignalReader final : public Description {
   long read(std::span<char> to, int /*flags*/) override {
     signalfd_siginfo info{};
     if (to.size() < sizeof info) return -EINVAL;
-    info.ssi_signo = take_pending_signal(signals);
-    if (info.ssi_signo == 0) return -EAGAIN;
+    const auto taken = take_pending_signal(signals);
+    if (taken.si_signo == 0) return -EAGAIN;
+    info.ssi_signo = taken.si_signo;
+    info.ssi_code = taken.si_code;
+    info.ssi_pid = taken.si_pid;
+    info.ssi_status = taken.si_status;
     return bytes_of(info).copy(to.data(), to.size());
   }
 
@@ -110,7 +110,7 @@ long sys_timerfd_settime(int fd, int flags, const itimerspec* value, itimerspec*
   auto* timer = description_as<TimerCounter>(fd);
   if (!timer) return -EBADF;
   const auto before = timer->setting();
-  if (value) timer->set(*value, flags & TFD_TIMER_ABSTIME);
+  if (value) timer->restart(*value, flags & TFD_TIMER_ABSTIME);
   if (old) *old = before;
   return 0;
 }

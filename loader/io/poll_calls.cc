@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <ctime>
 #include <span>
+#include <vector>
 
 #include "loader/base/calls.h"
 #include "loader/io/descriptors.h"
@@ -38,7 +39,8 @@ long select_until(int limit, const std::array<std::uint64_t*, 3>& sets, long dea
   constexpr std::array<unsigned, 3> events{POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
   if (limit < 0) return -EINVAL;
   limit = std::min(limit, max_descriptors);
-  std::array<std::array<std::uint64_t, max_descriptors / 64>, 3> ready{};
+  const int words = (limit + 63) / 64;
+  std::vector<std::uint64_t> ready(sets.size() * words);
   long count = 0;
   for (std::size_t set = 0; set < sets.size(); ++set) {
     for (int fd = 0; sets[set] && fd < limit; ++fd) {
@@ -46,13 +48,13 @@ long select_until(int limit, const std::array<std::uint64_t*, 3>& sets, long dea
       if (!(sets[set][fd / 64] & bit)) continue;
       if (!description_at(fd)) return -EBADF;
       if (!(description_at(fd)->readiness() & events[set])) continue;
-      ready[set][fd / 64] |= bit;
+      ready[set * words + fd / 64] |= bit;
       ++count;
     }
   }
   if (count == 0 && block_on_io(deadline) == call_blocked) return call_blocked;
   for (std::size_t set = 0; set < sets.size(); ++set) {
-    if (sets[set]) std::ranges::copy_n(ready[set].begin(), (limit + 63) / 64, sets[set]);
+    if (sets[set]) std::ranges::copy_n(ready.data() + set * words, words, sets[set]);
   }
   return count;
 }

@@ -13,6 +13,7 @@
 #include <string_view>
 
 #include "loader/base/calls.h"
+#include "loader/process/processes.h"
 #include "loader/threads/scheduler.h"
 #include "loader/threads/signals.h"
 
@@ -60,10 +61,7 @@ long write_to(int fd, std::span<const iovec> parts, int flags) {
   if (!description || (description->open_flags & O_ACCMODE) == O_RDONLY) return -EBADF;
   if (description->open_flags & O_NONBLOCK) flags |= MSG_DONTWAIT;
   const long count = write_gathered(*description, parts, flags);
-  if (count == -EPIPE && !(flags & MSG_NOSIGNAL)) {
-    current->call = {};  // the signal must not interrupt the call that causes it
-    send_signal(SIGPIPE, current);
-  }
+  if (count == -EPIPE && !(flags & MSG_NOSIGNAL)) send_signal(own_process(), SIGPIPE, {}, current);
   return count == -EAGAIN ? wait_until_ready(*description, description->send_timeout, flags)
                           : count;
 }

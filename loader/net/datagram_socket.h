@@ -1,4 +1,4 @@
-// A socket whose only peer is the loader, which answers requests with datagrams.
+// The queue of a UDP or netlink socket.
 #pragma once
 
 #include <poll.h>
@@ -20,27 +20,34 @@ class DatagramSocket : public Socket {
   explicit DatagramSocket(int socket_family) : Socket(socket_family, SOCK_DGRAM) {}
 
   bool is_connected() const override { return remote.address != 0; }
-  unsigned readiness() const override { return POLLOUT | (replies_.empty() ? 0 : POLLIN); }
+  unsigned readiness() const override { return POLLOUT | (input_.empty() ? 0 : POLLIN); }
   long readable_bytes() const override {
-    return replies_.empty() ? 0 : std::ssize(replies_.front());
+    return input_.empty() ? 0 : std::ssize(input_.front().bytes);
   }
 
+  /// Afterwards, `remote` is the datagram's sender.
   long read(std::span<char> to, int flags) override {
-    if (replies_.empty()) return -EAGAIN;
-    const long count = replies_.front().copy(to.data(), to.size());
-    if (!(flags & MSG_PEEK)) replies_.erase(replies_.begin());
+    if (input_.empty()) return -EAGAIN;
+    const long count = input_.front().bytes.copy(to.data(), to.size());
+    remote = input_.front().sender;
+    if (!(flags & MSG_PEEK)) input_.erase(input_.begin());
     return count;
   }
 
  protected:
-  void reply(std::string datagram) {
+  void receive(std::string bytes, Endpoint sender = {}) {
     constexpr std::size_t max_queued = 256;
-    if (replies_.size() < max_queued) replies_.push_back(std::move(datagram));
+    if (input_.size() < max_queued) input_.push_back({std::move(bytes), sender});
     notify();
   }
 
  private:
-  std::vector<std::string> replies_;
+  struct Datagram {
+    std::string bytes;
+    Endpoint sender;
+  };
+
+  std::vector<Datagram> input_;
 };
 
 }  // namespace logquake::loader

@@ -118,7 +118,7 @@ class NetlinkSocket final : public DatagramSocket {
   void answer(const nlmsghdr& request, unsigned short message_type, std::string_view body) {
     const nlmsghdr header{static_cast<unsigned>(sizeof header + body.size()), message_type,
                           NLM_F_MULTI, request.nlmsg_seq, 0};
-    reply(std::string(bytes_of(header)).append(body));
+    receive(std::string(bytes_of(header)).append(body));
   }
 };
 

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include <cerrno>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <utility>
@@ -24,6 +25,9 @@ inline constexpr std::uint32_t loopback_address = 0x7f000001;
 
 inline bool is_loopback(std::uint32_t address) { return address == 0 || address >> 24 == 127; }
 inline std::uint32_t own_address() { return machine.address_of(machine.name); }
+inline bool is_own(Endpoint endpoint) {
+  return is_loopback(endpoint.address) || endpoint.address == own_address();
+}
 inline std::uint32_t source_address_for(Endpoint to) {
   return is_loopback(to.address) ? loopback_address : own_address();
 }
@@ -56,6 +60,14 @@ class Socket : public Description {
   virtual long accept(int /*flags*/) { return -EINVAL; }
   virtual long shutdown(int /*how*/) { return 0; }
   virtual bool is_connected() const = 0;
+  virtual bool is_listening() const { return false; }
+  /// Called after an option has changed.
+  virtual void apply_options() {}
+
+  bool is_internet() const { return family == AF_INET || family == AF_INET6; }
+
+  /// The option's value or default. `index` selects an integer of a structure.
+  int option(int level, int name, std::size_t index = 0) const;
 
   int take_error() { return std::exchange(error_, 0); }
 
@@ -63,10 +75,21 @@ class Socket : public Description {
   const int type;
   Endpoint local;
   Endpoint remote;
-  std::vector<SocketOption> options;  // kept only so that the program can read them back
+  std::vector<SocketOption> options;
 
  protected:
   int error_ = 0;
 };
+
+inline long not_a_socket(int fd) { return description_at(fd) ? -ENOTSOCK : -EBADF; }
+
+/// Turns a function of a socket into a handler that takes its descriptor.
+template <auto function>
+inline constexpr auto on_socket = []<class... Rest>(long (*)(Socket&, Rest...)) {
+  return +[](int fd, Rest... rest) {
+    auto* socket = description_as<Socket>(fd);
+    return socket ? function(*socket, rest...) : not_a_socket(fd);
+  };
+}(function);
 
 }  // namespace logquake::loader

@@ -1,106 +1,80 @@
-// The system calls of sockets and pipes.
+// The system calls of sockets.
 #include <fcntl.h>
 #include <linux/netlink.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
-#include <sys/un.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <cstddef>
-#include <cstring>
 #include <memory>
 #include <span>
-#include <string>
-#include <string_view>
 #include <utility>
 
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
-#include "loader/base/text.h"
 #include "loader/io/transfer.h"
+#include "loader/net/addresses.h"
 #include "loader/net/interfaces.h"
-#include "loader/net/stream.h"
 #include "loader/net/tcp.h"
 #include "loader/net/udp.h"
+#include "loader/net/unix_socket.h"
 
 namespace logquake::loader {
 namespace {
 
 constexpr int socket_flags = SOCK_NONBLOCK | SOCK_CLOEXEC;
 
-long not_a_socket(int fd) { return description_at(fd) ? -ENOTSOCK : -EBADF; }
-
-Endpoint endpoint_of(const sockaddr_in& address) {
-  return {__builtin_bswap32(address.sin_addr.s_addr), __builtin_bswap16(address.sin_port)};
-}
-
-long store_address(const Socket& socket, Endpoint endpoint, void* to, socklen_t* size) {
-  if (!to) return 0;
-  auto address = to_sockaddr(endpoint);
-  address.sin_family = static_cast<sa_family_t>(socket.family);
-  socklen_t length = sizeof address;
-  if (socket.family == AF_UNIX) length = sizeof(sa_family_t);
-  if (socket.family == AF_NETLINK) length = sizeof(sockaddr_nl);
-  std::memcpy(to, &address, std::min(*size, length));
-  *size = length;
-  return 0;
+UnixSocket* as_unix(Socket& socket) {
+  return socket.family == AF_UNIX ? static_cast<UnixSocket*>(&socket) : nullptr;
 }
 
 long sys_socket(int family, int type, int protocol) {
   const int flags = (type & socket_flags) | O_RDWR;
   type &= ~socket_flags;
-  if (family == AF_UNIX) return add_descriptor(std::make_unique<Stream>(AF_UNIX), flags);
+  if (family == AF_UNIX) return add_descriptor(std::make_unique<UnixSocket>(type), flags);
   if (family == AF_NETLINK && protocol == NETLINK_ROUTE)
     return add_descriptor(make_netlink_socket(), flags);
-  if (family != AF_INET) return -EAFNOSUPPORT;  // runtimes probe for IPv6, and fall back
-  if (type == SOCK_DGRAM) return add_descriptor(make_udp_socket(), flags);
+  if (family != AF_INET && family != AF_INET6) return -EAFNOSUPPORT;
+  if (type == SOCK_DGRAM) return add_descriptor(make_udp_socket(family), flags);
   if (type != SOCK_STREAM) return refuse("socket (raw sockets)", EPERM);
-  return protocol == 0 || protocol == IPPROTO_TCP ? add_descriptor(make_tcp_socket(), flags)
+  return protocol == 0 || protocol == IPPROTO_TCP ? add_descriptor(make_tcp_socket(family), flags)
                                                   : -EPROTONOSUPPORT;
 }
 
-long open_stream_pair(int family, int* fds, int flags) {
-  auto reader = std::make_unique<Stream>(family);
-  auto writer = std::make_unique<Stream>(family);
-  reader->join(*writer);
-  fds[0] = static_cast<int>(
-      add_descriptor(std::move(reader), flags | (family == AF_UNIX ? O_RDWR : O_RDONLY)));
-  fds[1] = static_cast<int>(
-      add_descriptor(std::move(writer), flags | (family == AF_UNIX ? O_RDWR : O_WRONLY)));
-  if (fds[1] >= 0) return 0;
-  close_descriptor(fds[0]);
-  return -EMFILE;
+long sys_socketpair(int family, int type, int protocol, int* fds) {
+  if (family != AF_UNIX) return -EOPNOTSUPP;
+  for (int& fd : std::span(fds, 2)) fd = static_cast<int>(sys_socket(family, type, protocol));
+  if (fds[1] < 0) {
+    close_descriptor(fds[0]);
+    return -EMFILE;
+  }
+  description_as<UnixSocket>(fds[0])->join(*description_as<UnixSocket>(fds[1]));
+  return 0;
 }
 
-long sys_socketpair(int /*family*/, int type, int /*protocol*/, int* fds) {
-  if ((type & ~socket_flags) != SOCK_STREAM) return refuse("socketpair (datagrams)", EOPNOTSUPP);
-  return open_stream_pair(AF_UNIX, fds, type & socket_flags);
+long sys_bind(Socket& socket, const sockaddr* address, socklen_t size) {
+  if (auto* unix_socket = as_unix(socket))
+    return unix_socket->bind_name(unix_name_of(address, size));
+  if (!socket.is_internet()) return 0;
+  const auto endpoint = endpoint_of(address);
+  return endpoint ? socket.bind(*endpoint) : -EADDRNOTAVAIL;
 }
 
-long sys_bind(Socket& socket, const sockaddr_in* address) {
-  if (socket.family == AF_UNIX) return refuse("bind (Unix domain sockets)", EACCES);
-  return socket.family == AF_INET ? socket.bind(endpoint_of(*address)) : 0;
-}
-
-long sys_connect(Socket& socket, const sockaddr_in* address, socklen_t size) {
-  if (socket.family == AF_INET)
-    return address->sin_family == AF_INET6 ? -EAFNOSUPPORT : socket.connect(endpoint_of(*address));
-  if (socket.family != AF_UNIX || size < sizeof(sa_family_t)) return -EINVAL;
-  std::string_view name(word_cast<const sockaddr_un*>(address)->sun_path,
-                        size - sizeof(sa_family_t));
-  const std::string path(take_until(name, '\0'));
-  if (path.ends_with("/nscd/socket") || path.ends_with("/uuidd/request") || path == "/dev/log")
-    return -ENOENT;  // optional daemons
-  return refuse("connect to " + path + " (Unix domain sockets: use TCP)", ENOENT);
+long sys_connect(Socket& socket, const sockaddr* address, socklen_t size) {
+  if (auto* unix_socket = as_unix(socket))
+    return unix_socket->connect_name(unix_name_of(address, size));
+  if (!socket.is_internet()) return -EINVAL;
+  if (address->sa_family == AF_INET6 && socket.family == AF_INET) return -EAFNOSUPPORT;
+  const auto endpoint = endpoint_of(address);
+  return endpoint ? socket.connect(*endpoint) : -ENETUNREACH;
 }
 
 long sys_accept4(Socket& socket, void* address, socklen_t* size, int flags) {
   const long fd = socket.accept(flags & socket_flags);
   if (fd == -EAGAIN) return wait_until_ready(socket, socket.receive_timeout);
-  if (fd >= 0)
-    store_address(socket, description_as<Socket>(static_cast<int>(fd))->remote, address, size);
+  if (fd >= 0) store_address(*description_as<Socket>(static_cast<int>(fd)), true, address, size);
   return fd;
 }
 
@@ -111,108 +85,111 @@ long sys_listen(Socket& socket) { return socket.listen(); }
 long sys_shutdown(Socket& socket, int how) { return socket.shutdown(how); }
 
 long sys_getsockname(Socket& socket, void* address, socklen_t* size) {
-  return store_address(socket, socket.local, address, size);
+  store_address(socket, false, address, size);
+  return 0;
 }
 
 long sys_getpeername(Socket& socket, void* address, socklen_t* size) {
-  return socket.is_connected() ? store_address(socket, socket.remote, address, size) : -ENOTCONN;
-}
-
-long sys_setsockopt(Socket& socket, int level, int name, const char* value, socklen_t size) {
-  if (size > page_bytes) return -EINVAL;
-  if (level == SOL_SOCKET && (name == SO_RCVTIMEO || name == SO_SNDTIMEO))
-    (name == SO_RCVTIMEO ? socket.receive_timeout : socket.send_timeout) =
-        nanoseconds(*word_cast<const timeval*>(value));
-  std::erase_if(socket.options,
-                [&](const auto& option) { return option.level == level && option.name == name; });
-  socket.options.push_back({level, name, {value, size}});
+  if (!socket.is_connected()) return -ENOTCONN;
+  store_address(socket, true, address, size);
   return 0;
 }
 
-int default_socket_option(Socket& socket, int name) {
-  switch (name) {
-    case SO_ERROR:
-      return socket.take_error();
-    case SO_TYPE:
-      return socket.type;
-    case SO_DOMAIN:
-      return socket.family;
-    case SO_SNDBUF:
-    case SO_RCVBUF:
-      return 1 << 20;
-    default:
-      return 0;
+// The descriptors of an SCM_RIGHTS message.
+UnixSocket::Rights rights_in(const msghdr& message) {
+  UnixSocket::Rights rights;
+  const auto* control = static_cast<const char*>(message.msg_control);
+  for (std::size_t at = 0; at + sizeof(cmsghdr) <= message.msg_controllen;) {
+    const auto& header = *word_cast<const cmsghdr*>(control + at);
+    if (header.cmsg_len < sizeof header) break;
+    const std::span fds(word_cast<const int*>(&header + 1),
+                        (header.cmsg_len - sizeof header) / sizeof(int));
+    for (const int fd : fds) {
+      if (header.cmsg_type == SCM_RIGHTS && description_at(fd))
+        rights.emplace_back(description_at(fd));
+    }
+    at += CMSG_ALIGN(header.cmsg_len);
   }
+  return rights;
 }
 
-long sys_getsockopt(Socket& socket, int level, int name, char* value, socklen_t* size) {
-  if (level == IPPROTO_IP && name == IP_OPTIONS) *size = 0;
-  std::memset(value, 0, *size);
-  if (level == SOL_SOCKET) bytes_of(default_socket_option(socket, name)).copy(value, *size);
-  for (const auto& option : socket.options) {
-    if (option.level == level && option.name == name)
-      *size = static_cast<socklen_t>(option.value.copy(value, *size));
-  }
-  return 0;
-}
-
-long send_parts(int fd, std::span<const iovec> parts, int flags, const void* address) {
-  auto* socket = description_as<Socket>(fd);
-  if (!socket) return not_a_socket(fd);
-  if (address && socket->family == AF_INET && socket->type == SOCK_DGRAM)
-    socket->connect(endpoint_of(*static_cast<const sockaddr_in*>(address)));
-  return write_to(fd, parts, flags);
-}
-
-long receive_parts(int fd, std::span<const iovec> parts, int flags, void* address,
-                   socklen_t* size) {
-  const auto* socket = description_as<Socket>(fd);
-  if (!socket) return not_a_socket(fd);
-  if (flags & (MSG_OOB | MSG_ERRQUEUE)) return -EAGAIN;
-  const long count = read_from(fd, parts, flags);
-  if (count >= 0 && socket->type == SOCK_DGRAM)
-    store_address(*socket, socket->remote, address, size);
-  if (count >= 0 && socket->type == SOCK_STREAM && size) *size = 0;
-  return count;
+void store_rights(const UnixSocket::Rights& rights, msghdr& message, int flags) {
+  const auto room = std::exchange(message.msg_controllen, 0);
+  const auto count =
+      std::min(rights.size(), room > sizeof(cmsghdr) ? (room - sizeof(cmsghdr)) / sizeof(int) : 0);
+  message.msg_flags = count < rights.size() ? MSG_CTRUNC : 0;
+  if (count == 0) return;
+  auto* header = static_cast<cmsghdr*>(message.msg_control);
+  *header = {CMSG_LEN(count * sizeof(int)), SOL_SOCKET, SCM_RIGHTS};
+  for (std::size_t at = 0; at < count; ++at)
+    word_cast<int*>(header + 1)[at] = static_cast<int>(
+        share_description(*rights[at].get(), flags & MSG_CMSG_CLOEXEC ? O_CLOEXEC : 0));
+  message.msg_controllen = std::min(room, CMSG_SPACE(count * sizeof(int)));
 }
 
 long sys_sendmsg(int fd, const msghdr* message, int flags) {
-  return send_parts(fd, {message->msg_iov, message->msg_iovlen}, flags, message->msg_name);
+  auto* socket = description_as<Socket>(fd);
+  if (!socket) return not_a_socket(fd);
+  if (message->msg_name && socket->type == SOCK_DGRAM && socket->family != AF_NETLINK) {
+    const auto* address = static_cast<const sockaddr*>(message->msg_name);
+    if (const long error = sys_connect(*socket, address, message->msg_namelen)) return error;
+  }
+  auto* unix_socket = as_unix(*socket);
+  if (unix_socket) unix_socket->rights_to_send = rights_in(*message);
+  const long count = write_to(fd, {message->msg_iov, message->msg_iovlen}, flags);
+  if (unix_socket) unix_socket->rights_to_send.clear();
+  return count;
 }
 
 long sys_recvmsg(int fd, msghdr* message, int flags) {
-  message->msg_controllen = 0;
-  message->msg_flags = 0;
-  return receive_parts(fd, {message->msg_iov, message->msg_iovlen}, flags, message->msg_name,
-                       &message->msg_namelen);
-}
-
-long sys_sendmmsg(int fd, mmsghdr* messages, unsigned count, int flags) {
-  for (unsigned sent = 0; sent < count; ++sent) {
-    const long size =
-        sys_sendmsg(fd, &messages[sent].msg_hdr, sent > 0 ? flags | MSG_DONTWAIT : flags);
-    if (size < 0) return sent > 0 ? sent : size;
-    messages[sent].msg_len = static_cast<unsigned>(size);
+  auto* socket = description_as<Socket>(fd);
+  if (!socket) return not_a_socket(fd);
+  if (flags & (MSG_OOB | MSG_ERRQUEUE)) return -EAGAIN;
+  const long count = read_from(fd, {message->msg_iov, message->msg_iovlen}, flags);
+  if (count < 0) return count;
+  auto* unix_socket = as_unix(*socket);
+  store_rights(unix_socket ? std::exchange(unix_socket->rights_received, {}) : UnixSocket::Rights(),
+               *message, flags);
+  if (socket->type == SOCK_DGRAM) {
+    store_address(*socket, true, message->msg_name, &message->msg_namelen);
+  } else {
+    message->msg_namelen = 0;
   }
   return count;
 }
 
-// Turns a function of a socket into a handler that takes its descriptor.
-template <auto function>
-constexpr auto on_socket = []<class... Rest>(long (*)(Socket&, Rest...)) {
-  return +[](int fd, Rest... rest) {
-    auto* socket = description_as<Socket>(fd);
-    return socket ? function(*socket, rest...) : not_a_socket(fd);
-  };
-}(function);
+long sys_sendto(int fd, void* from, std::size_t size, int flags, void* address,
+                socklen_t address_size) {
+  auto parts = one_part(from, size);
+  const msghdr message{address, address_size, parts.data(), parts.size()};
+  return sys_sendmsg(fd, &message, flags);
+}
+
+long sys_recvfrom(int fd, void* to, std::size_t size, int flags, void* address,
+                  socklen_t* address_size) {
+  auto parts = one_part(to, size);
+  msghdr message{address, address ? *address_size : 0, parts.data(), parts.size()};
+  const long count = sys_recvmsg(fd, &message, flags);
+  if (count >= 0 && address) *address_size = message.msg_namelen;
+  return count;
+}
+
+template <auto transfer>
+long for_each_message(int fd, mmsghdr* messages, unsigned count, int flags) {
+  for (unsigned done = 0; done < count; ++done) {
+    const long size =
+        transfer(fd, &messages[done].msg_hdr, done > 0 ? flags | MSG_DONTWAIT : flags);
+    if (size < 0) return done > 0 ? done : size;
+    messages[done].msg_len = static_cast<unsigned>(size);
+  }
+  return count;
+}
 
 }  // namespace
 
 void install_socket_calls() {
   handle(SYS_socket, sys_socket);
   handle(SYS_socketpair, sys_socketpair);
-  handle(SYS_pipe, [](int* fds) { return open_stream_pair(AF_UNSPEC, fds, 0); });
-  handle(SYS_pipe2, [](int* fds, int flags) { return open_stream_pair(AF_UNSPEC, fds, flags); });
   handle(SYS_bind, on_socket<sys_bind>);
   handle(SYS_connect, on_socket<sys_connect>);
   handle(SYS_listen, on_socket<sys_listen>);
@@ -221,18 +198,12 @@ void install_socket_calls() {
   handle(SYS_shutdown, on_socket<sys_shutdown>);
   handle(SYS_getsockname, on_socket<sys_getsockname>);
   handle(SYS_getpeername, on_socket<sys_getpeername>);
-  handle(SYS_setsockopt, on_socket<sys_setsockopt>);
-  handle(SYS_getsockopt, on_socket<sys_getsockopt>);
   handle(SYS_sendmsg, sys_sendmsg);
-  handle(SYS_sendmmsg, sys_sendmmsg);
   handle(SYS_recvmsg, sys_recvmsg);
-  handle(SYS_sendto, [](int fd, void* from, std::size_t size, int flags, const void* address) {
-    return send_parts(fd, one_part(from, size), flags, address);
-  });
-  handle(SYS_recvfrom,
-         [](int fd, void* to, std::size_t size, int flags, void* address, socklen_t* address_size) {
-           return receive_parts(fd, one_part(to, size), flags, address, address_size);
-         });
+  handle(SYS_sendmmsg, for_each_message<sys_sendmsg>);
+  handle(SYS_recvmmsg, for_each_message<sys_recvmsg>);
+  handle(SYS_sendto, sys_sendto);
+  handle(SYS_recvfrom, sys_recvfrom);
   handle(SYS_splice, [] { return -EINVAL; });  // callers then copy the bytes themselves
 }
 

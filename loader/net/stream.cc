@@ -1,6 +1,5 @@
 #include "loader/net/stream.h"
 
-#include <fcntl.h>
 #include <poll.h>
 #include <sys/socket.h>
 
@@ -18,7 +17,10 @@ namespace logquake::loader {
 Stream::~Stream() {
   if (!peer_) return;
   peer_->peer_ = nullptr;
-  if (family != AF_INET) peer_->output_ended_ = true;
+  if (closes_with_reset()) {
+    peer_->error_ = ECONNRESET;
+    peer_->output_ended_ = true;
+  }
   peer_->end_input();
 }
 
@@ -44,7 +46,7 @@ long Stream::write(std::string_view bytes, int flags) {
   if (output_ended_) return -EPIPE;
   if (!peer_) return -ENOTCONN;
   if (peer_->room() <= 0) return -EAGAIN;
-  // A blocking write is taken whole, and so is one of at most PIPE_BUF bytes.
+  // A blocking write is taken whole.
   if (flags & MSG_DONTWAIT) bytes = bytes.substr(0, std::max(peer_->room(), page_bytes));
   peer_->deliver(bytes);
   return std::ssize(bytes);
@@ -53,8 +55,6 @@ long Stream::write(std::string_view bytes, int flags) {
 unsigned Stream::readiness() const {
   const unsigned in = readable_bytes() > 0 ? POLLIN : 0;
   const unsigned out = !peer_ || peer_->room() > 0 ? POLLOUT : 0;
-  if (is_pipe() && (open_flags & O_WRONLY)) return out | (peer_ ? 0 : POLLERR);
-  if (is_pipe()) return in | (peer_ ? 0 : POLLHUP);
   return in | out | (input_ended_ ? POLLIN | POLLRDHUP : 0) |
          (input_ended_ && output_ended_ ? POLLHUP : 0) | (error_ != 0 ? POLLERR : 0);
 }
@@ -80,8 +80,13 @@ void Stream::end_input() {
   notify();
 }
 
+bool Stream::closes_with_reset() const {
+  return readable_bytes() > 0 ||
+         (option(SOL_SOCKET, SO_LINGER) != 0 && option(SOL_SOCKET, SO_LINGER, 1) == 0);
+}
+
 long Stream::room() const {
-  const long capacity = is_pipe() ? 64 << 10 : 256 << 10;  // about Linux's defaults
+  const long capacity = 256 << 10;  // about Linux's default
   return std::max(capacity, awaited_) - readable_bytes();
 }
 

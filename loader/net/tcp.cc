@@ -1,6 +1,8 @@
 #include "loader/net/tcp.h"
 
 #include <fcntl.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/socket.h>
 
@@ -10,12 +12,15 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "loader/base/channel.h"
+#include "loader/base/text.h"
 #include "loader/io/transfer.h"
+#include "loader/net/addresses.h"
 #include "loader/net/stream.h"
 
 namespace logquake::loader {
@@ -33,19 +38,28 @@ long ephemeral_ports_taken = 0;
 
 class TcpSocket final : public Stream {
  public:
-  TcpSocket() : Stream(AF_INET) { tcp_sockets.push_back(this); }
+  explicit TcpSocket(int socket_family) : Stream(socket_family) { tcp_sockets.push_back(this); }
   ~TcpSocket() override {
-    close_in_simulator();
+    close_in_simulator(closes_with_reset() ? ECONNRESET : 0);
     std::erase(tcp_sockets, this);
   }
 
-  static TcpSocket* listener_on(long port) {
+  static std::vector<TcpSocket*> listeners_on(long port) {
+    std::vector<TcpSocket*> listeners;
     for (auto* socket : tcp_sockets) {
-      if (socket->phase_ == Phase::listening && socket->local.port == port) return socket;
+      if (socket->is_listening() && socket->local.port == port) listeners.push_back(socket);
     }
-    return nullptr;
+    return listeners;
   }
 
+  /// One of the sockets that share the port, by chance. Null if none listens.
+  static TcpSocket* listener_for_connection(long port) {
+    const auto listeners = listeners_on(port);
+    if (listeners.empty()) return nullptr;
+    return listeners[listeners.size() > 1 ? machine.entropy.next() % listeners.size() : 0];
+  }
+
+  bool is_listening() const override { return phase_ == Phase::listening; }
   bool is_connected() const override { return phase_ == Phase::open; }
 
   unsigned readiness() const override {
@@ -57,7 +71,7 @@ class TcpSocket final : public Stream {
   long bind(Endpoint endpoint) override {
     if (local.port != 0) return -EINVAL;
     if (!is_own(endpoint)) return -EADDRNOTAVAIL;
-    if (listener_on(endpoint.port)) return -EADDRINUSE;
+    if (is_taken(endpoint)) return -EADDRINUSE;
     local = {endpoint.address, endpoint.port != 0 ? endpoint.port : ephemeral_port()};
     return 0;
   }
@@ -65,9 +79,9 @@ class TcpSocket final : public Stream {
   long listen() override {
     if (phase_ != Phase::fresh) return phase_ == Phase::listening ? 0 : -EINVAL;
     if (local.port == 0) local.port = ephemeral_port();
-    if (listener_on(local.port)) return -EADDRINUSE;
+    if (is_taken(local)) return -EADDRINUSE;
+    if (listeners_on(local.port).empty()) emit(FrameKind::listen, 0, local.port);
     phase_ = Phase::listening;
-    emit(FrameKind::listen, 0, local.port);
     return 0;
   }
 
@@ -130,11 +144,13 @@ class TcpSocket final : public Stream {
   /// Queues a connection on this listener. Null if the backlog is full.
   TcpSocket* admit(Endpoint from, int id) {
     if (backlog_.size() == max_backlog) return nullptr;
-    auto* socket = backlog_.emplace_back(std::make_unique<TcpSocket>()).get();
+    auto* socket = backlog_.emplace_back(std::make_unique<TcpSocket>(family)).get();
     socket->phase_ = Phase::open;
     socket->id_ = id;
     socket->local = {source_address_for(from), local.port};
     socket->remote = from;
+    socket->options = options;
+    socket->apply_options();
     notify();
     return socket;
   }
@@ -148,19 +164,43 @@ class TcpSocket final : public Stream {
 
   int id() const { return id_; }
 
+  void apply_options() override {
+    const bool probes = option(SOL_SOCKET, SO_KEEPALIVE) != 0;
+    const KeepaliveOptions wanted{probes ? option(IPPROTO_TCP, TCP_KEEPIDLE) * second : 0,
+                                  probes ? option(IPPROTO_TCP, TCP_KEEPINTVL) * second : 0,
+                                  probes ? option(IPPROTO_TCP, TCP_KEEPCNT) : 0,
+                                  option(IPPROTO_TCP, TCP_USER_TIMEOUT) * millisecond};
+    if (id_ == 0 || bytes_of(wanted) == bytes_of(keepalive_)) return;
+    keepalive_ = wanted;
+    emit(FrameKind::keepalive, id_, 0, bytes_of(wanted));
+  }
+
   static std::uint16_t ephemeral_port() {
     for (;;) {
       const auto port = static_cast<std::uint16_t>(first_ephemeral_port +
                                                    ephemeral_ports_taken++ % ephemeral_port_count);
-      if (!listener_on(port)) return port;
+      if (listeners_on(port).empty()) return port;
     }
   }
 
  private:
   enum class Phase { fresh, listening, connecting, open, failed };
 
-  static bool is_own(Endpoint endpoint) {
-    return is_loopback(endpoint.address) || endpoint.address == own_address();
+  // Servers bind 0.0.0.0 and ::, or 127.0.0.1 and ::1, with a socket for each.
+  bool is_taken(Endpoint endpoint) const {
+    const auto takes_ipv4 = [](const TcpSocket& socket, Endpoint at) {
+      return socket.family == AF_INET ||
+             (at.address == 0 && socket.option(IPPROTO_IPV6, IPV6_V6ONLY) == 0);
+    };
+    return std::ranges::any_of(listeners_on(endpoint.port), [&](const TcpSocket* other) {
+      if (option(SOL_SOCKET, SO_REUSEPORT) != 0 && other->option(SOL_SOCKET, SO_REUSEPORT) != 0)
+        return false;
+      if (endpoint.address != 0 && other->local.address != 0 &&
+          endpoint.address != other->local.address)
+        return false;
+      return family == other->family ||
+             (takes_ipv4(*this, endpoint) && takes_ipv4(*other, other->local));
+    });
   }
 
   void start_connecting(Endpoint endpoint) {
@@ -169,10 +209,17 @@ class TcpSocket final : public Stream {
     phase_ = Phase::connecting;
     owes_connect_result_ = true;
     is_closed_by_peer_ = false;
-    auto* listener = is_own(remote) ? listener_on(remote.port) : nullptr;
-    if (!listener) {
+    auto* listener = is_own(remote) ? listener_for_connection(remote.port) : nullptr;
+    if (const auto name = unknown_host_at(remote.address); !name.empty()) {
+      refuse(
+          "lookup of the unknown host " + std::string(name) + " (map it to a machine in `hosts`)",
+          0);
+      end_with_error(EHOSTUNREACH);
+    } else if (!listener) {
       id_ = ++last_connection_id;
       emit(FrameKind::connect, id_, long{remote.address} << 16 | remote.port);
+      keepalive_ = {};
+      apply_options();
     } else if (auto* accepted = listener->admit(local, 0)) {
       join(*accepted);
       phase_ = Phase::open;
@@ -190,13 +237,15 @@ class TcpSocket final : public Stream {
     end_input();
   }
 
-  void close_in_simulator() {
-    if (phase_ == Phase::listening) emit(FrameKind::unlisten, 0, local.port);
-    if (id_ != 0) emit(FrameKind::close, std::exchange(id_, 0));
+  void close_in_simulator(int error = 0) {
+    if (is_listening() && listeners_on(local.port).size() == 1)
+      emit(FrameKind::unlisten, 0, local.port);
+    if (id_ != 0) emit(FrameKind::close, std::exchange(id_, 0), error);
   }
 
   Phase phase_ = Phase::fresh;
-  int id_ = 0;  // zero unless the simulator knows the connection
+  int id_ = 0;                    // zero unless the simulator knows the connection
+  KeepaliveOptions keepalive_{};  // as the simulator knows them
   bool owes_connect_result_ = false;
   bool is_closed_by_peer_ = false;
   std::vector<std::unique_ptr<TcpSocket>> backlog_;
@@ -204,11 +253,11 @@ class TcpSocket final : public Stream {
 
 }  // namespace
 
-std::unique_ptr<Socket> make_tcp_socket() { return std::make_unique<TcpSocket>(); }
+std::unique_ptr<Socket> make_tcp_socket(int family) { return std::make_unique<TcpSocket>(family); }
 
 void receive_tcp_frame(const FrameHeader& header, std::string_view bytes) {
   if (header.kind == FrameKind::incoming) {
-    auto* listener = TcpSocket::listener_on(header.value);
+    auto* listener = TcpSocket::listener_for_connection(header.value);
     if (!listener || !listener->admit({client_address, TcpSocket::ephemeral_port()}, header.id))
       emit(FrameKind::close, header.id);
     return;

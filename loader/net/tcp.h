@@ -9,7 +9,7 @@
 
 namespace logquake::loader {
 
-std::unique_ptr<Socket> make_tcp_socket();
+std::unique_ptr<Socket> make_tcp_socket(int family);
 
 /// Applies a `connected`, `incoming`, `data` or `end` frame.
 void receive_tcp_frame(const FrameHeader& header, std::string_view bytes);

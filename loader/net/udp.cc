@@ -2,14 +2,18 @@
 
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "loader/base/channel.h"
 #include "loader/base/text.h"
+#include "loader/net/addresses.h"
 #include "loader/net/datagram_socket.h"
 
 namespace logquake::loader {
@@ -28,14 +32,11 @@ std::string answer_dns_query(std::string_view query) {
   }
   const auto question_end = at + 5;  // the root label, the type and the class
   if (question_end > query.size()) return {};
-  const bool asks_for_ipv4 = query.substr(at + 1, 2) == "\0\1"sv;
-  const auto address = machine.address_of(name);
-  const bool has_answer = asks_for_ipv4 && address != 0;
-  if (asks_for_ipv4 && !has_answer)
-    refuse("lookup of the unknown host " + name + " (map it to a machine in `hosts`)", 0);
+  const bool has_answer = query.substr(at + 1, 2) == "\0\1"sv;  // it asks for IPv4
+  const auto address = resolve_host(name);
 
   std::string answer(query.substr(0, 2));
-  answer += address != 0 ? "\x85\x80" : "\x85\x83";  // authoritative: no error, or no such name
+  answer += "\x85\x80";  // authoritative, and no error
   answer += has_answer ? "\0\1\0\1\0\0\0\0"sv : "\0\1\0\0\0\0\0\0"sv;  // the four section counts
   answer += query.substr(header_bytes, question_end - header_bytes);
   if (has_answer) {
@@ -45,9 +46,17 @@ std::string answer_dns_query(std::string_view query) {
   return answer;
 }
 
+class UdpSocket;
+std::vector<UdpSocket*> udp_sockets;
+int udp_ports_taken = 0;
+
 class UdpSocket final : public DatagramSocket {
  public:
-  UdpSocket() : DatagramSocket(AF_INET) { local.port = 61000; }
+  explicit UdpSocket(int socket_family) : DatagramSocket(socket_family) {
+    local.port = static_cast<std::uint16_t>(61000 + udp_ports_taken++ % 4000);
+    udp_sockets.push_back(this);
+  }
+  ~UdpSocket() override { std::erase(udp_sockets, this); }
 
   long bind(Endpoint endpoint) override {
     local = {endpoint.address, endpoint.port != 0 ? endpoint.port : local.port};
@@ -55,25 +64,32 @@ class UdpSocket final : public DatagramSocket {
   }
 
   long connect(Endpoint endpoint) override {
-    remote = endpoint;
+    remote = target_ = endpoint;
     local.address = source_address_for(remote);
     return 0;
   }
 
   long write(std::string_view bytes, int /*flags*/) override {
     constexpr int dns_port = 53;
-    if (remote.port == 0) return -EDESTADDRREQ;
-    if (remote.port == dns_port) {
-      reply(answer_dns_query(bytes));
+    if (target_.port == 0) return -EDESTADDRREQ;
+    const auto receiver = std::ranges::find(udp_sockets, target_.port,
+                                            [](const UdpSocket* each) { return each->local.port; });
+    if (target_.port == dns_port) {
+      receive(answer_dns_query(bytes), target_);
+    } else if (is_own(target_) && receiver != udp_sockets.end()) {
+      (*receiver)->receive(std::string(bytes), local);
     } else {
-      refuse("UDP to port " + std::to_string(remote.port) + " (datagrams are dropped)", 0);
+      give_notice("UDP to port " + std::to_string(target_.port) + " (datagrams are dropped)");
     }
     return std::ssize(bytes);
   }
+
+ private:
+  Endpoint target_;
 };
 
 }  // namespace
 
-std::unique_ptr<Socket> make_udp_socket() { return std::make_unique<UdpSocket>(); }
+std::unique_ptr<Socket> make_udp_socket(int family) { return std::make_unique<UdpSocket>(family); }
 
 }  // namespace logquake::loader

@@ -1,4 +1,4 @@
-// UDP. The loader answers DNS queries itself, and drops all other datagrams.
+// UDP. The loader answers DNS queries itself, and drops the datagrams that leave the machine.
 #pragma once
 
 #include <memory>
@@ -7,6 +7,6 @@
 
 namespace logquake::loader {
 
-std::unique_ptr<Socket> make_udp_socket();
+std::unique_ptr<Socket> make_udp_socket(int family);
 
 }  // namespace logquake::loader

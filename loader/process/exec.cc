@@ -19,9 +19,9 @@
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
 #include "loader/base/text.h"
-#include "loader/files/system_files.h"
 #include "loader/process/elf_image.h"
 #include "loader/process/memory.h"
+#include "loader/process/processes.h"
 #include "loader/process/vdso.h"
 #include "loader/threads/signals.h"
 
@@ -29,8 +29,6 @@ namespace logquake::loader {
 namespace {
 
 using Words = std::vector<std::string>;
-
-std::string running_executable;
 
 Words copy_words(const char* const* words) {
   Words copy;
@@ -88,7 +86,7 @@ void add_auxiliary_vector(InitialStack& stack, const ElfImage& program, long lin
   std::string random(16, '\0');
   machine.entropy.fill(random);
   stack.add({AT_RANDOM, stack.add_string(random)});
-  stack.add({AT_EXECFN, stack.add_string(running_executable)});
+  stack.add({AT_EXECFN, stack.add_string(own_process().executable)});
   stack.add({AT_PLATFORM, stack.add_string("x86_64")});
   stack.add({AT_PHDR, program.program_headers, AT_PHENT, sizeof(Elf64_Phdr)});
   stack.add({AT_PHNUM, program.program_header_count, AT_ENTRY, program.entry});
@@ -104,16 +102,17 @@ ElfImage map_dynamic_linker(const ElfImage& program) {
   if (program.interpreter.empty()) return {.entry = program.entry};
   const auto location = locate(AT_FDCWD, program.interpreter);
   if (location.error != 0)
-    fail(running_executable + " needs the dynamic linker " + program.interpreter +
+    fail(own_process().executable + " needs the dynamic linker " + program.interpreter +
          ", which this computer lacks");
   return map_elf(File(location));
 }
 
 void restart_as_only_thread(long entry, long stack_pointer) {
-  std::erase_if(threads, [](const auto& thread) { return thread.get() != current; });
-  *current = {.id = process_id,
+  *current = {.id = own_process().id,
+              .process = &own_process(),
               .blocked_signals = current->blocked_signals,
               .pending_signals = current->pending_signals};
+  base_name(own_process().executable).copy(current->name.data(), current->name.size() - 1);
   current->registers[REG_RIP] = entry;
   current->registers[REG_RSP] = stack_pointer;
   // The loader's start-up leaves real addresses in these.
@@ -121,14 +120,42 @@ void restart_as_only_thread(long entry, long stack_pointer) {
   std::memset(&vectors, 0, sizeof vectors);
 }
 
+std::string null_separated(const Words& words) {
+  std::string text;
+  for (const auto& word : words) text.append(word).push_back('\0');
+  return text;
+}
+
+// Returns in a new real process. The old one goes on with the parent of the vfork.
+void leave_shared_address_space() {
+  auto* const shared = &own_space();
+  auto* const space = fork_address_space();
+  if (&own_space() != shared) return;
+  --shared->users;
+  ++space->users;
+  space->loaded = std::exchange(shared->loaded, nullptr);
+  own_process().space = space;
+  continue_with_current_thread();
+}
+
+// A thread that loads classes is rarely switched out, so the JVM's compiler threads would starve and leave hot code to the interpreter. The optimising compiler costs more than it saves in a short run. The program's own options come later, and override these.
+void add_default_options(std::string_view executable, Words& arguments) {
+  if (base_name(executable) == "java")
+    arguments.insert(arguments.begin() + 1, {"-Xbatch", "-XX:TieredStopAtLevel=1"});
+}
+
 void replace_program(const File& file, const Words& arguments, const Words& environment) {
-  running_executable = file.path();
-  std::string command_line;
-  for (const auto& argument : arguments) command_line.append(argument).push_back('\0');
-  describe_process(running_executable, command_line);
+  auto& process = own_process();
+  remove_threads(process, current);
+  if (own_space().users > 1) leave_shared_address_space();
+  process.executable = file.path();
+  process.command_line = null_separated(arguments);
+  process.environment = null_separated(environment);
+  std::erase_if(process.timers, [](const auto& each) { return each->id != SignalTimer::alarm_id; });
   close_descriptors_on_exec();
   reset_signal_handlers();
   reset_address_space();
+  release_vfork_waiter(process);
 
   const auto program = map_elf(file);
   const auto linker = map_dynamic_linker(program);
@@ -140,24 +167,26 @@ void replace_program(const File& file, const Words& arguments, const Words& envi
   restart_as_only_thread(linker.entry, stack.finish());
 }
 
-long sys_execve(const char* first_path, const char* const* first_arguments,
-                const char* const* environment) {
+long sys_execveat(int directory, const char* first_path, const char* const* first_arguments,
+                  const char* const* environment, int flags) {
   constexpr int max_nested_scripts = 5;
   std::string path = first_path;
   auto arguments = copy_words(first_arguments);
   if (arguments.empty()) arguments.emplace_back();
   for (int depth = 0; depth < max_nested_scripts; ++depth) {
-    const auto location = locate(AT_FDCWD, path);
+    const auto location = locate(directory, path, flags);
     if (location.error != 0) return location.error;
     if (!S_ISREG(location.status.st_mode) || !(location.status.st_mode & 0111)) return -EACCES;
     const File file(location);
     if (const long error = file.open_error()) return error;
     if (is_x86_64_elf(file)) {
+      add_default_options(file.path(), arguments);
       replace_program(file, arguments, copy_words(environment));
       return registers_replaced;
     }
     const auto interpreter = interpreter_of(file);
     if (interpreter.empty()) return -ENOEXEC;
+    if (std::exchange(directory, AT_FDCWD) != AT_FDCWD) path = location.path;
     arguments.front() = std::exchange(path, interpreter.front());
     arguments.insert(arguments.begin(), interpreter.begin(), interpreter.end());
   }
@@ -166,8 +195,14 @@ long sys_execve(const char* first_path, const char* const* first_arguments,
 
 }  // namespace
 
-std::string_view executable_path() { return running_executable; }
-
-void install_exec_calls() { handle(SYS_execve, sys_execve, Cost::free); }
+void install_exec_calls() {
+  handle(SYS_execveat, sys_execveat, Cost::free);
+  handle(
+      SYS_execve,
+      [](const char* path, const char* const* arguments, const char* const* environment) {
+        return sys_execveat(AT_FDCWD, path, arguments, environment, 0);
+      },
+      Cost::free);
+}
 
 }  // namespace logquake::loader

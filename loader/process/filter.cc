@@ -19,11 +19,20 @@ extern "C" const char after_host_system_call[];
 
 namespace {
 
-constexpr std::array loader_calls{SYS_rt_sigreturn, SYS_read,      SYS_write,     SYS_arch_prctl,
-                                  SYS_pread64,      SYS_lstat,     SYS_mmap,      SYS_mprotect,
-                                  SYS_munmap,       SYS_close,     SYS_madvise,   SYS_pwrite64,
-                                  SYS_mremap,       SYS_msync,     SYS_lseek,     SYS_getdents64,
-                                  SYS_readlink,     SYS_fallocate, SYS_exit_group};
+constexpr std::array loader_calls{
+    SYS_rt_sigreturn, SYS_read,     SYS_write,  SYS_arch_prctl, SYS_pread64,  SYS_lstat,
+    SYS_mmap,         SYS_mprotect, SYS_munmap, SYS_close,      SYS_madvise,  SYS_pwrite64,
+    SYS_mremap,       SYS_msync,    SYS_lseek,  SYS_getdents64, SYS_readlink, SYS_fallocate,
+    SYS_exit_group,   SYS_futex,    SYS_fstat,  SYS_getppid,    SYS_setitimer};
+
+// Calls that are allowed with one value of one argument.
+struct RestrictedCall {
+  unsigned number;
+  unsigned argument;
+  long value;
+};
+constexpr auto restricted_calls = std::to_array<RestrictedCall>(
+    {{SYS_open, 1, O_RDONLY}, {SYS_clone, 0, host_fork_flags}, {SYS_prctl, 0, PR_SET_PDEATHSIG}});
 
 }  // namespace
 
@@ -48,9 +57,13 @@ Support install_filter() {
     rules.push_back({BPF_JMP | BPF_JEQ, 0, 1, call});
     decide(SECCOMP_RET_ALLOW);
   }
-  require(offsetof(seccomp_data, nr), SYS_open, SECCOMP_RET_KILL_PROCESS);
-  require(offsetof(seccomp_data, args) + sizeof(long), O_RDONLY, SECCOMP_RET_KILL_PROCESS);
-  decide(SECCOMP_RET_ALLOW);
+  for (const auto& [number, argument, value] : restricted_calls) {
+    rules.push_back({BPF_JMP | BPF_JEQ, 0, 4, number});  // skips the four rules that follow
+    require(offsetof(seccomp_data, args) + argument * unsigned{sizeof(long)}, value,
+            SECCOMP_RET_KILL_PROCESS);
+    decide(SECCOMP_RET_ALLOW);
+  }
+  decide(SECCOMP_RET_KILL_PROCESS);
 
   const sock_fprog filter{static_cast<unsigned short>(rules.size()), rules.data()};
   if (host(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV) != 0) return Support::no_tsc_trap;

@@ -1,11 +1,18 @@
 // The seccomp filter, which turns the program's system calls into SIGSYS.
 #pragma once
 
+#include <sched.h>
+
+#include <csignal>
+
 #include "loader/launch.h"
 
 namespace logquake::loader {
 
-/// Also makes RDTSC trap. Afterwards not even the loader can open a socket, or a file for writing.
+/// The only clone() that the loader may make. Each real process is a child of the simulator, which waits for all of them.
+inline constexpr long host_fork_flags = CLONE_PARENT | CLONE_FILES | SIGCHLD;
+
+/// Also makes RDTSC trap. Afterwards not even the loader can open a socket or a file for writing, execute a file, or send a signal.
 Support install_filter();
 
 }  // namespace logquake::loader

@@ -6,6 +6,7 @@
 #include <csignal>
 
 #include "loader/base/host.h"
+#include "loader/files/volume.h"
 
 namespace logquake::loader {
 
@@ -16,6 +17,11 @@ inline constexpr int anonymous_mapping = MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORES
 /// As mmap, with a descriptor of the real process.
 long map_memory(long address, long size, int protection, int flags = anonymous_mapping,
                 long host_fd = -1, long offset = 0);
+
+/// The same with one of the machine's own files.
+long map_inode(long address, long size, int protection, int flags, Inode& inode, long offset);
+
+long unmap_memory(long address, long size);
 
 /// Unmaps the program, and maps an empty stack.
 void reset_address_space();

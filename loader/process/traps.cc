@@ -2,6 +2,7 @@
 
 #include <asm/prctl.h>
 #include <elf.h>
+#include <sys/mman.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
@@ -16,6 +17,7 @@
 #include "loader/base/channel.h"
 #include "loader/process/exec.h"
 #include "loader/process/instructions.h"
+#include "loader/process/processes.h"
 #include "loader/process/watchdog.h"
 #include "loader/threads/signals.h"
 
@@ -25,8 +27,10 @@ extern "C" void return_from_host_signal();
 
 namespace {
 
-alignas(64) std::array<char, 1 << 19> trap_stack;
-long installed_thread_pointer = 0;
+constexpr long trap_stack_base = host_state_base + page_bytes;
+constexpr std::size_t trap_stack_bytes = 1 << 19;
+
+std::uint64_t xsave_features = 0;  // zero on a processor without XSAVE
 
 constexpr std::size_t fxsave_bytes = 512;
 
@@ -42,7 +46,13 @@ const _fpx_sw_bytes* xsave_layout_of(const ucontext_t& context) {
 [[noreturn]] void resume(const greg_t* registers, const void* xsave_area, std::uint64_t features) {
   static_assert(REG_RDI == 8 && REG_RSP == 15 && REG_RIP == 16 && REG_EFL == 17);
   asm volatile(R"(
+    test %%eax, %%eax
+    jz 1f
     xrstor64 (%%rsi)
+    jmp 2f
+  1:
+    fxrstor64 (%%rsi)
+  2:
     mov %%ss, %%eax
     push %%rax
     pushq 15*8(%%rdi)
@@ -75,7 +85,7 @@ const _fpx_sw_bytes* xsave_layout_of(const ucontext_t& context) {
 
 void install_thread_pointer(long pointer) {
   constexpr long has_fsgsbase = 2;
-  if (std::exchange(installed_thread_pointer, pointer) == pointer) return;
+  if (std::exchange(host_state().thread_pointer, pointer) == pointer) return;
   if (host_auxiliary[AT_HWCAP2] & has_fsgsbase) {
     asm volatile("wrfsbase %0" : : "r"(pointer));
   } else {
@@ -89,14 +99,13 @@ void install_thread_pointer(long pointer) {
       word_cast<long>(info.si_addr) >> 40 == loader_base >> 40)
     fail("the loader crashed: this is a bug in logquake");
   abandon_faulting_call();
-  exit_program(128 + number);
+  die_of_signal(number);
 }
 
 void on_trap(int number, siginfo_t* info, ucontext_t* context) {
-  auto& registers = context->uc_mcontext.gregs;
+  const auto& registers = context->uc_mcontext.gregs;
   const bool is_in_loader =
-      static_cast<std::size_t>(registers[REG_RSP] - word_cast<long>(trap_stack.data())) <
-      trap_stack.size();
+      static_cast<std::size_t>(registers[REG_RSP] - trap_stack_base) < trap_stack_bytes;
   if (number == SIGPROF) {
     if (!is_in_loader) on_watchdog_tick();
     return;
@@ -106,6 +115,7 @@ void on_trap(int number, siginfo_t* info, ucontext_t* context) {
   const auto* xsave = xsave_layout_of(*context);
   live_vector_registers = {word_cast<char*>(context->uc_mcontext.fpregs),
                            xsave ? xsave->extended_size : fxsave_bytes};
+  xsave_features = xsave ? xsave->xstate_bv : 0;
   std::ranges::copy(registers, current->registers.begin());
 
   call_cost = Cost::normal;
@@ -115,18 +125,23 @@ void on_trap(int number, siginfo_t* info, ucontext_t* context) {
     deliver_fault(*info);
   }
   schedule();
-  deliver_signals();
-
-  install_thread_pointer(current->thread_pointer);
-  if (xsave) resume(current->registers.data(), live_vector_registers.data(), xsave->xstate_bv);
-  std::ranges::copy_n(current->registers.begin(), REG_CSGSFS, registers);  // all but the segments
+  resume_current_thread();
 }
 
 }  // namespace
 
+void resume_current_thread() {
+  deliver_signals();
+  install_thread_pointer(current->thread_pointer);
+  resume(current->registers.data(), live_vector_registers.data(), xsave_features);
+}
+
 void install_trap_handler() {
   constexpr long has_restorer = 0x04000000;
-  const stack_t stack{trap_stack.data(), 0, trap_stack.size()};
+  if (host(SYS_mmap, host_state_base, page_bytes + trap_stack_bytes, PROT_READ | PROT_WRITE,
+           MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0) < 0)
+    fail("the loader is out of memory");
+  const stack_t stack{word_cast<void*>(trap_stack_base), 0, trap_stack_bytes};
   host(SYS_sigaltstack, &stack, 0);
   const std::array<long, 4> action{word_cast<long>(&on_trap),
                                    SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART | has_restorer,

@@ -3,7 +3,11 @@
 
 namespace logquake::loader {
 
+/// Also maps the memory that a real process keeps to itself.
 void install_trap_handler();
+
+/// Leaves the loader: the current thread handles its signals, and runs on.
+[[noreturn]] void resume_current_thread();
 
 /// Makes a system call as the program does, so that the loader answers it.
 inline long trapped_call(long number, long a, long b, long c) {

@@ -29,6 +29,10 @@ long last_progress = 0;
 
 void start_watchdog(long busy_seconds) {
   if (busy_seconds > 0) max_silent_seconds = std::min(busy_seconds, 1'000'000L);
+  start_watchdog_timer();
+}
+
+void start_watchdog_timer() {
   const itimerval each_second{{1, 0}, {1, 0}};
   host(SYS_setitimer, ITIMER_PROF, &each_second, 0);
 }

@@ -7,6 +7,8 @@ namespace logquake::loader {
 
 /// Has SIGPROF raised for each second of CPU time. Zero seconds: the default.
 void start_watchdog(long busy_seconds);
+/// A forked process does not inherit the timer.
+void start_watchdog_timer();
 void on_watchdog_tick();
 void note_trap();
 

@@ -1,8 +1,10 @@
 // Files and directories.
 #include <dirent.h>
 #include <fcntl.h>
+#include <sys/inotify.h>
 #include <sys/mman.h>
 #include <sys/sendfile.h>
+#include <sys/shm.h>
 #include <sys/stat.h>
 
 #include <string>
@@ -11,9 +13,6 @@
 
 namespace logquake::guest {
 namespace {
-
-int create(const char* path) { return open(path, O_RDWR | O_CREAT, 0644); }
-std::string content(const char* path) { return take(open(path, O_RDONLY)); }
 
 std::string listing(const char* path) {
   std::string names;
@@ -60,30 +59,66 @@ void directories() {
   std::printf("%lu %ld\n", status.st_ino, status.st_mtim.tv_nsec);
 }
 
-// The test has put a file "kept" into the working directory.
+// The test has put the files "kept" and "folder/inner" into the working directory. Children make the changes, so that they are covered too.
 void host_writes() {
+  const auto change = [](auto function) { require(status_of(in_child(function)) == 0); };
   const std::string kept = realpath("kept", nullptr);
-  require(fails_with(EROFS, create("kept")) && fails_with(EROFS, create("new")));
-  require(fails_with(EROFS, create(("/data/.." + kept).c_str())));
-  require(symlink(kept.c_str(), "/data/soft") == 0 && fails_with(EROFS, create("/data/soft")));
-  require(fails_with(EXDEV, link("kept", "/data/hard")));
-  require(fails_with(EROFS, open("kept", O_RDONLY | O_TRUNC)) &&
-          fails_with(EROFS, truncate("kept", 0)));
-  require(fails_with(EROFS, open(".", O_TMPFILE | O_RDWR, 0600)) &&
-          fails_with(EROFS, mkdir("new", 0700)));
-  require(fails_with(EROFS, rename("kept", "/data/moved")) && fails_with(EROFS, unlink("kept")));
-  const int fd = open("kept", O_RDONLY);
-  require(fails_with(EROFS, fchmod(fd, 0)) && fails_with(EROFS, futimens(fd, nullptr)));
-  require(map_shared(fd, PROT_WRITE) == MAP_FAILED);
-  require(fails_with(EACCES, mprotect(map_shared(fd, PROT_READ), 1, PROT_WRITE)));
-  require(content("/data/soft") == "original");
+  const int before = open("kept", O_RDONLY);
+  require(take(before) == "original" && map_shared(before, PROT_WRITE) == MAP_FAILED);
+  require(fails_with(EACCES, mprotect(map_shared(before, PROT_READ), 1, PROT_WRITE)));
+  change(
+      [&] { require(symlink(kept.c_str(), "/data/soft") == 0 && put(create("/data/soft"), "O")); });
+  require(unlink("/data/soft") == 0 && content("kept") == "Original");
+  change([&] { require(fchmod(before, 0600) == 0 && truncate("kept", 2) == 0); });
+  change([] { *map_shared(create("kept"), PROT_WRITE) = 'o'; });
+  require(content("kept") == "or" && link("kept", "hard") == 0 && rename("kept", "moved") == 0);
+  require(fails_with(ENOTEMPTY, rmdir("folder")) && rename("folder", "other") == 0);
+  require(content("other/inner") == "inside" && listing(".") == ". .. hard moved other ");
+  change([] { require(unlink("other/inner") == 0 && rmdir("other") == 0); });
+  require(mkdir("folder", 0755) == 0 && listing("folder") == ". .. ");
+  require(mkdir("/var/log/guest", 0755) == 0 && put(create("/var/log/guest/out"), "x"));
 }
 
 void count_starts() {
-  for (const char* path : {"/data/starts", "/tmp/starts"}) {
-    require(put(open(path, O_WRONLY | O_CREAT | O_APPEND, 0644), "x"));
-    std::puts(content(path).c_str());
+  for (const char* path : {"/data/starts", "/tmp/starts", "starts", "state/starts"}) {
+    put(open(path, O_WRONLY | O_CREAT | O_APPEND, 0644), "x");
+    std::printf("%s ", content(path).c_str());
   }
+}
+
+void sparse_files() {
+  constexpr long size = 100L << 30;
+  const int fd = create("/data/sparse");
+  struct stat status {};
+  require(ftruncate(fd, size) == 0 && pwrite(fd, "x", 1, size / 2) == 1 && fsync(fd) == 0);
+  require(fstat(fd, &status) == 0 && status.st_size == size && status.st_blocks == 8);
+}
+
+void file_watches() {
+  const int watcher = inotify_init1(IN_NONBLOCK);
+  require(inotify_add_watch(watcher, ".", IN_CREATE | IN_MODIFY) > 0 && take(watcher) == "error");
+  require(status_of(in_child([] { put(create("new"), "x"); })) == 0);
+  const auto events = take(watcher);
+  require(events.size() == 64 && events[4] == 0 && events.substr(16, 3) == "new" &&
+          events[36] == IN_MODIFY);
+}
+
+void process_files() {
+  const int fd = create("/tmp/named");
+  const auto own = "/proc/" + std::to_string(getpid());
+  require(realpath((own + "/fd/" + std::to_string(fd)).c_str(), nullptr) ==
+          std::string("/tmp/named"));
+  require(listing("/proc/self/fd") == ". .. 0 1 2 3 4 " && listing("/proc/self/task") == ". .. 2 ");
+  require(content("/proc/sys/kernel/random/uuid") != content("/proc/sys/kernel/random/uuid"));
+  require(status_of(in_child([] {
+            require(content("/proc/self/status").find("PPid:\t2\n") != std::string::npos);
+          })) == 0);
+}
+
+void fill_disk() {
+  int count = 0;
+  while (shmget(IPC_PRIVATE, 1, 0600) >= 0) ++count;
+  require(errno == ENOSPC && count > 65'000);
 }
 
 void print_then_write() {
@@ -103,15 +138,17 @@ void print_then_store() {
 }  // namespace
 
 Cases file_cases() {
-  return {
-      {"FileContents", file_contents},
-      {"Directories", directories},
-      {"HostWrites", host_writes},
-      {"CountStarts", count_starts},
-      {"PrintThenWrite", print_then_write},
-      {"PrintThenStore", print_then_store},
-      {"List", [] { put(1, listing(".")); }},
-      {"FillDisk", [] { require(fails_with(ENOSPC, ftruncate(create("/data/big"), 1L << 40))); }}};
+  return {{"FileContents", file_contents},
+          {"Directories", directories},
+          {"HostWrites", host_writes},
+          {"CountStarts", count_starts},
+          {"PrintThenWrite", print_then_write},
+          {"PrintThenStore", print_then_store},
+          {"List", [] { put(1, listing(".")); }},
+          {"SparseFiles", sparse_files},
+          {"FileWatches", file_watches},
+          {"ProcessFiles", process_files},
+          {"FillDisk", fill_disk}};
 }
 
 }  // namespace logquake::guest

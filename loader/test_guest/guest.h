@@ -1,6 +1,8 @@
 // A program for the tests in harness/programs. Its argument names the case to run under the loader.
 #pragma once
 
+#include <fcntl.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -15,9 +17,12 @@ namespace logquake::guest {
 
 using Cases = std::map<std::string, void (*)()>;
 
+Cases child_cases();
+Cases disk_cases();
 Cases file_cases();
 Cases io_cases();
 Cases process_cases();
+Cases socket_cases();
 
 inline void require(bool holds, const char* file = __builtin_FILE(), int line = __builtin_LINE()) {
   if (holds) return;
@@ -47,6 +52,27 @@ inline std::string take(int fd) {
   std::string text(4096, '\0');
   const long count = read(fd, text.data(), text.size());
   return count < 0 ? "error" : text.substr(0, count);
+}
+
+inline int create(const char* path) { return open(path, O_RDWR | O_CREAT, 0644); }
+inline std::string content(const char* path) { return take(open(path, O_RDONLY)); }
+
+/// Runs the function in a child process, which then exits with 0.
+template <class Function>
+pid_t in_child(Function function) {
+  std::fflush(nullptr);
+  const pid_t id = fork();
+  require(id >= 0);
+  if (id > 0) return id;
+  function();
+  std::fflush(nullptr);
+  _exit(0);
+}
+
+inline int status_of(pid_t child, int options = 0) {
+  int status = -1;
+  require(waitpid(child, &status, options) == child);
+  return status;
 }
 
 }  // namespace logquake::guest

@@ -115,7 +115,7 @@ void interfaces() {
   for (; entry; entry = entry->ifa_next) {
     if (entry->ifa_addr) names.append(entry->ifa_name).append(" ");
   }
-  require(names == "lo eth0 " && fails_with(EAFNOSUPPORT, socket(AF_INET6, SOCK_STREAM, 0)));
+  require(names == "lo eth0 ");
 }
 
 void tcp_client() {
@@ -132,22 +132,13 @@ void tcp_server() {
   require(put(fd, take(fd) + "!") && close(fd) == 0 && close(listener) == 0);
 }
 
-void unknown_host() {
-  const long start = clock_ms();
-  require(!address_of("payments.invalid", 443) && has_taken(0, start));
-}
-
 }  // namespace
 
 Cases io_cases() {
-  return {{"Pipes", pipes},
-          {"Readiness", readiness},
-          {"TimerDescriptors", timer_descriptors},
-          {"OwnPorts", own_ports},
-          {"Interfaces", interfaces},
-          {"TcpClient", tcp_client},
-          {"TcpServer", tcp_server},
-          {"UnknownHost", unknown_host}};
+  return {
+      {"Pipes", pipes},         {"Readiness", readiness},   {"TimerDescriptors", timer_descriptors},
+      {"OwnPorts", own_ports},  {"Interfaces", interfaces}, {"TcpClient", tcp_client},
+      {"TcpServer", tcp_server}};
 }
 
 }  // namespace logquake::guest

@@ -2,10 +2,12 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <semaphore.h>
-#include <sys/inotify.h>
 #include <sys/mman.h>
 #include <sys/random.h>
+#include <sys/resource.h>
 #include <sys/signalfd.h>
+#include <sys/syscall.h>
+#include <sys/time.h>
 
 #include <array>
 #include <atomic>
@@ -110,7 +112,24 @@ void randomness() {
 
 void unsupported_calls() {
   for (int each = 0; each < 2; ++each)
-    require(fails_with(ENOSYS, fork()) && fails_with(ENOSYS, inotify_init1(0)));
+    require(fails_with(ENOSYS, syscall(SYS_ptrace, 0)) &&
+            fails_with(ENOSYS, syscall(SYS_msgget, 0, 0)));
+}
+
+void timers_and_limits() {
+  std::signal(SIGUSR1, note_signal);
+  sigevent event{.sigev_signo = SIGUSR1, .sigev_notify = SIGEV_SIGNAL};
+  timer_t timer{};
+  const itimerspec once{{}, {2, 0}};
+  const itimerval profile{{0, 1000}, {0, 1000}};
+  const long start = clock_ms();
+  require(timer_create(CLOCK_MONOTONIC, &event, &timer) == 0 &&
+          setitimer(ITIMER_PROF, &profile, nullptr) == 0);
+  require(timer_settime(timer, 0, &once, nullptr) == 0 && fails_with(EINTR, pause()));
+  require(last_signal == SIGUSR1 && has_taken(2000, start) && timer_delete(timer) == 0);
+  const rlimit raised{10'000, 20'000};
+  require(fails_with(EBADF, dup2(1, 9999)) && setrlimit(RLIMIT_NOFILE, &raised) == 0 &&
+          dup2(1, 9999) == 9999);
 }
 
 void busy_loop() {
@@ -136,6 +155,7 @@ Cases process_cases() {
           {"Memory", memory},
           {"Randomness", randomness},
           {"UnsupportedCalls", unsupported_calls},
+          {"TimersAndLimits", timers_and_limits},
           {"BusyLoop", busy_loop},
           {"Flood", flood},
           {"Abort", [] { std::abort(); }}};

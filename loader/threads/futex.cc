@@ -9,6 +9,7 @@
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
 #include "loader/base/machine.h"
+#include "loader/process/address_space.h"
 #include "loader/threads/scheduler.h"
 
 namespace logquake::loader {
@@ -16,11 +17,20 @@ namespace {
 
 long next_futex_ticket = 0;
 
+FutexKey key_of(const int* word) {
+  const auto address = word_cast<long>(word);
+  const auto* mapping = mapping_at(address);
+  if (mapping && mapping->is_shared)
+    return {mapping->inode.get(), mapping->offset + address - mapping->start};
+  return {&own_space(), address};
+}
+
 Thread* first_waiter(const int* word, unsigned bits) {
+  const auto key = key_of(word);
   Thread* first = nullptr;
   for (const auto& thread : threads) {
     const auto& call = thread->call;
-    if (call.futex == word && (call.futex_bits & bits) &&
+    if (call.futex == key && (call.futex_bits & bits) &&
         (!first || call.futex_ticket < first->call.futex_ticket))
       first = thread.get();
   }
@@ -29,7 +39,7 @@ Thread* first_waiter(const int* word, unsigned bits) {
 
 long wait_on_futex(const int* word, int expected, long deadline, unsigned bits) {
   if (*word != expected) return -EAGAIN;
-  current->call.futex = word;
+  current->call.futex = key_of(word);
   current->call.futex_bits = bits;
   current->call.futex_ticket = next_futex_ticket++;
   return block(ThreadState::on_futex, deadline);
@@ -40,7 +50,7 @@ long requeue(const int* from, int wake_count, const int* to, int move_count) {
   for (; move_count > 0 && from != to; --move_count, ++count) {
     Thread* waiter = first_waiter(from, ~0U);
     if (!waiter) break;
-    waiter->call.futex = to;
+    waiter->call.futex = key_of(to);
   }
   return count;
 }

@@ -13,6 +13,8 @@
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
 #include "loader/base/machine.h"
+#include "loader/process/processes.h"
+#include "loader/process/traps.h"
 #include "loader/threads/signals.h"
 #include "loader/threads/timer.h"
 
@@ -34,8 +36,11 @@ long collect_runnable() {
   long next_deadline = Timer::expire_due();
   runnable.clear();
   for (const auto& thread : threads) {
-    if (thread->state == ThreadState::exited) continue;
-    if (thread->state >= ThreadState::on_io) {
+    if (thread->process->is_killed()) {
+      thread->state = ThreadState::ready;
+    } else if (thread->process->is_stopped) {
+      continue;
+    } else if (thread->state >= ThreadState::on_io) {
       if (thread->call.deadline > machine.now) {
         next_deadline = std::min(next_deadline, thread->call.deadline);
         continue;
@@ -52,23 +57,28 @@ long collect_runnable() {
 }
 
 void choose_thread() {
-  for (;;) {
-    const long next_deadline = collect_runnable();
-    if (runnable.empty()) {
-      wait_for_simulator(next_deadline);
-      continue;
-    }
-    current = runnable[schedule_random.next() % runnable.size()];
-    if (current->state == ThreadState::retrying) attempt_call();
-    if (current->state == ThreadState::ready) return limit_turn();
-  }
+  for (long deadline = collect_runnable(); runnable.empty(); deadline = collect_runnable())
+    wait_for_simulator(deadline);
+  current = runnable[schedule_random.next() % runnable.size()];
 }
 
-void switch_from(Thread& previous) {
-  previous.vector_registers.assign(live_vector_registers.begin(), live_vector_registers.end());
+void load_vector_registers() {
+  auto* previous = std::exchange(own_space().loaded, current);
+  if (previous == current) return;
+  if (previous)
+    previous->vector_registers.assign(live_vector_registers.begin(), live_vector_registers.end());
   std::ranges::copy(current->vector_registers, live_vector_registers.begin());
-  if (previous.state == ThreadState::exited)
-    std::erase_if(threads, [&](const auto& thread) { return thread.get() == &previous; });
+}
+
+// When the baton comes back, another process has made a thread of this one `current`.
+void switch_to_chosen_thread() {
+  for (;; choose_thread()) {
+    if (own_process().space != &own_space()) pass_baton(*own_process().space);
+    if (current->state == ThreadState::retrying) attempt_call();
+    if (current->state == ThreadState::ready) break;
+  }
+  limit_turn();
+  load_vector_registers();
 }
 
 }  // namespace
@@ -77,7 +87,6 @@ void start_scheduler(std::uint64_t seed) {
   schedule_random.state = seed;
   constexpr std::array rates{4, 16, 64, 256};
   calls_per_switch = rates[schedule_random.next() % rates.size()];
-  current = threads.emplace_back(std::make_unique<Thread>()).get();
 }
 
 void attempt_call() {
@@ -88,7 +97,7 @@ void attempt_call() {
 }
 
 void schedule() {
-  const bool can_continue = current->state == ThreadState::ready;
+  const bool can_continue = current->state == ThreadState::ready && !own_process().is_stopped;
   free_calls_in_a_row = call_cost == Cost::free && can_continue ? free_calls_in_a_row + 1 : 0;
   if (free_calls_in_a_row > 0 && free_calls_in_a_row < polling_calls) return limit_turn();
 
@@ -98,16 +107,52 @@ void schedule() {
   if (can_continue && current->calls_without_rest % calls_per_time_slice != 0 &&
       schedule_random.next() % calls_per_switch != 0)
     return;
-  Thread& previous = *current;
   choose_thread();
-  if (current != &previous) switch_from(previous);
+  switch_to_chosen_thread();
+}
+
+void continue_with_next_thread() {
+  forget_running_call();
+  machine.now += microsecond;
+  choose_thread();
+  continue_with_current_thread();
+}
+
+void continue_with_current_thread() {
+  forget_running_call();
+  switch_to_chosen_thread();
+  resume_current_thread();
+}
+
+Thread* find_thread(int id) {
+  const auto found = std::ranges::find(threads, id, &Thread::id);
+  return found == threads.end() ? nullptr : found->get();
+}
+
+void remove_current_thread() {
+  own_space().loaded = nullptr;
+  std::erase_if(threads, [](const auto& thread) { return thread.get() == current; });
+  current = nullptr;
+}
+
+void remove_threads(const Process& process, const Thread* kept) {
+  // Closing what they hold notifies all threads, so it must not happen while the list changes.
+  for (const auto& thread : threads) {
+    if (thread->process == &process) thread->call = {};
+  }
+  std::erase_if(threads, [&](const auto& thread) {
+    if (thread->process != &process || thread.get() == kept) return false;
+    if (thread.get() == own_space().loaded) own_space().loaded = nullptr;
+    if (thread.get() == current) current = nullptr;
+    return true;
+  });
 }
 
 long block(ThreadState state, long deadline) {
   if (!std::exchange(current->call.is_active, true)) current->call.deadline = deadline;
   if (deadline > machine.now + 10 * microsecond) current->calls_without_rest = 0;
   current->state = state;
-  interrupt_if_signalled(*current);
+  if (state != ThreadState::uninterruptible) interrupt_if_signalled();
   return call_blocked;
 }
 

@@ -1,6 +1,7 @@
 #include "loader/threads/signals.h"
 
 #include <sys/syscall.h>
+#include <sys/wait.h>
 
 #include <algorithm>
 #include <array>
@@ -14,23 +15,13 @@
 #include <utility>
 
 #include "loader/base/calls.h"
-#include "loader/base/channel.h"
 #include "loader/base/machine.h"
+#include "loader/process/processes.h"
 
 namespace logquake::loader {
 namespace {
 
-constexpr int last_signal = 64;
-constexpr long default_handler = 0;
-constexpr long ignoring_handler = 1;
-
-// The kernel's layouts, which differ from the C library's.
-struct SignalAction {
-  long handler;
-  unsigned long flags;
-  long restorer;
-  SignalSet mask;
-};
+// The kernel's layout, which differs from the C library's.
 struct SignalFrame {
   unsigned long flags;
   void* link;
@@ -40,31 +31,36 @@ struct SignalFrame {
   siginfo_t info;
 };
 
-std::array<SignalAction, last_signal + 1> signal_actions;
-SignalSet process_signals = 0;
+constexpr SignalSet unblockable = only(SIGKILL) | only(SIGSTOP);
+constexpr SignalSet stopping = only(SIGSTOP) | only(SIGTSTP) | only(SIGTTIN) | only(SIGTTOU);
 
-constexpr SignalSet only(int number) { return SignalSet{1} << (number - 1); }
-
-bool is_ignored(int number) {
-  constexpr auto by_default = only(SIGCHLD) | only(SIGURG) | only(SIGWINCH) | only(SIGCONT);
-  const long handler = signal_actions[number].handler;
+bool is_ignored(const Process& process, int number) {
+  constexpr auto by_default =
+      only(SIGCHLD) | only(SIGURG) | only(SIGWINCH) | only(SIGCONT) | stopping;
+  const long handler = process.signal_actions[number].handler;
   return handler == ignoring_handler || (handler == default_handler && (by_default & only(number)));
 }
 
-siginfo_t info_for(int number, int code) {
-  siginfo_t info{};
-  info.si_signo = number;
-  info.si_code = code;
-  info.si_pid = process_id;
-  info.si_uid = user_id;
-  return info;
-}
+SignalSet deliverable_to(const Thread& thread) { return ~thread.blocked_signals | unblockable; }
 
 bool is_restartable(const Thread& thread) {
   constexpr auto calls = std::to_array<greg_t>(
       {SYS_read, SYS_readv, SYS_recvfrom, SYS_recvmsg, SYS_write, SYS_writev, SYS_sendto,
-       SYS_sendmsg, SYS_sendfile, SYS_accept, SYS_accept4, SYS_connect, SYS_futex});
+       SYS_sendmsg, SYS_sendfile, SYS_accept, SYS_accept4, SYS_connect, SYS_futex, SYS_wait4,
+       SYS_waitid, SYS_flock, SYS_fcntl, SYS_open, SYS_openat});
   return thread.call.deadline == never && std::ranges::count(calls, thread.registers[REG_RAX]) > 0;
+}
+
+void stop_or_continue(Process& process, int number) {
+  const bool stops =
+      (stopping & only(number)) && process.signal_actions[number].handler == default_handler;
+  if (stops && !process.is_stopped) {
+    process.is_stopped = true;
+    report_to_parent(process, W_STOPCODE(number), CLD_STOPPED, number);
+  } else if (number == SIGCONT && std::exchange(process.is_stopped, false)) {
+    constexpr int continued_status = 0xffff;
+    report_to_parent(process, continued_status, CLD_CONTINUED, number);
+  }
 }
 
 stack_t signal_stack_status() {
@@ -78,8 +74,8 @@ stack_t signal_stack_status() {
 void enter_handler(const siginfo_t& info) {
   constexpr long red_zone_bytes = 128;
   constexpr long direction_flag = 0x400;
-  auto& action = signal_actions[info.si_signo];
-  if (action.handler == default_handler) exit_program(128 + info.si_signo);
+  auto& action = own_process().signal_actions[info.si_signo];
+  if (action.handler == default_handler) die_of_signal(info.si_signo);
 
   auto& registers = current->registers;
   const stack_t stack = signal_stack_status();
@@ -122,8 +118,9 @@ long sys_sigreturn() {
 long sys_sigaction(int number, const SignalAction* action, SignalAction* old) {
   if (number < 1 || number > last_signal || (action && (number == SIGKILL || number == SIGSTOP)))
     return -EINVAL;
-  const auto before = signal_actions[number];
-  if (action) signal_actions[number] = *action;
+  auto& kept = own_process().signal_actions[number];
+  const auto before = kept;
+  if (action) kept = *action;
   if (old) *old = before;
   return 0;
 }
@@ -157,10 +154,10 @@ long sys_sigaltstack(const stack_t* stack, stack_t* old) {
 }
 
 long sys_sigtimedwait(const SignalSet* set, siginfo_t* info, const timespec* timeout) {
-  const int number = take_pending_signal(*set);
-  if (number == 0) return block_on_io(deadline_after(timeout), -EAGAIN);
-  if (info) *info = info_for(number, SI_USER);
-  return number;
+  const auto taken = take_pending_signal(*set);
+  if (taken.si_signo == 0) return block_on_io(deadline_after(timeout), -EAGAIN);
+  if (info) *info = taken;
+  return taken.si_signo;
 }
 
 long sys_sigsuspend(const SignalSet* mask) {
@@ -168,36 +165,45 @@ long sys_sigsuspend(const SignalSet* mask) {
   return block(ThreadState::asleep, never);
 }
 
-long sys_tkill(int id, int number) {
-  const auto found = std::ranges::find(threads, id, &Thread::id);
-  return found == threads.end() ? -ESRCH : send_signal(number, found->get());
-}
-
 }  // namespace
 
-long send_signal(int number, Thread* thread) {
+siginfo_t signal_info(int number, const SignalOrigin& origin) {
+  siginfo_t info{};
+  info.si_signo = number;
+  info.si_code = origin.code;
+  info.si_pid = origin.sender;
+  info.si_uid = origin.code == SI_TIMER ? 0 : user_id;  // a timer has its overrun count here
+  info.si_ptr = word_cast<void*>(origin.value);         // and a child its status
+  return info;
+}
+
+long send_signal(Process& process, int number, const SignalOrigin& origin, Thread* thread) {
   if (number < 0 || number > last_signal) return -EINVAL;
-  if (number == 0) return 0;
-  if (number == SIGKILL) exit_program(128 + number);
-  if (number == SIGSTOP) return refuse("kill (SIGSTOP)", EPERM);
+  if (number == 0 || process.is_zombie()) return 0;
+  stop_or_continue(process, number);
+  const auto accepts = [number](const Thread& each) { return deliverable_to(each) & only(number); };
   for (const auto& each : threads) {
-    if (!thread && !(each->blocked_signals & only(number))) thread = each.get();
+    if (!thread && each->process == &process && accepts(*each)) thread = each.get();
   }
-  const bool is_blocked = !thread || (thread->blocked_signals & only(number));
-  if (!is_blocked && is_ignored(number)) return 0;
-  (thread ? thread->pending_signals : process_signals) |= only(number);
+  const bool is_blocked = !thread || !accepts(*thread);
+  if (!is_blocked && is_ignored(process, number)) return 0;
+  process.signal_origins[number] = origin;
+  (thread && number != SIGKILL ? thread->pending_signals : process.pending_signals) |= only(number);
   if (is_blocked) {
     notify_io();  // for sigtimedwait and signalfd
-  } else {
-    interrupt_if_signalled(*thread);
+  } else if (thread->call.is_active && thread->state != ThreadState::uninterruptible) {
+    // As on Linux, a call that can now complete does so, and only a further wait is interrupted.
+    thread->state = ThreadState::retrying;
   }
   return 0;
 }
 
-void interrupt_if_signalled(Thread& thread) {
-  const auto signals = (thread.pending_signals | process_signals) & ~thread.blocked_signals;
-  if (signals == 0 || !thread.call.is_active) return;
-  if ((signal_actions[std::countr_zero(signals) + 1].flags & SA_RESTART) &&
+void interrupt_if_signalled() {
+  auto& thread = *current;
+  const auto& process = own_process();
+  const auto signals = (thread.pending_signals | process.pending_signals) & deliverable_to(thread);
+  if (signals == 0) return;
+  if ((process.signal_actions[std::countr_zero(signals) + 1].flags & SA_RESTART) &&
       is_restartable(thread)) {
     thread.registers[REG_RIP] -= 2;  // back to the syscall instruction
     return complete_call(thread, thread.registers[REG_RAX]);
@@ -208,16 +214,18 @@ void interrupt_if_signalled(Thread& thread) {
 }
 
 void deliver_signals() {
-  while (const int number = take_pending_signal(~current->blocked_signals)) {
-    if (!is_ignored(number)) enter_handler(info_for(number, SI_TKILL));
+  if (own_process().is_killed()) die_of_signal(SIGKILL);
+  while (has_pending_signal(deliverable_to(*current))) {
+    const auto info = take_pending_signal(deliverable_to(*current));
+    if (!is_ignored(own_process(), info.si_signo)) enter_handler(info);
   }
   if (current->mask_after_call)
     current->blocked_signals = *std::exchange(current->mask_after_call, std::nullopt);
 }
 
 void deliver_fault(const siginfo_t& info) {
-  if (is_ignored(info.si_signo) || (current->blocked_signals & only(info.si_signo)))
-    exit_program(128 + info.si_signo);
+  if (is_ignored(own_process(), info.si_signo) || (current->blocked_signals & only(info.si_signo)))
+    die_of_signal(info.si_signo);
   enter_handler(info);
 }
 
@@ -227,19 +235,21 @@ void mask_during_call(const SignalSet* mask) {
 }
 
 bool has_pending_signal(SignalSet among) {
-  return (current->pending_signals | process_signals) & among;
+  return (current->pending_signals | own_process().pending_signals) & among;
 }
 
-int take_pending_signal(SignalSet among) {
-  if (!has_pending_signal(among)) return 0;
-  auto& pending = current->pending_signals & among ? current->pending_signals : process_signals;
+siginfo_t take_pending_signal(SignalSet among) {
+  if (!has_pending_signal(among)) return {};
+  auto& process = own_process();
+  auto& pending =
+      current->pending_signals & among ? current->pending_signals : process.pending_signals;
   const int number = std::countr_zero(pending & among) + 1;
   pending &= ~only(number);
-  return number;
+  return signal_info(number, process.signal_origins[number]);
 }
 
 void reset_signal_handlers() {
-  for (auto& action : signal_actions) {
+  for (auto& action : own_process().signal_actions) {
     if (action.handler != ignoring_handler) action = {};
   }
 }
@@ -252,13 +262,8 @@ void install_signal_calls() {
   handle(SYS_rt_sigtimedwait, sys_sigtimedwait);
   handle(SYS_sigaltstack, sys_sigaltstack);
   handle(SYS_pause, [] { return sys_sigsuspend(nullptr); });
-  handle(SYS_tkill, sys_tkill);
-  handle(SYS_tgkill, [](int, int id, int number) { return sys_tkill(id, number); });
-  handle(SYS_kill, [](int id, int number) {
-    return id == 0 || id == process_id || id == -process_id ? send_signal(number) : -ESRCH;
-  });
   handle(SYS_rt_sigpending, [](SignalSet* set) {
-    *set = current->pending_signals | process_signals;
+    *set = current->pending_signals | own_process().pending_signals;
     return 0;
   });
 }

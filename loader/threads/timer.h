@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <ctime>
 #include <vector>
 
 #include "loader/base/machine.h"
@@ -24,6 +25,15 @@ class Timer {
     return deadline_ == never ? 0 : std::max(deadline_ - machine.now, microsecond);
   }
   long interval() const { return interval_; }
+
+  /// As timer_settime() and timer_gettime().
+  void set(const itimerspec& value, int clock, bool is_absolute) {
+    long delay = nanoseconds(value.it_value);
+    if (is_absolute && delay != 0)
+      delay = std::max(delay - (is_wall_clock(clock) ? machine.wall_clock() : machine.now), 1L);
+    arm(delay, nanoseconds(value.it_interval));
+  }
+  itimerspec setting() const { return {to_timespec(interval_), to_timespec(remaining())}; }
 
   /// Returns the next deadline of any timer.
   static long expire_due() {

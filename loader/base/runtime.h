@@ -1,0 +1,9 @@
+// The loader's own memory.
+#pragma once
+
+namespace logquake::loader {
+
+/// Moves the loader's globals and heap into shared memory, so that forked processes are served by one kernel. Does nothing the second time.
+bool share_loader_state();
+
+}  // namespace logquake::loader
