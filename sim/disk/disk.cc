@@ -322,6 +322,8 @@ Disk::Losses Disk::lose_power(PowerFate fate) {
     losses.pages_lost += std::count(settled.fates.begin(), settled.fates.end(), Fate::lost);
     losses.pages_torn += std::count(settled.fates.begin(), settled.fates.end(), Fate::torn);
   }
+  faults_->mirror({.kind = DiskIncident::Kind::power_loss, .fate = fate});
+  if (faults_->is_mirrored()) return {};
   for (auto& [bytes, text] : taken) losses.files.push_back(std::move(text));
   return losses;
 }
@@ -332,6 +334,7 @@ void Disk::wipe() {
   names_.clear();
   durable_names_.clear();
   faults_->lose_everything();
+  faults_->mirror({DiskIncident::Kind::wipe});
 }
 
 void Disk::take_snapshot() {
@@ -345,6 +348,7 @@ void Disk::take_snapshot() {
     snapshot.files.emplace(path, std::move(copy));
   }
   snapshot_ = std::move(snapshot);
+  faults_->mirror({DiskIncident::Kind::snapshot});
 }
 
 std::optional<Instant> Disk::snapshot_taken() const {
@@ -361,6 +365,7 @@ void Disk::restore_snapshot() {
     names_.emplace(path, std::move(copy));
   }
   durable_names_ = names_;
+  faults_->mirror({DiskIncident::Kind::restore});
 }
 
 // ---- under the names of the first release ----

@@ -48,6 +48,8 @@ std::optional<PageCache::Astray> DiskFaults::draw_astray(const detail::Inode& in
   const bool is_lost = layer.has_value();
   if (!is_lost) layer = take(misdirected_writes_, inode.path);
   if (!layer) return std::nullopt;
+  using Kind = DiskIncident::Kind;
+  mirror({is_lost ? Kind::lost_write : Kind::misdirected_write, inode.path});
   const auto value = draw(is_lost ? "lost write" : "misdirected write");
   const auto chosen = keyed_below(value, static_cast<std::uint32_t>(image.pages.size()));
   const auto page = std::next(image.pages.begin(), static_cast<std::ptrdiff_t>(chosen))->first;
@@ -184,6 +186,7 @@ Episode DiskFaults::rot(const PathPattern& path, int count) {
     inode->pages.overlay().flip(episode, start + static_cast<std::int64_t>(place / 8),
                                 static_cast<int>(place % 8));
     note_damage(*inode);
+    mirror({DiskIncident::Kind::bit_rot, inode->path});
   }
   return episode;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -13,6 +14,7 @@
 #include "sim/base/time.h"
 #include "sim/disk/inode.h"
 #include "sim/disk/path_pattern.h"
+#include "sim/disk/power_fate.h"
 #include "sim/lasting.h"
 #include "sim/schedule/sync.h"
 
@@ -20,6 +22,23 @@ namespace logquake::sim {
 
 class Node;
 class Scheduler;
+
+/// What a fault does to the contents of a disk.
+struct DiskIncident {
+  enum class Kind : std::uint8_t {
+    power_loss,
+    wipe,
+    snapshot,
+    restore,
+    bit_rot,
+    lost_write,
+    misdirected_write
+  };
+
+  Kind kind{};
+  std::string path{};  // for the last three
+  PowerFate fate{};
+};
 
 /// Its disk asks it before and after what it does; it knows the files and not the disk.
 class DiskFaults {
@@ -66,6 +85,13 @@ class DiskFaults {
   /// The disk was wiped or set back.
   void lose_everything() { lost_everything_ = true; }
   void declare_repaired() { lost_everything_ = false; }
+
+  /// For a disk whose files only stand for contents that are kept elsewhere, as those of a user's program are. `apply` must not block.
+  void mirror_to(std::function<void(const DiskIncident&)> apply) { mirror_ = std::move(apply); }
+  bool is_mirrored() const { return mirror_ != nullptr; }
+  void mirror(const DiskIncident& incident) const {
+    if (mirror_) mirror_(incident);
+  }
 
   // ---- what the disk meets ----
 
@@ -116,6 +142,7 @@ class DiskFaults {
   std::vector<std::weak_ptr<detail::Inode>> damaged_;        // whose overlays were ever written to
   std::map<std::string, std::uint64_t, std::less<>> draws_;  // keyed values asked for, by label
   bool lost_everything_ = false;
+  std::function<void(const DiskIncident&)> mirror_;
 };
 
 }  // namespace logquake::sim
