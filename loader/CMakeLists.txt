@@ -63,6 +63,7 @@ add_executable(logquake_loader
   process/memory.cc
   process/processes.cc
   process/shared_memory.cc
+  process/start_up_snapshot.cc
   process/traps.cc
   process/vdso.cc
   process/watchdog.cc

@@ -18,7 +18,20 @@ enum LaunchArgument {
   mounts_argument,  // pairs of lines, outer paths first: a path, and the host's path or, for a volume, nothing
   disk_clock_argument,  // the time of this start, on a clock that goes on across power losses
   power_loss_argument,  // "TIME FATE" on that clock, if the power failed since the last start
+  snapshot_argument,    // not empty: the loader ends the start-up with serve_copies()
   command_argument,     // the executable, followed by its arguments
+};
+
+/// The memfd starts with a word that is zero until a volume first has a file.
+inline constexpr std::int64_t volumes_in_use_offset = 0;
+
+/// The SCM_RIGHTS message that asks for a copy of a started program. Its data is the seed.
+struct CopyDescriptors {
+  std::uint64_t size;
+  std::int32_t level;
+  std::int32_t type;
+  std::int32_t channel;
+  std::int32_t volume;
 };
 
 /// As sim::PowerFate.

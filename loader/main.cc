@@ -23,6 +23,7 @@
 #include "loader/process/exec.h"
 #include "loader/process/filter.h"
 #include "loader/process/processes.h"
+#include "loader/process/start_up_snapshot.h"
 #include "loader/process/traps.h"
 #include "loader/process/watchdog.h"
 #include "loader/threads/signals.h"
@@ -66,9 +67,7 @@ void detach_from_simulator() {
 }
 
 void read_arguments(const char* const* arguments) {
-  RandomStream seeds{parse_number(arguments[seed_argument])};
-  machine.entropy.state = seeds.next();
-  start_scheduler(seeds.next());
+  seed_machine(parse_number(arguments[seed_argument]));
   machine.name = arguments[machine_argument];
   for (std::string_view lines = arguments[hosts_argument]; !lines.empty();) {
     const auto address = static_cast<std::uint32_t>(parse_number(take_until(lines, ' ')));
@@ -121,6 +120,7 @@ extern "C" void loader_main(long argument_count, const char* const* arguments) {
   install_trap_handler();
   start_main_process();
   open_channel(receive_frame);
+  if (*arguments[snapshot_argument] != '\0') begin_start_up(serve_copies);
   mount_files(arguments);
   for (const auto device : {Device::null, Device::standard_output, Device::standard_error})
     open_device(device, O_RDWR);

@@ -1,5 +1,6 @@
 logquake_library(programs
-  SOURCES command.cc invocation.cc loader_child.cc loader_image.cc real_host.cc version_shims.cc
+  SOURCES command.cc invocation.cc loader_child.cc loader_image.cc real_host.cc start_up_snapshots.cc
+    version_shims.cc
   PUBLIC logquake::base)
 
 if(TARGET logquake_loader)
@@ -10,6 +11,7 @@ endif()
 if(TARGET logquake_test_guest)
   logquake_test(program_host
     SOURCES child_processes_test.cc command_test.cc program_files_test.cc real_host_test.cc
+      start_up_snapshots_test.cc
     LIBRARIES logquake::programs)
   add_dependencies(program_host_test logquake_test_guest)
   target_compile_definitions(program_host_test PRIVATE LOGQUAKE_TEST_GUEST="$<TARGET_FILE:logquake_test_guest>")

@@ -148,6 +148,7 @@ LoaderInvocation invocation_for(const ProgramLaunch& launch, const ResolvedComma
   arguments[loader::directory_argument] = workdir;
   arguments[loader::hosts_argument] = hosts_lines(launch.hosts);
   arguments[loader::mounts_argument] = mounts_lines(launch, exposed, workdir);
+  arguments[loader::snapshot_argument] = launch.shares_start_up ? "1" : "";
   arguments[loader::disk_clock_argument] =
       std::to_string(launch.disk_time + 1);  // zero means never
   if (const auto& loss = launch.power_loss)

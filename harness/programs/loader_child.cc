@@ -49,6 +49,29 @@ std::vector<char*> null_terminated(const std::vector<std::string>& words) {
   return pointers;
 }
 
+/// Our end, and the loader's.
+Result<std::pair<LoaderFd, LoaderFd>> open_loader_channel() {
+  std::array<int, 2> ends{};
+  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+    return start_error("socketpair");
+  // The others keep the channel open when one of the processes is killed, so reads must not wait for good.
+  const timeval patience{0, 100'000};
+  ::setsockopt(ends[0], SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
+  return std::pair{LoaderFd(ends[0]), LoaderFd(ends[1])};
+}
+
+Result<std::int32_t> read_start_up_reply(const LoaderFd& channel) {
+  std::int32_t reply = 0;
+  for (;;) {
+    const auto count = ::read(channel.get(), &reply, sizeof reply);
+    if (count == sizeof reply) return reply;
+    if (count >= 0 || (errno != EINTR && errno != EAGAIN))
+      return Error{
+          ErrorCode::io_error,
+          "the program's process ended during its start-up; this computer may be out of memory"};
+  }
+}
+
 }  // namespace
 
 LoaderFd::LoaderFd(int fd) : fd_(fd) {
@@ -88,17 +111,18 @@ Result<LoaderFd> copy_volume(const LoaderFd& volume) {
   return copy;
 }
 
+bool has_lasting_files(const LoaderFd& volume) {
+  std::int64_t is_in_use = 0;
+  return ::pread64(volume.get(), &is_in_use, sizeof is_in_use, loader::volumes_in_use_offset) < 0 ||
+         is_in_use != 0;
+}
+
 Result<LoaderChild> LoaderChild::start(const LoaderInvocation& invocation, const LoaderFd& volume) {
   const auto executable = loader_executable();
   if (!executable) return executable.error();
-  std::array<int, 2> ends{};
-  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
-    return start_error("socketpair");
-  LoaderFd ours(ends[0]);
-  const LoaderFd theirs(ends[1]);
-  // The others keep the channel open when one of the processes is killed, so reads must not wait for good.
-  const timeval patience{0, 100'000};
-  ::setsockopt(ours.get(), SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
+  auto channel = open_loader_channel();
+  if (!channel) return channel.error();
+  auto& [ours, theirs] = *channel;
 
   posix_spawn_file_actions_t actions;
   ::posix_spawn_file_actions_init(&actions);
@@ -116,6 +140,27 @@ Result<LoaderChild> LoaderChild::start(const LoaderInvocation& invocation, const
   ::posix_spawn_file_actions_destroy(&actions);
   if (error != 0) return start_error("executing a memfd through /proc", error);
   return LoaderChild(id, std::move(ours));
+}
+
+Status LoaderChild::run_to_snapshot(const loader::FrameHeader& go) {
+  ::send(channel(), &go, sizeof go, MSG_NOSIGNAL);
+  const auto reply = read_start_up_reply(channel_);
+  return reply ? Status() : Status(reply.error());
+}
+
+Result<LoaderChild> LoaderChild::fork_copy(const LoaderFd& volume, std::uint64_t seed) const {
+  auto ends = open_loader_channel();
+  if (!ends) return ends.error();
+  {
+    const auto theirs = std::move(ends->second);
+    loader::CopyDescriptors given{sizeof given, SOL_SOCKET, SCM_RIGHTS, theirs.get(), volume.get()};
+    iovec part{&seed, sizeof seed};
+    const msghdr request{nullptr, 0, &part, 1, &given, sizeof given, 0};
+    ::sendmsg(channel(), &request, MSG_NOSIGNAL);
+  }
+  const auto id = read_start_up_reply(ends->first);
+  if (!id) return id.error();
+  return LoaderChild(*id, std::move(ends->first));
 }
 
 LoaderChild::LoaderChild(pid_t id, LoaderFd channel)

@@ -3,9 +3,11 @@
 
 #include <sys/types.h>
 
+#include <cstdint>
 #include <utility>
 
 #include "harness/programs/invocation.h"
+#include "loader/protocol.h"
 #include "sim/base/result.h"
 
 namespace logquake::scenario {
@@ -29,6 +31,9 @@ Result<LoaderFd> create_volume();
 
 Result<LoaderFd> copy_volume(const LoaderFd& volume);
 
+/// Whether a next start could differ from one with an empty volume.
+bool has_lasting_files(const LoaderFd& volume);
+
 /// The loader and the processes that it forks, which are all children of this one, in one process group. They are killed when this is destroyed, and when their parent dies.
 class LoaderChild {
  public:
@@ -36,6 +41,11 @@ class LoaderChild {
 
   LoaderChild(LoaderChild&& other) noexcept;
   ~LoaderChild();
+
+  /// For a loader with `snapshot_argument`: hands over the first turn, and blocks until the start-up has ended.
+  Status run_to_snapshot(const loader::FrameHeader& go);
+  /// After that: a copy of the process, in a group of its own. It goes on with the first turn.
+  Result<LoaderChild> fork_copy(const LoaderFd& volume, std::uint64_t seed) const;
 
   int channel() const { return channel_.get(); }
 

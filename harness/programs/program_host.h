@@ -36,8 +36,9 @@ struct ProgramLaunch {
   std::string workdir{};                        // as the program sees it; empty: `directory`
   std::map<std::string, std::string> mounts{};  // this computer's paths, by the program's
   std::vector<std::string>
-      volumes{};               // besides /data; absolute, or relative to the working directory
-  std::int64_t disk_time = 0;  // nanoseconds since the start of the run
+      volumes{};                 // besides /data; absolute, or relative to the working directory
+  std::int64_t disk_time = 0;    // nanoseconds since the start of the run
+  bool shares_start_up = false;  // with equal launches of other runs; see start_up_snapshots.h
   std::optional<ProgramPowerLoss> power_loss{};  // since the machine's last launch
 };
 

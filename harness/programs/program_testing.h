@@ -103,7 +103,7 @@ class HostedProgram : public ::testing::Test {
                        .directory = folder.path(),
                        .hosts = {{"app-1", 0x0a000101}, {"kafka", 0x0a000001}},
                        .seed = 1};
-  std::unique_ptr<ProgramHost> host = real_program_host();
+  std::unique_ptr<ProgramHost> host = real_program_hosts()();
   std::unique_ptr<ProgramProcess> process;
   Frames frames;
   Frames answers;  // of the disk, for the next turn

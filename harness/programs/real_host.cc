@@ -4,13 +4,16 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,8 +21,10 @@
 
 #include "harness/programs/loader_child.h"
 #include "harness/programs/loader_image.h"
+#include "harness/programs/start_up_snapshots.h"
 #include "loader/launch.h"
 #include "sim/base/format.h"
+#include "sim/base/hash.h"
 
 namespace logquake::scenario {
 namespace {
@@ -31,13 +36,24 @@ constexpr auto wrong_platform =
 
 class LoaderProcess final : public ProgramProcess {
  public:
-  explicit LoaderProcess(Result<LoaderChild> child) : child_(std::move(child)) {}
+  /// Gets the first turn's input, and empties it if the process has had that already.
+  using Start = std::function<Result<LoaderChild>(std::vector<ProgramFrame>& input)>;
+
+  explicit LoaderProcess(Start start) : start_(std::move(start)) {}
 
   std::vector<ProgramFrame> turn(const std::vector<ProgramFrame>& input) override {
     const auto now = input.empty() ? 0 : input.back().at;
-    if (!child_) return {{.kind = FrameKind::failure, .at = now, .bytes = child_.error().message}};
-    if (++turns_ % turns_per_reaping == 0 && killed_by_ == 0) killed_by_ = child_->reap();
-    send(input);
+    if (child_) {
+      if (++turns_ % turns_per_reaping == 0 && killed_by_ == 0) killed_by_ = child_->reap();
+      send(input);
+    } else {
+      auto first_input = input;
+      auto started = start_(first_input);
+      if (!started)
+        return {{.kind = FrameKind::failure, .at = now, .bytes = started.error().message}};
+      child_.emplace(std::move(*started));
+      send(first_input);
+    }
     std::vector<ProgramFrame> output;
     for (;;) {
       auto& frame = output.emplace_back();
@@ -106,7 +122,8 @@ class LoaderProcess final : public ProgramProcess {
 
   static constexpr std::int64_t turns_per_reaping = 32;
 
-  Result<LoaderChild> child_;
+  Start start_;
+  std::optional<LoaderChild> child_;
   std::int64_t turns_ = 0;
   int killed_by_ = 0;  // a signal from outside
   std::string outgoing_;
@@ -117,8 +134,11 @@ class LoaderProcess final : public ProgramProcess {
 
 class RealHost final : public ProgramHost {
  public:
+  explicit RealHost(std::shared_ptr<StartUpSnapshots> start_ups)
+      : start_ups_(std::move(start_ups)) {}
+
   std::unique_ptr<ProgramProcess> start(const ProgramLaunch& launch) override {
-    return std::make_unique<LoaderProcess>(start_child(launch));
+    return std::make_unique<LoaderProcess>(std::bind_front(&RealHost::start_child, this, launch));
   }
 
   void replace_disk(const std::string& machine, DiskReplacement how) override {
@@ -132,16 +152,34 @@ class RealHost final : public ProgramHost {
   }
 
  private:
-  Result<LoaderChild> start_child(const ProgramLaunch& launch) {
+  Result<LoaderChild> start_child(ProgramLaunch launch, std::vector<ProgramFrame>& input) {
     if (loader_image().empty()) return Error{ErrorCode::invalid_argument, wrong_platform};
     const auto command = resolve_command(launch);
     if (!command) return command.error();
     if (!volumes_.contains(launch.machine)) volumes_.emplace(launch.machine, create_volume());
     const auto& volume = volumes_.at(launch.machine);
     if (!volume) return volume.error();
-    return LoaderChild::start(invocation_for(launch, *command), *volume);
+    const auto is_plain = [](const ProgramFrame& frame) {
+      return frame.kind == FrameKind::quiet || frame.kind == FrameKind::go;
+    };
+    launch.shares_start_up = launch.shares_start_up && !has_lasting_files(*volume) &&
+                             std::ranges::all_of(input, is_plain);
+    if (!launch.shares_start_up)
+      return LoaderChild::start(invocation_for(launch, *command), *volume);
+
+    // No two starts of one run have the same machine and time, so they never repeat each other's random ids.
+    const auto seed =
+        std::exchange(launch.seed, hash64(format("{} {}", launch.machine, launch.disk_time)));
+    launch.power_loss.reset();
+    auto copy = start_ups_->start(invocation_for(launch, *command), input.back(), seed);
+    if (!copy) return copy.error();
+    input.clear();
+    volumes_.erase(launch.machine);
+    volumes_.emplace(launch.machine, std::move(copy->volume));
+    return std::move(copy->child);
   }
 
+  std::shared_ptr<StartUpSnapshots> start_ups_;
   std::map<std::string, Result<LoaderFd>> volumes_;
   std::map<std::string, Result<LoaderFd>> snapshots_;
 };
@@ -164,7 +202,11 @@ std::string platform_problem() {
 
 }  // namespace
 
-std::unique_ptr<ProgramHost> real_program_host() { return std::make_unique<RealHost>(); }
+std::function<std::unique_ptr<ProgramHost>()> real_program_hosts() {
+  return [start_ups = std::make_shared<StartUpSnapshots>()] {
+    return std::make_unique<RealHost>(start_ups);
+  };
+}
 
 std::string launch_problem(const ProgramLaunch& launch) {
   if (auto problem = platform_problem(); !problem.empty()) return problem;

@@ -1,6 +1,7 @@
 // Runs programs on this computer, under the loader.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -8,8 +9,8 @@
 
 namespace logquake::scenario {
 
-/// Owns the machines' /data and /tmp, and removes them at its end.
-std::unique_ptr<ProgramHost> real_program_host();
+/// Returns a host for each run. A host owns its machines' files, and all share their start-up snapshots.
+std::function<std::unique_ptr<ProgramHost>()> real_program_hosts();
 
 /// Why this computer cannot run the command, and what to write instead; empty if it can. Runs none of the user's code.
 std::string launch_problem(const ProgramLaunch& launch);

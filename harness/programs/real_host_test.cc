@@ -27,7 +27,7 @@ TEST_P(SystemCalls, BehaveAsOnLinuxAndRepeatTheirFrames) {
     std::array<Frames, 2> runs;
     for (auto& run : runs) {
       process.reset();
-      host = real_program_host();
+      host = real_program_hosts()();
       output_of(guest(GetParam()));
       run = frames;
     }

@@ -6,7 +6,7 @@
 
 namespace logquake::scenario {
 
-AllowPrograms::AllowPrograms() : AllowPrograms([] { return real_program_host(); }) {}
+AllowPrograms::AllowPrograms() : AllowPrograms(real_program_hosts()) {}
 
 AllowPrograms::AllowPrograms(HostFactory make_host)
     : make_host_(std::move(make_host)), outer_(std::exchange(current_, this)) {}

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "loader/base/host.h"
@@ -20,6 +21,7 @@ namespace {
 constexpr long initial_uptime = 1000 * second;  // some runtimes take time zero for "never"
 constexpr long longest_busy_turn = millisecond;
 constexpr long longest_quiet_turn = 10 * second;
+constexpr long longest_start_up = 2 * second;  // a SIGTERM arrives that late at most
 constexpr std::size_t turn_bytes = 1 << 20;
 constexpr std::size_t max_refusals = 100;
 
@@ -29,6 +31,8 @@ struct Channel {
   std::string_view input;  // the unread part of input_buffer
   std::string payload;
   std::vector<std::string> refusals;
+  void (*on_end_of_start_up)() = nullptr;
+  long alone_until = 0;
   long quiet_until = 0;
   long last_wait = 0;
   bool settles_every_frame = false;
@@ -95,6 +99,7 @@ void report_once(std::string_view what, bool is_harmless) {
 
 // Does not allocate, because it also reports that memory has run out.
 [[noreturn]] void end_with(FrameKind kind, int id, std::string_view bytes) {
+  end_start_up();
   write_to_simulator(channel.output);
   write_to_simulator(bytes_of(header_for(kind, id, 0, bytes)));
   write_to_simulator(bytes);
@@ -109,16 +114,31 @@ void open_channel(FrameReceiver receiver) {
   receive_turn();
 }
 
+void begin_start_up(void (*on_end)()) {
+  channel.on_end_of_start_up = on_end;
+  channel.alone_until = machine.now + longest_start_up;
+}
+
+void end_start_up() {
+  channel.alone_until = 0;
+  if (const auto on_end = std::exchange(channel.on_end_of_start_up, nullptr)) on_end();
+}
+
 void emit(FrameKind kind, int id, long value, std::string_view bytes) {
+  if ((kind != FrameKind::print && kind != FrameKind::unsupported) ||
+      channel.output.size() > turn_bytes)
+    channel.alone_until = 0;
   const std::string copy(bytes);  // a bad pointer must fault before the header is queued
   channel.output.append(bytes_of(header_for(kind, id, value, copy))).append(copy);
 }
 
 void wait_for_simulator(long deadline) {
-  if (channel.output.empty() && deadline < channel.quiet_until) {
+  if (deadline < channel.alone_until ||
+      (channel.output.empty() && deadline < channel.quiet_until)) {
     channel.last_wait = machine.now = deadline;
     return;
   }
+  end_start_up();
   emit(FrameKind::wait, 0, deadline == never ? never : deadline - initial_uptime);
   write_to_simulator(channel.output);
   channel.output.clear();

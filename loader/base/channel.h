@@ -12,6 +12,12 @@ using FrameReceiver = void (*)(const FrameHeader& header, std::string_view bytes
 /// Waits for the first turn. The receiver gets all frames but `quiet`; `go` before the wall clock changes.
 void open_channel(FrameReceiver receiver);
 
+/// Until end_start_up(), the program runs without the simulator, and its frames are held back. That is at the latest when it waits after a frame that needs an answer.
+void begin_start_up(void (*on_end)());
+
+/// Call it before anything that copies of the process could not repeat: a change to a volume, shared memory, a fork.
+void end_start_up();
+
 void emit(FrameKind kind, int id, long value = 0, std::string_view bytes = {});
 
 /// Lets simulated time pass until the deadline, or until frames arrive.

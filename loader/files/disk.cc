@@ -58,6 +58,7 @@ long sys_fsync(int fd) {
 
 void begin_file_change(Storage storage) {
   call_cost = Cost::normal;
+  if (storage == Storage::volume) end_start_up();
   if (storage != Storage::memory) wait_for_simulator(machine.now);
 }
 

@@ -47,12 +47,14 @@ struct SlotTable {
 };
 
 struct VolumeTables {
+  long volumes_in_use;
   SlotTable<Inode> inodes;
   SlotTable<DirectoryEntry> entries;
   std::size_t text_size;
   std::array<char, 1 << 22> texts;
 };
-static_assert(sizeof(VolumeTables) <= volume_table_bytes);
+static_assert(sizeof(VolumeTables) <= volume_table_bytes &&
+              offsetof(VolumeTables, volumes_in_use) == volumes_in_use_offset);
 
 VolumeTables& tables() { return *word_cast<VolumeTables*>(volume_base); }
 
@@ -131,6 +133,7 @@ Inode* Inode::find(std::string_view name) const {
 }
 
 long Inode::set_entry(std::string_view name, Inode* inode) {
+  if (storage == Storage::volume && this != &volume_roots()) tables().volumes_in_use = 1;
   auto** place = &entries;
   while (*place && name != (*place)->name.data()) place = &(*place)->next;
   Inode* const previous = *place ? (*place)->inode : nullptr;
@@ -160,10 +163,14 @@ void Inode::free_if_unused() {
   tables().inodes.release(*this);
 }
 
-void mount_volume() {
+void map_volume_tables() {
   if (host(SYS_mmap, volume_base, 2 * volume_table_bytes, PROT_READ | PROT_WRITE,
            MAP_SHARED | MAP_FIXED, volume_fd, 0) < 0)
     fail("the loader cannot map the machine's files");
+}
+
+void mount_volume() {
+  map_volume_tables();
   if (tables().inodes.end == 0) {
     new_inode(S_IFDIR, Storage::volume)->link_count = 1;
     new_inode(S_IFCHR, Storage::memory)->link_count = 1;

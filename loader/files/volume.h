@@ -94,6 +94,8 @@ class InodeReference {
   Inode* inode_;
 };
 
+void map_volume_tables();
+
 /// Maps the tables, and keeps only the volumes from an earlier start.
 void mount_volume();
 

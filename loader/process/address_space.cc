@@ -23,22 +23,28 @@ void await_baton(AddressSpace& space) {
 
 }  // namespace
 
+long fork_real_process(long flags) {
+  const long simulator = host(SYS_getppid);
+  if (const long id = host(SYS_clone, flags, 0)) return id;
+  host(SYS_prctl, PR_SET_PDEATHSIG, SIGKILL);
+  if (host(SYS_getppid) != simulator) exit_loader(1);
+  start_watchdog_timer();
+  return 0;
+}
+
 AddressSpace* fork_address_space() {
+  end_start_up();
   constexpr auto refusal =
       "this computer refuses another process: check its memory and `ulimit -u`";
   if (!share_loader_state()) fail(refusal);
   auto copy = std::make_unique<AddressSpace>(own_space());
   copy->users = 0;
   copy->loaded = nullptr;
-  const long simulator = host(SYS_getppid);
-  const long id = host(SYS_clone, host_fork_flags, 0);
+  const long id = fork_real_process(host_fork_flags);
   if (id < 0) fail(refusal);
   if (id == 0) {
     // Until the baton arrives, the other process runs: nothing shared may be touched.
     host_state().space = copy.get();
-    host(SYS_prctl, PR_SET_PDEATHSIG, SIGKILL);
-    if (host(SYS_getppid) != simulator) exit_loader(1);
-    start_watchdog_timer();
     await_baton(*copy);
   }
   return copy.release();

@@ -45,6 +45,9 @@ inline const Mapping* mapping_at(long address) {
   return nullptr;
 }
 
+/// As fork(), with one of the flags in filter.h. The new process dies with the simulator.
+long fork_real_process(long flags);
+
 /// Copies the own address space, and returns the copy in both real processes: in the new one when it first gets the baton. Both have the caller's stack, so one of them must abandon it.
 AddressSpace* fork_address_space();
 

@@ -138,10 +138,11 @@ void leave_shared_address_space() {
   continue_with_current_thread();
 }
 
-// A thread that loads classes is rarely switched out, so the JVM's compiler threads would starve and leave hot code to the interpreter. The optimising compiler costs more than it saves in a short run. The program's own options come later, and override these.
+// A thread that loads classes is rarely switched out, so the JVM's compiler threads would starve and leave hot code to the interpreter. The optimising compiler costs more than it saves in a short run, and so do the full collections that a growing metaspace causes. The program's own options come later, and override these.
 void add_default_options(std::string_view executable, Words& arguments) {
   if (base_name(executable) == "java")
-    arguments.insert(arguments.begin() + 1, {"-Xbatch", "-XX:TieredStopAtLevel=1"});
+    arguments.insert(arguments.begin() + 1,
+                     {"-Xbatch", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m"});
 }
 
 void replace_program(const File& file, const Words& arguments, const Words& environment) {

@@ -20,19 +20,24 @@ extern "C" const char after_host_system_call[];
 namespace {
 
 constexpr std::array loader_calls{
-    SYS_rt_sigreturn, SYS_read,     SYS_write,  SYS_arch_prctl, SYS_pread64,  SYS_lstat,
-    SYS_mmap,         SYS_mprotect, SYS_munmap, SYS_close,      SYS_madvise,  SYS_pwrite64,
-    SYS_mremap,       SYS_msync,    SYS_lseek,  SYS_getdents64, SYS_readlink, SYS_fallocate,
-    SYS_exit_group,   SYS_futex,    SYS_fstat,  SYS_getppid,    SYS_setitimer};
+    SYS_rt_sigreturn, SYS_read,     SYS_write,  SYS_arch_prctl, SYS_pread64,   SYS_lstat,
+    SYS_mmap,         SYS_mprotect, SYS_munmap, SYS_close,      SYS_madvise,   SYS_pwrite64,
+    SYS_mremap,       SYS_msync,    SYS_lseek,  SYS_getdents64, SYS_readlink,  SYS_fallocate,
+    SYS_exit_group,   SYS_futex,    SYS_fstat,  SYS_getppid,    SYS_setitimer, SYS_recvmsg,
+    SYS_dup2,         SYS_getpid};
 
 // Calls that are allowed with one value of one argument.
 struct RestrictedCall {
   unsigned number;
   unsigned argument;
   long value;
+  long optional_bits = 0;
 };
-constexpr auto restricted_calls = std::to_array<RestrictedCall>(
-    {{SYS_open, 1, O_RDONLY}, {SYS_clone, 0, host_fork_flags}, {SYS_prctl, 0, PR_SET_PDEATHSIG}});
+constexpr auto restricted_calls =
+    std::to_array<RestrictedCall>({{SYS_open, 1, O_RDONLY},
+                                   {SYS_clone, 0, host_copy_flags, CLONE_FILES},
+                                   {SYS_setpgid, 0, 0},
+                                   {SYS_prctl, 0, PR_SET_PDEATHSIG}});
 
 }  // namespace
 
@@ -57,10 +62,12 @@ Support install_filter() {
     rules.push_back({BPF_JMP | BPF_JEQ, 0, 1, call});
     decide(SECCOMP_RET_ALLOW);
   }
-  for (const auto& [number, argument, value] : restricted_calls) {
-    rules.push_back({BPF_JMP | BPF_JEQ, 0, 4, number});  // skips the four rules that follow
-    require(offsetof(seccomp_data, args) + argument * unsigned{sizeof(long)}, value,
-            SECCOMP_RET_KILL_PROCESS);
+  for (const auto& [number, argument, value, optional_bits] : restricted_calls) {
+    rules.push_back({BPF_JMP | BPF_JEQ, 0, 5, number});  // skips the five rules that follow
+    load(offsetof(seccomp_data, args) + argument * unsigned{sizeof(long)});
+    rules.push_back({BPF_ALU | BPF_AND, 0, 0, ~static_cast<unsigned>(optional_bits)});
+    rules.push_back({BPF_JMP | BPF_JEQ, 1, 0, static_cast<unsigned>(value)});
+    decide(SECCOMP_RET_KILL_PROCESS);
     decide(SECCOMP_RET_ALLOW);
   }
   decide(SECCOMP_RET_KILL_PROCESS);

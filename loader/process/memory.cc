@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "loader/base/calls.h"
+#include "loader/base/channel.h"
 #include "loader/files/disk.h"
 #include "loader/files/file.h"
 #include "loader/launch.h"
@@ -148,6 +149,7 @@ long map_memory(long address, long size, int protection, int flags, long host_fd
 
 long map_inode(long address, long size, int protection, int flags, Inode& inode, long offset) {
   if (offset < 0 || size > max_file_bytes - offset) return -EINVAL;
+  if (flags & MAP_SHARED) end_start_up();
   const long mapped =
       map_memory(address, size, protection, flags, volume_fd, inode.extent() + offset);
   if (mapped >= 0)

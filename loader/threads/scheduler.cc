@@ -83,8 +83,10 @@ void switch_to_chosen_thread() {
 
 }  // namespace
 
-void start_scheduler(std::uint64_t seed) {
-  schedule_random.state = seed;
+void seed_machine(std::uint64_t seed) {
+  RandomStream seeds{seed};
+  machine.entropy.state = seeds.next();
+  schedule_random.state = seeds.next();
   constexpr std::array rates{4, 16, 64, 256};
   calls_per_switch = rates[schedule_random.next() % rates.size()];
 }

@@ -73,7 +73,8 @@ inline Thread* current = nullptr;
 /// The XSAVE area from which the kernel restores the running thread.
 inline std::span<char> live_vector_registers;
 
-void start_scheduler(std::uint64_t seed);
+/// Seeds the schedule, and the program's random bytes.
+void seed_machine(std::uint64_t seed);
 
 /// Tries the system call in the registers of the current thread.
 void attempt_call();

@@ -1,0 +1,44 @@
+#include "loader/process/start_up_snapshot.h"
+
+#include <sys/socket.h>
+#include <sys/syscall.h>
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+
+#include "loader/base/host.h"
+#include "loader/files/volume.h"
+#include "loader/launch.h"
+#include "loader/process/address_space.h"
+#include "loader/process/filter.h"
+#include "loader/threads/scheduler.h"
+
+namespace logquake::loader {
+
+void serve_copies() {
+  const std::int32_t ready = 0;
+  host(SYS_write, channel_fd, &ready, sizeof ready);
+  for (;;) {
+    std::uint64_t seed = 0;
+    iovec part{&seed, sizeof seed};
+    CopyDescriptors given{};
+    msghdr request{nullptr, 0, &part, 1, &given, sizeof given};
+    if (host(SYS_recvmsg, channel_fd, &request, 0) != sizeof seed) exit_loader(0);
+    const bool is_copy = fork_real_process(host_copy_flags) == 0;
+    if (is_copy) {
+      host(SYS_dup2, given.channel, channel_fd);
+      host(SYS_dup2, given.volume, volume_fd);
+    }
+    for (const int fd : {given.channel, given.volume}) host(SYS_close, fd);
+    if (!is_copy) continue;
+    map_volume_tables();
+    seed_machine(seed);
+    host(SYS_setpgid, 0, 0);
+    const auto id = static_cast<std::int32_t>(host(SYS_getpid));
+    host(SYS_write, channel_fd, &id, sizeof id);
+    return;
+  }
+}
+
+}  // namespace logquake::loader

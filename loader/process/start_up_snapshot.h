@@ -1,0 +1,9 @@
+// Keeps a started process, and hands out copies of it. See harness/programs/start_up_snapshots.h for the other side.
+#pragma once
+
+namespace logquake::loader {
+
+/// Waits for requests of the simulator, and returns in a copy for each. The copy has the request's channel, volume and seed.
+void serve_copies();
+
+}  // namespace logquake::loader
