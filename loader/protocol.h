@@ -8,20 +8,21 @@ namespace logquake::loader {
 /// Journals store these numbers: append only.
 enum class FrameKind : std::int32_t {
   // From the loader. A turn ends with `wait`, `exit` or `failure`.
-  connect = 1,  // opens connection `id` (positive); `value` is IPv4 address << 16 | port
-  send,         // bytes for connection `id`
-  close,        // connection `id`; `value` is ECONNRESET if the peer gets a reset, else 0
-  listen,       // on port `value`
-  unlisten,     // port `value`
-  print,        // bytes for standard output (`id` 1) or standard error (2)
-  unsupported,  // the bytes name a refused call, once each: "ptrace"; `value` 1: it is harmless
-  wait,         // nothing to do before `value`, unless a frame arrives
-  exit,         // `id` is the exit code, 128 + N after signal N
-  failure,      // the program cannot be simulated any further; the bytes say why
-  keepalive,    // the bytes are the `KeepaliveOptions` of connection `id`, after each change
-  sync,         // of the file that the bytes name; `synced` answers with the same `id`
-  disk_write,   // may the file that the bytes name be written? `write_result` answers at once
-  files_lost,   // the bytes say what a power loss took from the volumes
+  connect = 1,      // opens connection `id` (positive); `value` is IPv4 address << 16 | port
+  send,             // bytes for connection `id`
+  close,            // connection `id`; `value` is ECONNRESET if the peer gets a reset, else 0
+  listen,           // on port `value`
+  unlisten,         // port `value`
+  print,            // bytes for standard output (`id` 1) or standard error (2)
+  unsupported,      // the bytes name a refused call, once each: "ptrace"; `value` 1: it is harmless
+  wait,             // nothing to do before `value`, unless a frame arrives
+  exit,             // `id` is the exit code, 128 + N after signal N
+  failure,          // the program cannot be simulated any further; the bytes say why
+  keepalive,        // the bytes are the `KeepaliveOptions` of connection `id`, after each change
+  sync,             // of the file that the bytes name; `synced` answers with the same `id`
+  disk_write,       // may the file that the bytes name be written? `write_result` answers at once
+  files_lost,       // the bytes say what a power loss took from the volumes
+  outside_volumes,  // the bytes name a written file that a restart resets
 
   // From the simulator. A turn ends with `go`.
   connected = 101,  // connection `id`
@@ -37,7 +38,7 @@ enum class FrameKind : std::int32_t {
   bit_rot,          // flips `value` bits of the file that the bytes name
 };
 
-inline constexpr auto last_loader_frame = FrameKind::files_lost;
+inline constexpr auto last_loader_frame = FrameKind::outside_volumes;
 
 enum class SyncOutcome { durable, failed, page_lost, page_misdirected };
 

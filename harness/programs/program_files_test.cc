@@ -51,9 +51,7 @@ TEST_F(ProgramFiles, OnlyVolumesSurviveARestart) {
   launch.volumes = {"state"};
 
   EXPECT_EQ(output_of(guest("CountStarts")), "x x x seedx ");
-  EXPECT_EQ(last_of(Kind::unsupported).value, 1);
-  EXPECT_TRUE(text_of(Kind::unsupported)
-                  .ends_with("/starts (a restart resets it, unless `volumes` lists its folder)"));
+  EXPECT_EQ(text_of(Kind::outside_volumes), folder.path() / "starts");
   EXPECT_EQ(output_of(guest("CountStarts")), "xx x x seedxx ");
   launch.machine = "app-2";
   EXPECT_EQ(output_of(guest("CountStarts")), "x x x seedx ");

@@ -49,6 +49,13 @@ std::string action_text(const ProgramFrame& frame, const ProgramFrame& other,
       return format("closes connection {}", frame.id);
     case Kind::keepalive:
       return format("sets the keepalive options of connection {}", frame.id);
+    case Kind::sync:
+      return "syncs " + report::readable(secrets.hide(frame.bytes));
+    case Kind::disk_write:
+    case Kind::outside_volumes:
+      return "writes " + report::readable(secrets.hide(frame.bytes));
+    case Kind::files_lost:
+      return "has lost changes to " + report::readable(secrets.hide(frame.bytes));
     case Kind::listen:
       return format("listens on port {}", frame.value);
     case Kind::unlisten:

@@ -22,6 +22,11 @@ ProgramLaunch launch_of_table(const Value& table) {
   ProgramLaunch launch;
   if (const auto* name = table.find("name")) launch.machine = name->text();
   if (const auto* directory = table.find("directory")) launch.directory = directory->text();
+  if (const auto* workdir = table.find("workdir")) launch.workdir = workdir->text();
+  if (const auto* mounts = table.find("mounts")) {
+    for (const auto& [inside, place, source] : mounts->entries())
+      launch.mounts[inside] = source.text();
+  }
   if (const auto* command = table.find("command")) {
     for (const auto& word : command->elements()) launch.command.push_back(word_of_value(word));
   }
@@ -59,6 +64,8 @@ std::string programs_refusal(const Scenario& scenario, std::string_view opt_in) 
       line += format(" {}={}", name, shell_quoted(secrets.hide(value)));
     for (const auto& word : launch.command) line += " " + shell_quoted(secrets.hide(word));
     if (!launch.directory.empty()) line += format("  (in {})", launch.directory);
+    for (const auto& [inside, source] : launch.mounts)
+      line += format("  ({} is {})", inside, source);
     text += report::readable(secrets.hide(line)) + "\n";
   }
   return text +

@@ -125,7 +125,8 @@ void end_start_up() {
 }
 
 void emit(FrameKind kind, int id, long value, std::string_view bytes) {
-  if ((kind != FrameKind::print && kind != FrameKind::unsupported) ||
+  if ((kind != FrameKind::print && kind != FrameKind::unsupported &&
+       kind != FrameKind::outside_volumes) ||
       channel.output.size() > turn_bytes)
     channel.alone_until = 0;
   const std::string copy(bytes);  // a bad pointer must fault before the header is queued

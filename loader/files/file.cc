@@ -15,6 +15,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
@@ -30,17 +31,18 @@ namespace logquake::loader {
 
 namespace {
 
-int reset_notices = 0;
+std::vector<std::string> reset_files;
 
 // Users who deploy without containers expect their files to stay.
 void notice_reset_file(const Location& file) {
-  constexpr int most = 3;
+  constexpr std::size_t most = 3;
   const auto& project = find_process(main_process_id)->working_directory;
   const bool is_temporary = (is_within(file.path, "/tmp") || is_within(file.path, "/run")) &&
                             (project == "/tmp" || !is_within(file.path, project));
-  if (file.storage != Storage::container || is_temporary || ++reset_notices > most) return;
-  give_notice("write to " + file.path +
-              " (a restart resets it, unless `volumes` lists its folder)");
+  if (file.storage != Storage::container || is_temporary || reset_files.size() == most ||
+      std::ranges::count(reset_files, file.path) > 0)
+    return;
+  emit(FrameKind::outside_volumes, 0, 0, reset_files.emplace_back(file.path));
 }
 
 }  // namespace

@@ -18,6 +18,7 @@ logquake_library(user_programs
     world/keepalive_timer.cc
     world/program_console.cc
     world/program_context.cc
+    world/program_disk.cc
     world/program_network.cc
     world/program_obstacles.cc
     world/program_sockets.cc

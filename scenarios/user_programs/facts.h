@@ -81,6 +81,41 @@ struct ProgramUnsupported {
   }
 };
 
+struct ProgramNotice {
+  static constexpr std::string_view kind = "program.notice";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string program{};
+  std::string what{};
+  LOGQUAKE_FIELDS(program, what);
+  std::string sentence() const {
+    return format("{} does something that has no effect here: {}", program, what);
+  }
+};
+
+/// Recorded at the first start after the power loss.
+struct ProgramLostFiles {
+  static constexpr std::string_view kind = "program.lost-files";
+  static constexpr sim::Level level = sim::Level::warn;
+  std::string program{};
+  std::string files{};
+  LOGQUAKE_FIELDS(program, files);
+  std::string sentence() const {
+    return format("the power loss took changes that were not synced from {}", files);
+  }
+};
+
+/// For the first few files of each start, except temporary ones.
+struct ProgramWroteOutsideVolumes {
+  static constexpr std::string_view kind = "program.wrote-outside-volumes";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string program{};
+  std::string path{};
+  LOGQUAKE_FIELDS(program, path);
+  std::string sentence() const {
+    return format("writes {}, which is in no volume: a restart resets it", path);
+  }
+};
+
 struct ProgramRejected {
   static constexpr std::string_view kind = "program.request-rejected";
   static constexpr sim::Level level = sim::Level::info;
@@ -136,7 +171,8 @@ struct HttpAnswered {
 
 using ProgramFacts =
     sim::FactList<ProgramStarted, ProgramOutput, ProgramStopping, ProgramExited, ProgramEvent,
-                  ProgramBytesSent, ProgramUnsupported, ProgramRejected, ProgramConnectionLost,
-                  ProgramFailed, ProgramCrashLoop, HttpAnswered>;
+                  ProgramBytesSent, ProgramUnsupported, ProgramNotice, ProgramLostFiles,
+                  ProgramWroteOutsideVolumes, ProgramRejected, ProgramConnectionLost, ProgramFailed,
+                  ProgramCrashLoop, HttpAnswered>;
 
 }  // namespace logquake::scenario

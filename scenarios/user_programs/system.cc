@@ -88,6 +88,7 @@ class ProgramsPart : public Part {
       for (const auto& machine : program.machines) {
         names.push_back(machine);
         targets.nodes.push_back({machine, program.name, {"disk", "damage"}});
+        if (!program.volumes.empty()) targets.nodes.back().spared.clear();
         if (program.is_spared)
           targets.nodes.back().spared = {"network", "crash", "disk", "clock", "aimed"};
       }

@@ -323,7 +323,7 @@ Disk::Losses Disk::lose_power(PowerFate fate) {
     losses.pages_torn += std::count(settled.fates.begin(), settled.fates.end(), Fate::torn);
   }
   faults_->mirror({.kind = DiskIncident::Kind::power_loss, .fate = fate});
-  if (faults_->is_mirrored()) return {};
+  if (faults_->is_mirrored()) return {.files = {std::string(mirrored_losses)}};
   for (auto& [bytes, text] : taken) losses.files.push_back(std::move(text));
   return losses;
 }

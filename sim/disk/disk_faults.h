@@ -40,6 +40,9 @@ struct DiskIncident {
   PowerFate fate{};
 };
 
+/// All that a mirrored disk reports of a power loss. The owner of the contents knows the rest.
+inline constexpr std::string_view mirrored_losses = "changes that were not synced may be lost";
+
 /// Its disk asks it before and after what it does; it knows the files and not the disk.
 class DiskFaults {
  public:

@@ -4,6 +4,8 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/disk/disk_faults.h"
+
 namespace logquake::sim {
 
 std::string FaultMissed::reason() const {
@@ -26,6 +28,8 @@ std::string FaultMissed::sentence() const {
 
 std::string NodeLostPower::sentence() const {
   constexpr std::size_t most = 4;  // chosen: two lines
+  if (!files.empty() && files.front() == mirrored_losses)
+    return format("{} loses power; {}", node, mirrored_losses);
   auto text =
       format("{} loses power; unsynced pages: {} lost, {} torn", node, pages_lost, pages_torn);
   for (std::size_t at = 0; at < files.size() && at < most; ++at)

@@ -37,10 +37,16 @@ class ExitChecker : public SelectiveChecker {
   explicit ExitChecker(std::vector<ProgramPlan> programs) : programs_(std::move(programs)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
-    event.subscribe_to<ProgramCrashLoop, ProgramUnsupported, ProgramExited>();
+    event.subscribe_to<ProgramCrashLoop, ProgramUnsupported, ProgramNotice,
+                       ProgramWroteOutsideVolumes, ProgramExited>();
     if (const auto* loop = event.as<ProgramCrashLoop>()) findings.violation("S-PRG-2", loop->why);
     if (const auto* call = event.as<ProgramUnsupported>())
       ++notes_[format("{} was refused {}", call->program, call->what)];
+    if (const auto* notice = event.as<ProgramNotice>())
+      notes_.try_emplace(format("{}: {}", notice->program, notice->what));
+    if (const auto* file = event.as<ProgramWroteOutsideVolumes>())
+      notes_.try_emplace(
+          format("{} wrote {}, which a restart resets (see `volumes`)", file->program, file->path));
     const auto* exit = event.as<ProgramExited>();
     if (exit == nullptr) return;
     if (!exit->was_stopped) ++notes_[format("{} exited with code {}", exit->program, exit->code)];

@@ -35,6 +35,7 @@ struct ProgramPlan {
   std::map<std::uint16_t, std::uint16_t> ports;  // its own ports by their number on localhost
   std::vector<std::string> after;                // programs that must be ready before it starts
   bool is_spared = false;                        // by drawn faults
+  bool uses_snapshot = false;                    // the runs of a hunt share its start-up
   Restart restart = Restart::on_failure;
   Duration restart_delay = 1s;
   Duration stop_grace = 30s;                    // between SIGTERM and SIGKILL

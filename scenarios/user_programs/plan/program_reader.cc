@@ -49,6 +49,9 @@ ProgramPlan read_program(TableReader& table) {
   table.know("env_file");  // has been imported into `env`
   read_program_paths(table, program);
   program.is_spared = table.boolean("spare", false);
+  const bool is_java = !program.command.empty() &&
+                       std::filesystem::path(program.command.front()).filename() == "java";
+  program.uses_snapshot = table.boolean("snapshot", is_java);
   const auto restart = table.choice("restart", {"on-failure", "always", "never"}, "on-failure");
   if (restart == "always") program.restart = ProgramPlan::Restart::always;
   if (restart == "never") program.restart = ProgramPlan::Restart::never;

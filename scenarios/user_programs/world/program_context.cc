@@ -16,6 +16,10 @@ ProgramContext::ProgramContext(sim::Simulation& simulation,
       start_order(programs),
       start_patience(patience) {}
 
+bool ProgramContext::shares_start_up(const ProgramPlan& program) const {
+  return program.uses_snapshot && !replays_journal_up_to(*host, 1);
+}
+
 void ProgramContext::fail(sim::Node& node, const std::string& why) {
   if (!failure.empty()) return;
   failure = format("{}: {}", node.name(), why);

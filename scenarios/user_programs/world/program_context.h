@@ -23,6 +23,7 @@ class ProgramContext {
   void fail(sim::Node& node, const std::string& why);
   /// The same after a while, in which the programs go on and may meet further obstacles.
   void add_obstacle(sim::Node& node, const ProgramPlan& program, const std::string& what);
+  bool shares_start_up(const ProgramPlan& program) const;
   bool has_obstacles() const { return !obstacles_.empty(); }
 
   std::shared_ptr<ProgramHost> host;

@@ -12,10 +12,15 @@ namespace logquake::scenario {
 
 using loader::FrameKind;
 
-RunningProgram::RunningProgram(sim::Node& node, const ProgramPlan& program, ProgramContext& context)
+RunningProgram::RunningProgram(sim::Node& node, const ProgramPlan& program, ProgramContext& context,
+                               ProgramDisk& disk)
     : node_(node),
       program_(program),
       context_(context),
+      disk_(disk),
+      shares_start_up_(context.shares_start_up(program)),
+      // A shared start-up must read the same clock in every run, whenever the node was booted.
+      clock_origin_(shares_start_up_ ? node.now() : Instant()),
       input_arrived_(node, "input for a program"),
       sockets_(node, context.network,
                {std::bind_front(&RunningProgram::deliver, this),
@@ -67,16 +72,22 @@ ProgramLaunch RunningProgram::launch() const {
   };
   for (auto& word : launch.command) fill(word);
   for (auto& [name, value] : launch.environment) fill(value);
+  launch.workdir = program_.workdir;
+  launch.mounts = program_.mounts;
+  launch.volumes = program_.volumes;
+  launch.shares_start_up = shares_start_up_;
+  disk_.prepare(launch);
   return launch;
 }
 
 std::int64_t RunningProgram::monotonic() const {
   constexpr Duration uptime = 1000s;  // some runtimes take a time near zero for "never"
-  return (uptime + node_.now().time_since_epoch()).count();
+  return (uptime + (node_.now() - clock_origin_)).count();
 }
 
 std::vector<ProgramFrame> RunningProgram::next_input() {
   if (!input_.empty()) node_.set_cause(input_cause_);
+  for (auto& frame : disk_.take_news()) deliver(std::move(frame));
   const auto& simulation = node_.simulation();
   const auto now = monotonic();
   // Until the next event the process may follow its own timers without another turn.
@@ -115,7 +126,20 @@ void RunningProgram::perform(const ProgramFrame& frame) {
         context_.fail(node_, status.error().message);
       return;
     case FrameKind::unsupported:
-      return unsupported(frame.bytes, frame.value == 1);
+      if (frame.value == 0) return unsupported(frame.bytes);
+      node_.record(ProgramNotice{program_.name, frame.bytes});
+      return;
+    case FrameKind::sync:
+      node_.spawn("fsync", [this, frame] { deliver(disk_.sync(frame)); });
+      return;
+    case FrameKind::disk_write:
+      return deliver(disk_.write(frame));
+    case FrameKind::files_lost:
+      node_.record(ProgramLostFiles{program_.name, frame.bytes});
+      return;
+    case FrameKind::outside_volumes:
+      node_.record(ProgramWroteOutsideVolumes{program_.name, frame.bytes});
+      return;
     case FrameKind::wait:
       input_arrived_.wait_until(
           [this] { return !input_.empty() || exit_code_; },
@@ -139,12 +163,11 @@ void RunningProgram::connect(const ProgramFrame& frame) {
 }
 
 // A program that catches the error may drop a record, and would be blamed for our limit.
-void RunningProgram::unsupported(const std::string& what, bool is_harmless) {
+void RunningProgram::unsupported(const std::string& what) {
   if (!reported_.insert(what).second) return;
   node_.record(ProgramUnsupported{program_.name, what});
   const auto covers = [&what](const auto& part) { return what.find(part) != std::string::npos; };
-  if (!is_harmless && std::ranges::none_of(program_.tolerate, covers))
-    context_.add_obstacle(node_, program_, what);
+  if (std::ranges::none_of(program_.tolerate, covers)) context_.add_obstacle(node_, program_, what);
 }
 
 }  // namespace logquake::scenario

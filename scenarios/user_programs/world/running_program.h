@@ -1,4 +1,4 @@
-// One process of a program on its node: performs each of its frames at the frame's time.
+// One start of a program on its node, with all its processes: performs each of its frames at the frame's time.
 #pragma once
 
 #include <memory>
@@ -10,6 +10,7 @@
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/world/program_console.h"
 #include "scenarios/user_programs/world/program_context.h"
+#include "scenarios/user_programs/world/program_disk.h"
 #include "scenarios/user_programs/world/program_sockets.h"
 #include "sim/schedule/sync.h"
 
@@ -18,7 +19,8 @@ namespace logquake::scenario {
 /// Must live as long as the node's tasks.
 class RunningProgram {
  public:
-  RunningProgram(sim::Node& node, const ProgramPlan& program, ProgramContext& context);
+  RunningProgram(sim::Node& node, const ProgramPlan& program, ProgramContext& context,
+                 ProgramDisk& disk);
 
   /// Blocks until the process exits. Returns nothing after a failure of any program.
   std::optional<ProgramExited> run();
@@ -33,11 +35,14 @@ class RunningProgram {
   void deliver(ProgramFrame frame);
   void perform(const ProgramFrame& frame);
   void connect(const ProgramFrame& frame);
-  void unsupported(const std::string& what, bool is_harmless = false);
+  void unsupported(const std::string& what);
 
   sim::Node& node_;
   const ProgramPlan& program_;
   ProgramContext& context_;
+  ProgramDisk& disk_;
+  const bool shares_start_up_;
+  const Instant clock_origin_;
   sim::Signal input_arrived_;
   ProgramSockets sockets_;
   ProgramConsole console_;

@@ -7,10 +7,12 @@ namespace logquake::scenario {
 
 void Supervisor::run(sim::Node& node) {
   std::shared_ptr<RunningProgram> running;
+  if (!disk_) disk_.emplace(node, *context_->host);
   await_start(node);
   if (!is_finished_ && context_->failure.empty()) {
     if (back_off_ > program_.restart_delay) node.sleep_for(back_off_ - program_.restart_delay);
-    running_ = running = std::make_shared<RunningProgram>(node, program_, *context_);
+    if (context_->shares_start_up(program_)) await_start_slot(node);
+    running_ = running = std::make_shared<RunningProgram>(node, program_, *context_, *disk_);
     started_ = node.simulation().now();
     has_found_open_transaction_ = platform_.has_open_transactions();
     const auto exit = running->run();
@@ -50,6 +52,15 @@ void Supervisor::await_start(sim::Node& node) {
   }
 }
 
+// Runs share a snapshot only if the program starts at the same time in both. A real JVM takes about this long to start.
+void Supervisor::await_start_slot(sim::Node& node) {
+  const Duration slot = std::exchange(has_started_, true) ? 4s : 1s;
+  const auto late = node.simulation().now().time_since_epoch() % slot;
+  is_waiting_for_slot_ = true;
+  if (late > 0s) node.sleep_for(slot - late);
+  is_waiting_for_slot_ = false;
+}
+
 bool Supervisor::stop() {
   const auto running = running_.lock();
   if (running) running->stop();
@@ -57,6 +68,7 @@ bool Supervisor::stop() {
 }
 
 bool Supervisor::is_stable() const {
+  if (is_waiting_for_slot_) return false;
   return is_finished_ || last_failure_.empty() ||
          (!running_.expired() && platform_.simulation.now() > started_ + probation_);
 }

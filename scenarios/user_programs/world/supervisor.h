@@ -31,11 +31,13 @@ class Supervisor {
 
  private:
   void await_start(sim::Node& node);
+  void await_start_slot(sim::Node& node);
   void judge_exit(sim::Node& node, const ProgramExited& exit, bool has_used_network);
 
   const ProgramPlan& program_;
   const Platform& platform_;
   std::shared_ptr<ProgramContext> context_;
+  std::optional<ProgramDisk> disk_;
   std::weak_ptr<RunningProgram> running_;
   std::optional<Instant> healed_;
   Instant started_;
@@ -46,6 +48,8 @@ class Supervisor {
   bool fails_without_faults_ = false;
   bool has_exited_ = false;
   bool has_found_open_transaction_ = false;  // at its last start
+  bool has_started_ = false;
+  bool is_waiting_for_slot_ = false;
   bool is_finished_ = false;
 };
 
