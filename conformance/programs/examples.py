@@ -16,6 +16,7 @@ BUILD_COMMANDS = {
     "go": ["go", "build", "-buildvcs=false"],
     "node": ["npm", "ci", "--ignore-scripts", "--no-audit"],
     "spring": ["./build.sh"],
+    "spring-jpa": ["mvn", "--batch-mode", "--quiet", "package"],
 }
 
 Report = dict[str, Any]
@@ -85,4 +86,5 @@ EXAMPLES = [
     Example("go", "shop", "program.0.command.1=outbox"),
     Example("node", "shipping", "program.0.command.2=idempotent"),
     Example("spring", "shop", "program.0.env.SHOP_OUTBOX=on"),
+    Example("spring-jpa", "ledger", "program.0.env.LEDGER_ACK=late"),
 ]

@@ -71,6 +71,7 @@ def requests(port: int) -> str:
 
 
 STOP = step('at = "2s"\ninvoke = { action = "stop-program", argument = "app-1" }')
+PTRACE = "__import__('ctypes').CDLL(None).ptrace(0, 0, 0, 0)"
 COUNT_STARTS = "open('/data/n', 'a').write('x'); n = len(open('/data/n').read()); print('start', n)\n"
 CASES = {
     "output-matches": ("print('a, b'); print('end', end='')", output('sometimes = "a, b"\nat_end = "^end$"\nnever = "x"'), "passed", ""),
@@ -108,7 +109,7 @@ CASES = {
     ),
     "unknown-address": ("socket.socket().connect_ex(('localhost', 1))", "", "unknown", "add ports = [1] to the [[program]]"),
     "tolerated-address": ("print(socket.socket().connect_ex(('localhost', 1)))", 'tolerate = ["127.0.0.1:1"]' + output('at_end = "111"'), "passed", ""),
-    "unsupported-call": ("os.fork()", sql("equals = 2"), "unknown", "unsupported: fork"),
+    "unsupported-call": (PTRACE, sql("equals = 2"), "unknown", "unsupported: ptrace"),
     "http": (SERVER, "copies = 2" + requests(8080) + sql("equals = 7") + output('sometimes = ["app-1 /o/", "app-2 /o/"]'), "passed", ""),
     "http-wrong-port": (SERVER, requests(8081), "unknown", "cannot connect to port 8081"),
 }
@@ -121,10 +122,10 @@ def test_verdict(run: Run, code: str, more: str, verdict: str, reason: str) -> N
 
 
 def test_hunt_does_not_pass_if_only_some_runs_meet_an_unsupported_call(cli: Cli, tmp_path: Path) -> None:
-    (tmp_path / "app.py").write_text(PREAMBLE + "time.sleep(9); os.urandom(1)[0] < 128 and os.fork()")
+    (tmp_path / "app.py").write_text(PREAMBLE + "time.sleep(9); os.urandom(1)[0] < 128 and " + PTRACE)
     (tmp_path / "s.toml").write_text(SCENARIO + "[faults]")
     done = cli("hunt", "s.toml", "--allow-programs", "--seeds", "1..12")
-    assert done.returncode != 0 and "unsupported: fork" in done.stdout and "idle" not in done.stdout, done.stdout
+    assert done.returncode != 0 and "unsupported: ptrace" in done.stdout and "idle" not in done.stdout, done.stdout
 
 
 @pytest.mark.parametrize(
