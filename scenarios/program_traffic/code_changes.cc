@@ -37,6 +37,10 @@ constexpr auto code_changes = std::to_array<CodeChange>({
      "sends an event, write the event to an outbox table in the same transaction."},
     {causes::program_early_delete,
      "Delete or mark an outbox row only after the broker has acknowledged its record."},
+    {causes::program_unsynced_file,
+     "If the program keeps its inputs in that file, fsync it before committing or answering; in "
+     "SQLite, "
+     "set synchronous=FULL. Otherwise, commit only after the output is acknowledged."},
     {causes::repeated_call,
      "A request without a response may have been executed. Send an idempotency key that is the "
      "same for every attempt, and name its header in the stub's `idempotency_key`."},

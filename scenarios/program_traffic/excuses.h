@@ -86,6 +86,8 @@ inline constexpr CauseEntry program_early_response{"program.early-response",
                                                    "a response before the write"};
 inline constexpr CauseEntry program_early_delete{"program.early-delete",
                                                  "a delete before the send"};
+inline constexpr CauseEntry program_unsynced_file{"program.unsynced-file",
+                                                  "a file that was not synced"};
 inline constexpr CauseEntry repeated_call{"http.repeated-call", "a repeated HTTP request"};
 
 }  // namespace logquake::scenario::causes

@@ -61,6 +61,16 @@ Duration kill_with_buffered_sends(AttackScript& script, const ProgramPlan& progr
   return restart_teller(script, lasting);
 }
 
+/// Whatever the program has not synced is at stake.
+Duration cut_power(AttackScript& script, const ProgramPlan& program) {
+  if (program.volumes.empty()) return 0s;
+  const auto machine = script.random.pick(program.machines);
+  const auto back = script.span(200ms, 2s);
+  script.at(0s, sim::PowerLoss{.node = machine});
+  script.then(back, sim::Restart{machine});
+  return back;
+}
+
 Duration kill_in_rebalance(AttackScript& script, const ProgramPlan& program) {
   script.at(0s, sim::Invoke{"stop-program", script.random.pick(program.machines)});
   return kill_after({Joining::kind, Assigned::kind})(script, program) + 3s;
@@ -167,6 +177,8 @@ void add_program_attacks(const std::vector<ProgramPlan>& programs, const Cluster
     for (const auto& program : programs) targets.moments.push_back(event_of(program, kind));
   };
   add(stop_gracefully, minor_weight);
+  if (std::ranges::any_of(programs, [](const auto& program) { return !program.volumes.empty(); }))
+    add(cut_power, main_weight);
   if (cluster.brokers > 0) {
     add_kill(CommitAcknowledged::kind);
     add_kill(ProduceAcknowledged::kind);

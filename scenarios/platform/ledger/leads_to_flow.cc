@@ -318,10 +318,12 @@ class Matching {
     const auto end = leads_.from.is_http ? sources_.programs.end_after(leads_.from.name, input.at)
                                          : sources_.programs.end_after_write(input.fact);
     if (!end) return {"nothing was written for them"};
-    return {format("{} after it {} them, and nothing was written for them", end->why,
-                   leads_.from.is_http ? "answered" : "committed"),
-            end->facts,
-            leads_.from.is_http ? causes::program_early_response : causes::program_dual_write};
+    return sources_.programs.with_files_lost_at_end(
+        {format("{} after it {} them, and nothing was written for them", end->why,
+                leads_.from.is_http ? "answered" : "committed"),
+         end->facts,
+         leads_.from.is_http ? causes::program_early_response : causes::program_dual_write},
+        input.at);
   }
 
   /// Whether the input is in its topic, and whoever consumes it has not committed it. Real clients of

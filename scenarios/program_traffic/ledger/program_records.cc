@@ -10,6 +10,7 @@
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/disk/page_cache.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -19,6 +20,21 @@ std::optional<ProgramRecords::Cause> end_soon_after(const traffic::Process& proc
   if (process.is_running() || process.ended_at > at + soon) return std::nullopt;
   return ProgramRecords::Cause{format("program {} {}", process.program, process.ending),
                                {process.end_fact}};
+}
+
+// Traffic does not show what a file held, so the file is named beside the cause that traffic shows.
+ProgramRecords::Cause with_lost_files(ProgramRecords::Cause cause, const traffic::Process& process,
+                                      Instant taken) {
+  if (process.is_running()) return cause;
+  if (!process.unsynced_files.empty() && process.ended_at < taken + sim::PageCache::write_back) {
+    cause.why += format("; a power loss took the unsynced changes of {}", process.unsynced_files);
+    cause.facts.push_back(process.unsynced_fact);
+    cause.allowed_by = causes::program_unsynced_file;
+  } else if (!process.reset_file.empty()) {
+    cause.why +=
+        format("; its restart reset {}, whose folder is not in `volumes`", process.reset_file);
+  }
+  return cause;
 }
 
 }  // namespace
@@ -304,18 +320,30 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
                                        [&step](const auto& each) {
                                          return each.second && each.second->process == step.process;
                                        });
-  const auto end = end_soon_after(processes_->all()[step.process], step.at);
+  const auto& process = processes_->all()[step.process];
+  const auto end = end_soon_after(process, step.at);
   if (end && !has_gone_on)
-    return Cause{end->why + " after it committed their offsets, and had not written them",
-                 {fetch.fact, step.fact, end->facts.front()},
-                 excuses::program_early_commit};
+    return with_lost_files(
+        {end->why + " after it committed their offsets, and had not written them",
+         {fetch.fact, step.fact, end->facts.front()},
+         excuses::program_early_commit},
+        process, step.at);
   if (failure != nullptr && failure->fact > step.fact)
     return Cause{format("program {} committed their offsets, and then {}", program, failure->why),
                  {fetch.fact, step.fact, failure->fact},
                  excuses::program_early_commit};
-  return Cause{format("program {} committed their offsets without writing them", program),
-               {fetch.fact, step.fact},
-               causes::program_skipped_record};
+  return with_lost_files(
+      {format("program {} committed their offsets without writing them", program),
+       {fetch.fact, step.fact},
+       causes::program_skipped_record},
+      process, step.at);
+}
+
+ProgramRecords::Cause ProgramRecords::with_files_lost_at_end(Cause cause, Instant taken) const {
+  const auto process =
+      std::ranges::find(processes_->all(), cause.facts.front(), &traffic::Process::end_fact);
+  return process == processes_->all().end() ? cause
+                                            : with_lost_files(std::move(cause), *process, taken);
 }
 
 std::optional<ProgramRecords::Cause> ProgramRecords::why_fetched_again(

@@ -89,6 +89,8 @@ class ProgramRecords {
   std::optional<Cause> end_after_write(sim::EventId write) const;
   /// The same after an instant, for any process of the program.
   std::optional<Cause> end_after(const std::string& program, Instant at) const;
+  /// Adds the files that the process lost, to a cause that began as one of the two above.
+  Cause with_files_lost_at_end(Cause cause, Instant taken) const;
   /// Whether the program that writes to `target` still runs, and has fetched the record or has yet to come to it.
   bool holds(const PartitionRecords& records, RecordNumber number, const std::string& target) const;
 

@@ -9,11 +9,13 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/disk/page_cache.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::traffic {
 
 void Processes::on_fact(const sim::TraceEvent& event) {
+  constexpr Duration write_back = sim::PageCache::write_back;
   if (const auto* started = event.as<ProgramStarted>()) {
     const std::string machine(event.node_name);
     latest_[machine] = all_.size();
@@ -24,6 +26,16 @@ void Processes::on_fact(const sim::TraceEvent& event) {
     end(crashed->node, "was killed", event);
   } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
     end(dark->node, "lost power", event);
+    last_power_loss_[dark->node] = event.at;
+  } else if (const auto* lost = event.as<ProgramLostFiles>()) {
+    for (auto& process : all_) {
+      if (process.machine != event.node_name || process.is_running() ||
+          !process.unsynced_files.empty() ||
+          process.ended_at + write_back < last_power_loss_[process.machine])
+        continue;
+      process.unsynced_files = lost->files;
+      process.unsynced_fact = event.id;
+    }
   } else if (const auto* stored = event.as<kafka::OffsetCommitted>()) {
     committed_[{stored->group, stored->partition}] = stored->offset.value();
   } else if (const auto* phase = event.as<PhaseBegan>()) {
@@ -57,6 +69,9 @@ void Processes::on_traffic(Process& process, const sim::TraceEvent& event) {
     const auto header = kafka::wire::read_header(sent->batch.view());
     if (header && !header->is_transactional)
       batches_[{sent->partition, header->crc}] = process.number;
+  } else if (const auto* file = event.as<ProgramWroteOutsideVolumes>()) {
+    if (process.reset_file.empty() && !file->path.ends_with(".log"))
+      process.reset_file = file->path;
   } else if (const auto* connected = event.as<Connected>()) {
     connections_[{connected->server, connected->connection}] = process.number;
   }

@@ -33,6 +33,9 @@ struct Process {
   sim::EventId end_fact{};
   Instant ended_at{};
   std::map<std::string, Reading> readings{};  // by partition
+  std::string unsynced_files{};  // that lost changes when the power failed during or after it
+  sim::EventId unsynced_fact{};
+  std::string reset_file{};  // the first that it wrote outside the volumes, except logs
 
   bool is_running() const { return ending.empty(); }
 };
@@ -70,6 +73,7 @@ class Processes {
   std::map<Key, std::size_t> batches_;      // by partition and CRC
   std::map<std::pair<std::string, std::string>, std::int64_t> committed_;
   std::map<std::size_t, decltype(committed_)> in_transaction_;  // by process
+  std::map<std::string, Instant> last_power_loss_;              // by machine
   std::optional<Instant> healed_at_;
   bool has_had_faults_ = false;
 };
