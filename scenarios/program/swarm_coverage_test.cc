@@ -44,7 +44,8 @@ std::map<std::string, std::string> exemptions() {
        "http.method, http.path, http.retries, http.timeout, http.to, program.command, "
        "program.copies, program.directory, program.env, program.events, program.exits, "
        "program.hosts, program.name, program.restart, program.restart_delay, program.stop_grace, "
-       "program.tolerate, workload=http"},
+       "program.tolerate, program.after, program.env_file, program.mounts, program.ports, "
+       "program.snapshot, program.spare, program.volumes, program.workdir, workload=http"},
       {"only programs call stubs or read these; conformance/programs tests them",
        "action=fail-http, stub.body, stub.delay, stub.headers, stub.idempotency_key, stub.name, "
        "stub.port, stub.route, stub.status, produce.avro_schema, produce.headers"},
