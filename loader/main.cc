@@ -13,6 +13,7 @@
 
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
+#include "loader/base/runtime.h"
 #include "loader/base/text.h"
 #include "loader/files/disk.h"
 #include "loader/files/journal.h"
@@ -55,13 +56,7 @@ void detach_from_simulator() {
   host(SYS_prctl, PR_SET_NAME, "logquake-loader");
   host(SYS_close_range, volume_fd + 1, ~0U, 0);
   for (int fd = 0; fd < channel_fd; ++fd) host(SYS_close, fd);
-  // A hunt's workers limit their address space, of which runtimes reserve far more than they use.
-  for (const int resource : {RLIMIT_AS, RLIMIT_NOFILE}) {
-    rlimit limit{};
-    host(SYS_getrlimit, resource, &limit);
-    limit.rlim_cur = limit.rlim_max;
-    host(SYS_setrlimit, resource, &limit);
-  }
+  raise_real_limit(RLIMIT_NOFILE);
   const rlimit none{};
   host(SYS_setrlimit, RLIMIT_CORE, &none);
 }

@@ -2,6 +2,7 @@
 #include "loader/base/runtime.h"
 
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 
 #include <array>
@@ -47,7 +48,7 @@ namespace logquake::loader {
 namespace {
 
 // Mapped whole, because processes that share it could not see it grow.
-constexpr long heap_bytes = 1L << 32;
+constexpr long heap_bytes = 1L << 30;
 
 // Blocks have sizes that are powers of two, and each size has a free list.
 struct alignas(16) BlockHeader {
@@ -60,6 +61,8 @@ long heap_used = loader_heap_base;
 bool is_state_shared = false;
 
 BlockHeader* grow_heap(long size) {
+  // A hunt's workers limit their address space, of which this heap and runtimes reserve far more than they use.
+  if (heap_used == loader_heap_base) raise_real_limit(RLIMIT_AS);
   if (heap_used + size > loader_heap_base + heap_bytes ||
       (heap_used == loader_heap_base &&
        host(SYS_mmap, loader_heap_base, heap_bytes, PROT_READ | PROT_WRITE,
@@ -93,6 +96,13 @@ bool make_shared(long start, long size, long used) {
 }
 
 }  // namespace
+
+void raise_real_limit(int resource) {
+  rlimit limit{};
+  host(SYS_getrlimit, resource, &limit);
+  limit.rlim_cur = limit.rlim_max;
+  host(SYS_setrlimit, resource, &limit);
+}
 
 bool share_loader_state() {
   if (is_state_shared) return true;

@@ -3,6 +3,9 @@
 
 namespace logquake::loader {
 
+/// To the hard limit of the real process.
+void raise_real_limit(int resource);
+
 /// Moves the loader's globals and heap into shared memory, so that forked processes are served by one kernel. Does nothing the second time.
 bool share_loader_state();
 
