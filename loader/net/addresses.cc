@@ -20,10 +20,10 @@ std::vector<std::string> unknown_hosts;
 
 constexpr std::uint32_t mapped_prefix = 0xffff0000;  // the third word of ::ffff:a.b.c.d
 
-sockaddr_in6 to_sockaddr6(Endpoint endpoint) {
+sockaddr_in6 to_sockaddr6(Endpoint endpoint, bool uses_ipv6) {
   sockaddr_in6 address{.sin6_family = AF_INET6, .sin6_port = __builtin_bswap16(endpoint.port)};
   auto& words = address.sin6_addr.s6_addr32;
-  if (endpoint.address == loopback_address) {
+  if (uses_ipv6 && endpoint.address == loopback_address) {
     words[3] = __builtin_bswap32(1);
   } else if (endpoint.address != 0) {
     words[2] = mapped_prefix;
@@ -35,7 +35,8 @@ sockaddr_in6 to_sockaddr6(Endpoint endpoint) {
 std::string address_bytes(const Socket& socket, bool of_peer) {
   const auto endpoint = of_peer ? socket.remote : socket.local;
   if (socket.family == AF_INET) return std::string(bytes_of(to_sockaddr(endpoint)));
-  if (socket.family == AF_INET6) return std::string(bytes_of(to_sockaddr6(endpoint)));
+  if (socket.family == AF_INET6)
+    return std::string(bytes_of(to_sockaddr6(endpoint, socket.uses_ipv6)));
   if (socket.family == AF_NETLINK)
     return std::string(bytes_of(sockaddr_nl{.nl_family = AF_NETLINK}));
   const auto& unix_socket = static_cast<const UnixSocket&>(socket);
@@ -60,6 +61,11 @@ std::optional<Endpoint> endpoint_of(const sockaddr* address) {
   if (words[2] == mapped_prefix) return Endpoint{last, port};
   if (words[2] != 0 || last > 1) return std::nullopt;
   return Endpoint{last == 1 ? loopback_address : 0, port};
+}
+
+bool is_plain_ipv6(const sockaddr* address) {
+  return address->sa_family == AF_INET6 &&
+         word_cast<const sockaddr_in6*>(address)->sin6_addr.s6_addr32[2] != mapped_prefix;
 }
 
 std::string_view unix_name_of(const sockaddr* address, socklen_t size) {

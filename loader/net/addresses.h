@@ -14,6 +14,8 @@ namespace logquake::loader {
 /// Empty for an IPv6 address that has no IPv4 form.
 std::optional<Endpoint> endpoint_of(const sockaddr* address);
 
+bool is_plain_ipv6(const sockaddr* address);
+
 /// The path or the abstract name in a sockaddr_un.
 std::string_view unix_name_of(const sockaddr* address, socklen_t size);
 

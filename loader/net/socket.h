@@ -75,6 +75,7 @@ class Socket : public Description {
   const int type;
   Endpoint local;
   Endpoint remote;
+  bool uses_ipv6 = false;  // it was given :: or ::1, not an IPv4 address in IPv6's form
   std::vector<SocketOption> options;
 
  protected:

@@ -59,6 +59,7 @@ long sys_bind(Socket& socket, const sockaddr* address, socklen_t size) {
     return unix_socket->bind_name(unix_name_of(address, size));
   if (!socket.is_internet()) return 0;
   const auto endpoint = endpoint_of(address);
+  socket.uses_ipv6 = is_plain_ipv6(address);
   return endpoint ? socket.bind(*endpoint) : -EADDRNOTAVAIL;
 }
 
@@ -68,6 +69,7 @@ long sys_connect(Socket& socket, const sockaddr* address, socklen_t size) {
   if (!socket.is_internet()) return -EINVAL;
   if (address->sa_family == AF_INET6 && socket.family == AF_INET) return -EAFNOSUPPORT;
   const auto endpoint = endpoint_of(address);
+  socket.uses_ipv6 = is_plain_ipv6(address);
   return endpoint ? socket.connect(*endpoint) : -ENETUNREACH;
 }
 

@@ -87,6 +87,10 @@ void unix_sockets() {
 }
 
 void shared_ports() {
+  // glibc sorts the two wildcards by connecting one IPv6 socket to each, and asserts on its address.
+  const addrinfo passive{.ai_flags = AI_PASSIVE, .ai_socktype = SOCK_STREAM};
+  addrinfo* wildcards = nullptr;
+  require(getaddrinfo(nullptr, "80", &passive, &wildcards) == 0 && wildcards->ai_next != nullptr);
   const int dual = socket(AF_INET6, SOCK_STREAM, 0);
   require(bind_to(dual, sockaddr_in6{.sin6_family = AF_INET6, .sin6_port = htons(80)}) == 0 &&
           listen(dual, 1) == 0);
