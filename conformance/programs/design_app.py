@@ -7,6 +7,7 @@ import os
 import pathlib
 import struct
 import sys
+import threading
 import time
 import urllib.request
 from collections.abc import Iterator
@@ -133,6 +134,25 @@ def payments() -> None:
             self.end_headers()
             self.wfile.write(b"{}")
 
+    HTTPServer(("", 8080), Handler).serve_forever()
+
+
+def gateway(mode: str = "alone") -> None:
+    """Sends each request to the topic `in`, and answers 500 if that fails."""
+    producer = Producer(BROKERS | {"enable.idempotence": True})
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            errors = []
+            producer.produce("in", self.rfile.read(int(self.headers["Content-Length"])),
+                             on_delivery=lambda error, _: errors.append(error))
+            producer.flush()
+            self.send_response(500 if errors[0] else 201)
+            self.send_header("Content-Length", "0")
+            self.end_headers()
+
+    if mode == "and-bill":
+        threading.Thread(target=bill).start()
     HTTPServer(("", 8080), Handler).serve_forever()
 
 

@@ -28,6 +28,7 @@ AVRO_ORDERS = ORDERS.replace("{n}}", '{n}, "item": "tea"}') + """avro_schema = '
 PRICES = '[[workload]]\ntype = "produce"\ntopic = "prices"\nevery = "1s"\n'
 DATABASE = '[[database]]\nname = "shop"\nuser = "app"\npassword = ""\nsql = "CREATE TABLE items (id INT PRIMARY KEY)"\n'
 STUB = '[[stub]]\nname = "payments"\n'
+REQUESTS = """[[workload]]\ntype = "http"\nto = "app:8080"\nmethod = "POST"\nevery = "500ms"\nbody = '{"id": {n}}'\n"""
 AIMED = "[faults]\n"
 
 
@@ -74,6 +75,14 @@ QUICK = {
     "a call to a program": Case(program("charge") + program("payments", name="payments") + CHARGES),
     "an ignored send": Case(program("bill swallow") + FAILED_SEND + leads_to(), "violated", "program.ignored-error"),
     "spool": Case(program("spool 2") + KILL + leads_to()),
+    "an ignored INSERT before a kill": Case(
+        program("store swallow") + DATABASE + KILL + leads_to("shop.items", "value.id:id")
+        + '[[fault]]\nat = "3s"\nrefuse = { from = "app-1", to = "database-1", for = "4s" }\n',
+        "violated", "program.skipped-record"),
+    "a rejected request beside a consumer": Case(program("gateway and-bill") + FAILED_SEND, orders=REQUESTS),
+    "a loss behind a killed gateway": Case(
+        program("gateway") + program("bill drop-7", name="worker") + leads_to(**{"from": "http=app"})
+        + '[[fault]]\nat = "6s"\nprocess_crash = { node = "app-1" }\n', "violated", "program worker reads it", REQUESTS),
     "changelog": Case(program("restore out") + leads_to()),
     "a late batch": Case(program("spool 120") + leads_to(within="5m"), within=150),
 }

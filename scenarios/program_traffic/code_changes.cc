@@ -27,7 +27,8 @@ constexpr auto code_changes = std::to_array<CodeChange>({
      "report failed sends."},
     {causes::program_skipped_record,
      "Look for an error that is caught and only logged, such as a failed SQL statement or HTTP "
-     "call: retry, or do not commit. If the program skips these records on purpose, say so with "
+     "call: retry, or do not commit. Flush any buffer before the commit. If the program skips "
+     "these records on purpose, say so with "
      "`where` in `leads-to`, or add its dead-letter topic to `to`."},
     {causes::program_dual_write,
      "A database commit and a send are not atomic. Write the event to an outbox table in the same "

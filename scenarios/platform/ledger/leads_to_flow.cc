@@ -315,6 +315,9 @@ class Matching {
                 causes::program_early_delete};
       }
     }
+    if (leads_.from.is_http) {
+      if (auto next = sources_.programs.passed_on(leads_.from.name, input.at)) return *next;
+    }
     const auto end = leads_.from.is_http ? sources_.programs.end_after(leads_.from.name, input.at)
                                          : sources_.programs.end_after_write(input.fact);
     if (!end) return {"nothing was written for them"};

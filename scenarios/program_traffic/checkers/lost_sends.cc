@@ -20,6 +20,8 @@
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/program_traffic/views/awaited_outputs.h"
 #include "scenarios/program_traffic/views/processes.h"
+#include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/workloads/http_request.h"
 #include "sim/base/ascii.h"
 #include "sim/trace/shared_view.h"
 
@@ -56,6 +58,10 @@ class LostSends : public Checker {
       for (const auto& content : contents_of(batch->partition, batch->bytes)) {
         if (unstored_.erase(content) > 0) stored_.insert(content);
       }
+    } else if (const auto* answer = event.as<HttpAnswered>()) {
+      http_servers_.insert(answer->program);
+    } else if (const auto* call = event.as<CallReceived>()) {
+      http_servers_.insert(call->service);
     } else if (const auto* process = processes_->on(event.node_name)) {
       on_traffic(*process, event);
     }
@@ -69,6 +75,8 @@ class LostSends : public Checker {
       const bool may_retry = process.is_running() && (!ending.pending.empty() ||
                                                       send.at > processes_->due_until(ending.now));
       if (!send.inputs.empty() || may_retry) continue;
+      // The send may belong to a request, which the program then answered with an error.
+      if (!send.has_acks_0 && http_servers_.contains(process.program)) continue;
       const auto& topic = std::get<std::string>(content);
       if (complete.contains(topic)) continue;
       const auto message =
@@ -148,6 +156,7 @@ class LostSends : public Checker {
   sim::SharedView<AwaitedOutputs> outputs_;
   std::map<Content, Send> unstored_;
   std::set<Content> stored_;
+  std::set<std::string> http_servers_;
 };
 
 }  // namespace

@@ -51,6 +51,8 @@ void ProgramRecords::on_fact(const sim::TraceEvent& event) {
     on_answer(*answered, event);
   } else if (const auto* writer = processes_->writer_of(event)) {
     writes_[event.id] = Step{writer->number, event.id, event.at};
+    if (const auto* stored = event.as<kafka::BatchAppended>())
+      stored_sends_.emplace_back(stored->partition, *writes_[event.id]);
   } else if (const auto* batch = event.as<kafka::BatchAppended>();
              (batch != nullptr && batch->as_leader) ||
              event.as<database::TransactionCommitted>() != nullptr) {
@@ -322,7 +324,13 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
                                        });
   const auto& process = processes_->all()[step.process];
   const auto end = end_soon_after(process, step.at);
-  if (end && !has_gone_on)
+  // SQL is synchronous, so a process that committed later records too has probably skipped this one.
+  const bool has_committed_more =
+      target.empty() && later != reading.fetches.end() &&
+      std::any_of(commit + 1, reading.commits.end(), [&](const auto& each) {
+        return each.second.process == step.process && each.first > later->first;
+      });
+  if (end && !has_gone_on && !has_committed_more)
     return with_lost_files(
         {end->why + " after it committed their offsets, and had not written them",
          {fetch.fact, step.fact, end->facts.front()},
@@ -368,6 +376,25 @@ std::optional<ProgramRecords::Cause> ProgramRecords::end_after_write(sim::EventI
   if (write == sim::EventId() || found == writes_.end()) return std::nullopt;
   const auto& step = found->second;
   return step ? end_soon_after(processes_->all()[step->process], step->at) : std::nullopt;
+}
+
+std::optional<ProgramRecords::Cause> ProgramRecords::passed_on(const std::string& program,
+                                                               Instant at) const {
+  constexpr Duration close = 100ms;  // chosen: the send belongs to the request of that instant
+  for (const auto& [partition, send] : stored_sends_) {
+    const auto readers = readings_.find(partition);
+    if (processes_->all()[send.process].program != program || send.at < at - close ||
+        send.at > at + close || readers == readings_.end())
+      continue;
+    for (const auto& [reader, reading] : readers->second) {
+      if (reader != program)
+        return Cause{format("program {} sent a record to {} at that time, and program {} reads it; "
+                            "add a `leads-to` from that topic to find the cause",
+                            program, topic_of(partition), reader),
+                     {send.fact}};
+    }
+  }
+  return std::nullopt;
 }
 
 std::optional<ProgramRecords::Cause> ProgramRecords::end_after(const std::string& program,

@@ -89,7 +89,9 @@ class ProgramRecords {
   std::optional<Cause> end_after_write(sim::EventId write) const;
   /// The same after an instant, for any process of the program.
   std::optional<Cause> end_after(const std::string& program, Instant at) const;
-  /// Adds the files that the process lost, to a cause that began as one of the two above.
+  /// If the program sent a record at about that instant to a topic that another program reads.
+  std::optional<Cause> passed_on(const std::string& program, Instant at) const;
+  /// Adds the files that the process lost, to a cause that began as end_after() or end_after_write().
   Cause with_files_lost_at_end(Cause cause, Instant taken) const;
   /// Whether the program that writes to `target` still runs, and has fetched the record or has yet to come to it.
   bool holds(const PartitionRecords& records, RecordNumber number, const std::string& target) const;
@@ -128,6 +130,7 @@ class ProgramRecords {
   std::set<std::pair<std::string, std::string>> targets_;           // program and what it writes to
   std::map<sim::EventId, std::optional<Step>>
       writes_;  // all appends and commits; nothing: of others
+  std::vector<std::pair<std::string, Step>> stored_sends_;  // with their partitions
   std::vector<Request> requests_;
   std::vector<Call> calls_;
   std::vector<FailedSend> failed_sends_;
