@@ -15,6 +15,7 @@ logquake_library(program_traffic
     views/consumer_lag.cc
     views/processes.cc
     views/seen_clients.cc
+    views/sql_failures.cc
     wire/kafka_observer.cc
     wire/sql_observer.cc
     world/catch_up.cc

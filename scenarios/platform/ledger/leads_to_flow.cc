@@ -316,7 +316,8 @@ class Matching {
       }
     }
     if (leads_.from.is_http) {
-      if (auto next = sources_.programs.passed_on(leads_.from.name, input.at)) return *next;
+      if (auto next = sources_.programs.passed_on(leads_.from.name, input.at, target_topic()))
+        return *next;
     }
     const auto end = leads_.from.is_http ? sources_.programs.end_after(leads_.from.name, input.at)
                                          : sources_.programs.end_after_write(input.fact);

@@ -79,7 +79,10 @@ void ProgramRecords::on_answer(const CallAnswered& answer, const sim::TraceEvent
 }
 
 void ProgramRecords::on_traffic(const traffic::Process& process, const sim::TraceEvent& event) {
-  const Step step{process.number, event.id, event.at};
+  auto& sql = sql_failures_[process.number];
+  sql.on_fact(process, event);
+  const bool is_commit = event.as<traffic::CommitSent>() != nullptr;
+  const Step step{process.number, event.id, event.at, is_commit && sql.precede_commit()};
   if (const auto* fetched = event.as<traffic::Fetched>()) {
     auto& fetches = readings_[fetched->partition][process.program].fetches;
     for (auto offset = fetched->offset; offset <= fetched->last_offset; ++offset)
@@ -313,6 +316,12 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
     return Cause{format("{}, and program {} committed their offsets", failure->why, program),
                  {fetch.fact, failure->fact, step.fact},
                  causes::program_ignored_error};
+  if (target.empty() && step.follows_sql_failure)
+    return Cause{format("program {} committed their offsets after an SQL statement or a database "
+                        "connection had failed",
+                        program),
+                 {fetch.fact, step.fact},
+                 causes::program_ignored_error};
   // A process that stored a write for a later fetch probably did not die with this one in its buffer.
   const auto later =
       std::find_if(reading.fetches.upper_bound(record.offset), reading.fetches.end(),
@@ -379,20 +388,18 @@ std::optional<ProgramRecords::Cause> ProgramRecords::end_after_write(sim::EventI
 }
 
 std::optional<ProgramRecords::Cause> ProgramRecords::passed_on(const std::string& program,
-                                                               Instant at) const {
+                                                               Instant at,
+                                                               const std::string& target) const {
   constexpr Duration close = 100ms;  // chosen: the send belongs to the request of that instant
   for (const auto& [partition, send] : stored_sends_) {
     const auto readers = readings_.find(partition);
     if (processes_->all()[send.process].program != program || send.at < at - close ||
-        send.at > at + close || readers == readings_.end())
+        send.at > at + close || readers == readings_.end() || topic_of(partition) == target)
       continue;
-    for (const auto& [reader, reading] : readers->second) {
-      if (reader != program)
-        return Cause{format("program {} sent a record to {} at that time, and program {} reads it; "
-                            "add a `leads-to` from that topic to find the cause",
-                            program, topic_of(partition), reader),
-                     {send.fact}};
-    }
+    return Cause{format("program {} sent a record to {} at that time, and program {} reads it; add "
+                        "a `leads-to` from that topic to find the cause",
+                        program, topic_of(partition), readers->second.begin()->first),
+                 {send.fact}};
   }
   return std::nullopt;
 }

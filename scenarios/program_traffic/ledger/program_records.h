@@ -14,6 +14,7 @@
 #include "models/protocol/record.h"
 #include "scenarios/kafka/ledger/record_fates.h"
 #include "scenarios/program_traffic/views/processes.h"
+#include "scenarios/program_traffic/views/sql_failures.h"
 #include "scenarios/user_programs/workloads/http_request.h"
 #include "sim/trace/shared_view.h"
 
@@ -89,8 +90,9 @@ class ProgramRecords {
   std::optional<Cause> end_after_write(sim::EventId write) const;
   /// The same after an instant, for any process of the program.
   std::optional<Cause> end_after(const std::string& program, Instant at) const;
-  /// If the program sent a record at about that instant to a topic that another program reads.
-  std::optional<Cause> passed_on(const std::string& program, Instant at) const;
+  /// If the program sent a record at about that instant to a topic that a program reads, other than `target`.
+  std::optional<Cause> passed_on(const std::string& program, Instant at,
+                                 const std::string& target) const;
   /// Adds the files that the process lost, to a cause that began as end_after() or end_after_write().
   Cause with_files_lost_at_end(Cause cause, Instant taken) const;
   /// Whether the program that writes to `target` still runs, and has fetched the record or has yet to come to it.
@@ -101,6 +103,7 @@ class ProgramRecords {
     std::size_t process = 0;
     sim::EventId fact{};
     Instant at{};
+    bool follows_sql_failure = false;  // of a commit
   };
   /// Of one partition by one program.
   struct Reading {
@@ -130,7 +133,8 @@ class ProgramRecords {
   std::set<std::pair<std::string, std::string>> targets_;           // program and what it writes to
   std::map<sim::EventId, std::optional<Step>>
       writes_;  // all appends and commits; nothing: of others
-  std::vector<std::pair<std::string, Step>> stored_sends_;  // with their partitions
+  std::vector<std::pair<std::string, Step>> stored_sends_;    // with their partitions
+  std::map<std::size_t, traffic::SqlFailures> sql_failures_;  // by process
   std::vector<Request> requests_;
   std::vector<Call> calls_;
   std::vector<FailedSend> failed_sends_;

@@ -5,6 +5,7 @@
 
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/http_request.h"
 #include "sim/base/contains.h"
 
@@ -12,6 +13,7 @@ namespace logquake::scenario::traffic {
 
 void SeenClients::on_fact(const sim::TraceEvent& event) {
   processes_.on_fact(event);
+  if (const auto* answer = event.as<HttpAnswered>()) http_servers_.insert(answer->program);
   const auto* call = event.as<CallReceived>();
   const auto* process = processes_->on(call != nullptr ? call->caller : event.node_name);
   if (process == nullptr) return;
@@ -68,6 +70,8 @@ void SeenClients::on_send(const Process& process, const ProduceSent& sent) {
       header && header->producer_id != kafka::no_producer_id, !sent.transactional_id.empty()};
   auto& producers = programs_[process.program].producers;
   if (!contains(producers, producer)) producers.push_back(producer);
+  // The send may belong to a request, and then says nothing about the consumer's order.
+  if (http_servers_.contains(process.program)) return;
   on_write(process);
   if (sent.acks != 0) rounds_[process.number].unacknowledged.insert(sent.partition);
 }

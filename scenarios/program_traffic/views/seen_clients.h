@@ -55,6 +55,7 @@ class SeenClients {
   sim::SharedView<Processes> processes_;
   std::map<std::string, Program> programs_;
   std::map<std::size_t, Round> rounds_;  // by process
+  std::set<std::string> http_servers_;
 };
 
 }  // namespace logquake::scenario::traffic
