@@ -14,8 +14,16 @@ from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
-import pymysql
-from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, KafkaException, Message, Producer, TopicPartition
+import pymysql  # type: ignore[import-untyped]
+from confluent_kafka import (  # type: ignore[import-not-found]
+    OFFSET_BEGINNING,
+    Consumer,
+    KafkaError,
+    KafkaException,
+    Message,
+    Producer,
+    TopicPartition,
+)
 
 BROKERS = {"bootstrap.servers": "kafka:9092", "log_level": 3}
 CALL_ERRORS = (OSError, http.client.HTTPException)

@@ -1,4 +1,5 @@
 """Services as they are shipped: entrypoint scripts, worker processes and local databases."""
+from __future__ import annotations
 
 import json
 import os
