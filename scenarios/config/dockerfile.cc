@@ -95,9 +95,15 @@ void apply_dockerfile(ComposeService& service) {
       stage.environment.set(
           {words[0], joined({words.begin() + 1, words.end()}, " "), rest.at, rest.unresolved});
     } else if (instruction == "ENV" || instruction == "ARG") {
+      const auto known = arguments;
       for (const auto& word : words) {
-        const Setting variable{word.substr(0, word.find('=')), captured(word, "=(.*)"), rest.at,
-                               rest.unresolved};
+        Setting variable{word.substr(0, word.find('=')), captured(word, "=(.*)"), rest.at,
+                         rest.unresolved};
+        // An undefined variable concerns only the assignment that uses it.
+        for (const auto& written : command_words(line.value)) {
+          if (written.starts_with(variable.name + "="))
+            variable.unresolved = interpolated({{}, written}, known).unresolved;
+        }
         arguments.set_default(variable);
         if (instruction == "ENV") stage.environment.set(variable);
       }
