@@ -4,6 +4,7 @@
 
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/strimzi.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -59,7 +60,48 @@ void report_other_services(const Project& project, const Deployment* used, Draft
   if (!other_files.empty()) draft.skipped("further clusters: " + joined(other_files));
 }
 
+/// The JAAS settings without users, each up to its final semicolon.
+std::vector<std::string> jaas_without_users(const Draft& draft) {
+  const auto settings = draft.settings_of("cluster");
+  std::vector<std::string> lines;
+  for (const auto& listener : config::all_matches(settings.value("listeners"), R"((\w+)://)")) {
+    const auto& name = listener.groups[1];
+    if (!name.starts_with("SASL_") &&
+        !config::has_match(settings.value("listener.security.protocol.map"),
+                           format(R"((?i)\b{}:SASL_)", name)))
+      continue;
+    const auto prefix = format("listener.name.{}.", lower_case(name));
+    for (const auto& mechanism : list_value(settings.value(
+             prefix + "sasl.enabled.mechanisms", settings.value("sasl.enabled.mechanisms")))) {
+      const auto key = format("{}{}.sasl.jaas.config", prefix, lower_case(mechanism));
+      const auto jaas =
+          settings.value(key, format("org.apache.kafka.common.security.{}LoginModule required",
+                                     mechanism == "PLAIN" ? "plain.Plain" : "scram.Scram"));
+      if (config::has_match(mechanism, "^(PLAIN|SCRAM-)") &&
+          !config::has_match(jaas, R"(\buser_|\n.)"))
+        lines.push_back(format("{}={}", key, jaas.substr(0, jaas.rfind(';'))));
+    }
+  }
+  return lines;
+}
+
 }  // namespace
+
+bool lacks_sasl_users(const Draft& draft) { return !jaas_without_users(draft).empty(); }
+
+std::string add_sasl_users(const std::map<std::string, std::string>& passwords, Draft& draft) {
+  const auto parts = config::all_matches(
+      draft.result().toml,
+      R"re((?s)\n\[cluster\]\n.*?\nproperties = \K(?|("[^\n]*")|\[\s*(.*?),?\s*\])(?=\n\n[#\[]|\n\z))re");
+  if (parts.empty()) return "[cluster] has no properties";
+  auto list = "[\n  " + parts.front().groups[1] + ",\n";
+  for (auto line : jaas_without_users(draft)) {
+    for (const auto& [user, password] : passwords)
+      line += format(R"( user_{}="{}")", user, password);
+    list += format("  {},\n", toml_text(line + ";"));
+  }
+  return draft.amend(parts.front().begin, parts.front().end - parts.front().begin, list + "]");
+}
 
 DraftedCluster add_cluster(const Project& project, Draft& draft) {
   const auto* deployment = !project.deployments.empty() && project.deployments.front().has_cluster

@@ -1,6 +1,9 @@
 // The [cluster] and [connect] tables of a drafted scenario.
 #pragma once
 
+#include <map>
+#include <string>
+
 #include "scenarios/init/project.h"
 
 namespace logquake::scenario::init {
@@ -11,6 +14,10 @@ struct DraftedCluster {
 };
 
 DraftedCluster add_cluster(const Project& project, Draft& draft);
+/// Whether a listener asks for a SASL password, and the settings name no user for it.
+bool lacks_sasl_users(const Draft& draft);
+/// Gives those listeners these passwords, by user. Returns the error.
+std::string add_sasl_users(const std::map<std::string, std::string>& passwords, Draft& draft);
 void add_workers(const Project& project, const DraftedCluster& cluster, Draft& draft);
 
 }  // namespace logquake::scenario::init

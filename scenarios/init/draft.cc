@@ -251,6 +251,14 @@ std::string Draft::add_together(const std::vector<DraftTable>& tables) {
   return {};
 }
 
+std::string Draft::amend(std::size_t begin, std::size_t size, const std::string& text) {
+  auto before = result_.toml;
+  result_.toml.replace(begin, size, text);
+  auto error = add_together({});
+  if (!error.empty()) result_.toml = std::move(before);
+  return error;
+}
+
 void Draft::propose(const DraftTable& table) {
   result_.toml += "\n";
   for (const auto& line : config::all_matches(table.toml(), ".+"))

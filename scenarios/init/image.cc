@@ -94,9 +94,11 @@ class ImageReader {
   void copy(const std::string& text) {
     const auto from = lower_case(captured(text, R"(--from=(\S+))"));
     auto words = config::instruction_words(captured(text, R"((?s)^(?:--\S+\s+)*(.*))"));
-    if (words.size() < 2 || (!from.empty() && !earlier_.contains(from))) return;
+    if (words.size() < 2) return;
     auto target = words.back() + (words.size() > 2 ? "/" : "");
     words.pop_back();
+    if (!from.empty()) note_unexplained(from, words, target);
+    if (!from.empty() && !earlier_.contains(from)) return;
     for (const auto& word : words) {
       if (from.empty()) {
         const auto local = path_in(recipe_.context, "./" + word);
@@ -120,6 +122,23 @@ class ImageReader {
         if (file.built && rest && *rest != ".")
           stage_.add({path_in(path_in(stage_.workdir, target), *rest), file.local, file.built});
       }
+    }
+  }
+
+  void note_unexplained(const std::string& from, const Words& sources, const std::string& target) {
+    const auto stage = earlier_.find(from);
+    for (const auto& source : sources) {
+      if (has_match(
+              source,
+              R"((/|\*|\.jar|(^|/)(\.|dist|build|node_modules|\.?venv|bin|lib|release/[^/]*))$)"))
+        continue;
+      const auto is_known = [&](const std::string& folder) {
+        const auto file = stage->second.find(path_in(folder, source));
+        return file && (file->built || files_.has(file->local));
+      };
+      if (stage != earlier_.end() && (is_known("/") || is_known(stage->second.workdir))) continue;
+      const bool keeps_name = has_match(target, R"((^\.|/|/bin)$)") || target == stage_.workdir;
+      stage_.unexplained.insert(base_name(keeps_name ? source : target));
     }
   }
 
@@ -178,9 +197,26 @@ class ImageReader {
         const auto rest = path_below(directory, words[at]);
         if (rest && words[at - 1] != "-o") local_words[at] = "./" + *rest;
       }
-      const auto build = go_build_of(files_, folder, local_words);
-      stage_.add({path_in(words[1] == "install" ? "/go/bin" : directory, build.output),
-                  build.artifact.path, build.artifact});
+      Words packages{local_words.back()};
+      const bool is_pattern = words.back().ends_with("/...");
+      if (is_pattern) {
+        packages.clear();
+        add_main_packages(folder, parent_of(local_words.back()), packages);
+      }
+      // Go writes into a folder that exists, and needs one for several packages.
+      if (const auto flag = std::ranges::find(local_words, "-o");
+          local_words.end() - flag > 1 &&
+          (is_pattern || has_match(flag[1], "^(/usr(/local)?|/go)?/bin$")))
+        flag[1] += '/';
+      for (const auto& package : packages) {
+        if (is_pattern) local_words.back() = package;
+        const auto build = go_build_of(files_, folder, local_words);
+        stage_.add({path_in(words[1] == "install" ? "/go/bin" : directory, build.output),
+                    build.artifact.path, build.artifact});
+      }
+    } else if (words[0] == "make" &&
+               (!here || files_.glob(path_in(folder, "*[Mm]akefile")).empty())) {
+      return;  // it builds a library that the image downloads
     } else if (words.size() == 3 && (words[0] == "mv" || words[0] == "cp")) {
       const auto file = stage_.find(path_in(directory, words[1]));
       if (file && (file->built || file->local.ends_with(".jar")))
@@ -205,6 +241,20 @@ class ImageReader {
       add_build_command(venv_command);
       add_build_command("pip install " + joined(packages, " "));
     }
+  }
+
+  void add_main_packages(const std::string& folder, const std::string& package,
+                         Words& found) const {
+    bool is_main = false;
+    for (const auto& entry : files_.glob(path_in(path_in(folder, package), "*"))) {
+      if (entry.ends_with(".go")) {
+        is_main = is_main || has_match(files_.text(entry), R"((?m)^func main\(\))");
+      } else if (files_.has_folder(entry) && std::ranges::count(package, '/') < 2 &&
+                 !has_match(base_name(entry), "^([._]|(vendor|testdata|node_modules)$)")) {
+        add_main_packages(folder, path_in(package, base_name(entry)), found);
+      }
+    }
+    if (is_main) found.push_back(package == "." ? package : "./" + package);
   }
 
   void add_build_command(const std::string& command) {

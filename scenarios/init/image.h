@@ -29,6 +29,9 @@ struct Image {
   /// Folders that are not copied whole, but whose files keep their names: `COPY pom.xml .`
   std::vector<ImageFile> homes{};
 
+  /// The names of what it copies from another stage or image, and no known command builds.
+  std::set<std::string> unexplained{};
+
   // Of the stages that it copies from, too.
   std::set<std::string> sources{};
   std::vector<std::string> build_commands{};

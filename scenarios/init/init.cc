@@ -73,7 +73,6 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
         "Debezium, Kafka and a JDBC sink"};
   }
   result.toml += covers_toml(result, draft);
-  if (result.found.empty()) return result;
 
   const auto builds = add_programs(folder, project, application, cluster, topics, with_programs);
   auto& programs = result.programs;

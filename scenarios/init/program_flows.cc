@@ -58,6 +58,11 @@ class FlowDraft {
   }
 
   void add(FoundApplication application, const DraftedCluster& cluster) {
+    if (application.groups.empty() && application.producers.empty() && application.streams.empty())
+      draft_.skipped(
+          "what the programs read and write: init recognizes no Kafka client in their code; add "
+          "their "
+          "arguments, topics, a [[workload]] and a leads-to");
     std::erase_if(application.groups,
                   [this](const auto& each) { return claim(each, true, each.topics, {}); });
     std::erase_if(application.producers,

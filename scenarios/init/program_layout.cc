@@ -43,6 +43,15 @@ class Layout {
                     base_name(words_.front()));
     replace_build_tool();
     if (auto problem = find_executable(); !problem.empty()) return problem;
+    read_scripts();
+    for (const auto& name : image_.unexplained) {
+      if (base_name(words_.front()) == name ||
+          (has_match(line(), R"(^\S*sh -c )") && mentions(line(), name)) ||
+          mentions(scripts_, name))
+        guess(format(
+            "that you build {} and add it to `mounts`: init cannot tell how its image builds it",
+            name));
+    }
     add_mounts();
     add_build_commands();
     return {};
@@ -136,6 +145,15 @@ class Layout {
     return {};
   }
 
+  // An entrypoint script names the binary in place of the command.
+  void read_scripts() {
+    for (const auto& word : words_) {
+      const auto file =
+          word.ends_with(".sh") ? image_.find(path_in(image_.workdir, word)) : std::nullopt;
+      if (file) scripts_ += files_.text(file->local) + "\n";
+    }
+  }
+
   bool is_named(const ImageFile& file) const { return mentions(line(), base_name(file.inside)); }
 
   void add_mounts() {
@@ -149,7 +167,9 @@ class Layout {
     const bool names_one = std::ranges::any_of(
         image_.files, [this](const auto& file) { return file.built && is_named(file); });
     for (const auto& file : image_.files) {
-      if (file.built ? names_one && !is_named(file) : !is_worth_mounting(file)) continue;
+      if (file.built ? names_one && !is_named(file) && !mentions(scripts_, base_name(file.inside))
+                     : !is_worth_mounting(file))
+        continue;
       if (is_in_place &&
           file.local ==
               path_in(program_.directory, path_below(image_.workdir, file.inside).value_or("/")))
@@ -216,6 +236,7 @@ class Layout {
   Image image_;
   FoundProgram& program_;
   std::vector<std::string>& words_;
+  std::string scripts_;
   bool has_home_ = false;
 };
 

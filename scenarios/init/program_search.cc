@@ -1,6 +1,7 @@
 #include "scenarios/init/program_search.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -44,6 +45,15 @@ class ProgramSearch {
          {&application.groups, &application.producers, &application.streams}) {
       for (const auto& client : *clients) client_files_.insert(file_of(client));
     }
+    // A wrapper library can hide every call that shows a client.
+    if (client_files_.empty()) {
+      for (
+          const auto* file : project.find(
+              R"(\.(py|[mc]?[jt]s|go|java|kt)$)",
+              R"((?m)^\s*(import\b|from\b|.*\brequire\(|(\w+ )?"[\w.]+\.\w+/).*(kafka|sarama|franz-go))")) {
+        if (!is_test_file(file->name)) client_files_.insert(file->name);
+      }
+    }
     for (const auto* file : project.find(R"((?i)(^|/)([\w-]+\.)?Dockerfile[\w.-]*$)")) {
       if (!is_test_file(file->name) && !has_match(file->name, "(?i)devcontainer|ignore$|[.-]test$"))
         dockerfiles_.push_back(file->name);
@@ -56,7 +66,9 @@ class ProgramSearch {
     for (const auto* file : project_.find("(^|/)Procfile$")) add_procfile(*file);
     for (const auto& dockerfile : dockerfiles_) add_dockerfile(dockerfile);
     auto uncovered = client_files_;
-    std::erase_if(uncovered, [this](const auto& file) { return is_covered(file); });
+    std::erase_if(uncovered, [this](const auto& file) {
+      return is_covered(file) || (!found_.empty() && has_match(file, "[-_]tests?/"));
+    });
     for (const auto& file : uncovered) {
       if (file.ends_with(".py")) {
         add_script(file);
@@ -104,12 +116,20 @@ class ProgramSearch {
                                             R"((?im)^(?:COPY|ADD)\s+(?!--from)(?:--\S+\s+)*(\S+))");
     for (auto folder = parent_of(dockerfile); files_.has(folder); folder = parent_of(folder)) {
       int score = 0;
-      for (const auto& each : copied)
-        score += files_.glob(path_in(folder, each.groups[1])).empty() ? 0 : 2;
+      for (const auto& each : copied) {
+        const auto source = path_in(folder, each.groups[1]);
+        if (source != folder && !files_.glob(source).empty()) score += 2;  // "." fits any folder
+      }
       if (!has_match(base_name(folder), "(?i)^[.]?(docker|deploy|build|infra)")) ++score;
       if (score > best.first) best = {score, folder};
     }
     return best.second;
+  }
+
+  /// The folder of the application that a Dockerfile is for.
+  static std::string home_of(const ImageRecipe& recipe) {
+    const auto own = parent_of(recipe.dockerfile);
+    return has_match(base_name(own), "(?i)docker|deploy|build") ? recipe.context : own;
   }
 
   std::optional<ImageRecipe> recipe_of(const ComposeService& service) const {
@@ -127,7 +147,10 @@ class ProgramSearch {
     const auto name = captured(service.image, "([^/:@]+)(?:[:@][^/]*)?$");
     for (const auto& dockerfile : dockerfiles_) {
       const auto context = context_of(dockerfile);
-      if (!name.empty() && files_.name_of(context) == name) return ImageRecipe{dockerfile, context};
+      const auto module =
+          captured(files_.text(path_in(context, "go.mod")), R"((?m)^module\s+(\S+))");
+      if (!name.empty() && (files_.name_of(context) == name || base_name(module) == name))
+        return ImageRecipe{dockerfile, context};
     }
     return std::nullopt;
   }
@@ -163,7 +186,7 @@ class ProgramSearch {
       return add_redis(std::move(program), service);
     const auto recipe = recipe_of(service);
     auto image = recipe ? read_image(files_, *recipe) : std::nullopt;
-    if (recipe) used_dockerfiles_.insert(recipe->dockerfile);
+    if (recipe) used_dockerfiles_.emplace(recipe->dockerfile, home_of(*recipe));
     if (!recipe && has_match(service.image, runtime_images)) image = Image{.base = service.image};
     if (!recipe && !image) image = image_of_module(service);
     if (recipe && !image && uses_kafka(program))
@@ -278,20 +301,25 @@ class ProgramSearch {
     const auto variant =
         captured(base_name(dockerfile), R"((?i)^(?|([\w-]+)\.Dockerfile|Dockerfile[.-]([\w-]+))$)");
     const bool is_part =
-        !variant.empty() && !has_match(variant, "(?i)^(dev|prod|local|debug|native|jvm|legacy|ci)");
+        !variant.empty() && !has_match(variant,
+                                       "(?i)^(dev|prod|local|debug|native|jvm|legacy|ci|staging|"
+                                       "release|alpine|slim|a[mr][dm]64)");
     const FoundProgram made{.sources = image->sources};
     if (is_part ? !has_client(made) : !has_uncovered_client(made)) return;
-    const auto own = parent_of(dockerfile);
-    FoundProgram program{
-        .name = is_part ? variant
-                        : files_.name_of(
-                              has_match(base_name(own), "(?i)docker|deploy|build") ? context : own),
-        .origin = dockerfile,
-        .environment = image->environment,
-        .ports = tcp_ports({}, image->exposed)};
+    const auto home = home_of({dockerfile, context});
+    for (const auto& [other, other_home] : used_dockerfiles_) {
+      if (!is_part && other_home == home && !variant.empty())
+        return draft_.skipped(format("{}: taken for a variant of {}", dockerfile, other));
+    }
+    FoundProgram program{.name = is_part ? variant : files_.name_of(home),
+                         .origin = dockerfile,
+                         .environment = image->environment,
+                         .ports = tcp_ports({}, image->exposed)};
     if (!image->environment.all.empty()) program.env_files = {dockerfile};
     add_volumes({}, *image, program);
+    const auto count = found_.size();
     add(std::move(program), std::move(*image), context);
+    if (!is_part && found_.size() > count) used_dockerfiles_.emplace(dockerfile, home);
   }
 
   void add_script(const std::string& file) {
@@ -311,7 +339,8 @@ class ProgramSearch {
     for (auto folder = start; files_.has(folder); folder = parent_of(folder)) {
       const auto text = [&](const char* name) { return files_.text(path_in(folder, name)); };
       const auto jvm = text("pom.xml") + text("build.gradle") + text("build.gradle.kts");
-      if (jvm.empty() && text("package.json").empty() && text("go.mod").empty()) continue;
+      const bool is_go = !text("go.mod").empty() || files_.has(path_in(folder, "Gopkg.toml"));
+      if (jvm.empty() && text("package.json").empty() && !is_go) continue;
       if (!modules_.insert(folder).second) return;
       if (const auto jar = jar_of(files_, folder); jar && !jvm.empty()) {
         if (std::ranges::none_of(
@@ -327,7 +356,10 @@ class ProgramSearch {
                     has_match(text("package.json"), R"("build"\s*:)")
                         ? command_in(folder, "npm run build")
                         : "");
-      } else if (!text("go.mod").empty()) {
+      } else if (is_go) {
+        if (text("go.mod").empty())
+          draft_.skipped(format("{} is missing: run `go mod init` before the build",
+                                path_in(folder, "go.mod")));
         for (const auto* main : project_.find(R"(\.go$)", R"((?m)^func main\(\))")) {
           const auto package = path_below(folder, parent_of(main->name));
           if (package && !is_test_file(main->name) &&
@@ -384,7 +416,7 @@ class ProgramSearch {
   Draft& draft_;
   std::set<std::string> client_files_;
   std::vector<std::string> dockerfiles_;
-  std::set<std::string> used_dockerfiles_;
+  std::map<std::string, std::string> used_dockerfiles_;  // with their home_of()
   std::set<std::string> modules_;
   std::vector<FoundProgram> found_;
 };

@@ -14,6 +14,7 @@
 #include "scenarios/init/database.h"
 #include "scenarios/init/program_flows.h"
 #include "scenarios/init/program_search.h"
+#include "scenarios/init/server_sites.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -59,6 +60,7 @@ class ProgramsDraft {
       if (try_alone(program)) programs_.push_back(std::move(program));
     }
     if (std::ranges::all_of(programs_, &FoundProgram::is_dependency)) return {};
+    add_sasl_logins();
     std::vector<DraftTable> tables;
     for (const auto& program : programs_) tables.push_back(linked_table(program));
     if (const auto error = draft_.add_together(tables); !error.empty()) {
@@ -116,19 +118,135 @@ class ProgramsDraft {
   }
 
   void add_databases(const FoundProgram& program) {
+    auto unserved = databases_of(project_, program);
     for (const auto& [deployment, service] : services_) {
       const auto role = role_of(*service);
-      if ((role != Role::mysql && role != Role::postgres) || has_server(service->name) ||
-          !uses(program, *service) || !tried_servers_.insert(service->name).second)
-        continue;
-      const ServerSite site{service->name, deployment, service};
-      const auto name = role == Role::mysql ? default_database_of(*service)
-                                            : config::PostgresImage(*service).database;
-      (role == Role::mysql ? draft_mysql(project_, draft_, site, name.empty() ? "app" : name, true)
-                           : draft_postgres(project_, draft_, site, name))
-          ->finish();
-      if (has_server(service->name) && has_match(service->name, R"(^[\w.-]+$)"))
-        draft_.retract(format(R"(^service \Q{}\E: no simulated connector)", service->name));
+      if (role != Role::mysql && role != Role::postgres) continue;
+      const auto own =
+          std::ranges::find(unserved, role == Role::postgres, &ProgramDatabase::is_postgres);
+      const auto wanted = own == unserved.end() ? std::nullopt : std::optional(*own);
+      const bool is_named =
+          wanted && (contains(service->hosts, wanted->host) ||
+                     (wanted->host == "localhost" && !program.is_in_compose &&
+                      has_match(joined(service->ports), format(R"(\b{}:)", wanted->port))));
+      if (!is_named && !uses(program, *service)) continue;
+      if (wanted) unserved.erase(own);
+      if (tried_servers_.insert(service->name).second)
+        add_service_database({service->name, deployment, service}, wanted);
+      if (is_named && has_server(service->name)) route(program, *wanted, service->name);
+    }
+    for (const auto& database : unserved) add_named_database(program, database);
+  }
+
+  void add_service_database(const ServerSite& site, const std::optional<ProgramDatabase>& wanted) {
+    const auto& service = *site.service;
+    const bool is_postgres = role_of(service) == Role::postgres;
+    if (!has_server(site.host)) {
+      auto name =
+          is_postgres ? config::PostgresImage(service).database : default_database_of(service);
+      if (name.empty()) name = wanted ? wanted->name : "app";
+      const auto server = is_postgres ? draft_postgres(project_, draft_, site, name)
+                                      : draft_mysql(project_, draft_, site, name, true);
+      if (wanted) server->create_database(wanted->name);
+      server->finish();
+      if (has_server(site.host) && has_match(site.host, R"(^[\w.-]+$)"))
+        draft_.retract(format(R"(^service \Q{}\E: no simulated connector)", site.host));
+    }
+    // The service's other users come with its `sql`.
+    ProgramLogin owner{"service " + site.host,
+                       is_postgres ? config::PostgresImage(service).user : "root"};
+    for (const auto& each : service.environment.all) {
+      if (has_match(each.name, "^(POSTGRES(QL)?|(MYSQL|MARIADB)_ROOT)_PASSWORD$") &&
+          each.unresolved.empty())
+        owner.password = each.value;
+    }
+    admit(site.host,
+          !owner.password && wanted && wanted->login.user == owner.user ? wanted->login : owner);
+  }
+
+  /// One that no compose service provides.
+  void add_named_database(const FoundProgram& program, const ProgramDatabase& database) {
+    auto host = captured(draft_.result().toml,
+                         format(R"re(\nname = "{}"\nserver = "([\w.-]+)")re", database.name));
+    if (host.empty()) {
+      const std::string engine = database.is_postgres ? "postgres" : "mysql";
+      auto& known = named_servers_[format("{} {}:{}", engine, database.host, database.port)];
+      for (int number = 1; known.empty(); ++number) {
+        const auto name = number == 1 ? engine : format("{}-{}", engine, number);
+        if (!has_server(name)) known = name;
+      }
+      host = known;
+      const auto server = database.is_postgres
+                              ? draft_postgres(project_, draft_, {host}, database.name)
+                              : draft_mysql(project_, draft_, {host}, database.name, false);
+      if (!creates_tables(program) && !server->find_table(database.name, "", false))
+        draft_.skipped(
+            format("the tables of database {}: no file has a usable CREATE TABLE", database.name));
+      server->finish();
+      if (!has_server(host)) return;
+      draft_.found(format("database {} in {}", database.name, database.login.source));
+      admit(host, database.login);
+    }
+    route(program, database, host);
+  }
+
+  bool creates_tables(const FoundProgram& program) const {
+    return std::ranges::any_of(
+        project_.find(
+            R"((?<!\.md|\.sql|\.sh|lock|lock\.json)$)",
+            R"((?i)CREATE\s+TABLE|flyway|liquibase|alembic|ddl-auto\W+(update|create)|sql\.init|create_all|AutoMigrate|golang-migrate|\w\.sql["'])"),
+        [&](const auto* file) {
+          return program.has_source(file->name) && !is_test_file(file->name);
+        });
+  }
+
+  void route(const FoundProgram& program, const ProgramDatabase& database,
+             const std::string& server) {
+    if (database.host != server)
+      database_hosts_[program.origin][database.host == "localhost" ? "localhost:" + database.port
+                                                                   : database.host] = server;
+  }
+
+  /// Adds the login to the server's last [[database]].
+  void admit(const std::string& server, const ProgramLogin& login) {
+    const auto line = format("\nserver = {}\n", toml_text(server));
+    const auto at = draft_.result().toml.rfind(line);
+    if (at == std::string::npos) return;
+    std::string error = "no file has its user and password";
+    if (!login.user.empty() && login.password)
+      error = draft_.amend(
+          at + line.size(), 0,
+          format("user = {}\npassword = {}\n", toml_text(login.user), toml_text(*login.password)));
+    if (!error.empty()) {
+      draft_.skipped(format("the login to {}: {}; set `user` and `password` in its [[database]]",
+                            server, error));
+    } else if (!login.password.value_or("").empty()) {
+      draft_.guessed(format(
+          "that the database password from {}, which is copied into the scenario, is one for tests",
+          login.source));
+    }
+  }
+
+  void add_sasl_logins() {
+    if (!lacks_sasl_users(draft_)) return;
+    TextTable passwords;
+    std::vector<std::string> sources;
+    for (const auto& program : programs_) {
+      const auto login = sasl_login_of(project_, program);
+      // Other characters would need escapes in two syntaxes.
+      if (login &&
+          has_match(login->user + " " + login->password.value_or(""), R"(^[\w.-]+ [^"\\$]+$)") &&
+          passwords.emplace(login->user, login->password.value_or("")).second)
+        sources.push_back(login->source);
+    }
+    if (!passwords.empty() && add_sasl_users(passwords, draft_).empty()) {
+      draft_.guessed(format(
+          "that the brokers accept the SASL login from {}, which is copied into the scenario",
+          joined(sources)));
+    } else {
+      draft_.skipped(
+          "SASL users: if a program logs in to Kafka, add its user to the listener's "
+          "sasl.jaas.config in [cluster]");
     }
   }
 
@@ -213,6 +331,7 @@ class ProgramsDraft {
   TextTable hosts_of(const FoundProgram& program, DraftTable& table) const {
     TextTable hosts;
     if (program.is_dependency) return hosts;
+    if (database_hosts_.contains(program.origin)) hosts = database_hosts_.at(program.origin);
     const auto text = configuration_text(project_, program);
     int brokers = 0;
     for (const auto& [deployment, service] : services_) {
@@ -311,6 +430,8 @@ class ProgramsDraft {
   std::vector<FoundProgram> programs_;
   Draft& draft_;
   std::set<std::string> tried_servers_;
+  TextTable named_servers_;                          // by engine and address
+  std::map<std::string, TextTable> database_hosts_;  // by the program's origin
   std::set<std::string> names_;
   std::set<std::string> taken_ports_;
   std::vector<std::pair<const FoundProgram*, const FoundProgram*>> after_;

@@ -1,11 +1,14 @@
-// Which compose service a connector's host and port mean.
+// Which server a connector's or a program's settings mean, and how a program logs in to it.
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/init/database.h"
+#include "scenarios/init/program_layout.h"
 
 namespace logquake::scenario::init {
 
@@ -31,5 +34,25 @@ class ServerSites {
   std::vector<Service> services_;
   std::map<std::string, ServerSite> sites_;  // by engine, host and port
 };
+
+struct ProgramLogin {
+  std::string source;  // the file or service that has it
+  std::string user{};  // empty: not known
+  std::optional<std::string> password{};
+};
+
+struct ProgramDatabase {
+  bool is_postgres = false;
+  std::string host;  // "localhost" for any name of the loopback address
+  std::string port;
+  std::string name;
+  ProgramLogin login;
+};
+
+/// At most one for each engine whose driver the program has. Its variables count first, then its
+/// configuration files, then its code.
+std::vector<ProgramDatabase> databases_of(const Project& project, const FoundProgram& program);
+/// The user and password that it gives Kafka.
+std::optional<ProgramLogin> sasl_login_of(const Project& project, const FoundProgram& program);
 
 }  // namespace logquake::scenario::init
