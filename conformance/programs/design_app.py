@@ -196,6 +196,18 @@ def spool(period: str) -> None:
                 os.remove(f"/data/{name}")
 
 
+def buffer_from_latest() -> None:
+    """Never commits, starts at the end of the log, and holds back 14 records."""
+    service, held = Service(), []
+    service.consumer.close()
+    service.consumer = Consumer(BROKERS | {"group.id": "app", "enable.auto.commit": False, "session.timeout.ms": 6000})
+    service.consumer.subscribe(["in"])
+    for message in service.messages(commits=False):
+        held.append(id_of(message))
+        while len(held) >= 15:
+            service.send(invoice(held.pop()))
+
+
 def restore(topic: str) -> None:
     """Reads a topic to its end once, as Kafka Streams does with a changelog."""
     reader = Consumer(BROKERS | {"group.id": "restore", "enable.auto.commit": False, "enable.partition.eof": True})

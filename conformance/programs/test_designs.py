@@ -83,6 +83,9 @@ QUICK = {
     "a loss behind a killed gateway": Case(
         program("gateway") + program("bill drop-7", name="worker") + leads_to(**{"from": "http=app"})
         + '[[fault]]\nat = "6s"\nprocess_crash = { node = "app-1" }\n', "violated", "program worker reads it", REQUESTS),
+    "a restart at the end of the log": Case(
+        program("buffer_from_latest") + leads_to() + '[[fault]]\nat = "8s"\nprocess_crash = { node = "app-1" }\n',
+        "violated", "neither committed their offsets nor read them again"),
     "changelog": Case(program("restore out") + leads_to()),
     "a late batch": Case(program("spool 120") + leads_to(within="5m"), within=150),
 }

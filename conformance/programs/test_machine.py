@@ -103,7 +103,7 @@ CASES = {
     "clock-step": ("t = time.time(); time.sleep(2); print(round(time.time() - t))", step('at = "1s"\nclock_step = { node = "app-1", by = "60s" }') + output('at_end = "^62$"'), "passed", ""),
     "partition": ("time.sleep(2); t = time.time(); db.ping(); print(time.time() - t > 2)", step('at = "1s"\nisolate = { node = "app-1", for = "4s" }') + output('at_end = "True"'), "passed", ""),
     "addresses": (
-        "for to in ('localhost', 9092), ('kafka', 29092), ('db.internal', 3306): socket.create_connection(to)\nprint(os.environ['ID'])",
+        "for to in ('localhost', 9092), ('kafka', 29092), (socket.gethostname(), 9092), ('db.internal', 3306): socket.create_connection(to)\nprint(os.environ['ID'])",
         'hosts = { "db.internal" = "database-1" }\nenv = { ID = "{machine}/{copy}" }' + output('at_end = "app-1/1"'),
         "passed", "",
     ),

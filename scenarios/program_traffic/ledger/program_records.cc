@@ -264,7 +264,16 @@ bool ProgramRecords::holds(const PartitionRecords& records, RecordNumber number,
   };
   if (std::ranges::none_of(processes_->all(), is_at_work)) return false;
   const auto& record = records[number];
-  return !reader->second.fetches_of(record).empty() || !reader->second.why_skipped(record);
+  const auto fetches = reader->second.fetches_of(record);
+  if (fetches.empty()) return !reader->second.why_skipped(record);
+  // A successor without a committed offset may have started at the end of the log.
+  const auto& reading = reader->second;
+  return processes_->all()[fetches.back().process].is_running() ||
+         std::none_of(reading.starts.upper_bound(record.offset), reading.starts.end(),
+                      [&](const auto& start) {
+                        return reading.resets.contains(start.first) &&
+                               start.second.fact > fetches.back().fact;
+                      });
 }
 
 const std::pair<const std::string, ProgramRecords::Reading>* ProgramRecords::reader_of(
@@ -308,7 +317,7 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
   });
   if (commit == reading.commits.end())
     return Cause{
-        format("program {} fetched them, but neither wrote them nor committed their offsets",
+        format("program {} fetched them, and neither committed their offsets nor read them again",
                program),
         {fetch.fact}};
   const auto& step = commit->second;

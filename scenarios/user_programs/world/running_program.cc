@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "harness/run/run_programs.h"
 #include "sim/simulation.h"
 
 namespace logquake::scenario {
@@ -155,8 +156,16 @@ void RunningProgram::perform(const ProgramFrame& frame) {
 
 void RunningProgram::connect(const ProgramFrame& frame) {
   has_used_network_ = true;
-  const auto to = context_.addresses.find(program_, static_cast<std::uint32_t>(frame.value >> 16),
-                                          static_cast<std::uint16_t>(frame.value));
+  const auto port = static_cast<std::uint16_t>(frame.value);
+  auto to = context_.addresses.find(program_, static_cast<std::uint32_t>(frame.value >> 16), port);
+  // Programs written for a laptop reach their servers at the machine's own address too.
+  if (to && to->service == nullptr && to->address.host == node_.name() &&
+      !replays_journal_up_to(*context_.host, 1)) {
+    constexpr std::uint32_t loopback = 0x7f000001;
+    if (auto local = context_.addresses.find(program_, loopback, port);
+        local && local->door != nullptr)
+      to = std::move(local);
+  }
   if (to) return sockets_.connect(frame.id, *to);
   unsupported(to.error().message);
   deliver({.kind = FrameKind::end, .id = frame.id, .value = ECONNREFUSED});
