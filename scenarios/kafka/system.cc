@@ -38,6 +38,7 @@
 #include "scenarios/common/server_part.h"
 #include "scenarios/kafka/checkers/catalog.h"
 #include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/plan/admin_orders.h"
 #include "scenarios/kafka/plan/broker_reader.h"
 #include "scenarios/kafka/plan/cluster_reader.h"
 #include "scenarios/kafka/remedies.h"
