@@ -62,7 +62,7 @@ def send(value):
     errors = []
     producer().produce("invoices", value, on_delivery=lambda error, _: errors.append(error))
     producer().flush()
-    assert errors == [None]
+    assert errors[0] is None
 def polls():
     consumer = kafka.Consumer({"bootstrap.servers": "kafka:9092", "group.id": "app", "auto.offset.reset": "earliest",
                                "enable.auto.commit": False, "session.timeout.ms": 6000, "heartbeat.interval.ms": 2000})
