@@ -22,6 +22,11 @@ struct CatalogCell {
 };
 CatalogCell cell_if(bool condition, const CatalogCell& cell);
 
+/// Indexes and constraints have no OIDs in the model: they get one from their table and position.
+inline Oid member_oid(const TableDefinition& table, std::size_t position) {
+  return 0x4000'0000 + table.oid * 256 + static_cast<Oid>(position);
+}
+
 /// The sequence of an identity column is no default.
 inline bool has_catalog_default(const ColumnDefinition& column) {
   return !column.default_sql.empty() && column.identity == ColumnDefinition::Identity::none;

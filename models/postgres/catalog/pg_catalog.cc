@@ -10,11 +10,6 @@
 namespace logquake::postgres {
 namespace {
 
-/// Indexes and constraints have no OIDs in the model: they get one from their table and position.
-Oid member_oid(const TableDefinition& table, std::size_t position) {
-  return 0x4000'0000 + table.oid * 256 + static_cast<Oid>(position);
-}
-
 CatalogCell attribute_numbers(const std::vector<std::size_t>& positions) {
   Row numbers;
   for (const auto position : positions) numbers.push_back(CatalogCell(position + 1).value);
@@ -33,7 +28,7 @@ void list_pg_database(CatalogRows& out) {
 void list_pg_roles(CatalogRows& out) {
   // Privileges are not checked: every role acts as a superuser.
   for (const auto& role : out.catalog.all<RoleDefinition>())
-    out.add({role->oid, role->name, role->can_log_in, true, true});
+    out.add({role->oid, role->name, role->can_log_in, true, true, true, true, true});
 }
 
 void list_pg_user(CatalogRows& out) {
@@ -63,6 +58,11 @@ void list_pg_tables(CatalogRows& out) {
   }
 }
 
+/// p plain, m main, x extended: the last two can be TOASTed.
+char storage_strategy(const Type& type) {
+  return storage_length(type) > 0 ? 'p' : type.is(TypeKind::numeric) ? 'm' : 'x';
+}
+
 void list_pg_attribute(CatalogRows& out) {
   for (const auto& table : out.all<TableDefinition>()) {
     int number = 0;
@@ -70,7 +70,7 @@ void list_pg_attribute(CatalogRows& out) {
       const auto* identity = std::array{"", "d", "a"}[static_cast<std::size_t>(column.identity)];
       out.add({table->oid, column.name, oid_of(column.type), storage_length(column.type), ++number,
                typmod_of(column.type), column.not_null, has_catalog_default(column), identity,
-               column.is_generated ? "s" : "", false});
+               column.is_generated ? "s" : "", false, storage_strategy(column.type)});
     }
   }
 }
@@ -171,6 +171,16 @@ void list_pg_constraint(CatalogRows& out) {
   }
 }
 
+void list_pg_index(CatalogRows& out) {
+  for (const auto& table : out.all<TableDefinition>()) {
+    for (std::size_t i = 0; i < table->indexes.size(); ++i) {
+      const auto& index = table->indexes[i];
+      out.add({member_oid(*table, i), table->oid, index.is_unique, index.is_primary,
+               table->replica_identity == 'i' && table->identity_index == index.name});
+    }
+  }
+}
+
 void list_pg_indexes(CatalogRows& out) {
   for (const auto& table : out.all<TableDefinition>()) {
     for (const auto& index : table->indexes) out.add({table->schema, table->name, index.name});
@@ -200,7 +210,9 @@ constexpr auto pg_catalog_table = std::to_array<VirtualTableSource>({
      "oid:oid datname encoding:int4 datistemplate:bool datallowconn:bool datcollate:text "
      "datctype:text",
      list_pg_database},
-    {"pg_roles", "oid:oid rolname rolcanlogin:bool rolsuper:bool rolreplication:bool",
+    {"pg_roles",
+     "oid:oid rolname rolcanlogin:bool rolsuper:bool rolreplication:bool rolinherit:bool "
+     "rolcreaterole:bool rolcreatedb:bool",
      list_pg_roles},
     {"pg_user", "usename usesysid:oid usesuper:bool userepl:bool", list_pg_user},
     {"pg_class",
@@ -210,7 +222,7 @@ constexpr auto pg_catalog_table = std::to_array<VirtualTableSource>({
     {"pg_tables", "schemaname tablename tableowner tablespace hasindexes:bool", list_pg_tables},
     {"pg_attribute",
      "attrelid:oid attname atttypid:oid attlen:int2 attnum:int2 atttypmod:int4 attnotnull:bool "
-     "atthasdef:bool attidentity:char attgenerated:char attisdropped:bool",
+     "atthasdef:bool attidentity:char attgenerated:char attisdropped:bool attstorage:char",
      list_pg_attribute},
     {"pg_attrdef", "adrelid:oid adnum:int2 adbin:text", list_pg_attrdef},
     {"pg_type",
@@ -227,10 +239,15 @@ constexpr auto pg_catalog_table = std::to_array<VirtualTableSource>({
      "conrelid:oid conindid:oid confrelid:oid confupdtype:char confdeltype:char conkey:_int2 "
      "confkey:_int2",
      list_pg_constraint},
+    {"pg_index",
+     "indexrelid:oid indrelid:oid indisunique:bool indisprimary:bool indisreplident:bool",
+     list_pg_index},
     {"pg_indexes", "schemaname tablename indexname", list_pg_indexes},
     // Empty, because comments and extensions are skipped (PG-SQL-5). Flyway reads pg_depend only to leave out the objects of extensions.
     {"pg_description", "objoid:oid classoid:oid objsubid:int4 description:text", nullptr},
     {"pg_depend", "objid:oid deptype:char", nullptr},
+    // Empty, because grants are skipped.
+    {"pg_auth_members", "roleid:oid member:oid", nullptr},
     // For driver_queries.cc.
     {"pg_logquake_index_columns",
      "indrelid:oid indexname indisunique:bool indisprimary:bool indpred:text ordinal:int4 attname",

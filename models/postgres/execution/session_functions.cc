@@ -1,6 +1,7 @@
 // Functions that need the session: clocks, settings, sequences, advisory locks and object names.
 #include <algorithm>
 
+#include "models/postgres/catalog/catalog_rows.h"
 #include "models/postgres/execution/binder.h"
 #include "models/postgres/storage/engine.h"
 #include "sim/base/ascii.h"
@@ -82,6 +83,19 @@ ObjectPointer object_with_oid(const Context& context, Oid oid) {
     if (oid_of(type->type) == oid) return type;
   }
   return context.backend.catalog().object(oid);
+}
+
+/// As regclass prints it: the number, if nothing has that OID.
+Value name_of_oid(const Context& context, Oid oid) {
+  if (const auto object = object_with_oid(context, oid)) return relation_name(context, *object);
+  for (const auto& table : context.tables()) {
+    const std::size_t position = oid - member_oid(*table, 0);
+    if (position >= table->indexes.size()) continue;
+    const std::string name = quote_identifier(table->indexes[position].name);
+    return Value::of_text(
+        is_on_search_path(context, *table) ? name : quote_identifier(table->schema) + "." + name);
+  }
+  return Value::of_text(std::to_string(oid));
 }
 
 Value is_visible(Context& context, Row& values) {
@@ -211,6 +225,9 @@ std::optional<Expr> Binder::session_function(std::string_view name, Exprs& argum
                 "pg_try_advisory_xact_lock pg_advisory_unlock")) {
     return advisory_function(name, std::move(arguments));
   }
+  // Privileges are not checked: every role acts as a superuser.
+  if (name == "pg_has_role" && (arguments.size() == 2 || arguments.size() == 3))
+    return constant(Value::of_boolean(true), {TypeKind::boolean});
   if (name == "pg_typeof" && arguments.size() == 1)
     return constant(Value::of_text(sql_name(arguments[0].type)), *builtin_type("regtype"));
   return std::nullopt;
@@ -299,8 +316,7 @@ std::optional<Expr> Binder::object_id_cast(Expr& expr, const Type& to) {
           const auto oid = static_cast<Oid>(values[0].integer());
           if (const auto type = builtin_type_with_oid(oid); type && is_type)
             return Value::of_text(sql_name(*type));
-          const auto object = object_with_oid(context, oid);
-          return object ? relation_name(context, *object) : Value::of_text(std::to_string(oid));
+          return name_of_oid(context, oid);
         }
         const auto& text = values[0].text();
         if (const auto type = type_named(context, text); type && is_type)

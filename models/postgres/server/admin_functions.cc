@@ -136,6 +136,22 @@ Rows log_snapshot(const Call& call) {
   return scalar(position(call.wal.end));
 }
 
+/// "xmin:xmax:xip,...". Snapshots are kept by commit, so only a new one can be told in xids.
+Rows current_snapshot(const Call& call) {
+  if (call.backend.isolation() >= Isolation::repeatable_read)
+    return unsupported("pg_current_snapshot() above READ COMMITTED");
+  const auto& open = call.server.storage.transactions;
+  Xid xmax = call.server.storage.next_xid;
+  while (open.contains(xmax - 1)) --xmax;
+  Xid xmin = xmax;
+  std::vector<std::string> running;
+  for (const auto& [xid, transaction] : open) {
+    xmin = std::min(xmin, xid);
+    if (xid < xmax && transaction.owner != &call.backend) running.push_back(std::to_string(xid));
+  }
+  return scalar(format("{}:{}:{}", xmin, xmax, joined(running, ",")));
+}
+
 Rows slots_view(const Call& call) {
   std::vector<TextRow> rows;
   const std::int64_t limit = call.backend.settings().number("max_slot_wal_keep_size");
@@ -148,7 +164,7 @@ Rows slots_view(const Call& call) {
                     position(slot.confirmed_flush_lsn), call.server.slots.wal_status(slot),
                     nonzero(limit < 0 || slot.restart_lsn == 0 ? 0 : lost_at - call.wal.written),
                     nonempty(slot.is_lost ? "wal_removed" : ""), truth(slot.failover),
-                    truth(slot.is_synced)});
+                    truth(slot.is_synced), std::nullopt});  // without vacuum, no catalog_xmin
   }
   return rows;
 }
@@ -281,6 +297,7 @@ constexpr Signature signatures[] = {
      }},
     {"pg_export_snapshot", Form::function, "", "text",
      [](const Call& c) { return scalar(export_snapshot(c.backend, c.backend.snapshot())); }},
+    {"pg_current_snapshot", Form::function, "", "text", current_snapshot},
     {"pg_reload_conf", Form::function, "", "bool", reload},
     {"pg_promote", Form::function, "wait bool=t, wait_seconds int4=60", "bool", promote},
     {"pg_sync_replication_slots", Form::function, "", "void", synchronize_slots},
@@ -305,7 +322,8 @@ constexpr Signature signatures[] = {
     {"pg_replication_slots", Form::view, "",
      "slot_name name, plugin name, slot_type text, database name, temporary bool, active bool, "
      "active_pid int4, restart_lsn pg_lsn, confirmed_flush_lsn pg_lsn, wal_status text, "
-     "safe_wal_size int8, invalidation_reason text, failover bool, synced bool",
+     "safe_wal_size int8, invalidation_reason text, failover bool, synced bool, "
+     "catalog_xmin xid",
      slots_view},
     {"pg_stat_replication", Form::view, "",
      "pid int4, usename name, application_name text, client_hostname text, state text, sent_lsn "

@@ -61,6 +61,8 @@ void append_ordered_string(std::string& key, const std::string& text, const Type
   if (type.is(TypeKind::jsonb)) return append_ordered_json(key, text);
   if (type.is(TypeKind::other) && type.named->name == "citext")
     return append_ordered_text(key, lower_case(text));
+  if (type.is(TypeKind::other) && type.named->name == "regproc" && !text.starts_with("pg_catalog."))
+    return append_ordered_text(key, "pg_catalog." + text);  // the schema is optional
   if (type.is(TypeKind::other) && type.named->name == "pg_lsn")
     append_ordered_integer(key, parse_lsn_value(text).value_or(0));
   append_ordered_text(key, type.is(TypeKind::bpchar) ? strip_padding(text) : text);

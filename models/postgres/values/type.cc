@@ -123,6 +123,7 @@ std::optional<Type> builtin_type(std::string_view name) {
   const bool is_array = name.starts_with('_');
   if (is_array) name.remove_prefix(1);
   if (name == "int") name = "int4";
+  if (name == "xid8") name = "int8";  // as pg_current_xact_id() returns it
   if (name == "decimal") name = "numeric";
   for (std::size_t i = 0; i < builtin_table.size() && !name.empty(); ++i) {
     if (builtin_table[i].name == name || builtin_table[i].sql_name == name)
