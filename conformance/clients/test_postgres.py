@@ -37,7 +37,7 @@ def test_bad_logins_get_one_error(platform: logquake.Platform) -> None:
         (frame("", 2 << 16), "0A000"),
         (frame("", 3 << 16, ""), "28000"),
         (frame("", 3 << 16, "user", b"app"), "08P01"),
-        (frame("", 3 << 16, "user", "app", "replication", "database", ""), "0A000"),
+        (frame("", 3 << 16, "user", "app", "replication", "true", ""), "0A000"),
         (frame("", 3 << 16, "user", "app", "") + frame("Q", "SELECT 1"), "08P01"),
     ]:
         assert show(Client(port).ask(request)[-1:]) == f"E FATAL {sqlstate}", request

@@ -67,9 +67,12 @@ logquake_library(postgres
     server/instance.cc
     server/jdbc_protocol.cc
     server/postgresql_conf.cc
+    server/replication_commands.cc
+    server/replication_protocol.cc
     server/server.cc
     server/standby.cc
     server/extended_protocol.cc
+    wire/pgoutput_format.cc
     wire/protocol.cc
     wire/binary_format.cc
     client/client.cc
@@ -102,4 +105,5 @@ logquake_test(postgres
     server/crash_test.cc
     server/server_test.cc
     values/expressions_test.cc
+    wire/pgoutput_format_test.cc
   LIBRARIES logquake::postgres logquake::sim_testing)

@@ -17,3 +17,8 @@ logquake_library(postgres_system
     world/postgres_world.cc
     wire/postgres_protocol.cc
   PUBLIC logquake::connect_system logquake::postgres)
+
+logquake_test(systems
+  SOURCES
+    wire/postgres_protocol_test.cc
+  LIBRARIES logquake::postgres_system)

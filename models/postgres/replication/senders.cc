@@ -3,6 +3,7 @@
 #include "models/postgres/facts.h"
 #include "models/postgres/replication/decoder.h"
 #include "models/postgres/storage/backend_state.h"
+#include "models/postgres/wire/stream_messages.h"
 #include "sim/base/ascii.h"
 
 namespace logquake::postgres {
@@ -12,12 +13,12 @@ namespace {
 class WalSender {
  public:
   /// Without a decoder it is physical, and may have no slot.
-  WalSender(WalSenders& all, Backend& backend, sim::Connection& connection, SlotPointer slot,
+  WalSender(WalSenders& all, Backend& backend, SenderLink& link, SlotPointer slot,
             LogicalDecoder* decoder, Lsn from)
       : all_(all),
         engine_(all.engine),
         wal_(engine_.storage().wal),
-        connection_(connection),
+        link_(link),
         slot_(std::move(slot)),
         decoder_(decoder),
         state_{backend, decoder != nullptr, from} {}
@@ -56,13 +57,12 @@ class WalSender {
 
   void end(std::string_view why) {
     if (ending_.empty()) ending_ = why;
-    connection_.close();
+    link_.close();
     engine_.notify();
   }
   void send(sim::Payload message) {
     if (!ending_.empty()) return;
-    if (const auto sent = connection_.send(std::move(message)); !sent)
-      end(name_of(sent.error().code));
+    if (const auto sent = link_.send(std::move(message)); !sent) end(name_of(sent.error().code));
   }
   void fail(const SqlError& error) {
     send(error);
@@ -71,17 +71,18 @@ class WalSender {
 
   void receive_next() {
     const Duration half = limit_or_none(timeout_ / 2);
-    auto message = connection_.receive(half);
+    auto message = link_.receive(half);
     if (message.is(ErrorCode::timed_out) && ending_.empty()) {
       asks_for_reply_ = owes_keepalive_ = true;
       engine_.notify();
-      message = connection_.receive(half);
+      message = link_.receive(half);
     }
     if (!ending_.empty()) return;
     has_timed_out_ = message.is(ErrorCode::timed_out);
     if (!message)
       return end(has_timed_out_ ? "terminating walsender process due to replication timeout"
                                 : name_of(message.error().code));
+    if (message->as<EndStream>() != nullptr) return end("the reader sent CopyDone");
     if (const auto* read = message->as<StreamRead>()) messages_read_ = read->messages;
     if (const auto* status = message->as<StatusUpdate>()) take_status(*status);
     engine_.notify();
@@ -111,7 +112,10 @@ class WalSender {
         was_stopping ? 1s : Duration::max());
     if (!ending_.empty()) return;
     if (is_terminated) return fail(terminated_error());
-    if (has_finished()) return end("the server shuts down");
+    if (has_finished()) {
+      link_.complete();
+      return end("the server shuts down");
+    }
     if (state_.is_stopping) asks_for_reply_ = owes_keepalive_ = true;
     decoder_ != nullptr ? send_changes() : send_records();
     if (state_.sent >= wal_.flushed && !std::exchange(state_.has_caught_up, true))
@@ -168,7 +172,7 @@ class WalSender {
   WalSenders& all_;
   Engine& engine_;
   const Wal& wal_;
-  sim::Connection& connection_;
+  SenderLink& link_;
   SlotPointer slot_;
   LogicalDecoder* decoder_;
   SenderState state_;
@@ -208,8 +212,7 @@ SqlStatus check_standby_position(const Wal& wal, const StartPhysicalReplication&
 
 }  // namespace
 
-SqlStatus WalSenders::stream(Backend& backend, sim::Connection& connection,
-                             const StartReplication& request) {
+SqlStatus WalSenders::stream(Backend& backend, SenderLink& link, const StartReplication& request) {
   const auto slot = slots.acquire_logical(request.slot, backend.login());
   if (!slot) return slot.error();
   if ((*slot)->plugin == "pgoutput" && request.publications.empty()) {
@@ -220,11 +223,11 @@ SqlStatus WalSenders::stream(Backend& backend, sim::Connection& connection,
   engine.record(StreamStarted{request.slot, request.from, decoder.request().from,
                               decoder.request().publications, backend.login().host,
                               std::string(backend.settings().text("application_name"))});
-  WalSender(*this, backend, connection, *slot, &decoder, decoder.position()).run();
+  WalSender(*this, backend, link, *slot, &decoder, decoder.position()).run();
   return {};
 }
 
-SqlStatus WalSenders::stream(Backend& backend, sim::Connection& connection,
+SqlStatus WalSenders::stream(Backend& backend, SenderLink& link,
                              const StartPhysicalReplication& request) {
   if (auto checked = check_standby_position(engine.storage().wal, request); !checked)
     return checked;
@@ -233,7 +236,7 @@ SqlStatus WalSenders::stream(Backend& backend, sim::Connection& connection,
   const auto slot =
       request.slot.empty() ? SlotPointer() : slots.acquire(request.slot, backend.login().pid);
   if (!slot) return slot.error();
-  WalSender(*this, backend, connection, *slot, nullptr, request.from).run();
+  WalSender(*this, backend, link, *slot, nullptr, request.from).run();
   return {};
 }
 

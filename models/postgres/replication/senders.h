@@ -18,12 +18,27 @@ struct SenderState {
   std::string_view sync_state = "async";
 };
 
+/// A sender's end of its connection. This one passes the typed messages on, for simulated readers.
+class SenderLink {
+ public:
+  explicit SenderLink(sim::Connection& connection) : connection_(connection) {}
+  virtual ~SenderLink() = default;
+  bool is_open() const { return connection_.is_open(); }
+  virtual Status send(sim::Payload message) { return connection_.send(std::move(message)); }
+  virtual Result<sim::Payload> receive(Duration timeout) { return connection_.receive(timeout); }
+  /// Before `close`, if the server shuts down and the reader has confirmed everything.
+  virtual void complete() {}
+  virtual void close() { connection_.close(); }
+
+ private:
+  sim::Connection& connection_;
+};
+
 struct WalSenders {
-  /// Both block until the stream ends, and then leave the connection closed. An error means that the
+  /// Both block until the stream ends, and then leave the link closed. An error means that the
   /// stream has not begun.
-  SqlStatus stream(Backend& backend, sim::Connection& connection, const StartReplication& request);
-  SqlStatus stream(Backend& backend, sim::Connection& connection,
-                   const StartPhysicalReplication& request);
+  SqlStatus stream(Backend& backend, SenderLink& link, const StartReplication& request);
+  SqlStatus stream(Backend& backend, SenderLink& link, const StartPhysicalReplication& request);
 
   /// How far a logical slot may be read now.
   Lsn readable(const SlotState& slot) const;

@@ -4,6 +4,7 @@
 #include "models/postgres/server/descriptions.h"
 #include "models/postgres/server/extended_protocol.h"
 #include "models/postgres/server/jdbc_protocol.h"
+#include "models/postgres/server/replication_protocol.h"
 #include "models/postgres/sql/lexer.h"
 #include "models/postgres/storage/backend_state.h"
 #include "models/postgres/values/text_format.h"
@@ -59,6 +60,8 @@ class ClientConnection {
     state_.on_terminate = [this] {
       if (state_.is_idle) hang_up(terminated_error());
     };
+    if (is_walsender)
+      wire_.accept_replication([this](std::string_view text) { return replication_.query(text); });
   }
 
   std::string run() {
@@ -157,10 +160,11 @@ class ClientConnection {
     SqlStatus status = sql_error("08P01", "invalid frontend message type");
     if (const auto* drop = request.as<DropSlot>())
       status = instance_.slots.drop(drop->name, backend_.login().pid);
+    SenderLink link(*connection_);
     if (const auto* start = request.as<StartReplication>())
-      status = instance_.senders.stream(backend_, *connection_, *start);
+      status = instance_.senders.stream(backend_, link, *start);
     if (const auto* start = request.as<StartPhysicalReplication>())
-      status = instance_.senders.stream(backend_, *connection_, *start);
+      status = instance_.senders.stream(backend_, link, *start);
     return status ? sim::Payload(Done{}) : status.error();
   }
 
@@ -211,6 +215,7 @@ class ClientConnection {
                          [this](sim::Payload reply) { return exchange(std::move(reply)); }};
   Session session_{backend_, hooks()};
   JdbcProtocol jdbc_{backend_, session_};
+  ReplicationProtocol replication_{instance_, backend_, session_, *connection_};
   std::optional<std::string_view> copy_data_;
   std::string ending_ = "closed";
 };

@@ -6,6 +6,7 @@
 #include "models/postgres/values/scanner.h"
 #include "models/postgres/values/text_format.h"
 #include "models/postgres/wire/binary_format.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::postgres {
@@ -95,6 +96,8 @@ void ExtendedProtocol::handle(const FrontendMessage& message) {
 }
 
 SqlStatus ExtendedProtocol::dispatch(char type, MessageReader& in) {
+  if (replication_ && contains(std::string_view("PBDCE"), type))
+    return sql_error("08P01", "extended query protocol not supported in a replication connection");
   switch (type) {
     case 'Q':
       return query(in);
@@ -122,7 +125,9 @@ SqlStatus ExtendedProtocol::query(MessageReader& in) {
   if (auto valid = validate_utf8(sql); !valid) return valid;
   close_statement("");
   close_portal("");
-  const auto outcome = session_->query(rewrite_driver_query(sql));
+  auto replicated = replication_ ? replication_(sql) : std::nullopt;
+  const auto outcome =
+      replicated ? std::move(*replicated) : session_->query(rewrite_driver_query(sql));
   send_notices();
   for (const auto& result : outcome.results) {
     if (result.returns_rows) send_columns(result.columns, {});

@@ -22,6 +22,11 @@ class ExtendedProtocol {
   ExtendedProtocol(Backend& backend, Session* session, Exchange exchange);
   SessionHooks hooks();
 
+  /// Runs a Query message, unless it is SQL.
+  using Commands = std::function<std::optional<QueryOutcome>(std::string_view)>;
+  /// Makes this a replication connection, which takes only simple queries (PG-WIRE-7).
+  void accept_replication(Commands commands) { replication_ = std::move(commands); }
+
   /// A BackendBatch, or a SqlError that ends the connection. Blocks.
   sim::Payload answer(const FrontendBatch& batch);
 
@@ -73,6 +78,7 @@ class ExtendedProtocol {
   Backend& backend_;
   Session* session_;
   Exchange exchange_;
+  Commands replication_;
   std::deque<FrontendMessage> inbox_;
   BackendBatch out_;
   std::map<std::string, Statement> statements_;

@@ -6,6 +6,7 @@
 #include "models/database/wire/messages.h"
 #include "models/postgres/wire/messages.h"
 #include "models/postgres/wire/physical.h"
+#include "models/postgres/wire/stream_messages.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
@@ -35,6 +36,9 @@ std::optional<sim::MessageTitle> title_of(const sim::Payload& message) {
     return Title{"pgoutput",
                  format("{} messages, up to {}", batch->messages.size(), lsn_text(last.lsn))};
   }
+  if (const auto* data = message.as<StreamData>())
+    return Title{"replication stream", format("{} bytes", data->bytes.size())};
+  if (message.as<EndStream>()) return Title{"end of stream", ""};
   if (const auto* data = message.as<WalData>())
     return Title{data->records.empty() ? "keepalive" : "WAL", lsn_text(data->end)};
   if (const auto* status = message.as<StatusUpdate>())

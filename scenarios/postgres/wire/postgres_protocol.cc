@@ -3,6 +3,8 @@
 #include "models/postgres/values/scanner.h"
 #include "models/postgres/wire/messages.h"
 #include "models/postgres/wire/protocol.h"
+#include "models/postgres/wire/stream_messages.h"
+#include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
@@ -28,15 +30,24 @@ postgres::SqlStatus read_startup_options(std::string_view options, postgres::Sta
   return {};
 }
 
+postgres::SqlStatus read_replication_mode(std::string_view value, postgres::Startup& startup) {
+  startup.is_replication = value == "database";
+  if (startup.is_replication || postgres::lists_word("false off no 0", lower_case(value)))
+    return {};
+  if (postgres::lists_word("true on yes 1", lower_case(value)))
+    return postgres::unsupported(
+        "physical replication for real clients; logical replication needs replication=database");
+  return postgres::sql_error("22023",
+                             format(R"(invalid value for parameter "replication": "{}")", value));
+}
+
 postgres::SqlStatus read_startup_parameter(std::string_view name, std::string_view value,
                                            postgres::Startup& startup) {
   if (name == "options") return read_startup_options(value, startup);
-  if (name != "replication")
-    (name == "user"       ? startup.user
-     : name == "database" ? startup.database
-                          : startup.settings[std::string(name)]) = value;
-  else if (!postgres::lists_word("false off no 0", value))
-    return postgres::unsupported("replication connections from real clients");
+  if (name == "replication") return read_replication_mode(value, startup);
+  (name == "user"       ? startup.user
+   : name == "database" ? startup.database
+                        : startup.settings[std::string(name)]) = value;
   return {};
 }
 
@@ -55,15 +66,19 @@ class PostgresInterpreter : public Interpreter {
     const auto frame = next_frame(bytes);
     if (!frame) fail(frame.error(), passage);
     if (!frame || frame->size == 0) return 0;
-    const auto taken = phase_ == Phase::startup ? take_startup(Reader(frame->body), passage)
-                                                : take_password(*frame, passage);
+    const auto taken = phase_ == Phase::startup  ? take_startup(Reader(frame->body), passage)
+                       : phase_ == Phase::stream ? take_feedback(*frame, passage)
+                                                 : take_password(*frame, passage);
     if (!taken) fail(taken.error(), passage);
     return frame->size;
   }
 
   void on_message(const sim::Payload& message, Passage& passage) override {
+    if (const auto* data = message.as<postgres::StreamData>()) return pass_on(*data, passage);
+    if (message.as<postgres::EndStream>() != nullptr) return end_stream(passage);
     awaits_answer_ = false;
     if (const auto* batch = message.as<postgres::BackendBatch>()) {
+      phase_ = Phase::queries;
       passage.tell(batch->bytes);
       for (const auto& statement : batch->statements) {
         if (statement.error) note_refusal(*statement.error, passage);
@@ -91,7 +106,7 @@ class PostgresInterpreter : public Interpreter {
   using Reader = postgres::MessageReader;
   using Writer = postgres::MessageWriter;
   using SqlError = postgres::SqlError;
-  enum class Phase : std::uint8_t { startup, password, queries };
+  enum class Phase : std::uint8_t { startup, password, queries, stream, end_of_stream };
   struct Frame {
     char type = 0;
     ByteView body{};
@@ -135,7 +150,7 @@ class PostgresInterpreter : public Interpreter {
     if (phase_ == Phase::queries && !contains(std::string_view("BCDEFHPQSXcdf"), type))
       return violation(
           format("invalid frontend message type {}", static_cast<unsigned char>(type)));
-    const auto limit = phase_ == Phase::queries ? postgres::max_message_bytes : max_login_bytes;
+    const auto limit = phase_ >= Phase::queries ? postgres::max_message_bytes : max_login_bytes;
     if (length < 4 || length > limit)
       return violation(format("invalid message length {}: expected 4 to {} bytes", length, limit));
     const auto body = in.raw(length - 4);
@@ -223,9 +238,53 @@ class PostgresInterpreter : public Interpreter {
     return taken;
   }
 
+  void pass_on(const postgres::StreamData& data, Passage& passage) {
+    passage.tell(data.bytes);
+    if (phase_ == Phase::queries) {
+      phase_ = Phase::stream;
+      awaits_answer_ = false;
+      streamed_ = 0;
+    }
+    constexpr std::int64_t step = postgres::stream_window / 4;
+    const std::int64_t before = std::exchange(streamed_, streamed_ + data.messages);
+    if (phase_ == Phase::stream && before / step != streamed_ / step)
+      passage.inward.emplace_back(postgres::StreamRead{streamed_});
+  }
+
+  /// Both sides may end a stream at once, but the server expects a single EndStream.
+  void end_stream(Passage& passage) {
+    if (std::exchange(phase_, Phase::end_of_stream) == Phase::stream)
+      ask(postgres::EndStream{}, passage);
+  }
+
+  postgres::SqlStatus take_feedback(const Frame& frame, Passage& passage) {
+    if (frame.type == 'X')
+      passage.hang_up.emplace();
+    else if (frame.type == 'c')
+      end_stream(passage);
+    else if (frame.type == 'd')
+      return take_status(Reader(frame.body), passage);
+    else
+      return violation(
+          format("invalid standby message type {}", static_cast<unsigned char>(frame.type)));
+    return {};
+  }
+
+  static postgres::SqlStatus take_status(Reader in, Passage& passage) {
+    const auto type = in.number(1);
+    if (type == 'h') return {};  // hot standby feedback delays vacuum, which is not modelled
+    postgres::StatusUpdate status{in.int64(), in.int64(), in.int64()};
+    in.raw(8);  // the client's clock
+    status.wants_reply = in.number(1) != 0;
+    if (type != 'r' || !in.ok()) return violation("expected a standby status update");
+    passage.inward.emplace_back(status);
+    return {};
+  }
+
   bool asks_for_password_;
   bool awaits_answer_ = false;
   Phase phase_ = Phase::startup;
+  std::int64_t streamed_ = 0;  // messages of the current stream
   postgres::Startup startup_{.user = ""};
 };
 

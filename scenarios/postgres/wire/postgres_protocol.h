@@ -1,5 +1,5 @@
-// PostgreSQL's protocol 3.0 for real clients: startup, login, cancelling and framing.
-// Source: PG-WIRE-1, PG-WIRE-2.
+// PostgreSQL's protocol 3.0 for real clients: startup, login, cancelling, framing, and the client's
+// half of a replication stream. Source: PG-WIRE-1, PG-WIRE-2, PG-WIRE-8.
 #pragma once
 
 #include <memory>
