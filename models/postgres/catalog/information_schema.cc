@@ -32,6 +32,19 @@ CatalogCell numeric_precision_cell(const Type& type) {
                                                               : 53);
 }
 
+CatalogCell datetime_precision_cell(const Type& type) {
+  if (type.is(TypeKind::date)) return 0;
+  return cell_if(type.is(TypeKind::time) || type.is(TypeKind::timestamp) ||
+                     type.is(TypeKind::timestamptz) || type.is(TypeKind::interval),
+                 type.scale >= 0 ? type.scale : 6);
+}
+
+CatalogCell identity_increment_cell(const CatalogRows& out, const ColumnDefinition& column) {
+  if (column.identity == ColumnDefinition::Identity::none) return {};
+  const auto sequence = out.catalog.find<SequenceDefinition>(column.sequence);
+  return sequence ? CatalogCell(std::to_string(sequence->increment)) : CatalogCell();
+}
+
 void list_information_columns(CatalogRows& out) {
   for (const auto& table : out.all<TableDefinition>()) {
     int position = 0;
@@ -45,7 +58,9 @@ void list_information_columns(CatalogRows& out) {
            cell_if(is_integer(type) || (is_number(type) && type.scale >= 0),
                    std::max(type.scale, 0)),
            native_name(type), yes_or_no_cell(column.identity != ColumnDefinition::Identity::none),
-           column.is_generated ? "ALWAYS" : "NEVER"});
+           column.is_generated ? "ALWAYS" : "NEVER",
+           cell_if(is_number(type), type.is(TypeKind::numeric) ? 10 : 2),
+           datetime_precision_cell(type), identity_increment_cell(out, column)});
     }
   }
 }
@@ -89,13 +104,29 @@ void list_key_column_usage(CatalogRows& out) {
   }
 }
 
+// A foreign key lists the columns that it refers to. Checks are left out.
+void list_constraint_column_usage(CatalogRows& out) {
+  for (const auto& table : out.all<TableDefinition>()) {
+    for (const auto& each : catalog_constraints(*table)) {
+      const auto* key = each.foreign_key;
+      const auto parent = key != nullptr ? out.catalog.find<TableDefinition>(key->parent) : nullptr;
+      const TableDefinition& used = parent ? *parent : *table;
+      const auto columns = parent ? catalog_positions(used, key->parent_columns) : each.columns;
+      for (const auto column : columns)
+        out.add({used.database, used.schema, used.name, used.columns[column].name, table->database,
+                 table->schema, each.name});
+    }
+  }
+}
+
 constexpr auto information_schema_table = std::to_array<VirtualTableSource>({
     {"schemata", "catalog_name schema_name", list_schemata},
     {"tables", "table_catalog table_schema table_name table_type:varchar", list_information_tables},
     {"columns",
      "table_catalog table_schema table_name column_name ordinal_position:int4 "
      "column_default:varchar is_nullable:varchar data_type:varchar character_maximum_length:int4 "
-     "numeric_precision:int4 numeric_scale:int4 udt_name is_identity:varchar is_generated:varchar",
+     "numeric_precision:int4 numeric_scale:int4 udt_name is_identity:varchar is_generated:varchar "
+     "numeric_precision_radix:int4 datetime_precision:int4 identity_increment:varchar",
      list_information_columns},
     {"sequences",
      "sequence_catalog sequence_schema sequence_name data_type:varchar numeric_precision:int4 "
@@ -110,6 +141,10 @@ constexpr auto information_schema_table = std::to_array<VirtualTableSource>({
      "constraint_catalog constraint_schema constraint_name table_catalog table_schema table_name "
      "column_name ordinal_position:int4",
      list_key_column_usage},
+    {"constraint_column_usage",
+     "table_catalog table_schema table_name column_name constraint_catalog constraint_schema "
+     "constraint_name",
+     list_constraint_column_usage},
 });
 
 }  // namespace

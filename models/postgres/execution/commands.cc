@@ -105,7 +105,7 @@ constexpr CommandHandler command_handlers[] = {
     {"CheckPointStmt", run_checkpoint},
     {"DeallocateStmt", deallocate},
     {"ClosePortalStmt", close_cursor},
-    // LISTEN and deferrable constraints are refused, so these have nothing to act on.
+    // LISTEN is refused and no check is ever deferred, so these have nothing to act on.
     {"UnlistenStmt ConstraintsSetStmt", nullptr},
     {"NotifyStmt", nullptr, "NOTIFY"},
     {"GrantStmt GrantRoleStmt AlterDefaultPrivilegesStmt", nullptr, "GRANT and REVOKE"},

@@ -38,6 +38,10 @@ std::string equations(const std::vector<std::string>& columns, std::string_view 
 
 [[noreturn]] void violate_reference(const Context& context, const Reference& reference,
                                     const KeyValues& key, bool by_child) {
+  // The real server may wait for the commit, and a later statement may repair the reference.
+  if (reference.key.is_deferrable)
+    refuse_sql(format(R"(deferred checks: a statement violates the deferrable foreign key "{}")",
+                      reference.key.name));
   std::vector<std::string> texts;
   for (std::size_t at = 0; at < key.values.size(); ++at)
     texts.push_back(to_text(key.values[at], key.signature.types[at], context.zone()));

@@ -89,6 +89,22 @@ void with_session(const std::function<void(Session&)>& body) {
   });
 }
 
+// GORM's AutoMigrate reads these when its table exists already.
+TEST(PostgresSql, DescribesColumnsAndTheirConstraints) {
+  with_session([](Session& session) {
+    answer(session, "CREATE TABLE t (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, at time(3))");
+
+    EXPECT_EQ(answer(session,
+                     "SELECT numeric_precision_radix AS r, datetime_precision AS p, "
+                     "identity_increment AS i FROM information_schema.columns"),
+              "SELECT 2 (r,p,i) (2,null,1) (null,3,null)");
+    EXPECT_EQ(answer(session,
+                     "SELECT constraint_name AS k, column_name AS c "
+                     "FROM information_schema.constraint_column_usage"),
+              "SELECT 1 (k,c) (t_pkey,id)");
+  });
+}
+
 // The answers are PostgreSQL 17.10's, written by conformance/postgres/record-sql.
 // PG-SQL-4, PG-TXN-4, PG-TXN-5, PG-TXN-8, PG-TXN-9, PG-TXN-10, PG-WIRE-3, PG-WIRE-5
 TEST(PostgresSql, AnswersAsTheRealServerDoes) {
@@ -105,6 +121,24 @@ TEST(PostgresSql, AnswersAsTheRealServerDoes) {
     });
   }
   EXPECT_GT(compared, 0);
+}
+
+// PG-SQL-5. Django declares every foreign key in one of these two ways.
+TEST(PostgresSql, AcceptsDeferrableForeignKeysUntilOneIsViolated) {
+  with_session([](Session& session) {
+    answer(session, "CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (1)");
+    answer(session,
+           "CREATE TABLE c (a int CONSTRAINT ka REFERENCES p DEFERRABLE INITIALLY DEFERRED, b int);"
+           "ALTER TABLE c ADD CONSTRAINT kb FOREIGN KEY (b) REFERENCES p INITIALLY DEFERRED");
+    const auto refusal = [](const std::string& key) {
+      return error_text(unsupported(
+          "deferred checks: a statement violates the deferrable foreign key \"" + key + "\""));
+    };
+
+    EXPECT_EQ(answer(session, "INSERT INTO c VALUES (1, 1)"), "INSERT 0 1");
+    EXPECT_EQ(answer(session, "INSERT INTO c VALUES (2, 1)"), refusal("ka"));
+    EXPECT_EQ(answer(session, "INSERT INTO c VALUES (1, 2)"), refusal("kb"));
+  });
 }
 
 // PG-SQL-5

@@ -96,8 +96,16 @@ void TableEditor::add_elements(const Command& command, std::span<const Syntax> e
   // The primary key is checked first, and a foreign key may refer to any key of its own table.
   for (const auto* types :
        {"CONSTR_PRIMARY", "CONSTR_UNIQUE CONSTR_CHECK CONSTR_EXCLUSION", "CONSTR_FOREIGN"}) {
-    for (const auto& [node, column] : constraints) {
-      if (is_one_of((*node)["contype"].text, types)) add_constraint(command, *node, column);
+    for (std::size_t at = 0; at < constraints.size(); ++at) {
+      const auto& [node, column] = constraints[at];
+      const auto type = (*node)["contype"].text;
+      if (!is_one_of(type, types)) continue;
+      add_constraint(command, *node, column);
+      // In a column's definition, DEFERRABLE is a node of its own after the constraint.
+      if (type == "CONSTR_FOREIGN" && at + 1 < constraints.size() &&
+          is_one_of((*constraints[at + 1].first)["contype"].text,
+                    "CONSTR_ATTR_DEFERRABLE CONSTR_ATTR_DEFERRED"))
+        table.foreign_keys.back().is_deferrable = true;
     }
   }
 }
@@ -130,10 +138,13 @@ void TableEditor::check_default(const Syntax& expression) {
 void TableEditor::add_attributes(const Command& command, const Syntax& node,
                                  ColumnDefinition& column) {
   const Syntax& constraints = node["constraints"];
+  bool follows_foreign_key = false;
   for (std::size_t at = 0; at < constraints.size(); ++at) {
     const Syntax& each = constraints.at(at);
     const auto type = each["contype"].text;
-    if (is_one_of(type, "CONSTR_ATTR_DEFERRABLE CONSTR_ATTR_DEFERRED")) refuse_syntax(type);
+    if (!type.starts_with("CONSTR_ATTR_")) follows_foreign_key = type == "CONSTR_FOREIGN";
+    if (!follows_foreign_key && is_one_of(type, "CONSTR_ATTR_DEFERRABLE CONSTR_ATTR_DEFERRED"))
+      refuse_syntax(type);
     if (type == "CONSTR_NOTNULL") column.not_null = true;
     if (type == "CONSTR_IDENTITY") add_sequence(column, each);
     if (type == "CONSTR_GENERATED") {
@@ -214,10 +225,12 @@ void TableEditor::add_like(const Syntax& node) {
 
 void TableEditor::add_constraint(const Command& command, const Syntax& node,
                                  const std::vector<std::string>& column) {
-  for (const auto* field : {"deferrable", "initdeferred", "exclusions", "fk_del_set_cols"}) {
+  for (const auto* field : {"exclusions", "fk_del_set_cols"}) {
     if (node[field]) refuse_syntax(field);
   }
   const auto type = node["contype"].text;
+  if (type != "CONSTR_FOREIGN" && (node["deferrable"] || node["initdeferred"]))
+    refuse_syntax("deferrable");
   if (is_one_of(type, "CONSTR_PRIMARY CONSTR_UNIQUE"))
     return add_key(node, node["keys"] ? node["keys"].strings() : column);
   auto name = node["conname"].string();
@@ -307,7 +320,8 @@ void TableEditor::add_foreign_key(const Syntax& node, const std::vector<std::str
       parent.oid,
       node["pk_attrs"].strings(),
       node["fk_del_action"].text[0],
-      node["fk_upd_action"].text[0]};
+      node["fk_upd_action"].text[0],
+      node["deferrable"].present || node["initdeferred"].present};
   if (key.parent_columns.empty()) {
     if (parent.primary_key() == nullptr)
       raise_error("42704", R"(there is no primary key for referenced table "{}")", parent.name);

@@ -100,7 +100,8 @@ struct ForeignKeyDefinition {
   // As in pg_constraint: a no action, r restrict, c cascade, n set null, d set default.
   char on_delete = 'a';
   char on_update = 'a';
-  LOGQUAKE_FIELDS(name, columns, parent, parent_columns, on_delete, on_update);
+  bool is_deferrable = false;  // still checked after each statement
+  LOGQUAKE_FIELDS(name, columns, parent, parent_columns, on_delete, on_update, is_deferrable);
 };
 
 struct TriggerDefinition {
