@@ -243,6 +243,20 @@ KafkaExchange offsets_of_groups(OffsetFetchRequest request, bool by_id, TopicIds
   return exchange;
 }
 
+// K-API-9b: versions 0 and 1 have no field for the group's error, so each partition repeats it.
+KafkaExchange offsets_without_group_error(const OffsetFetchRequest& request) {
+  return one(request, [topics = request.topics](OffsetFetchResponse& response) {
+    if (response.error_code == ErrorCode::none || !topics) return;
+    response.topics.clear();
+    for (const auto& topic : *topics) {
+      auto& result = response.topics.emplace_back(OffsetFetchTopicResult{.name = topic.name});
+      for (const auto index : topic.partition_indexes)
+        result.partitions.push_back(
+            {.partition_index = index, .metadata = "", .error_code = response.error_code});
+    }
+  });
+}
+
 // K-API-13
 KafkaExchange one_leaves(const LeaveGroupRequest& request) {
   return one(LeaveGroupRequest{request.group_id, {{.member_id = request.member_id}}},
@@ -309,6 +323,8 @@ Outcome<KafkaExchange> exchange(const Release& release, const RequestEnvelope& r
     return coordinators(*asked, version, advertise);
   if (const auto* asked = body.as<OffsetFetchRequest>(); asked != nullptr && version >= 8)
     return offsets_of_groups(*asked, version >= offsets_by_id, ids);
+  if (const auto* asked = body.as<OffsetFetchRequest>(); asked != nullptr && version < 2)
+    return offsets_without_group_error(*asked);
   if (const auto* asked = body.as<LeaveGroupRequest>(); asked != nullptr && version < 3)
     return one_leaves(*asked);
   if (const auto* asked = body.as<DeleteTopicsRequest>();

@@ -6,6 +6,7 @@
 #include "models/protocol/control.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/group_membership.h"
+#include "models/protocol/group_offsets.h"
 #include "models/protocol/metadata.h"
 #include "models/protocol/wire/frame.h"
 #include "scenarios/common/interpreters.h"
@@ -155,6 +156,17 @@ TEST_F(KafkaDoor, PutsTheErrorOfALoneMemberAtTheTop) {  // K-API-13
       .members = {{.member_id = "m", .error_code = ErrorCode::unknown_member_id}}});
 
   EXPECT_EQ(told<LeaveGroupRequest>(passage, 1).error_code, ErrorCode::unknown_member_id);
+}
+
+TEST_F(KafkaDoor, RepeatsAGroupsErrorOnEachPartitionForOldVersions) {  // K-API-9b
+  const OffsetFetchTopic topic{.name = "t", .partition_indexes = {0, 1}};
+  hear(frame_of(OffsetFetchRequest{"g", std::vector<OffsetFetchTopic>{topic}}, 1));
+  const auto response = told<OffsetFetchRequest>(
+      answer(OffsetFetchResponse{.error_code = ErrorCode::not_coordinator}), 1);
+
+  ASSERT_EQ(response.topics.size(), 1U);
+  ASSERT_EQ(response.topics[0].partitions.size(), 2U);
+  EXPECT_EQ(response.topics[0].partitions[1].error_code, ErrorCode::not_coordinator);
 }
 
 TEST_F(KafkaDoor, LetsNoClientActAsABroker) {
