@@ -121,6 +121,16 @@ TEST(ProgramCommits, ReportsAKillAfterAnEarlyCommit) {
             "program.early-commit");
 }
 
+TEST(ProgramCommits, IgnoresAProgramThatWritesForRequests) {
+  Script script(early_commits());
+  HttpAnswered answer;
+  answer.program = "app";
+
+  script.fetch(0).commit(1).send().add(answer, "http-1").fetch(1).commit(2).kill();
+
+  EXPECT_EQ(script.found(), "");
+}
+
 TEST(ProgramCommits, IgnoresAFilter) {
   EXPECT_EQ(Script(early_commits()).fetch(0).send().commit(1).fetch(1).commit(2).kill().found(),
             "");

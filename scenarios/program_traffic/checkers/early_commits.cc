@@ -14,6 +14,7 @@
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/program_traffic/views/awaited_outputs.h"
 #include "scenarios/program_traffic/views/processes.h"
+#include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/http_request.h"
 #include "sim/trace/shared_view.h"
 
@@ -28,6 +29,8 @@ class EarlyCommits : public Checker {
     processes_.on_fact(event);
     outputs_.on_fact(event);
     const auto* call = event.as<CallReceived>();
+    if (call != nullptr) http_servers_.insert(call->service);
+    if (const auto* answer = event.as<HttpAnswered>()) http_servers_.insert(answer->program);
     const auto* process = processes_->on(call != nullptr ? call->caller : event.node_name);
     if (process == nullptr) return;
     auto& own = unprocessed_[process->number];
@@ -52,6 +55,8 @@ class EarlyCommits : public Checker {
     for (const auto& [number, partitions] : unprocessed_) {
       const auto& process = processes_->all()[number];
       if (process.is_running() || commit_first_votes_[process.program] <= 0) continue;
+      // Its writes after a commit may belong to requests, and then show no order.
+      if (http_servers_.contains(process.program)) continue;
       for (const auto& [partition, records] : partitions) {
         const auto end = std::min(records.end, processes_->committed(records.group, partition));
         if (end <= records.first ||
@@ -92,6 +97,7 @@ class EarlyCommits : public Checker {
   sim::SharedView<AwaitedOutputs> outputs_;
   std::map<std::size_t, std::map<std::string, Records>> unprocessed_;  // by process and partition
   std::map<std::string, std::int64_t> commit_first_votes_;  // by program: for, minus against
+  std::set<std::string> http_servers_;
 };
 
 }  // namespace

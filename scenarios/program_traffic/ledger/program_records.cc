@@ -321,6 +321,18 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
                program),
         {fetch.fact}};
   const auto& step = commit->second;
+  // The process that committed past them may never have seen them.
+  const auto reset = std::find_if(
+      reading.starts.upper_bound(record.offset), reading.starts.end(), [&](const auto& each) {
+        return each.second.fact > fetch.fact && each.second.fact < step.fact &&
+               each.second.process != fetch.process && reading.resets.contains(each.first);
+      });
+  if (step.process != fetch.process && reset != reading.starts.end())
+    return Cause{format("program {} fetched them without committing, and its next process skipped "
+                        "them (auto.offset.reset=latest)",
+                        program),
+                 {fetch.fact, reset->second.fact},
+                 excuses::begins_at_latest};
   if (failure != nullptr && failure->fact > fetch.fact && failure->fact < step.fact)
     return Cause{format("{}, and program {} committed their offsets", failure->why, program),
                  {fetch.fact, failure->fact, step.fact},
