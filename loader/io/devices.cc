@@ -9,10 +9,23 @@
 #include <string_view>
 
 #include "loader/base/channel.h"
+#include "loader/base/machine.h"
 #include "loader/io/descriptors.h"
 
 namespace logquake::loader {
 namespace {
+
+// Chosen. A loop that only prints takes almost no simulated time, so a few seconds of it would take
+// minutes. The scheduler's rule for polling misses Go, whose threads rest at each preemption.
+constexpr long output_bytes_per_second = 256 << 10;
+constexpr long output_burst = 16 * second;  // 4 MiB
+long output_read_at = 0;                    // when a reader at that rate has caught up
+
+void wait_for_output_reader(long bytes) {
+  output_read_at =
+      std::max(output_read_at, machine.now) + bytes * (second / output_bytes_per_second);
+  machine.now = std::max(machine.now, output_read_at - output_burst);
+}
 
 class OpenDevice final : public Description {
  public:
@@ -26,7 +39,10 @@ class OpenDevice final : public Description {
   }
 
   long write(std::string_view bytes, int /*flags*/) override {
-    if (is_output() && !bytes.empty()) emit(FrameKind::print, static_cast<int>(device_), 0, bytes);
+    if (is_output() && !bytes.empty()) {
+      emit(FrameKind::print, static_cast<int>(device_), 0, bytes);
+      wait_for_output_reader(std::ssize(bytes));
+    }
     return std::ssize(bytes);
   }
 
