@@ -220,6 +220,24 @@ SqlResult<ResultSet> unfiltered(StatementContext& session, const Show& show) {
   return ResultSet{};
 }
 
+/// Whether a view of the real information_schema may be meant by that name or pattern.
+bool may_name_system_view(std::string_view pattern) {
+  constexpr std::string_view views =
+      " all_plugins applicable_roles character_sets check_constraints client_statistics "
+      "collations collation_character_set_applicability columns column_privileges enabled_roles "
+      "engines events files geometry_columns global_status global_variables index_statistics "
+      "key_caches key_column_usage keywords optimizer_trace parameters partitions plugins "
+      "processlist profiling referential_constraints routines schemata schema_privileges "
+      "session_status session_variables spatial_ref_sys sql_functions statistics "
+      "system_variables tables tablespaces table_constraints table_privileges table_statistics "
+      "triggers user_privileges user_statistics user_variables views ";
+  auto name = lower_case(pattern);
+  std::erase(name, '\\');
+  return name.find('%') != std::string::npos || name.starts_with("innodb_") ||
+         name.starts_with("thread_pool_") ||
+         views.find(format(" {} ", name)) != std::string_view::npos;
+}
+
 /// Debezium asks every database for its base tables. information_schema has only system views.
 bool selects_no_system_view(StatementContext& session, const Show& show) {
   if (show.what != What::full_tables || !same_name(show.table.database, "information_schema") ||
@@ -240,6 +258,19 @@ SqlResult<ResultSet> show(StatementContext& session, const Show& show) {
     ResultSet none;
     none.columns = {text_column("Tables_in_information_schema"), text_column("Table_type")};
     return none;
+  }
+  // MySQL's JDBC driver looks for a table in every database unless it is given one.
+  if (same_name(show.table.database, "information_schema")) {
+    const bool is_list = show.what == What::tables || show.what == What::full_tables;
+    if (is_list && show.has_like && !may_name_system_view(show.like)) {
+      ResultSet none;
+      none.columns = {text_column(format("Tables_in_information_schema ({})", show.like))};
+      if (show.what == What::full_tables) none.columns.push_back(text_column("Table_type"));
+      return none;
+    }
+    if (!show.table.table.empty() && !may_name_system_view(show.table.table))
+      return SqlError::of(SqlErrorCode::unknown_table_in,
+                          format("Unknown table '{}' in information_schema", show.table.table));
   }
   auto result = unfiltered(session, show);
   if (!result || show.where.empty()) return result;

@@ -212,6 +212,18 @@ TEST(Server, TellsDriversAboutTablesAndColumns) {
   });
 }
 
+// MySQL's JDBC driver asks every database, and gives up on any other error.
+TEST(Server, FindsNoTableOfAUserInTheInformationSchema) {
+  DatabaseWorld world({.databases = {{.name = "d", .sql = "create table users(a int)"}}});
+  world.run([](sim::Node& node) {
+    auto client = connected(node);
+
+    EXPECT_TRUE(client.execute("show full tables from information_schema like 'users'").ok());
+    EXPECT_EQ(brief(client.execute("show full columns from users from information_schema")),
+              "error 1109");
+  });
+}
+
 TEST(Server, RefusesStrangersAndUnknownDatabases) {
   ServerSettings settings = with_users();
   settings.users = {{.name = "root", .password = "secret"}};
