@@ -190,6 +190,7 @@ constexpr auto layers = std::to_array<Layer>({
      "sim/base"},
     {"harness/campaign", "harness/shrink ENGINE"},
     {"harness/advise", "harness/campaign harness/shrink ENGINE"},
+    {"harness/confirm", "harness/campaign harness/shrink ENGINE"},
     {"harness/serve", "ENGINE"},
     {"harness/lesson", "harness/shrink ENGINE"},
     {"harness/linearizability", "ENGINE"},
@@ -221,6 +222,7 @@ constexpr auto layers = std::to_array<Layer>({
      "scenarios/services scenarios/queue scenarios/streams scenarios/connect "
      "scenarios/kafka "
      "scenarios/database scenarios/zookeeper scenarios/config scenarios/common models/* ENGINE"},
+    {"scenarios/real", "scenarios/* models/* harness/confirm ENGINE"},
     {"scenarios/init", "scenarios/* models/* harness/cli ENGINE"},
     {"scenarios/program", "ALL"},
     {"scenarios/excuse_tests", "ALL"},
@@ -229,6 +231,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"conformance/released", "ALL"},
     {"conformance/clients", ""},
     {"conformance/programs", "ALL"},
+    {"conformance/faults", "ALL"},
     {"conformance/fuzz", "scenarios/* models/* ENGINE"},
     {"conformance/streams", "scenarios/platform models/streams/* sim/base"},
     {"conformance/kafka", "models/* sim sim/base"},
@@ -315,7 +318,8 @@ constexpr std::array<Door, 25> doors{{
     {"librdkafka/", "conformance/clients/ examples/", false},
     {"boost/asio", "harness/serve/ scenarios/user_programs/workloads/", false},
     {"boost/beast/",
-     "harness/serve/ scenarios/user_programs/workloads/ scenarios/connect/wire/rest_protocol.cc",
+     "harness/serve/ scenarios/user_programs/workloads/ scenarios/connect/wire/rest_protocol.cc "
+     "scenarios/real/world/rest_port.cc",
      false},
     {"boost/context/",
      "sim/schedule/stack_jump.h conformance/database/sessions. models/postgres/sql/", false},

@@ -68,6 +68,17 @@ struct Remainder {
   LOGQUAKE_FIELDS(symptom, runs, notes, reproduce, example);
 };
 
+/// What the real code did with an example: see `advise --confirm`.
+struct RealResult {
+  std::string example;  // its file
+  std::string result;   // "confirmed", "not reproduced" or "cannot be confirmed"
+  std::string text;
+  std::vector<std::string> modelled{};
+  std::string fix{};  // "holds", "fails" or "cannot be confirmed"; empty if it was not run
+  std::string fix_text{};
+  LOGQUAKE_FIELDS(example, result, text, modelled, fix, fix_text);
+};
+
 struct Advice {
   std::int64_t schema_version = 1;
   std::string logquake;
@@ -93,9 +104,10 @@ struct Advice {
   std::string patch{};
   report::PipelineView pipeline{};
   std::vector<report::Flow> flows{};  // of the unchanged scenario, added up
+  std::vector<RealResult> real_results{};
   LOGQUAKE_FIELDS(schema_version, logquake, scenario, first_seed, seeds, first_fresh_seed,
                   fresh_seeds, runs, configurations, random_faults, complete, harms, fixes,
-                  remaining, not_checked, verify, covers, added_seeds, stopped_by);
+                  remaining, not_checked, verify, covers, added_seeds, stopped_by, real_results);
 };
 
 std::string text_of(const Advice& advice, std::size_t columns);

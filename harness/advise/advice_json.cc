@@ -44,6 +44,10 @@ std::string_view json_schema() {
         "notes": {"$ref": "#/$defs/texts"}, "reproduce": {"type": "string"}, "example": {"$ref": "#/$defs/example"}}}},
     "added_seeds": {"type": "array", "items": {"type": "integer"}, "description": "counted in seeds; chosen for a rare harm"},
     "stopped_by": {"type": "string", "description": "what fails without any fault; empty if the search ran"},
+    "real_results": {"type": "array", "description": "of --confirm, one for each example", "items": {
+      "type": "object", "required": ["example", "result", "text", "modelled", "fix", "fix_text"],
+      "properties": {"result": {"enum": ["confirmed", "not reproduced", "cannot be confirmed"]},
+                     "fix": {"enum": ["holds", "fails", "cannot be confirmed", ""]}}}},
     "not_checked": {"$ref": "#/$defs/texts"},
     "covers": {"type": "object", "required": ["files", "guessed", "left_out"],
       "description": "lists of texts: the files that the result rests on, what was guessed, and what was left out"},

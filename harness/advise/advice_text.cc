@@ -74,8 +74,14 @@ std::vector<const Finding*> ranked(const std::vector<Finding>& findings) {
   return all;
 }
 
-void add_needs(Entry& entry, const std::optional<Example>& example) {
-  if (example) entry.rows.emplace_back("Needs", example->needs.text);
+void add_needs(Entry& entry, const std::optional<Example>& example, const Advice& advice) {
+  if (!example) return;
+  entry.rows.emplace_back("Needs", example->needs.text);
+  for (const auto& real : advice.real_results) {
+    if (real.example != example->file) continue;
+    entry.rows.emplace_back("Real", real.text + (real.fix.empty() ? "" : "; " + real.fix_text));
+    if (real.result == "confirmed") entry.rows.emplace_back("Models", joined(real.modelled, "; "));
+  }
 }
 
 void add_evidence(Entry& entry, const Symptom& symptom, const std::optional<Example>& example) {
@@ -115,7 +121,7 @@ Entry entry_of(const std::vector<const Fix*>& fixes, std::size_t place, const Ad
                      fix.runs.before);
   entry.rows.emplace_back(fix.runs.after + fix.runs.fresh.value_or(0) == 0 ? "Fixes" : "Reduces",
                           result);
-  add_needs(entry, fix.example);
+  add_needs(entry, fix.example, advice);
   for (const auto& [kind, before, after, fresh] : fix.effects) {
     if (kind != fix.symptom.kind && is_clear_rise(after, before))
       entry.rows.emplace_back(
@@ -179,7 +185,7 @@ std::vector<Entry> entries_of(const Advice& advice) {
     Entry entry{format("{}: {}, in {} of {} runs",
                        needs_code_change(left) ? "Change your code" : "Not fixed",
                        harm_text(left.symptom), left.runs, advice.seeds + advice.fresh_seeds)};
-    add_needs(entry, left.example);
+    add_needs(entry, left.example, advice);
     for (const auto& note : left.notes) entry.rows.emplace_back("Note", note);
     add_evidence(entry, left.symptom, left.example);
     if (!left.example) entry.rows.emplace_back("Run", left.reproduce);

@@ -9,6 +9,7 @@ add_library(logquake_cli
   commands.cc
   completion.cc
   completion_command.cc
+  confirm_command.cc
   diff_command.cc
   exam_command.cc
   explain_command.cc
@@ -43,7 +44,7 @@ set_target_properties(logquake_cli PROPERTIES EXPORT_NAME cli)
 logquake_public_headers(logquake_cli)
 target_link_libraries(logquake_cli
   PUBLIC logquake::campaign logquake::engine
-  PRIVATE logquake::advise logquake::gateway logquake::lesson logquake::shrink CLI11::CLI11 nlohmann_json::nlohmann_json logquake::warnings)
+  PRIVATE logquake::advise logquake::confirm logquake::gateway logquake::lesson logquake::shrink CLI11::CLI11 nlohmann_json::nlohmann_json logquake::warnings)
 
 logquake_test(cli
   SOURCES

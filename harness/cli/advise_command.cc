@@ -7,6 +7,7 @@
 #include "harness/campaign/campaign.h"
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/confirm_command.h"
 #include "harness/cli/destination.h"
 #include "harness/cli/interruption.h"
 #include "harness/cli/program_gate.h"
@@ -62,6 +63,15 @@ Result<advice::Advice> advise_with_progress(const Scenario& scenario, advice::Re
   return result;
 }
 
+Status write_advice(const std::string& directory, const advice::Advice& advice) {
+  auto files = advice.files;
+  files.insert(files.end(), {{"advice.json", advice::json_of(advice)},
+                             {"advice.md", advice::markdown_of(advice)},
+                             {"advice.html", advice::html_of(advice)}});
+  if (!advice.patch.empty()) files.push_back({"advice.patch", advice.patch});
+  return write_directory(directory, files);
+}
+
 }  // namespace
 
 int advise_command(const Settings& settings, const Catalog& catalog) {
@@ -71,6 +81,7 @@ int advise_command(const Settings& settings, const Catalog& catalog) {
   if (!request) return bad_input(request.error().message);
   auto scenario = load(settings, catalog);
   if (!scenario || !can_start_programs(*scenario)) return exit_bad_input;
+  if (settings.confirm && !can_confirm(*scenario)) return exit_bad_input;
   if (scenario->journal)
     return bad_input("advise: expected a scenario with workloads, found a served session");
   const auto* faults = scenario->document.find("faults");
@@ -99,24 +110,27 @@ int advise_command(const Settings& settings, const Catalog& catalog) {
                        report::counted(static_cast<std::int64_t>(log.size()), "stored run")));
   request->log = &log;
 
-  const auto result = advise_with_progress(*scenario, *request);
+  auto result = advise_with_progress(*scenario, *request);
   if (!result) {
     print_error(format("logquake: advise: {}; to continue, repeat the command with `--resume {}`\n",
                        result.error().message, destination.path()));
     return exit_code_of(report::Verdict::unknown);
   }
-  const auto json = advice::json_of(*result);
-  const auto markdown = advice::markdown_of(*result);
-  print(settings.format == "json"       ? json
-        : settings.format == "markdown" ? markdown
-                                        : advice::text_of(*result, columns_to_print()));
-  auto files = result->files;
-  files.insert(
-      files.end(),
-      {{"advice.json", json}, {"advice.md", markdown}, {"advice.html", advice::html_of(*result)}});
-  if (!result->patch.empty()) files.push_back({"advice.patch", result->patch});
-  if (const auto kept = write_directory(destination.path(), files); !kept)
+  // The advice is kept first: the examples are read from there, and the real runs take minutes.
+  if (const auto kept = write_advice(destination.path(), *result); !kept)
     return harness_trouble(kept.error().message);
+  if (settings.confirm) {
+    if (const auto done = confirm_advice(*result, destination.path(), catalog, request->jobs);
+        !done) {
+      print_error(format("logquake: advise: --confirm: {}\n", done.error().message));
+      result->complete = false;
+    }
+    if (const auto kept = write_advice(destination.path(), *result); !kept)
+      return harness_trouble(kept.error().message);
+  }
+  print(settings.format == "json"       ? advice::json_of(*result)
+        : settings.format == "markdown" ? advice::markdown_of(*result)
+                                        : advice::text_of(*result, columns_to_print()));
   (settings.format == "text" ? print : print_error)(
       format("Wrote advice.html, advice.md, advice.json{} to {}\n",
              result->files.empty() ? "" : " and the examples for `run`", destination.path()));

@@ -1,6 +1,7 @@
 #include "harness/cli/command_table.h"
 
 #include "harness/cli/commands.h"
+#include "harness/cli/confirm_command.h"
 #include "harness/cli/init_command.h"
 
 namespace logquake::scenario {
@@ -53,7 +54,7 @@ const std::vector<Command>& all_commands() {
        .operands = {{"SCENARIO", "a library scenario, or the path of a scenario file", required,
                      Completes::scenarios}},
        .flags = {"advise:seeds", "advise:runs", "jobs", "memory", "set", "out", "advise:resume",
-                 "advise:format", "allow-programs"},
+                 "advise:format", "confirm", "allow-programs"},
        .notes =
            "Each change is verified on the failing seeds and on fresh ones, and is shown with its "
            "price. A scenario without faults gets random ones, aimed at its configuration. Your "
@@ -61,6 +62,28 @@ const std::vector<Command>& all_commands() {
            "search or no run had a verdict; to fail a build, use `hunt --forbid`.",
        .examples = {{"advise logquake.toml"},
                     with_kafka("advise kafka-acks-1 --seeds 1..20 --format markdown")}},
+      {.name = "confirm",
+       .about = "Repeat the faults of a run on the real Kafka, and compare the outcomes",
+       .run = confirm_command,
+       .operands = {{"RUN",
+                     "a run directory, a run name (lq1:...) or a hunt directory (its first "
+                     "failure), or a scenario, such as an example of `advise`",
+                     required, Completes::runs_and_scenarios}},
+       .flags = {"seed", "set", "confirm:runs", "jobs", "out", "format", "allow-programs"},
+       .notes = "The real brokers and Connect workers that `setup` installed run inside the "
+                "simulation. A finding is confirmed if a real run has the same harm, in the same "
+                "flow, for the same cause. The exit code is 0 if the run is confirmed, 1 if it is "
+                "not reproduced, and 2 if it cannot be confirmed.",
+       .examples = {with_kafka("confirm store/latest"),
+                    with_kafka("confirm logquake.toml --seed 3")}},
+      {.name = "setup",
+       .about = "Install the real Kafka and Debezium, for `confirm` and runtime = \"real\"",
+       .run = setup_command,
+       .flags = {"kafka-home"},
+       .notes = "It fetches pinned jars with Maven, verifies their checksums, and keeps them in "
+                "~/.cache/logquake, or below XDG_CACHE_HOME. It needs Java 17 or later, on Linux "
+                "on x86-64. No other command downloads anything.",
+       .examples = {with_kafka("setup"), with_kafka("setup --kafka-home /opt/kafka")}},
       {.name = "list",
        .about = "List or search scenarios, checkers, faults, injectable bugs and more",
        .run = list_command,
@@ -291,7 +314,8 @@ const std::vector<Command>& all_commands() {
        .run = schema_command,
        .operands = {{"NAME", "the schema to print; default: list the names", optional,
                      Completes::schemas}},
-       .notes = "There are schemas for result.json, advice.json, trace.jsonl, messages.jsonl, "
+       .notes = "There are schemas for result.json, advice.json, confirm.json, trace.jsonl, "
+                "messages.jsonl, "
                 "hunt.json, hunt.jsonl "
                 "and exam.json, and for the output of `replay --around`, `diff` and `regressions`.",
        .examples = {{"schema result"}}},

@@ -113,6 +113,12 @@ constexpr auto flag_table = std::to_array<Flag>({
      "a cluster's file or a Spring profile, of those that init lists, or both with a comma; "
      "default: the most like production",
      &Settings::environment},
+    {"confirm", "", "repeat each finding and its fix on the real Kafka; needs `logquake setup`",
+     &Settings::confirm},
+    {"confirm:runs", "N", "the limit on real runs, each with the next seed; default: 3",
+     &Settings::runs, as_count<&Arguments::runs>},
+    {"kafka-home", "DIR", "use this Kafka 4 installation, and download nothing",
+     &Settings::kafka_home, nullptr, nullptr, '\0', Completes::directories},
     {"advise:seeds", "A..B",
      "run every change on these seeds, and as many fresh ones; default: search on 12 of 1..100, "
      "and on those of the rest that show another harm",
@@ -246,8 +252,8 @@ constexpr auto flag_table = std::to_array<Flag>({
      "do not repeat up to eight notable runs for the pages that hunt.html links to",
      &Settings::no_run_pages},
     {"allow-programs", "",
-     "start the commands in the scenario's [[program]] tables on this computer; this is no sandbox "
-     "against hostile code",
+     "start the scenario's [[program]] commands and real servers on this computer; this is no "
+     "sandbox against hostile code",
      &Settings::allow_programs},
     {"in-process", "", "run without a child process, for debuggers", &Settings::in_process},
     {"full", "", "print all invariants, anomalies and steps, and shorten no line", &Settings::full},

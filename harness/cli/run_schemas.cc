@@ -1,6 +1,7 @@
 #include "harness/cli/run_schemas.h"
 
 #include "harness/advise/advice.h"
+#include "harness/confirm/confirmation.h"
 
 namespace logquake::scenario {
 namespace {
@@ -98,9 +99,12 @@ constexpr std::string_view regressions_schema = R"json({
 
 }  // namespace
 
-std::vector<std::string> run_schema_names() { return {"around", "diff", "regressions", "advice"}; }
+std::vector<std::string> run_schema_names() {
+  return {"around", "diff", "regressions", "advice", "confirm"};
+}
 
 std::string_view run_schema(std::string_view name) {
+  if (name == "confirm") return confirm::json_schema();
   if (name == "advice") return advice::json_schema();
   if (name == "around") return around_schema;
   if (name == "diff") return diff_schema;

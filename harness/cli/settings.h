@@ -76,6 +76,8 @@ struct Settings {
   bool guided = false;
   std::vector<std::string> varied;  // each --vary
   bool allow_programs = false;
+  bool confirm = false;
+  std::string kafka_home{};
 };
 
 /// Seeds A to B, both included; without an end a hunt counts up.

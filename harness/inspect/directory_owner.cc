@@ -81,6 +81,10 @@ std::set<std::string> own_names_in(const fs::path& directory) {
     int number = 1;
     while (add_scenario_files(directory, format("example-{}.toml", number), names)) ++number;
     return names;
+  } else if (is_stamped(json_in(directory / "confirm.json"))) {
+    names = {"confirm.json", "confirm.html"};
+    for (const auto* name : {"model.toml", "real.toml"}) add_scenario_files(directory, name, names);
+    return names;
   } else if (is_stamped(
                  json_or_discarded<nlohmann::json>(first_line_in(directory / advice_runs_file)))) {
     return {std::string(advice_runs_file)};

@@ -5,8 +5,10 @@
 
 #include "harness/document/document_secrets.h"
 #include "harness/programs/real_host.h"
+#include "harness/run/real_code.h"
 #include "harness/run/replay_command.h"
 #include "harness/scenario/program_tables.h"
+#include "harness/scenario/real_servers.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
 
@@ -68,6 +70,13 @@ std::string programs_refusal(const Scenario& scenario, std::string_view opt_in) 
       line += format("  ({} is {})", inside, source);
     text += report::readable(secrets.hide(line)) + "\n";
   }
+  if (runs_real_code(scenario.document, "cluster"))
+    text += "  cluster: the real Kafka brokers that `logquake setup` installed\n";
+  if (runs_real_code(scenario.document, "connect")) {
+    text += "  connect: the real workers and connectors that `logquake setup` installed\n";
+    if (const auto* plugins = scenario.document.find("connect")->find("plugins"))
+      text += report::readable("  connect: the plugins in " + word_of_value(*plugins)) + "\n";
+  }
   return text +
          "Allow only commands that you trust: the simulation is no sandbox against hostile code.";
 }
@@ -83,6 +92,12 @@ std::string launch_problems(const Scenario& scenario, const std::string& file) {
     const auto* command = table.find("command");
     problems.add(command != nullptr ? command->place : table.place,
                  secrets.hide(format("program {}: {}", launch.machine, problem)));
+  }
+  const auto* real_code = real_code_of(*scenario.catalog);
+  if (has_real_servers(scenario.document) && real_code != nullptr) {
+    const auto* table = runs_real_code(scenario.document, "cluster") ? "cluster" : "connect";
+    if (const auto problem = real_code->problem(); !problem.empty())
+      problems.add(runtime_of(scenario.document, table)->place, problem);
   }
   return problems.to_text();
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/document/suggestion.h"
+#include "harness/scenario/real_servers.h"
 #include "harness/scenario/scenario.h"
 #include "sim/base/format.h"
 
@@ -28,6 +29,16 @@ void report_unknown_keys(TableReader& root, std::vector<std::string> all_keys) {
   }
 }
 
+// Real servers are programs, which belong to the kit that extends the servers' own.
+const Kit* with_runtime(const Kit* chosen, const TableReader& root, const Catalog& catalog) {
+  const auto& document = root.table_value();
+  if (chosen == nullptr ||
+      (runtime_of(document, "cluster") == nullptr && runtime_of(document, "connect") == nullptr))
+    return chosen;
+  const auto wider = std::ranges::find(catalog.kits(), chosen->name(), &Kit::extends);
+  return wider == catalog.kits().end() ? chosen : wider->get();
+}
+
 }  // namespace
 
 const Kit* choose_kit(TableReader& root, const Catalog& catalog) {
@@ -37,7 +48,8 @@ const Kit* choose_kit(TableReader& root, const Catalog& catalog) {
     kit_names.emplace_back(kit->name());
     for (const auto& key : kit->keys()) all_keys.push_back(key.name);
   }
-  if (root.has("kit")) return catalog.find_kit(root.choice("kit", kit_names, ""));
+  if (root.has("kit"))
+    return with_runtime(catalog.find_kit(root.choice("kit", kit_names, "")), root, catalog);
   const Kit* chosen = nullptr;
   std::string chosen_by;
   for (const auto& kit : catalog.kits()) {
@@ -54,7 +66,7 @@ const Kit* choose_kit(TableReader& root, const Catalog& catalog) {
       chosen_by = key.name;
     }
   }
-  if (chosen != nullptr) return chosen;
+  if (chosen != nullptr) return with_runtime(chosen, root, catalog);
   if (catalog.kits().size() == 1) return catalog.kits().front().get();
   report_unknown_keys(root, all_keys);
   return nullptr;

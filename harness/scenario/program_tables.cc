@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "harness/scenario/real_servers.h"
+
 namespace logquake::scenario {
 
 std::span<const Value> program_tables(const Value& document) {
@@ -11,7 +13,9 @@ std::span<const Value> program_tables(const Value& document) {
   return tables->elements();
 }
 
-bool has_programs(const Value& document) { return !program_tables(document).empty(); }
+bool has_programs(const Value& document) {
+  return !program_tables(document).empty() || has_real_servers(document);
+}
 
 std::vector<std::string> program_names(const Value& document) {
   std::vector<std::string> names;

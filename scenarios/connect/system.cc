@@ -64,7 +64,11 @@ std::vector<Choice> connect_keys() {
         boolean_key("restarts_failed", operations.restarts_failed,
                     "whether, after the workloads have ended and all faults have healed, an "
                     "operator restarts FAILED connectors and tasks, and workers that read records "
-                    "which the config topic later lost")}},
+                    "which the config topic later lost"),
+        text_key("runtime", "model",
+                 "\"real\" runs Kafka's own workers and real connectors; see `logquake setup`"),
+        {"plugins", "a list of texts", "",
+         "real workers: folders for `plugin.path`, besides the connectors that `setup` fetched"}}},
       {"connector",
        "[[connector]]: a connector, posted to the worker before the workloads start",
        {{"json", "a text, or a file's name", std::string(needed_key),

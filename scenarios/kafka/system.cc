@@ -131,7 +131,16 @@ std::vector<Choice> cluster_keys() {
                  "servers"),
         boolean_key("as_bytes", false,
                     "whether requests and responses are serialised in Kafka's wire protocol; the "
-                    "run is the same, but slower")}},
+                    "run is the same, but slower"),
+        text_key(
+            "runtime", "model",
+            "\"real\" runs Kafka's own jars instead of the models, in KRaft mode; see `logquake "
+            "setup`"),
+        {"placement", "a list of tables", "",
+         "real brokers: topics to create first, each with `topic`, `replicas` (a list of broker "
+         "ids for each partition) and `configs`"},
+        text_key("log_level", "error",
+                 "real brokers and workers: \"error\", \"warn\", \"info\" or \"debug\"")}},
       {"broker",
        "[[broker]]: settings of a single broker",
        {number_key("id", 1, most_brokers, "its position in the file", "the broker id"),

@@ -4,13 +4,14 @@
 #include <iterator>
 #include <utility>
 
+#include "harness/run/real_code.h"
 #include "harness/scenario/grants.h"
 #include "scenarios/platform/platform_setup.h"
 
 namespace logquake::scenario {
 namespace {
 
-class PlatformKit : public Kit {
+class PlatformKit : public Kit, public HasRealCode {
  public:
   PlatformKit(PlatformName name, std::vector<Choice> keys, Systems systems)
       : name_(name), keys_(std::move(keys)), systems_(std::move(systems)) {}
@@ -18,6 +19,7 @@ class PlatformKit : public Kit {
   std::string_view name() const override { return name_.name; }
   std::string_view about() const override { return name_.about; }
   std::string_view extends() const override { return name_.extends; }
+  const RealCode* real_code() const override { return name_.real_code; }
   std::vector<Choice> keys() const override { return keys_; }
   std::vector<std::string> file_keys() const override { return all(&System::file_keys); }
   std::vector<Choice> workloads() const override { return all(&System::workloads); }

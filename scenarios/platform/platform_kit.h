@@ -9,10 +9,13 @@
 
 namespace logquake::scenario {
 
+class RealCode;
+
 struct PlatformName {
   std::string_view name;
   std::string_view about;
   std::string_view extends{};  // the kit of the `inherited` systems
+  const RealCode* real_code = nullptr;
 };
 
 std::unique_ptr<Kit> platform_kit(PlatformName name, std::vector<System> own,

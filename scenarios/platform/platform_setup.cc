@@ -10,11 +10,21 @@
 #include "scenarios/kafka/world/longest_timeout.h"
 #include "scenarios/platform/kafka_workloads.h"
 #include "scenarios/platform/plan/pipeline.h"
+#include "scenarios/platform/server_runtime.h"
 #include "scenarios/platform/wire/doors.h"
 #include "scenarios/platform/world/platform_world.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
+
+namespace {
+
+bool can_run(const SharedSetup& setup, const std::string& checker) {
+  auto* runtime = server_runtime_of(setup);
+  return runtime == nullptr || runtime->admit_checker(checker);
+}
+
+}  // namespace
 
 PlatformSetup::PlatformSetup(Systems systems, TableReader& root) : systems_(std::move(systems)) {
   shared_->databases = std::make_shared<DatabaseTrial>();
@@ -59,9 +69,11 @@ std::optional<CheckerFactory> PlatformSetup::checker(const std::string& name,
   for (std::size_t at = 0; at < systems_->size(); ++at) {
     if (std::ranges::count((*systems_)[at].checkers, name, &Choice::name) == 0) continue;
     auto& part = *shared_->parts[at];
-    if (std::optional<CheckerFactory> made; part.add_checker(name, parameters, made)) return made;
+    if (std::optional<CheckerFactory> made; part.add_checker(name, parameters, made))
+      return can_run(*shared_, name) ? made : std::nullopt;
     for (auto& standing : part.checkers()) {
-      if (standing.name == name) return standing;
+      if (standing.name != name) continue;
+      return can_run(*shared_, name) ? std::optional(standing) : std::nullopt;
     }
     if (part.stage() == Part::Stage::servers)
       expected = ": expected the [cluster], [[database]] or [connect] that it applies to";
@@ -104,6 +116,7 @@ std::vector<CheckerFactory> PlatformSetup::checkers() const {
   std::vector<CheckerFactory> all;
   for (const auto& part : shared_->parts)
     std::ranges::move(part->checkers(), std::back_inserter(all));
+  std::erase_if(all, [this](const auto& each) { return !can_run(*shared_, each.name); });
   // The first violation is the headline, and these compare the two ends of a pipeline.
   std::stable_partition(all.begin(), all.end(), [](const CheckerFactory& each) {
     return each.name == "rows-converge" || each.name == "order-per-key" ||

@@ -1,6 +1,7 @@
 #include "scenarios/platform/services_kit.h"
 
 #include "scenarios/platform/platform_kit.h"
+#include "scenarios/platform/real_servers_system.h"
 #include "scenarios/platform/services_keys.h"
 #include "scenarios/platform/services_setup.h"
 #include "scenarios/platform/system.h"
@@ -14,14 +15,15 @@
 namespace logquake::scenario {
 namespace {
 
-/// Their order decides that of nodes and fault targets, and so the fingerprints: add at the end.
+/// Their order decides that of nodes and fault targets, and so the fingerprints: add before the last.
 std::vector<System> application_systems(const OwnCode& code = {}) {
   return {streams_system(code.topologies),
           queue_system(),
           services_system(code.handlers),
           stubs_system(),
           programs_system(),
-          program_traffic_system()};
+          program_traffic_system(),
+          real_servers_system()};
 }
 
 }  // namespace
@@ -31,7 +33,7 @@ std::unique_ptr<Kit> services_kit(OwnCode code) {
   return platform_kit({"services",
                        "a Kafka platform and its applications: Kafka Streams, RabbitMQ, schedulers "
                        "and small services",
-                       "kafka"},
+                       "kafka", &real_kafka()},
                       application_systems(code), kafka_systems());
 }
 

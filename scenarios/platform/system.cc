@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "harness/document/text_files.h"
+#include "harness/scenario/real_servers.h"
 #include "harness/scenario/thread_reader.h"
 #include "models/broker/request_fault.h"
 #include "scenarios/common/nodes.h"
@@ -52,7 +53,8 @@ std::vector<CheckerFactory> hazard_watches(const ClusterSettings& cluster) {
 
 class OperationsPart : public Part {
  public:
-  explicit OperationsPart(SharedSetup& setup) : setup_(setup), plan_(setup.plan) {}
+  OperationsPart(SharedSetup& setup, bool has_real_workers)
+      : setup_(setup), plan_(setup.plan), has_real_workers_(has_real_workers) {}
 
   Stage stage() const override { return Stage::servers; }
   Duration further_settle() const override { return {}; }
@@ -96,7 +98,9 @@ class OperationsPart : public Part {
     const bool has_sources = plan_.sinks.size() < plan_.operations.connectors.size();
     plan_.awaits_sources =
         has_sources && plan_.routes.empty() && !(plan_.uncompared.empty() && plan_.consume.empty());
-    for (const auto& problem : Cluster(plan_.cluster).problems()) problems.add({}, problem);
+    auto modelled = plan_.cluster;
+    if (has_real_workers_) modelled.connect_workers = 0;
+    for (const auto& problem : Cluster(modelled).problems()) problems.add({}, problem);
   }
 
   void rehearse(const Value& document, Problems& problems) const override {
@@ -112,6 +116,7 @@ class OperationsPart : public Part {
 
   SharedSetup& setup_;
   KafkaPlan& plan_;
+  bool has_real_workers_;
 };
 
 /// Of all three servers, because they are ranked against each other.
@@ -159,8 +164,11 @@ std::vector<sim::FactShape> operations_facts() {
 }  // namespace
 
 System operations_system() {
-  return {.read = [](TableReader&,
-                     SharedSetup& setup) { return std::make_unique<OperationsPart>(setup); },
+  return {.read =
+              [](TableReader& root, SharedSetup& setup) {
+                return std::make_unique<OperationsPart>(
+                    setup, runs_real_code(root.table_value(), "connect"));
+              },
           .checkers =
               {{std::string(ledger::leads_to_name),
                 "every acknowledged record or row of `from` is in `to`, and `to` has nothing else",

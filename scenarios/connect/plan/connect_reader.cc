@@ -4,6 +4,7 @@
 #include <map>
 #include <string_view>
 
+#include "harness/scenario/real_servers.h"
 #include "models/connect/generic_sink/sink_delivery.h"
 #include "models/connect/jdbc/jdbc_login.h"
 #include "models/connect/jdbc/jdbc_settings.h"
@@ -96,12 +97,19 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   if (!table) return;
   plan.cluster.connect_workers = static_cast<int>(table->integer("workers", 1, 1, most_workers));
   const auto properties = settings_text(*table, "properties");
-  read_settings(*table, "properties", UnknownSetting::is_told, connect::check_worker_settings);
+  for (const auto* key : {"runtime", "plugins"}) table->know(key);  // read by scenarios/real
+  // A real worker judges its own settings, and those of its connectors.
+  const bool is_real = runs_real_code(root.table_value(), "connect");
+  if (!is_real)
+    read_settings(*table, "properties", UnknownSetting::is_told, connect::check_worker_settings);
   const auto servers =
       bootstrap_servers(plan.cluster, properties, "connect.properties", root.problems());
   plan.cluster.connect_properties = properties.text;
-  for (const auto& name : connect::unsimulated_settings(read_properties(properties.text).values()))
-    root.problems().leave_out(format("{} of the Connect workers: not simulated", name));
+  for (const auto& name :
+       connect::unsimulated_settings(read_properties(properties.text).values())) {
+    if (!is_real)
+      root.problems().leave_out(format("{} of the Connect workers: not simulated", name));
+  }
   note_created_topics(read_properties(properties.text).values(), plan);
   if (read_properties(properties.text).find("bootstrap.servers") !=
       nullptr)  // the last line counts
@@ -158,7 +166,9 @@ void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
     note_created_topics(connector.config, plan);
     plan.cluster.has_schema_registry |= names_avro(connector.body);
     if (auto& own = plan.cluster.standalone_connectors) own->push_back(connector.body);
-    judge(connector, name, plan.cluster, table.problems());
+    if (!runs_real_code(root.table_value(), "connect") ||
+        !connector.config.contains("connector.class"))
+      judge(connector, name, plan.cluster, table.problems());
     plan.operations.connectors.push_back(connector.body);
     plan.operations.names.push_back(connector.name);
   }

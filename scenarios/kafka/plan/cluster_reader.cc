@@ -55,6 +55,8 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   read_zookeeper(*table, cluster);
   cluster.brokers = static_cast<int>(table->integer("brokers", 3, 1, most_brokers));
   read_racks(*table, plan);
+  for (const auto* key : {"runtime", "placement", "log_level"})
+    table->know(key);  // read by scenarios/real
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;
   read_release(*table, cluster);

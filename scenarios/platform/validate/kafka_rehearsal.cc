@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "harness/document/table_reader.h"
+#include "harness/scenario/real_servers.h"
 #include "models/connect/plugins/unmodelled.h"
 #include "scenarios/connect/plan/planned_sinks.h"
 #include "scenarios/database/validate/load_rehearsal.h"
@@ -66,6 +67,8 @@ void rehearse(const KafkaPlan& plan, const Value& document, DatabaseTrial& datab
     });
   };
   rehearse_loads(plan, document, databases, is_made_by_a_sink, problems);
+  // What real connectors read and write is not known beforehand.
+  if (runs_real_code(document, "connect")) return;
   validate_posted_connectors(validation);
   // An unmodelled connector is reported already; its missing topics and tables would only add errors.
   if (std::ranges::any_of(connectors, [](const auto& each) {

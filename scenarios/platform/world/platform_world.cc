@@ -6,6 +6,7 @@
 #include "harness/scenario/composite_world.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/nodes.h"
+#include "scenarios/platform/server_runtime.h"
 #include "scenarios/platform/world/dead_ends.h"
 #include "scenarios/platform/world/kafka_world.h"
 #include "sim/base/format.h"
@@ -23,10 +24,15 @@ bool waits_behind(const std::string& partition, const Pending& waiting) {
          ((is_streams || waiting.clause == "S-INV-52") && topic == kafka::offsets_topic);
 }
 
+std::unique_ptr<World> servers_world(sim::Simulation& simulation, const SharedSetup& setup) {
+  if (const auto* runtime = server_runtime_of(setup)) return runtime->build_servers(simulation);
+  return std::make_unique<KafkaWorld>(simulation, setup.plan, setup.pipeline);
+}
+
 class PlatformWorld : public CompositeWorld {
  public:
   PlatformWorld(sim::Simulation& simulation, const SharedSetup& setup)
-      : kafka_(std::make_unique<KafkaWorld>(simulation, setup.plan, setup.pipeline)),
+      : kafka_(servers_world(simulation, setup)),
         for_programs_(simulation, *kafka_),
         for_applications_(simulation, *kafka_) {
     add(*kafka_);
@@ -99,8 +105,7 @@ class PlatformWorld : public CompositeWorld {
 }  // namespace
 
 std::unique_ptr<World> platform_world(sim::Simulation& simulation, const SharedSetup& setup) {
-  if (setup.parts.back()->stage() == Part::Stage::servers)
-    return std::make_unique<KafkaWorld>(simulation, setup.plan, setup.pipeline);
+  if (setup.parts.back()->stage() == Part::Stage::servers) return servers_world(simulation, setup);
   return std::make_unique<PlatformWorld>(simulation, setup);
 }
 

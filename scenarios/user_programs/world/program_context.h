@@ -1,6 +1,8 @@
 // What the programs of a run share.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -32,6 +34,11 @@ class ProgramContext {
   StartOrder start_order;
   Duration start_patience;  // how long after healing a program waits for those in its `after`
   std::string failure;      // why the run cannot be judged; all programs end then
+  /// Set where the programs are real servers: what reads a connection that `node` has accepted.
+  /// A null result passes the bytes on as they are.
+  std::function<std::unique_ptr<Interpreter>(sim::Node& node, std::uint16_t port,
+                                             const std::string& peer)>
+      server_protocol;
 
  private:
   ProgramObstacles obstacles_;

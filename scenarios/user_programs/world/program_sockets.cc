@@ -83,7 +83,12 @@ void ProgramSockets::listen(std::uint16_t port) {
   node_.spawn("listener", [this, port, listener = listeners_[port]] {
     while (auto connection = listener->accept()) {
       const auto link = add_link(--last_incoming_, connection->peer().host, nullptr);
-      link->interpreter = call_observer(std::move(link->interpreter), link->peer);
+      if (!callbacks_.accept) {
+        link->interpreter = call_observer(std::move(link->interpreter), link->peer);
+      } else if (auto protocol = callbacks_.accept(port, link->peer)) {
+        link->interpreter = std::move(protocol);
+        link->is_raw = false;
+      }
       link->connection = std::move(*connection);
       callbacks_.deliver({.kind = loader::FrameKind::incoming, .id = link->id, .value = port});
       node_.spawn("connection", [this, link] { receive(*link); });

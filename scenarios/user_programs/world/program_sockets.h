@@ -18,6 +18,9 @@ class ProgramSockets {
   struct Callbacks {
     std::function<void(ProgramFrame)> deliver;
     std::function<void(const std::string&)> unsupported;
+    /// See ProgramContext::server_protocol.
+    std::function<std::unique_ptr<Interpreter>(std::uint16_t port, const std::string& peer)>
+        accept{};
   };
 
   ProgramSockets(sim::Node& node, ProgramNetwork& network, Callbacks callbacks)

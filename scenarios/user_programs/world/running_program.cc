@@ -25,7 +25,9 @@ RunningProgram::RunningProgram(sim::Node& node, const ProgramPlan& program, Prog
       input_arrived_(node, "input for a program"),
       sockets_(node, context.network,
                {std::bind_front(&RunningProgram::deliver, this),
-                [this](const std::string& what) { unsupported(what); }}),
+                [this](const std::string& what) { unsupported(what); },
+                context.server_protocol ? std::bind_front(context.server_protocol, std::ref(node))
+                                        : decltype(ProgramSockets::Callbacks::accept)()}),
       console_(node, program) {}
 
 std::optional<ProgramExited> RunningProgram::run() {

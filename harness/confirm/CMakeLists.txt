@@ -1,0 +1,8 @@
+# Repeats a run of the models on the real code, and compares the outcomes; knows no model.
+logquake_library(confirm
+  SOURCES
+    confirm.cc
+    confirmation_text.cc
+    run_outcome.cc
+  PUBLIC logquake::campaign
+  PRIVATE logquake::shrink nlohmann_json::nlohmann_json)

@@ -1,0 +1,65 @@
+// What a kit offers if its servers can also run as their real code: for `setup` and `confirm`.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "harness/run/runner.h"
+#include "harness/scenario/remedy.h"
+
+namespace logquake::scenario {
+
+/// A run of the models, and the scenario that repeats its faults on the real code.
+struct RealTranslation {
+  RunResult model;
+  Value document{};
+  std::string runtime{};                // "Kafka 4.3.1"
+  std::vector<std::string> real{};      // "3 brokers"
+  std::vector<std::string> modelled{};  // "database server mariadb"
+  std::vector<std::string> changes{};   // how the real scenario differs, a sentence each
+  /// Faults that the real code cannot get. Without them, a run that shows nothing proves nothing.
+  std::vector<std::string> dropped_faults{};
+  std::string obstacle{};  // why there is no such scenario; `document` is then empty
+};
+
+class RealCode {
+ public:
+  struct Installation {
+    std::string home;  // the user's own copy; empty: fetch the pinned one
+    std::function<void(const std::string&)> progress;
+  };
+
+  virtual ~RealCode() = default;
+  /// Runs programs, so it needs AllowPrograms. Returns a sentence about what is installed.
+  virtual Result<std::string> install(const Installation& request,
+                                      const Catalog& catalog) const = 0;
+  /// Why the real code cannot start on this computer; empty if it can.
+  virtual std::string problem() const = 0;
+  /// Runs the models. `scenario` must have nothing left to draw: see concrete().
+  virtual RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const = 0;
+  /// Why runs of `document` say nothing about that harm; empty if they can show it.
+  virtual std::string why_unobservable(const Value& document, const Symptom& harm) const = 0;
+  /// Whether two entries of the catalogue of causes cannot be told apart from outside the servers.
+  virtual bool are_same_cause(const std::string& entry, const std::string& other) const = 0;
+};
+
+/// A second base of such a kit.
+class HasRealCode {
+ public:
+  virtual ~HasRealCode() = default;
+  /// May be null.
+  virtual const RealCode* real_code() const = 0;
+};
+
+/// Null if no kit has any.
+inline const RealCode* real_code_of(const Catalog& catalog) {
+  for (const auto& kit : catalog.kits()) {
+    const auto* owner = dynamic_cast<const HasRealCode*>(kit.get());
+    if (owner != nullptr && owner->real_code() != nullptr) return owner->real_code();
+  }
+  return nullptr;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,35 @@
+# Kafka's real brokers and Connect workers in place of their models.
+logquake_library(real_servers
+  SOURCES
+    fault_translation.cc
+    install.cc
+    ledger/change_events.cc
+    ledger/connector_flows.cc
+    ledger/group_flows.cc
+    ledger/leads_to.cc
+    ledger/outside_ledger.cc
+    ledger/topic_fates.cc
+    plan/installed_code.cc
+    plan/launches.cc
+    plan/real_plan.cc
+    system.cc
+    translation.cc
+    views/cluster_state.cc
+    views/final_state.cc
+    views/group_progress.cc
+    views/sent_records.cc
+    world/broker_port.cc
+    world/observer.cc
+    world/placed_servers.cc
+    world/real_servers.cc
+    world/real_world.cc
+    world/rest_port.cc
+  PUBLIC logquake::kafka_scenarios
+  PRIVATE logquake::programs logquake::queue_system logquake::user_programs)
+logquake_embed(logquake_real_servers pinned-jars.txt pinned_jars_text)
+logquake_embed(logquake_real_servers class-training.toml class_training_toml)
+
+logquake_test(user_programs
+  SOURCES confirm_test.cc read_back_test.cc
+  LIBRARIES logquake::confirm logquake::real_servers logquake::services_kit
+  LABEL scenario)

@@ -1,0 +1,190 @@
+// From a run of the models to the scenario of the real code, and the comparison of their outcomes.
+#include "harness/confirm/confirm.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "harness/run/concrete.h"
+#include "harness/scenario/real_servers.h"
+#include "scenarios/platform/real_servers_system.h"
+#include "scenarios/platform/service_runs/runs_testing.h"
+#include "scenarios/real/plan/installed_code.h"
+#include "scenarios/real/translation.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::confirm {
+namespace {
+
+using runs::has;
+
+const std::string producer = R"(length = "20s"
+[[topic]]
+name = "orders"
+[[workload]]
+type = "produce"
+topic = "orders"
+every = "100ms"
+)";
+
+class RealScenario : public ::testing::Test {
+ protected:
+  RealScenario() { catalog_.add(kafka_kit()).add(services_kit()); }
+
+  Scenario read(const std::string& text, const Overrides& overrides = {}) {
+    Problems problems("test.toml");
+    auto scenario = read_scenario(parse_document(text, problems).value(), "./test.toml", catalog_,
+                                  overrides, problems);
+    EXPECT_TRUE(scenario) << problems.to_text();
+    return std::move(scenario).value();
+  }
+
+  RealTranslation translated(const std::string& text, const Overrides& overrides = {}) {
+    const auto scenario = read(text, overrides);
+    auto result = real::translate(*concrete(scenario, catalog_, 1, strategy_for(scenario, 1)), 1,
+                                  {"/nowhere", "4.3.1", "Debezium"});
+    Problems problems("real.toml");
+    if (result.obstacle.empty()) {
+      EXPECT_TRUE(read_scenario(result.document, "./real.toml", catalog_, {}, problems))
+          << problems.to_text();
+    }
+    return result;
+  }
+
+  Catalog catalog_;
+};
+
+TEST_F(RealScenario, RefusesRealBrokersWithZooKeeperAndAnUnknownBroker) {
+  EXPECT_PRED2(has, runs::Played(producer + "[cluster]\nruntime = \"real\"\n").refusal,
+               "test.toml:9");
+  EXPECT_PRED2(has,
+               runs::Played(producer + "[cluster]\nruntime = \"real\"\nversion = \"4.3\"\n"
+                                       "placement = [{ topic = \"a\", replicas = [[4]] }]\n")
+                   .refusal,
+               "broker ids from 1 to 3");
+}
+
+TEST_F(RealScenario, StartsNothingWithoutThePermission) {
+  const runs::Played played(producer + "[cluster]\nruntime = \"real\"\nversion = \"4.3\"\n");
+  EXPECT_EQ(played.report.verdict, report::Verdict::unknown);
+  EXPECT_PRED2(has, played.trouble(), "allow");
+}
+
+TEST_F(RealScenario, ReplacesZooKeeperAndKeepsTheReplicasOfEachPartition) {
+  const auto result = translated(producer + R"([cluster]
+properties = "zookeeper.session.timeout.ms=7000"
+[[fault]]
+at = "5s"
+process_crash = { node = "zookeeper-1" }
+)");
+  const auto& cluster = *result.document.find("cluster");
+  EXPECT_TRUE(runs_real_code(result.document, "cluster"));
+  EXPECT_EQ(cluster.find("properties")->text(), "broker.session.timeout.ms=7000\n");
+  EXPECT_PRED2(has, canonical_text(*cluster.find("placement")), "orders");
+  EXPECT_PRED2(has, canonical_text(*result.document.find("fault")), "controller-1");
+  EXPECT_PRED2(has, joined(result.changes), "in place of ZooKeeper");
+}
+
+TEST_F(RealScenario, NamesAFaultThatOnlyAModelCanGet) {
+  const auto result = translated(producer + R"([cluster]
+[[fault]]
+at = "5s"
+invoke = { action = "expire-session", argument = "broker-1" }
+)");
+  EXPECT_PRED2(has, joined(result.dropped_faults), "expire-session");
+}
+
+TEST_F(RealScenario, HasNoCounterpartOfAnInjectedBug) {
+  EXPECT_PRED2(
+      has, translated(producer + "[cluster]\n", {.defects = {"broker.stores-nothing"}}).obstacle,
+      "injected into a model");
+}
+
+/// Runs the models with other settings in place of the real code.
+class OtherSettings : public RealCode {
+ public:
+  explicit OtherSettings(Value document) : document_(std::move(document)) {}
+  Result<std::string> install(const Installation&, const Catalog&) const override { return {""}; }
+  std::string problem() const override { return {}; }
+  RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const override {
+    return {run(scenario, {.seed = seed}), document_, "<Kafka>", {"brokers"}};
+  }
+  std::string why_unobservable(const Value&, const Symptom&) const override { return {}; }
+  bool are_same_cause(const std::string& one, const std::string& other) const override {
+    return one == other;
+  }
+
+ private:
+  Value document_;
+};
+
+TEST_F(RealScenario, StopsAtTheFirstRunThatConfirmsAndOtherwiseUsesAll) {
+  const auto text = producer + R"([cluster]
+version = "4.3"
+brokers = 1
+properties = "offsets.topic.replication.factor=1"
+[[fault]]
+at = "5s"
+power_loss = { node = "broker-1" }
+[[fault]]
+at = "6s"
+restart = { node = "broker-1" }
+)";
+  const auto lossy = read(text);
+  const auto same = confirm(lossy, OtherSettings(lossy.document), {.jobs = 2});
+  EXPECT_EQ(headline_of(*same), "confirmed on <Kafka>");
+  EXPECT_EQ(same->runs.size(), 1U);
+  EXPECT_PRED2(has, text_of(*same, 100), "real, seed 1");
+  EXPECT_FALSE(has(html_of(*same), "<Kafka>"));
+
+  const auto synced = read(text, {.sets = {"topic.0.properties/flush.messages=1"}});
+  const auto other = confirm(lossy, OtherSettings(synced.document), {.jobs = 2});
+  EXPECT_EQ(other->result, not_reproduced);
+  EXPECT_EQ(other->runs.size(), 3U);
+}
+
+const std::string flow = "producers -> topic orders";
+const Symptom acks_1{.kind = "loss", .stage = "produce", .where = flow, .entry = "kafka.acks-1"};
+
+Confirmation judged(std::vector<Symptom> of_model, std::vector<Symptom> of_real,
+                    const std::string& doubt = "", std::vector<std::string> dropped_faults = {}) {
+  Confirmation all{
+      .dropped_faults = std::move(dropped_faults),
+      .model = {.harms = std::move(of_model)},
+      .runs = {{.doubt = doubt, .flows = {{"produce", flow}}, .harms = std::move(of_real)}}};
+  judge(all, real_kafka(), Value(), std::nullopt);
+  return all;
+}
+
+TEST(Confirmation, TakesNoOtherHarmCauseOrFlowForAMatch) {
+  EXPECT_EQ(judged({acks_1}, {acks_1}).result, confirmed);
+  EXPECT_EQ(judged({acks_1}, {}).result, not_reproduced);
+  for (auto Symptom::*field : {&Symptom::kind, &Symptom::entry, &Symptom::where}) {
+    auto other = acks_1;
+    other.*field = "other";
+    const auto all = judged({acks_1}, {other});
+    EXPECT_EQ(all.result, not_reproduced);
+    EXPECT_EQ(all.findings.back().reason, "only the real code shows it");
+  }
+}
+
+TEST(Confirmation, OfAHarmlessRunNeedsAHarmlessRealRun) {
+  EXPECT_EQ(judged({}, {}).result, confirmed);
+  EXPECT_EQ(judged({}, {acks_1}).result, not_reproduced);
+  EXPECT_EQ(judged({}, {}, "it never became ready").result, unconfirmable);
+}
+
+TEST(Confirmation, SaysWhyAnAbsentHarmProvesNothing) {
+  EXPECT_PRED2(has, judged({acks_1}, {}, "it never became ready").reason, "never became ready");
+  EXPECT_PRED2(has, judged({acks_1}, {}, "", {"a znode is removed"}).reason, "a znode is removed");
+  auto of_connect = acks_1;
+  of_connect.entry = "jdbc.skipped-row";
+  const auto modelled = judged({of_connect}, {of_connect});
+  EXPECT_EQ(modelled.result, unconfirmable);
+  EXPECT_PRED2(has, modelled.reason, "stays a model");
+}
+
+}  // namespace
+}  // namespace logquake::scenario::confirm

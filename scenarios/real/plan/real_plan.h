@@ -1,0 +1,31 @@
+// What a scenario says about running Kafka's real code.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "harness/document/table_reader.h"
+#include "scenarios/common/plan/kafka_plan.h"
+
+namespace logquake::scenario::real {
+
+/// A topic that is created before anything else, on the brokers that the scenario names.
+struct PlacedTopic {
+  kafka::NewTopic topic;
+  std::vector<std::vector<kafka::BrokerId>> replicas;  // of each partition
+};
+
+struct RealPlan {
+  bool has_real_brokers = false;
+  bool has_real_workers = false;
+  std::vector<PlacedTopic> placement;
+  std::vector<std::string> plugins;  // absolute
+  std::string log_level = "error";
+};
+
+RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan);
+
+/// Makes `connect.plugins` absolute, so that a stored run finds them from any folder.
+void resolve_plugin_paths(Value& document, Problems& problems);
+
+}  // namespace logquake::scenario::real

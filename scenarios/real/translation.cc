@@ -1,0 +1,233 @@
+#include "scenarios/real/translation.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+#include "harness/scenario/real_servers.h"
+#include "models/broker/config.h"
+#include "models/broker/replication_facts.h"
+#include "models/broker/topic_facts.h"
+#include "models/connect/data/json.h"
+#include "reports/plain_text.h"
+#include "scenarios/connect/excuses.h"
+#include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/platform/platform_setup.h"
+#include "scenarios/real/fault_translation.h"
+#include "sim/base/contains.h"
+#include "sim/base/properties_text.h"
+#include "sim/base/setting_values.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::real {
+namespace {
+
+/// The topics of a run, and the brokers that each partition was first assigned to.
+struct ModelTopics {
+  std::map<std::string, std::string> configs;  // by topic: "cleanup.policy=compact,segment.bytes=1"
+  std::map<kafka::TopicPartition, std::vector<kafka::BrokerId>> replicas;
+
+  void on_fact(const sim::TraceEvent& event) {
+    if (const auto* created = event.as<kafka::TopicCreated>())
+      configs.try_emplace(created->topic, created->configs);
+    const auto* elected = event.as<kafka::LeaderElected>();
+    if (elected != nullptr && !elected->replicas.empty())
+      replicas.try_emplace(*kafka::parse_topic_partition(elected->partition), elected->replicas);
+  }
+};
+
+Value configs_table(const std::string& text) {
+  Value table;
+  std::string name;
+  for (const auto& item : list_value(text)) {
+    // A value may have commas of its own: "cleanup.policy=compact,delete".
+    const auto equals = item.find('=');
+    if (equals != std::string::npos) name = item.substr(0, equals);
+    table.set(name,
+              Value::of_text(equals != std::string::npos ? item.substr(equals + 1)
+                                                         : table.find(name)->text() + "," + item));
+  }
+  return table;
+}
+
+/// Faults name brokers, so each partition has to be on the same ones.
+Value placement_of(const ModelTopics& topics) {
+  std::vector<Value> tables;
+  for (const auto& [topic, configs] : topics.configs) {
+    std::vector<Value> partitions;
+    for (kafka::TopicPartition id{topic, 0}; topics.replicas.contains(id); ++id.partition) {
+      std::vector<Value> brokers;
+      for (const auto broker : topics.replicas.at(id))
+        brokers.push_back(Value::of_integer(broker.value()));
+      partitions.push_back(Value::of_list(std::move(brokers)));
+    }
+    if (partitions.empty()) continue;
+    auto& table = tables.emplace_back();
+    table.set("topic", Value::of_text(topic));
+    table.set("replicas", Value::of_list(std::move(partitions)));
+    if (!configs.empty()) table.set("configs", configs_table(configs));
+  }
+  return Value::of_list(std::move(tables));
+}
+
+void replace_zookeeper(Value& cluster, const ClusterSettings& settings, RealTranslation& result) {
+  const auto timeout = broker_config_of(settings)->zookeeper_session_timeout;
+  std::string properties;
+  for (const auto& [name, value] : read_properties(settings.broker_properties).values()) {
+    if (!name.starts_with("zookeeper.") && name != "inter.broker.protocol.version")
+      properties += format("{}={}\n", name, value);
+  }
+  for (const auto* key : {"zookeeper", "zoo_cfg"}) cluster.remove(key);
+  cluster.set("properties", Value::of_text(format("{}broker.session.timeout.ms={}\n", properties,
+                                                  timeout / 1ms)));
+  cluster.set("quorum", Value::of_text("kraft"));
+  cluster.set("separate_controllers", Value::of_boolean(true));
+  cluster.set("controllers", Value::of_integer(settings.zookeeper_servers));
+  result.changes.push_back(format("{} in place of ZooKeeper, with the same session timeout",
+                                  report::counted(settings.zookeeper_servers, "KRaft controller")));
+}
+
+/// The models are of Debezium 2.7, and some of its settings have other names since.
+std::string for_installed_debezium(const PlacedConnector& connector, RealTranslation& result) {
+  auto config = connector.config;
+  const auto note = [&](const std::string& what) {
+    result.changes.push_back(format("connector {}: {}", connector.name, what));
+  };
+  constexpr auto modes = std::to_array<std::pair<std::string_view, std::string_view>>(
+      {{"never", "no_data"}, {"schema_only", "no_data"}, {"schema_only_recovery", "recovery"}});
+  for (const auto& [old_mode, mode] : modes) {
+    if (connector.value("snapshot.mode") != old_mode) continue;
+    config["snapshot.mode"] = mode;
+    note(format("snapshot.mode={} in place of {}", mode, old_mode));
+  }
+  if (auto entry = config.extract("table.name.format"))
+    config["collection.name.format"] = entry.mapped();
+  connect::Json settings = connect::Json::Object();
+  for (const auto& [name, value] : config) settings.set(name, value);
+  connect::Json request = connect::Json::Object();
+  request.set("name", connector.name);
+  request.set("config", std::move(settings));
+  return connect::to_json_text(request);
+}
+
+/// Why Connect has to stay a model; empty if it can be real.
+std::string why_connect_is_modelled(const KafkaPlan& plan, const InstalledCode& installed) {
+  if (installed.connectors.empty()) return "`logquake setup --kafka-home` installs no connectors";
+  if (plan.cluster.has_schema_registry) return "Confluent's Avro converter is not installed";
+  auto bodies = plan.operations.connectors;
+  bodies.insert(bodies.end(), plan.typed_connectors.begin(), plan.typed_connectors.end());
+  for (const auto& body : bodies) {
+    const auto connector = posted_connector(body);
+    if (const auto type = connector.value("connector.class"); !type.starts_with("io.debezium."))
+      return format("{} is not installed", type.substr(type.rfind('.') + 1));
+  }
+  return {};
+}
+
+void translate_connect(const KafkaPlan& plan, const InstalledCode& installed,
+                       RealTranslation& result) {
+  auto& connect = *result.document.find("connect");
+  // With `plugins`, the user has the real connectors at hand.
+  const auto why =
+      connect.find("plugins") != nullptr ? "" : why_connect_is_modelled(plan, installed);
+  if (!why.empty()) return result.modelled.push_back(format("Connect ({})", why));
+  connect.set("runtime", Value::of_text("real"));
+  result.real.push_back(report::counted(plan.cluster.connect_workers, "Connect worker") +
+                        (installed.connectors.empty() ? "" : " with " + installed.connectors));
+  for (std::size_t at = 0; at < plan.operations.connectors.size(); ++at) {
+    const auto connector = posted_connector(plan.operations.connectors[at]);
+    if (connector.value("connector.class").starts_with("io.debezium.") &&
+        !installed.connectors.empty())
+      result.document.find("connector")
+          ->elements()[at]
+          .set("json", Value::of_text(for_installed_debezium(connector, result)));
+  }
+}
+
+void list_modelled(const KafkaPlan& plan, RealTranslation& result) {
+  if (!plan.produce.empty() || !plan.consume.empty())
+    result.modelled.emplace_back("the workloads' Kafka clients");
+  for (const auto& server : plan.cluster.databases)
+    result.modelled.push_back(
+        format("{} server {}", server.is_postgres ? "PostgreSQL" : "MariaDB", server.node));
+  for (const auto& [key, title] : {std::pair("streams", "Kafka Streams"),
+                                   {"service", "the services"},
+                                   {"queue", "RabbitMQ"}}) {
+    if (result.document.find(key) != nullptr) result.modelled.emplace_back(title);
+  }
+  result.modelled.emplace_back("network, disks and clocks");
+}
+
+}  // namespace
+
+RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
+                          const InstalledCode& installed) {
+  ModelTopics topics;
+  StruckSteps struck(scenario.plan);
+  RealTranslation result{run(scenario, {.seed = seed, .watch = [&](sim::Simulation& simulation) {
+                                          simulation.trace().subscribe(
+                                              [&](const sim::TraceEvent& event) {
+                                                topics.on_fact(event);
+                                                struck.on_fact(event);
+                                              });
+                                        }})};
+  result.runtime = "Kafka " + installed.kafka;
+  const auto* setup = dynamic_cast<const PlatformSetup*>(scenario.setup.get());
+  if (setup == nullptr || setup->plan().cluster.brokers == 0) {
+    result.obstacle = "the scenario has no [cluster]";
+  } else if (!scenario.defects.empty()) {
+    result.obstacle =
+        format("the bug {} was injected into a model, and the real code does not have it",
+               scenario.defects.front());
+  } else if (scenario.journal) {
+    result.obstacle = "the clients of a served session would not say the same to other brokers";
+  } else if (!result.model.load_began) {
+    result.obstacle = "the run of the models never became ready: " + result.model.report.stop;
+  }
+  if (!result.obstacle.empty()) return result;
+
+  const auto& plan = setup->plan();
+  auto& document = result.document = scenario.document;
+  // These choose among the models' own code paths and schedules.
+  for (const auto* key : {"buggify", "buggify_off", "strategy", "probes", "kit"})
+    document.remove(key);
+  auto& cluster = *document.find("cluster");
+  cluster.remove("as_bytes");
+  if (!plan.cluster.release.features.kraft) replace_zookeeper(cluster, plan.cluster, result);
+  if (!plan.cluster.release.is_kafka_4())
+    result.changes.emplace_back(
+        "eligible leader replicas and transaction protocol 2 are off, as in Kafka 3.7");
+  cluster.set("runtime", Value::of_text("real"));
+  if (auto placement = placement_of(topics); !placement.elements().empty())
+    cluster.set("placement", std::move(placement));
+  result.real.push_back(report::counted(plan.cluster.brokers, "broker") + " and the KRaft quorum");
+  if (plan.cluster.connect_workers > 0) translate_connect(plan, installed, result);
+  list_modelled(plan, result);
+  translate_faults(scenario.plan, struck, !plan.cluster.release.features.kraft, result);
+  return result;
+}
+
+std::string why_unobservable(const Value& document, const Symptom& harm) {
+  if (harm.stage == "commit" || harm.stage == "replicate")
+    return "it happens in the database, which stays a model";
+  const auto is_of = [&harm](std::string_view system) { return harm.entry.starts_with(system); };
+  if (!runs_real_code(document, "connect") &&
+      (is_of("connect.") || is_of("jdbc.") || is_of("cdc.") || is_of("postgres-cdc.")))
+    return "its cause is in Connect, which stays a model";
+  constexpr auto followed = std::to_array<std::string_view>(
+      {"produce", "consume", "capture", "copy", "leads-to", "availability"});
+  if (contains(followed, harm.stage)) return {};
+  return harm.stage == "checkers"
+             ? "only a checker of the models' inner state sees it"
+             : format("flows of the kind \"{}\" are not followed on real servers", harm.stage);
+}
+
+bool are_same_cause(const std::string& entry, const std::string& other) {
+  // From outside, a repeated row does not show which of two connectors has repeated it.
+  constexpr std::array repeats{excuses::at_least_once.name, causes::at_least_once_offsets.name,
+                               causes::sink_restart.name, causes::source_restart.name};
+  return entry == other || (contains(repeats, entry) && contains(repeats, other));
+}
+
+}  // namespace logquake::scenario::real

@@ -1,0 +1,363 @@
+#include "scenarios/real/world/real_world.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "harness/scenario/composite_world.h"
+#include "reports/plain_text.h"
+#include "scenarios/common/listening.h"
+#include "scenarios/connect/workloads/command_workload.h"
+#include "scenarios/database/world/database_world.h"
+#include "scenarios/kafka/views/cluster_view.h"
+#include "scenarios/kafka/workloads/consume_workload.h"
+#include "scenarios/kafka/workloads/produce_workload.h"
+#include "scenarios/platform/ledger/client_outages.h"
+#include "scenarios/platform/workloads/kafka_actions.h"
+#include "scenarios/platform/workloads/operator.h"
+#include "scenarios/postgres/world/postgres_world.h"
+#include "scenarios/real/ledger/outside_ledger.h"
+#include "scenarios/real/plan/launches.h"
+#include "scenarios/real/world/placed_servers.h"
+#include "sim/base/contains.h"
+#include "sim/base/text.h"
+#include "sim/trace/shared_view.h"
+
+namespace logquake::scenario::real {
+namespace {
+
+// A status may be older than a restart. A worker that has restarted has rejoined its group and
+// started its tasks by then.
+constexpr Duration connector_recovery = 20s;
+// Without a write for so long, a missing row will not come: sinks commit their offsets every
+// minute, and Debezium notices a dead connection after one.
+constexpr Duration connector_silence = 90s;
+
+class RealWorld : public CompositeWorld {
+ public:
+  RealWorld(sim::Simulation& simulation, const RealPlan& real, const SharedSetup& setup,
+            const std::set<std::string>& skipped_checkers)
+      : simulation_(simulation),
+        plan_(setup.plan),
+        pipeline_(*setup.pipeline),
+        skipped_checkers_(skipped_checkers),
+        seen_(std::make_shared<Observations>(real.has_real_brokers)),
+        ledger_(std::make_shared<OutsideLedger>(simulation, plan_, pipeline_, seen_->cluster,
+                                                seen_->end)),
+        databases_(simulation, plan_),
+        postgres_(simulation, plan_),
+        view_(sim::SharedView<ClusterView>().fed_by(simulation.trace())),
+        troubles_(sim::SharedView<ClientTroubles>().fed_by(simulation.trace())),
+        application_troubles_(
+            listening(simulation, std::make_shared<ledger::ApplicationTroubles>())) {
+    add(databases_);
+    // The trace outlives the world.
+    simulation.trace().subscribe([alive = std::weak_ptr(ledger_)](const sim::TraceEvent& event) {
+      if (const auto ledger = alive.lock()) ledger->on_fact(event);
+    });
+    (void)sim::SharedView<OutsideLedgerLink>("", {ledger_.get()}).fed_by(simulation.trace());
+    if (plan_.is_served)
+      (void)sim::SharedView<traffic::AwaitedOutputs>("", {[this] { return missing_outputs(); }})
+          .fed_by(simulation.trace());
+    add_kafka_actions(simulation, plan_);
+    servers_ = place_servers(
+        simulation,
+        {real, setup, seen_, {operator_, &operator_->has_created_topics}, postgres_.fenced()});
+    seen_->may_read_back = [this] { return healed_at_ && load_done(); };
+    simulation.add_node(std::string(observer_node),
+                        observer(real, plan_, pipeline_.internal_topics, seen_));
+    add_operator(real);
+  }
+
+  bool is_ready() const override { return !failure().empty() || is_complete(); }
+  std::string preparing() const override { return operator_->task; }
+
+  void start_load() override {
+    if (!failure().empty()) return;
+    has_started_ = true;
+    ledger_->start_load();
+    databases_.start_load();
+    for (auto* clients : {&producers_, &consumers_, &terminals_}) clients->start(simulation_);
+  }
+
+  bool load_done() const override {
+    return !failure().empty() || (databases_.load_done() && are_finished(producers_.progress()) &&
+                                  are_finished(terminals_.progress()));
+  }
+
+  void stop_load() override {
+    databases_.stop_load();
+    for (const auto* clients : {&producers_, &consumers_, &terminals_}) stop(clients->progress());
+  }
+
+  void healed(const std::set<std::string>& gone) override {
+    healed_at_ = simulation_.now();
+    gone_ = gone;
+    operator_->restarts_now = plan_.operations.restarts_failed;
+    databases_.healed(gone);
+    for (auto* clients : {&producers_, &consumers_, &terminals_}) clients->give_up(gone);
+  }
+
+  bool has_load() const override {
+    return databases_.has_load() || !plan_.produce.empty() || !plan_.consume.empty() ||
+           !plan_.commands.empty() || !plan_.operations.connectors.empty();
+  }
+
+  std::vector<Pending> pending() const override {
+    if (!failure().empty())
+      return {{.line = "the real servers cannot run", .kind = "program failure"}};
+    if (!healed_at_)
+      return {{format("the operator {}", operator_->task),
+               {},
+               operator_->trouble + waiting_connector({})}};
+    auto all = databases_.pending();
+    std::ranges::move(postgres_.pending(), std::back_inserter(all));
+    if (!load_done())
+      all.push_back({"a workload is still waiting for its last responses", "K-INV-81"});
+    add_pending_brokers(all);
+    if (all.empty()) add_pending_reads(all);
+    if (all.empty() && !plan_.operations.connectors.empty()) add_pending_connectors(all);
+    return all;
+  }
+  bool is_settled() const override { return !failure().empty() || pending().empty(); }
+
+  // Why a real server does not recover cannot be seen from outside, so that is never a violation.
+  std::vector<Hopeless> hopeless() const override {
+    std::vector<Hopeless> all;
+    for (const auto& each : pending()) {
+      const auto why = !failure().empty() ? failure()
+                       : each.why.empty() ? "the real servers do not show why"
+                                          : each.why;
+      all.push_back(Hopeless{.why = why, .is_only_late = true}.about(each));
+    }
+    return all;
+  }
+
+  std::vector<std::string> idle() const override {
+    std::vector<std::string> lines;
+    for (const auto* loads : {&producers_.progress(), &databases_.clients()}) {
+      for (const auto& load : *loads) {
+        if (load->done_so_far == 0)
+          lines.push_back("a workload has written nothing: " + load->trouble);
+      }
+    }
+    return lines;
+  }
+
+  std::map<std::string, std::int64_t> counts() const override {
+    auto counts = databases_.counts();
+    for (const auto* clients : {&producers_, &consumers_, &terminals_})
+      counts.merge(clients->counts());
+    return counts;
+  }
+
+  std::vector<report::Flow> flows(bool has_settled) const override {
+    if (!failure().empty()) return {};
+    auto all = ledger_->flows(has_settled);
+    all.push_back(
+        {.kind = "outside",
+         .from = "the real servers",
+         .to = "their inner state",
+         .unit = "record",
+         .not_checked = format("{} need a model: {}",
+                               report::counted(std::ssize(skipped_checkers_), "checker"),
+                               joined({skipped_checkers_.begin(), skipped_checkers_.end()}))});
+    return all;
+  }
+
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override {
+    auto all = databases_.timings(flows);
+    std::ranges::move(ledger_->write_timings(), std::back_inserter(all));
+    return all;
+  }
+
+  std::vector<Outage> outages(const std::vector<report::Timing>& timings) const override {
+    auto all = ledger::client_outages(*troubles_, pipeline_.internal_topics);
+    for (auto more :
+         {application_troubles_->outages(), ledger::statement_outages(databases_.clients()),
+          ledger::long_stalls(timings, *troubles_, Instant::max(), [](Outage&) {})})
+      std::ranges::move(more, std::back_inserter(all));
+    return all;
+  }
+
+ private:
+  void add_operator(const RealPlan& real) {
+    auto operations = plan_.operations;
+    for (auto& connector : operations.connectors) {
+      if (real.has_real_workers) connector = with_cluster_addresses(connector, plan_.cluster);
+    }
+    operator_->are_replicas_ready = [this] {
+      return view_->started_databases().size() == plan_.cluster.databases.size() &&
+             (!plan_.has_replicas || databases_.are_replicas_ready());
+    };
+    operator_->dead_sessions = [this] { return databases_.dead_sessions(); };
+    simulation_.add_node(
+        std::string(operator_node),
+        [seen = seen_, work = operator_at_work(std::move(operations), operator_)](sim::Node& node) {
+          while (!seen->has_placed_topics) node.sleep_for(100ms);
+          work(node);
+        });
+  }
+
+  /// Why no workload can run; empty if they can.
+  std::string failure() const {
+    for (const auto& servers : servers_) {
+      if (!servers->failure().empty()) return servers->failure();
+    }
+    if (!operator_->refused.empty()) return operator_->refused;
+    if (!seen_->refusal.empty() || has_started_) return seen_->refusal;
+    for (const auto& [name, state] : seen_->connectors) {
+      if (state.trouble.starts_with("FAILED"))
+        return format("connector {} is {}", name, state.trouble);
+    }
+    return {};
+  }
+
+  bool is_complete() const {
+    const auto is_known = [this](const kafka::NewTopic& topic) {
+      return !seen_->cluster.config(topic.name, "cleanup.policy").empty();
+    };
+    return has_started_ || (operator_->is_ready && waiting_connector({}).empty() &&
+                            std::ranges::all_of(plan_.operations.topics, is_known));
+  }
+
+  /// The first connector that was not seen running since then, with the reason; empty if all were.
+  std::string waiting_connector(Instant since) const {
+    for (const auto& name : plan_.operations.names) {
+      if (plan_.is_taken_over(name)) continue;
+      const auto state = seen_->connectors.find(name);
+      if (state == seen_->connectors.end() || state->second.at < since)
+        return format("no worker reports on connector {}", name);
+      if (!state->second.trouble.empty())
+        return format("connector {}: {}", name, state->second.trouble);
+    }
+    return {};
+  }
+
+  void add_pending_brokers(std::vector<Pending>& all) const {
+    const auto& cluster = seen_->cluster;
+    for (const auto& node : Cluster(plan_.cluster).broker_nodes()) {
+      const auto serving = cluster.last_serving.find(*broker_of_node(node));
+      // One that was paused says that it is alive until it has caught up with the controller.
+      if (!gone_.contains(node) &&
+          (serving == cluster.last_serving.end() || serving->second < *healed_at_ + 1s))
+        all.push_back({node + " is not serving", "K-INV-80"});
+    }
+    for (const auto& [name, partition] : cluster.partitions) {
+      const auto& term = partition.terms.back();
+      const auto is_missing = [&](auto broker) {
+        return !contains(term.isr, broker) && !gone_.contains(broker_node(broker));
+      };
+      if (term.leader == kafka::no_broker) {
+        all.push_back({name + " has no leader", "K-INV-80"});
+      } else if (std::ranges::any_of(partition.replicas, is_missing)) {
+        all.push_back({format("{} has {} of {} replicas in sync", name, term.isr.size(),
+                              partition.replicas.size()),
+                       "K-INV-80"});
+      }
+    }
+  }
+
+  void add_pending_reads(std::vector<Pending>& all) const {
+    const auto& end = seen_->end;
+    // A program or a connector may never stop writing.
+    const auto now = simulation_.now();
+    auto due = ledger_->last_write() + 1s;
+    if (plan_.is_served || now > *healed_at_ + 2 * connector_silence) due = std::min(due, now - 5s);
+    const auto is_outdated = [this](const auto& each) {
+      const auto known = seen_->cluster.partitions.find(each.first);
+      return known != seen_->cluster.partitions.end() &&
+             known->second.terms.back().since >= seen_->end.read_at;
+    };
+    if (end.read_at < std::max(*healed_at_, due) || std::ranges::any_of(end.logs, is_outdated))
+      return all.push_back({"the topics have not been read back", "K-INV-81", end.trouble});
+    for (const auto& [partition, log] : end.logs) {
+      if (!plan_.is_served && std::ranges::count(log.entries, FinalLog::Visibility::open,
+                                                 &FinalLog::Entry::visibility) > 0)
+        all.push_back({format("a transaction is open in {}", partition), "K-INV-91"});
+      for (const auto& group : plan_.consume) {
+        if (!group.is_awaited || !contains(group.workload.topics, topic_part(partition))) continue;
+        const auto& id = group.workload.config.at("group.id");
+        const auto& read = ledger_->groups().of(id, partition);
+        if (read.reader.empty() || read.position < log.visible_end() ||
+            (read.position > log.end && simulation_.now() < *healed_at_ + connector_silence))
+          all.push_back({format("group {} is at offset {} of {} in {}", id, read.position, log.end,
+                                partition),
+                         "K-INV-81", read.reader.empty() ? "no member has the partition" : ""});
+      }
+    }
+    if (std::ranges::any_of(consumers_.progress(), &Progress::is_processing))
+      all.push_back({"a consumer is still processing records", "K-INV-81"});
+  }
+
+  void add_pending_connectors(std::vector<Pending>& all) const {
+    if (const auto waiting = waiting_connector(*healed_at_ + connector_recovery); !waiting.empty())
+      return all.push_back({"the connectors have not recovered", {}, waiting});
+    for (const auto& [group, state] : seen_->end.sink_groups) {
+      if (!state.is_stable && plan_.halted.empty()) last_rebalance_ = simulation_.now();
+    }
+    const auto quiet = simulation_.now() - std::max(ledger_->last_write(), last_rebalance_);
+    if (quiet < 6s) return all.push_back({"the connectors are still at work", {}});
+    if (compared_at_ != seen_->end.read_at) compared_ = ledger_->flows(true);
+    compared_at_ = seen_->end.read_at;
+    for (const auto& flow : compared_) {
+      for (const auto& cause : flow.causes) {
+        const bool may_change = !cause.is_upstream && cause.harm != report::Harm::duplicates &&
+                                cause.harm != report::Harm::filtering && flow.kind != "produce" &&
+                                flow.kind != "commit" && flow.kind != "consume";
+        if (may_change && (cause.harm == report::Harm::outage || quiet < connector_silence))
+          all.push_back({format("{} has {} that {} lacks", flow.from,
+                                report::counted(cause.count, flow.unit), flow.to),
+                         {},
+                         cause.why});
+      }
+    }
+  }
+
+  traffic::MissingOutputs missing_outputs() {
+    if (plan_.leads_to.empty()) return {};
+    if (seen_->end.read_at == Instant()) return {1, 1, 1};
+    if (std::exchange(counted_at_, seen_->end.read_at) == seen_->end.read_at)
+      return missing_outputs_;
+    missing_outputs_ = {};
+    for (const auto& result : ledger_->leads_to_results(false))
+      missing_outputs_.add(result.missing);
+    return missing_outputs_;
+  }
+
+  sim::Simulation& simulation_;
+  const KafkaPlan& plan_;
+  const Pipeline& pipeline_;
+  const std::set<std::string>& skipped_checkers_;
+  std::shared_ptr<Observations> seen_;
+  std::shared_ptr<OutsideLedger> ledger_;
+  DatabaseWorld databases_;
+  PostgresWorld postgres_;
+  std::shared_ptr<const ClusterView> view_;
+  std::shared_ptr<const ClientTroubles> troubles_;
+  std::shared_ptr<const ledger::ApplicationTroubles> application_troubles_;
+  ClientNodes producers_{produce_load(), plan_};
+  ClientNodes consumers_{consume_load(), plan_};
+  ClientNodes terminals_{command_load(), plan_};
+  std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
+  std::vector<std::shared_ptr<RealServers>> servers_;
+  std::optional<Instant> healed_at_;
+  std::set<std::string> gone_;
+  bool has_started_ = false;
+  mutable Instant last_rebalance_{};  // of a sink's group
+  // Both are computed once for each final read.
+  mutable std::vector<report::Flow> compared_;
+  mutable Instant compared_at_{};
+  traffic::MissingOutputs missing_outputs_;
+  Instant counted_at_{};
+};
+
+}  // namespace
+
+std::unique_ptr<World> real_world(sim::Simulation& simulation, const RealPlan& real,
+                                  const SharedSetup& setup,
+                                  const std::set<std::string>& skipped_checkers) {
+  return std::make_unique<RealWorld>(simulation, real, setup, skipped_checkers);
+}
+
+}  // namespace logquake::scenario::real
