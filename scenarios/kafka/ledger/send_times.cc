@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/client/transaction_facts.h"
 #include "sim/base/hot.h"
 
 namespace logquake::scenario::ledger {
@@ -16,9 +17,33 @@ std::size_t send_lane(const kafka::TopicPartition& partition) {
 
 LOGQUAKE_HOT void SendTimes::send(const kafka::client::RecordSent& fact,
                                   const sim::TraceEvent& event) {
-  open_.emplace_hint(open_.end(), SendKey{fact.session, fact.send},
-                     OpenSend{event.at, names_.of(fact.partition.topic), send_lane(fact.partition),
-                              names_.of(event.node_name)});
+  const auto added =
+      open_.emplace_hint(open_.end(), SendKey{fact.session, fact.send},
+                         OpenSend{event.at, names_.of(fact.partition.topic),
+                                  send_lane(fact.partition), names_.of(event.node_name)});
+  if (const auto last = last_sends_.find(fact.session); last != last_sends_.end())
+    last->second = added->second;
+}
+
+bool SendTimes::on_transaction(const sim::TraceEvent& event) {
+  const auto end_wait = [&](std::int64_t session) {
+    if (const auto found = ending_.extract(session))
+      topics_[*found.mapped().topic].waited(found.mapped().at, event.at, found.mapped().lane);
+  };
+  if (const auto* began = event.as<kafka::client::TransactionBegan>()) {
+    last_sends_.try_emplace(began->session);
+  } else if (const auto* ending = event.as<kafka::client::TransactionEnding>()) {
+    auto wait = last_sends_[ending->session];
+    wait.at = event.at;
+    if (wait.topic != nullptr) ending_.try_emplace(ending->session, wait);
+  } else if (const auto* ended = event.as<kafka::client::TransactionEnded>()) {
+    end_wait(ended->session);
+  } else if (const auto* failed = event.as<kafka::client::TransactionFailed>()) {
+    end_wait(failed->session);
+  } else {
+    return false;
+  }
+  return true;
 }
 
 Instant SendTimes::acknowledge(const kafka::client::RecordAcknowledged& fact, Instant now) {

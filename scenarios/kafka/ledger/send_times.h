@@ -19,6 +19,9 @@ class SendTimes {
   /// Returns when the record was sent.
   Instant acknowledge(const kafka::client::RecordAcknowledged& fact, Instant now);
   void fail(const kafka::client::RecordFailed& fact, Instant now);
+  /// A producer that waits for a commit or an abort sends nothing, so the wait counts against the
+  /// partition of its last send. Returns whether the event is about a transaction.
+  bool on_transaction(const sim::TraceEvent& event);
   /// The process has ended, so nobody waits for its sends any more.
   void end_process(const std::string& node, Instant now);
 
@@ -37,6 +40,9 @@ class SendTimes {
   Instant close(SendKey key, Instant now);
 
   std::map<SendKey, OpenSend> open_;
+  std::map<std::int64_t, OpenSend> last_sends_;  // by session, only of transactional producers
+  // Not among `open_`, because no event says that a producer has given up on its commit.
+  std::map<std::int64_t, OpenSend> ending_;
   CachedMap<std::string, report::TimingMeter> topics_;
   InternedNames names_;
 };

@@ -5,6 +5,7 @@
 
 #include "models/broker/facts.h"
 #include "models/broker/kraft/metadata_state.h"
+#include "models/client/transaction_facts.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/common/served_facts.h"
@@ -68,7 +69,9 @@ inline void Topics::read_fact(const sim::TraceEvent& event) {
       kafka::client::BatchRetried, kafka::ProduceRefused, kafka::kraft::MetadataChanged,
       kafka::BecameLeader, kafka::ReplicaDeleted, kafka::client::RecordFailed, sim::FaultStruck,
       kafka::IsrShrank, kafka::IsrExpanded, kafka::LeaderElected, sim::NodeCrashed,
-      sim::NodeLostPower, sim::NodeExited, kafka::TopicDeleted, kafka::DeletionOrdered>();
+      sim::NodeLostPower, sim::NodeExited, kafka::TopicDeleted, kafka::DeletionOrdered,
+      kafka::client::TransactionBegan, kafka::client::TransactionEnding,
+      kafka::client::TransactionEnded, kafka::client::TransactionFailed>();
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto* records = appended->as_leader ? partition(appended->partition) : nullptr;
     if (records == nullptr) return;
@@ -106,7 +109,7 @@ inline void Topics::read_fact(const sim::TraceEvent& event) {
       records->has_retries |= refused->error == "MESSAGE_TOO_LARGE";
   } else if (const auto* changed = event.as<kafka::kraft::MetadataChanged>()) {
     if (has_eligible_leaders_) note_elections(*changed);
-  } else if (event.type->level >= sim::Level::debug) {
+  } else if (event.type->level >= sim::Level::debug && !sends_.on_transaction(event)) {
     on_replication_fact(event);
   }
 }

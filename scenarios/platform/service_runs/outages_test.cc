@@ -42,6 +42,25 @@ restart.node = "broker-1"
                 min_isr, restart_at);
 }
 
+TEST(Outages, CountTheWaitForATransactionsCommit) {
+  const Played played(R"(length = "100s"
+[cluster]
+[[topic]]
+name = "orders"
+[[workload]]
+type = "produce"
+topic = "orders"
+every = "1s"
+properties = "transactional.id=shop\nmax.block.ms=200000\ntransaction.timeout.ms=200000"
+[[fault]]
+on = { fact = "client.transaction-ending" }
+isolate = { node = "producer-1", for = "70s" }
+)");
+
+  EXPECT_EQ(played.trouble(), "");
+  EXPECT_PRED2(has, headline_of(played), "OUTAGE");
+}
+
 std::string large_records(int limit) {
   return format(R"(length = "5s"
 {}

@@ -73,6 +73,7 @@ void OutsideLedger::on_fact(const sim::TraceEvent& event) {
   sent_.on_fact(event);
   groups_.on_fact(event);
   databases_.on_fact(event);
+  send_times_.on_transaction(event);
   if (plan_.is_served) programs_.on_fact(event);
   if (const auto* sending = event.as<kafka::client::RecordSent>()) {
     send_times_.send(*sending, event);
