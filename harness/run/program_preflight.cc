@@ -74,8 +74,10 @@ std::string programs_refusal(const Scenario& scenario, std::string_view opt_in) 
     text += "  cluster: the real Kafka brokers that `logquake setup` installed\n";
   if (runs_real_code(scenario.document, "connect")) {
     text += "  connect: the real workers and connectors that `logquake setup` installed\n";
-    if (const auto* plugins = scenario.document.find("connect")->find("plugins"))
-      text += report::readable("  connect: the plugins in " + word_of_value(*plugins)) + "\n";
+    if (const auto* plugins = scenario.document.find("connect")->find("plugins")) {
+      for (const auto& folder : plugins->elements())
+        text += report::readable("  connect: the plugins in " + word_of_value(folder)) + "\n";
+    }
   }
   return text +
          "Allow only commands that you trust: the simulation is no sandbox against hostile code.";

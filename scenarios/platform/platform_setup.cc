@@ -10,9 +10,9 @@
 #include "scenarios/kafka/world/longest_timeout.h"
 #include "scenarios/platform/kafka_workloads.h"
 #include "scenarios/platform/plan/pipeline.h"
-#include "scenarios/platform/server_runtime.h"
 #include "scenarios/platform/wire/doors.h"
 #include "scenarios/platform/world/platform_world.h"
+#include "scenarios/platform/world/server_runtime.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

@@ -39,6 +39,9 @@ using connect::split_list;
 std::map<std::string, std::string> exemptions() {
   return {
       {"they only choose settings, before a run", ".variables, records.library"},
+      {"built-in scenarios start no real servers; conformance/faults runs them",
+       "action=unregister-broker, cluster.log_level, cluster.placement, cluster.runtime, "
+       "connect.plugins, connect.runtime"},
       {"built-in scenarios start no commands; conformance/programs tests programs",
        "action=stop-program, http.after, http.body, http.count, http.every, http.headers, "
        "http.method, http.path, http.retries, http.timeout, http.to, program.command, "

@@ -112,7 +112,7 @@ class FaultTranslator {
     if (auto* on = std::get_if<sim::OnFact>(&when)) {
       const auto& [node, partition] = struck.trigger;
       if (!is_real(node)) return true;
-      if (!partition.empty() && !partition.starts_with("__")) {
+      if (!partition.empty()) {
         on->where = {{"as_leader", "true"}, {"partition", partition}};
         if (std::exchange(on->occurrence, 1) > 1) on->since = offset;
         return true;
@@ -153,7 +153,8 @@ class FaultTranslator {
 
 }  // namespace
 
-StruckSteps::StruckSteps(const sim::FaultPlan& plan) {
+StruckSteps::StruckSteps(const sim::FaultPlan& plan, std::set<std::string> internal_topics)
+    : internal_topics_(std::move(internal_topics)) {
   for (const auto& step : plan.steps) {
     if (const auto* on = std::get_if<sim::OnFact>(&step.when)) awaited_kinds_.insert(on->kind);
   }
@@ -162,8 +163,11 @@ StruckSteps::StruckSteps(const sim::FaultPlan& plan) {
 void StruckSteps::on_fact(const sim::TraceEvent& event) {
   if (awaited_kinds_.contains(event.type->kind)) {
     const auto* appended = event.as<kafka::BatchAppended>();
-    triggers_[event.id] = {std::string(event.node_name),
-                           appended != nullptr && appended->as_leader ? appended->partition : ""};
+    // Real servers write their internal topics at other times than the models.
+    const bool is_of_user =
+        appended != nullptr && appended->as_leader && !appended->partition.starts_with("__") &&
+        !internal_topics_.contains(std::string(topic_part(appended->partition)));
+    triggers_[event.id] = {std::string(event.node_name), is_of_user ? appended->partition : ""};
   }
   if (const auto* struck = event.as<sim::FaultStruck>()) {
     steps_.try_emplace(

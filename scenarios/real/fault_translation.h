@@ -16,7 +16,7 @@ class StruckSteps {
   /// The event that a step waited for.
   struct Trigger {
     std::string node;
-    std::string partition;  // of an append
+    std::string partition;  // of an append to a topic of the user
   };
   struct Step {
     Instant at;
@@ -26,12 +26,13 @@ class StruckSteps {
     std::set<std::string> down;  // machines, just before it
   };
 
-  explicit StruckSteps(const sim::FaultPlan& plan);
+  StruckSteps(const sim::FaultPlan& plan, std::set<std::string> internal_topics);
   void on_fact(const sim::TraceEvent& event);
   /// Null for a step that never struck.
   const Step* find(int number) const;
 
  private:
+  std::set<std::string> internal_topics_;
   std::set<std::string, std::less<>> awaited_kinds_;
   std::map<sim::EventId, Trigger> triggers_;
   std::map<int, Step> steps_;

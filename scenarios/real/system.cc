@@ -5,7 +5,7 @@
 
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/real_servers_system.h"
-#include "scenarios/platform/server_runtime.h"
+#include "scenarios/platform/world/server_runtime.h"
 #include "scenarios/postgres/system.h"
 #include "scenarios/program_traffic/system.h"
 #include "scenarios/queue/system.h"
@@ -68,7 +68,7 @@ class RealServersPart : public Part, public ServerRuntime {
   }
 
   std::unique_ptr<World> build_servers(sim::Simulation& simulation) const override {
-    return real::real_world(simulation, real_, setup_, skipped_checkers_);
+    return real::real_world(simulation, real_, setup_, programs_in(setup_), skipped_checkers_);
   }
 
  private:

@@ -164,7 +164,9 @@ void list_modelled(const KafkaPlan& plan, RealTranslation& result) {
 RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
                           const InstalledCode& installed) {
   ModelTopics topics;
-  StruckSteps struck(scenario.plan);
+  const auto* setup = dynamic_cast<const PlatformSetup*>(scenario.setup.get());
+  StruckSteps struck(scenario.plan, setup != nullptr ? setup->pipeline()->internal_topics
+                                                     : std::set<std::string>());
   RealTranslation result{run(scenario, {.seed = seed, .watch = [&](sim::Simulation& simulation) {
                                           simulation.trace().subscribe(
                                               [&](const sim::TraceEvent& event) {
@@ -173,7 +175,6 @@ RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
                                               });
                                         }})};
   result.runtime = "Kafka " + installed.kafka;
-  const auto* setup = dynamic_cast<const PlatformSetup*>(scenario.setup.get());
   if (setup == nullptr || setup->plan().cluster.brokers == 0) {
     result.obstacle = "the scenario has no [cluster]";
   } else if (!scenario.defects.empty()) {

@@ -6,9 +6,9 @@
 #include "harness/scenario/composite_world.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/nodes.h"
-#include "scenarios/platform/server_runtime.h"
 #include "scenarios/platform/world/dead_ends.h"
 #include "scenarios/platform/world/kafka_world.h"
+#include "scenarios/platform/world/server_runtime.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

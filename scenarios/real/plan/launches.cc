@@ -158,9 +158,9 @@ std::vector<ProgramPlan> worker_programs(const RealPlan& real, const KafkaPlan& 
   }
   // Scanning every class takes many seconds, and only older plugins need it.
   if (real.plugins.empty()) settings["plugin.discovery"] = "service_load";
-  settings["offset.storage.file.filename"] = "/data/connect.offsets";
 
   const auto& own_connectors = plan.cluster.standalone_connectors;
+  if (own_connectors) settings["offset.storage.file.filename"] = "/data/connect.offsets";
   std::map<std::string, std::string> variables;
   std::string script;
   std::string files;

@@ -9,7 +9,6 @@
 #include "scenarios/real/plan/launches.h"
 #include "scenarios/real/world/broker_port.h"
 #include "scenarios/real/world/rest_port.h"
-#include "scenarios/user_programs/system.h"
 #include "scenarios/user_programs/workloads/stream_bytes.h"
 #include "sim/injector.h"
 #include "sim/trace/shared_view.h"
@@ -79,8 +78,8 @@ std::shared_ptr<RealServers> place_real_workers(sim::Simulation& simulation,
   auto doors = placement.setup.doors();
   std::erase_if(doors, [](const Door& door) { return door.protocol == "connect"; });
   const auto workers = std::make_shared<RealServers>(
-      simulation, worker_programs(placement.real, placement.setup.plan),
-      programs_in(placement.setup), std::move(doors));
+      simulation, worker_programs(placement.real, placement.setup.plan), placement.programs,
+      std::move(doors));
   workers->context().server_protocol = [](sim::Node& node, std::uint16_t, const std::string& peer) {
     return topic_part(peer) == "connect" ? nullptr : rest_port(node.name());
   };

@@ -19,6 +19,7 @@ inline constexpr std::string_view unregister_broker_action = "unregister-broker"
 struct ServerPlacement {
   const RealPlan& real;
   const SharedSetup& setup;
+  const std::vector<ProgramPlan>& programs;  // the user's own, which a connector may call
   std::shared_ptr<const Observations> seen;
   std::shared_ptr<const bool> may_workers_start;
   std::shared_ptr<const std::set<std::string>> fenced_servers;

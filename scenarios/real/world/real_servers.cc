@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "scenarios/real/plan/launches.h"
+#include "scenarios/user_programs/facts.h"
+#include "sim/base/setting_values.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
 
@@ -26,6 +28,14 @@ RealServers::RealServers(sim::Simulation& simulation, std::vector<ProgramPlan> o
       context_(simulation, programs_, std::move(doors), Duration::zero()) {}
 
 void RealServers::place(const std::shared_ptr<const bool>& may_start) {
+  simulation_.trace().subscribe([weak = weak_from_this()](const sim::TraceEvent& event) {
+    const auto* output = event.as<ProgramOutput>();
+    const auto self = output != nullptr ? weak.lock() : nullptr;
+    if (!self || output->line.find("Exception: ") == std::string::npos) return;
+    const auto machine = self->machines_.find(event.node_name);
+    if (machine != self->machines_.end() && machine->second.first_exception.empty())
+      machine->second.first_exception = trimmed_value(output->line);
+  });
   for (std::size_t at = 0; at < own_; ++at) {
     const auto& program = programs_[at];
     machines_[program.machines.front()];
@@ -46,16 +56,22 @@ void RealServers::run(sim::Node& node, const ProgramPlan& program) {
   if (!machine.disk) machine.disk.emplace(node, *context_.host);
   const auto running = std::make_shared<RunningProgram>(node, program, context_, *machine.disk);
   machine.running = running;
+  machine.first_exception.clear();
   const auto exit = context_.failure.empty() ? running->run() : std::nullopt;
   machine.running.reset();
   if (exit && !context_.has_obstacles()) {
     const auto why = format("exit code {}{}{}", exit->code, exit->last_line.empty() ? "" : ": ",
                             exit->last_line);
+    // A server that cannot start prints the reason first, and then the errors of its shutdown.
+    const auto at_start = machine.first_exception.empty()
+                              ? why
+                              : format("exit code {}: {}", exit->code, machine.first_exception);
     const auto& injector = simulation_.injector();
     if (!exit->was_stopped && injector.struck().empty()) {
-      context_.fail(node, "the real server stopped before any fault, with " + why);
+      context_.fail(node, "the real server stopped before any fault, with " + at_start);
     } else if (!exit->was_stopped && !injector.is_armed() && ++machine.failed_starts == 3) {
-      context_.fail(node, "the real server does not start again after the faults, with " + why);
+      context_.fail(node,
+                    "the real server does not start again after the faults, with " + at_start);
     } else {
       node.exit(why);
     }

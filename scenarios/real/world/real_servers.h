@@ -34,7 +34,8 @@ class RealServers : public std::enable_shared_from_this<RealServers> {
   struct Machine {
     std::optional<ProgramDisk> disk;
     std::weak_ptr<RunningProgram> running;
-    int failed_starts = 0;  // since the faults have healed
+    std::string first_exception;  // that its current process has printed
+    int failed_starts = 0;        // since the faults have healed
   };
 
   [[noreturn]] void run(sim::Node& node, const ProgramPlan& program);

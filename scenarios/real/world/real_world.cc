@@ -36,7 +36,7 @@ constexpr Duration connector_silence = 90s;
 class RealWorld : public CompositeWorld {
  public:
   RealWorld(sim::Simulation& simulation, const RealPlan& real, const SharedSetup& setup,
-            const std::set<std::string>& skipped_checkers)
+            const std::vector<ProgramPlan>& programs, const std::set<std::string>& skipped_checkers)
       : simulation_(simulation),
         plan_(setup.plan),
         pipeline_(*setup.pipeline),
@@ -60,9 +60,12 @@ class RealWorld : public CompositeWorld {
       (void)sim::SharedView<traffic::AwaitedOutputs>("", {[this] { return missing_outputs(); }})
           .fed_by(simulation.trace());
     add_kafka_actions(simulation, plan_);
-    servers_ = place_servers(
-        simulation,
-        {real, setup, seen_, {operator_, &operator_->has_created_topics}, postgres_.fenced()});
+    servers_ = place_servers(simulation, {real,
+                                          setup,
+                                          programs,
+                                          seen_,
+                                          {operator_, &operator_->has_created_topics},
+                                          postgres_.fenced()});
     seen_->may_read_back = [this] { return healed_at_ && load_done(); };
     simulation.add_node(std::string(observer_node),
                         observer(real, plan_, pipeline_.internal_topics, seen_));
@@ -356,8 +359,9 @@ class RealWorld : public CompositeWorld {
 
 std::unique_ptr<World> real_world(sim::Simulation& simulation, const RealPlan& real,
                                   const SharedSetup& setup,
+                                  const std::vector<ProgramPlan>& programs,
                                   const std::set<std::string>& skipped_checkers) {
-  return std::make_unique<RealWorld>(simulation, real, setup, skipped_checkers);
+  return std::make_unique<RealWorld>(simulation, real, setup, programs, skipped_checkers);
 }
 
 }  // namespace logquake::scenario::real

@@ -4,15 +4,18 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "scenarios/common/system.h"
 #include "scenarios/real/plan/real_plan.h"
+#include "scenarios/user_programs/plan/program_plan.h"
 
 namespace logquake::scenario::real {
 
 /// `skipped_checkers` are listed as not checked. All arguments must outlive the world.
 std::unique_ptr<World> real_world(sim::Simulation& simulation, const RealPlan& real,
                                   const SharedSetup& setup,
+                                  const std::vector<ProgramPlan>& programs,
                                   const std::set<std::string>& skipped_checkers);
 
 }  // namespace logquake::scenario::real
