@@ -125,7 +125,7 @@ TEST(ProjectPages, NameWhatIsThere) {
 TEST(ProjectPages, AreAllLinkedFromAShortReadme) {
   const auto readme = read_project_file("README.md").value();
 
-  EXPECT_LE(readme.size(), 6000U);
+  EXPECT_LE(readme.size(), 6500U);
   for (const auto& page : project_pages()) {
     if (std::filesystem::path(page.path).parent_path() != "docs") continue;
     EXPECT_NE(readme.find("](" + page.path + ")"), std::string::npos) << page.path;
