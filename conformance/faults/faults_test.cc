@@ -42,8 +42,9 @@ std::vector<std::string> disagreements(const RunOutcome& model, const RunOutcome
     if (!are_near(of_model, of_real, room))
       all.push_back(format("{}: model {}, real {}", what, of_model, of_real));
   };
-  if (model.doubt.empty() != real.doubt.empty())
-    all.push_back("only one side has a verdict: " + model.doubt + real.doubt);
+  if (model.verdict != real.verdict)
+    all.push_back(format("verdict: model {} {}, real {} {}", model.verdict, model.doubt,
+                         real.verdict, real.doubt));
   for (const auto& flow : model.flows) {
     const auto other = std::ranges::find(real.flows, flow.where, &FlowCounts::where);
     if (other == real.flows.end()) continue;
