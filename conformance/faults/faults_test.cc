@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/confirm/confirmation.h"
+#include "harness/document/document.h"
 #include "harness/document/json_fields.h"
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/services_kit.h"

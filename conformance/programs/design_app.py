@@ -196,8 +196,8 @@ def spool(period: str) -> None:
                 os.remove(f"/data/{name}")
 
 
-def buffer_from_latest() -> None:
-    """Never commits, starts at the end of the log, and holds back 14 records."""
+def buffer_from_latest(commits_at: str = "") -> None:
+    """Starts at the end of the log, holds back 14 records, and commits only after that id."""
     service, held = Service(), []
     service.consumer.close()
     service.consumer = Consumer(BROKERS | {"group.id": "app", "enable.auto.commit": False, "session.timeout.ms": 6000})
@@ -206,6 +206,8 @@ def buffer_from_latest() -> None:
         held.append(id_of(message))
         while len(held) >= 15:
             service.send(invoice(held.pop()))
+        if str(id_of(message)) == commits_at:
+            service.consumer.commit(asynchronous=False)
 
 
 def restore(topic: str) -> None:

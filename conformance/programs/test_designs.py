@@ -86,6 +86,9 @@ QUICK = {
     "a restart at the end of the log": Case(
         program("buffer_from_latest") + leads_to() + '[[fault]]\nat = "8s"\nprocess_crash = { node = "app-1" }\n',
         "violated", "neither committed their offsets nor read them again"),
+    "a commit past what an earlier process had fetched": Case(
+        program("buffer_from_latest 20") + leads_to() + '[[fault]]\nat = "2s"\nprocess_crash = { node = "app-1" }\n'
+        + '[[fault]]\nat = "3s"\nrestart = { node = "app-1" }\n', "violated", "its next process skipped them"),
     "changelog": Case(program("restore out") + leads_to()),
     "a late batch": Case(program("spool 120") + leads_to(within="5m"), within=150),
 }

@@ -3,7 +3,6 @@ import json
 import pathlib
 
 import pytest
-
 from conftest import ROOT, Cli
 
 STORY = ROOT / "conformance/faults/stories/one-power.toml"
@@ -17,15 +16,15 @@ def cache(tmp_path: pathlib.Path, monkeypatch: pytest.MonkeyPatch) -> pathlib.Pa
 
 def test_without_an_installation_one_message_says_what_to_do(cli: Cli, cache: pathlib.Path) -> None:
     real = ("run", STORY, "--set", "cluster.runtime=real")
-    assert "--allow-programs" in cli(*real, code=3).stderr
+    assert "--allow-programs" in cli(*real, code=4).stderr
     for command in (("confirm", STORY), ("advise", STORY, "--confirm"), (*real, "--allow-programs")):
-        assert "run `logquake setup`" in cli(*command, code=3).stderr
+        assert "run `logquake setup`" in cli(*command, code=4).stderr
     assert not cache.exists()
 
 
 def test_setup_without_java_installs_nothing(cli: Cli, cache: pathlib.Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("JAVA_HOME", "/nowhere")
-    assert "Java 17" in cli("setup", code=3).stderr
+    assert "Java 17" in cli("setup", code=4).stderr
     assert not cache.exists()
 
 

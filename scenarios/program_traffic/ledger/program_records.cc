@@ -322,10 +322,11 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
         {fetch.fact}};
   const auto& step = commit->second;
   // The process that committed past them may never have seen them.
+  const auto& resets = reading.resets;
   const auto reset = std::find_if(
       reading.starts.upper_bound(record.offset), reading.starts.end(), [&](const auto& each) {
         return each.second.fact > fetch.fact && each.second.fact < step.fact &&
-               each.second.process != fetch.process && reading.resets.contains(each.first);
+               each.second.process != fetch.process && resets.contains(each.first);
       });
   if (step.process != fetch.process && reset != reading.starts.end())
     return Cause{format("program {} fetched them without committing, and its next process skipped "
