@@ -96,6 +96,29 @@ invoke = { action = "expire-session", argument = "broker-1" }
   EXPECT_PRED2(has, joined(result.dropped_faults), "expire-session");
 }
 
+TEST_F(RealScenario, GivesDebeziumTheConnectorAndSettingsThatItsInstalledReleaseAccepts) {
+  const auto result = translated(R"toml(length = "2s"
+[cluster]
+[connect]
+[[database]]
+name = "shop"
+server = "mysql"
+password = "example"
+my_cnf = "log_bin\nbinlog_format=ROW"
+sql = "CREATE TABLE orders (id INT PRIMARY KEY)"
+[[connector]]
+json = '''{"name": "source", "config": {
+  "connector.class": "io.debezium.connector.mysql.MySqlConnector", "snapshot.mode": "schema_only",
+  "database.hostname": "mysql", "database.user": "root", "database.password": "example",
+  "database.server.id": "54", "topic.prefix": "cdc", "schema.history.internal.kafka.topic": "history",
+  "schema.history.internal.kafka.bootstrap.servers": "broker-1:9092"}}'''
+)toml");
+  const auto& json = result.document.find("connector")->elements().front().find("json")->text();
+  EXPECT_PRED2(has, json, "MariaDbConnector");
+  EXPECT_PRED2(has, json, "no_data");
+  EXPECT_PRED2(has, joined(result.changes), "in place of MySqlConnector");
+}
+
 TEST_F(RealScenario, HasNoCounterpartOfAnInjectedBug) {
   EXPECT_PRED2(
       has, translated(producer + "[cluster]\n", {.defects = {"broker.stores-nothing"}}).obstacle,

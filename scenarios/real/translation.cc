@@ -101,6 +101,13 @@ std::string for_installed_debezium(const PlacedConnector& connector, RealTransla
     config["snapshot.mode"] = mode;
     note(format("snapshot.mode={} in place of {}", mode, old_mode));
   }
+  // Debezium 3.6 takes MariaDB 10.11 for a later MySQL than 8.4, and fails on its SQL.
+  if (connector.value("connector.class").ends_with(".MySqlConnector")) {
+    config["connector.class"] = "io.debezium.connector.mariadb.MariaDbConnector";
+    for (const auto* name : {"connector.adapter", "database.jdbc.driver", "database.protocol"})
+      config.erase(name);
+    note("MariaDbConnector in place of MySqlConnector, because the simulated server is MariaDB");
+  }
   if (auto entry = config.extract("table.name.format"))
     config["collection.name.format"] = entry.mapped();
   connect::Json settings = connect::Json::Object();
