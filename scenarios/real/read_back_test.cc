@@ -160,5 +160,27 @@ properties = "session.timeout.ms=6000\nauto.offset.reset=earliest\nauto.commit.i
   expect_caught(with_commits_every(100), "consumer.commit-before-delivery", "loss in");
 }
 
+// The copies are committed minutes after the faults have healed, just before the run would end.
+TEST_F(ReadBack, ReadsTheLastCopiesOfALateTransaction) {
+  const runs::Played played(
+      orders("", "", "6s") + R"([[topic]]
+name = "invoices"
+[[workload]]
+type = "consume"
+group = "billing"
+topics = ["orders"]
+to = "invoices"
+producer_properties = "transactional.id=billing\ntransaction.timeout.ms=600000"
+properties = "auto.offset.reset=earliest"
+[connect]
+runtime = "real"
+)",
+      {.sets = {"cluster.properties/group.initial.rebalance.delay.ms=200000"}});
+
+  EXPECT_EQ(played.trouble(), "");
+  EXPECT_EQ(played.report.flows.size(), 4U);
+  for (const auto& flow : played.report.flows) EXPECT_EQ(flow.delivered, flow.total) << flow.to;
+}
+
 }  // namespace
 }  // namespace logquake::scenario::scripted

@@ -20,6 +20,9 @@ class GroupFlow {
         topics_(topics),
         progress_(progress) {
     if (!consumption_.is_transactional) return;
+    for (const auto& [partition, fates] : topics.of_topic(link.writes.front().store.name)) {
+      for (const auto& fate : *fates) has_pending_copies_ |= fate.outcome.column == Column::pending;
+    }
     for (const auto& [partition, log] : topics.end().logs) {
       if (topic_part(partition) != link.writes.front().store.name) continue;
       for (const auto& entry : log.entries)
@@ -105,6 +108,8 @@ class GroupFlow {
     const auto offset = fate.copies.front()->offset;
     const auto fact = fate.sent->fact;
     if (read.position <= offset) return ledger::pending("they have not been read yet");
+    if (has_pending_copies_ && was_fetched)
+      return ledger::pending("their copies have not been read back");
     if (read.position > log.end && !was_fetched)
       return ledger::pending(
           "the group is beyond the end of the truncated log, and has yet to rewind");
@@ -171,6 +176,7 @@ class GroupFlow {
   const TopicFates& topics_;
   const GroupProgress& progress_;
   std::map<Content, int> committed_copies_;  // what a transactional group has processed
+  bool has_pending_copies_ = false;
 };
 
 }  // namespace

@@ -266,7 +266,9 @@ class RealWorld : public CompositeWorld {
     // A program or a connector may never stop writing.
     const auto now = simulation_.now();
     auto due = ledger_->last_write() + 1s;
-    if (plan_.is_served || now > *healed_at_ + 2 * connector_silence) due = std::min(due, now - 5s);
+    if (plan_.is_served ||
+        (!plan_.operations.connectors.empty() && now > *healed_at_ + 2 * connector_silence))
+      due = std::min(due, now - 5s);
     const auto is_outdated = [this](const auto& each) {
       const auto known = seen_->cluster.partitions.find(each.first);
       return known != seen_->cluster.partitions.end() &&
