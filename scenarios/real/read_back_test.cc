@@ -99,6 +99,14 @@ TEST_F(ReadBack, CountsAllRecordsAndListsTheCheckersThatItLacks) {
   EXPECT_PRED2(has, played.report.flows.back().not_checked, "checkers need a model");
 }
 
+TEST_F(ReadBack, HasNoVerdictForAGroupThatReadsAMisspeltTopic) {
+  const auto played =
+      play(orders("", "", "8s") +
+           "[[workload]]\ntype = \"consume\"\ngroup = \"g\"\ntopics = [\"ordres\"]\n");
+  EXPECT_EQ(played.report.verdict, report::Verdict::unknown);
+  EXPECT_PRED2(has, played.trouble(), "nothing was written to the topic \"ordres\"");
+}
+
 TEST_F(ReadBack, BlamesAcks1OnlyWhereTheProducerHasIt) {
   const auto faults = leader_dies_ahead_of_followers();
   expect_cause(orders("min.insync.replicas=2", acks_1) + faults, "produce", "loss: kafka.acks-1");

@@ -144,6 +144,16 @@ class RealWorld : public CompositeWorld {
           lines.push_back("a workload has written nothing: " + load->trouble);
       }
     }
+    const auto written = ledger_->flows(true);
+    for (const auto& group : plan_.consume) {
+      for (const auto& topic : group.workload.topics) {
+        if (group.is_awaited && !pipeline_.internal_topics.contains(topic) &&
+            std::ranges::count(written, "topic " + topic, &report::Flow::to) == 0)
+          lines.push_back(
+              format("group {} has read no record: nothing was written to the topic \"{}\"",
+                     group.workload.config.at("group.id"), topic));
+      }
+    }
     return lines;
   }
 
