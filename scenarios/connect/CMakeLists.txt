@@ -22,6 +22,7 @@ logquake_library(connect_system
     ledger/copy_flow.cc
     ledger/event_ledger.cc
     ledger/mirror_evidence.cc
+    ledger/polling_evidence.cc
     ledger/query_answer.cc
     ledger/row_times.cc
     ledger/table_comparison.cc

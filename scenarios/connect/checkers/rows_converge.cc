@@ -1,29 +1,26 @@
+// Judges the differences between a polled table and its copy.
 #include <algorithm>
 #include <map>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "harness/scenario/grants.h"
 #include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
-#include "scenarios/connect/ledger/table_comparison.h"
-#include "scenarios/connect/views/obstacles.h"
-#include "scenarios/connect/views/repeat_causes.h"
-#include "scenarios/connect/views/rereads.h"
-#include "scenarios/connect/views/row_copies.h"
-#include "scenarios/connect/views/row_tracker.h"
+#include "scenarios/connect/ledger/polling_evidence.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/views/table_place.h"
 #include "scenarios/database/views/vanished_clients.h"
-#include "scenarios/kafka/views/redeliveries.h"
 #include "sim/base/format.h"
 #include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
+
+using ledger::KeyState;
+using Differences = std::vector<ledger::ComparedKey>;
 
 class RowsConverge : public Checker {
  public:
@@ -38,11 +35,8 @@ class RowsConverge : public Checker {
 
   void read_fact(const sim::TraceEvent& event, Findings& findings) {
     event.subscribe_to<database::RowInserted, database::RowUpdated>();
-    obstacles_.on_fact(event);
+    evidence_.on_fact(event);
     vanished_clients_.on_fact(event);
-    rereads_.on_fact(event);
-    redeliveries_.on_fact(event);
-    repeat_causes_.on_fact(event);
     if (is_elsewhere(event, rows_->route().to, rows_->route().to_server)) return;
     if (const auto* inserted = event.as<database::RowInserted>()) {
       if (inserted->table == rows_->route().to) check_invention(inserted->key, findings);
@@ -68,8 +62,10 @@ class RowsConverge : public Checker {
                               route.from, route.to, route.key));
       return;
     }
-    if (ending.healed) check_arrival(findings);
-    for (const auto& silence : obstacles_->ended_silences()) {
+    ledger::CopiesByKey copies;
+    const auto differences = ledger::differences_of(*rows_, copies);
+    if (ending.healed) check_arrival(differences, findings);
+    for (const auto& silence : evidence_.obstacles().ended_silences()) {
       findings.breach({"C-INV-12", Harm::outage, silence.why + "; it had to be restarted", scopes(),
                        1, silence.facts},
                       {&excuses::no_socket_timeout});
@@ -78,9 +74,12 @@ class RowsConverge : public Checker {
       findings.breach({"C-INV-12", Harm::outage, client.why + "; the session had to be killed",
                        scopes(), 1, client.facts},
                       {&excuses::vanished_client});
-    check_losses(findings);
-    check_copies(findings);
-    check_versions(findings);
+    check_losses(differences, findings);
+    for (const auto& [excuse, why, count, facts] : evidence_.duplicates(*rows_, differences))
+      findings.breach({"C-INV-61", Harm::duplicates, format("rows appear in {} {}", route.to, why),
+                       scopes(), count, facts},
+                      {excuse});
+    for (const auto& each : differences) check_version(each, findings);
     findings.promise("C-INV-63",
                      format("{} rows of {} compared with {} rows of {}", rows_->source().size(),
                             route.from, rows_->target().size(), route.to));
@@ -145,13 +144,13 @@ class RowsConverge : public Checker {
     return format(" (the source has {})", source->second.versions.back());
   }
 
-  void check_arrival(Findings& findings) {
-    const auto& route = rows_->route();
-    std::int64_t count = 0;
-    const auto missing = rows_->missing(1, count);
+  void check_arrival(const Differences& differences, Findings& findings) const {
+    const auto is_awaited = [this](const auto& each) { return rows_->awaits(each.key); };
+    const auto count = std::ranges::count_if(differences, is_awaited);
     if (count == 0) return;
-    const auto& first = missing.front();
-    auto obstacle = obstacles_->of_row(*rows_, first);
+    const auto& route = rows_->route();
+    const auto& first = std::ranges::find_if(differences, is_awaited)->key;
+    auto obstacle = evidence_.obstacles().of_row(*rows_, first);
     obstacle.facts.insert(obstacle.facts.begin(), rows_->source().at(first).fact);
     findings.violation(
         "C-INV-12",
@@ -160,17 +159,21 @@ class RowsConverge : public Checker {
         std::move(obstacle.facts));
   }
 
-  // Rows that nobody can bring any more, and those that the connector may never have read.
-  void check_losses(Findings& findings) const {
+  // Rows that can never arrive, and those that the connector may never have read.
+  void check_losses(const Differences& differences, Findings& findings) const {
     const auto& route = rows_->route();
-    for (const auto& [excuse, rows] : rows_->lost_rows()) {
-      findings.breach({"C-INV-12", main_harm_of(*excuse.entry),
-                       format("rows of {} never reach {}", route.from, route.to), scopes(), rows},
-                      excuse.grant());
+    std::multimap<std::pair<std::string, std::string>, CleanHistory::Excuse> by_reason;
+    for (const auto& each : differences) {
+      if (const auto loss = rows_->loss_of(each.key))
+        by_reason.insert({{loss->clause, loss->why}, *loss});
     }
+    for (const auto& [reason, loss] : by_reason)
+      findings.breach({"C-INV-12", main_harm_of(*loss.entry),
+                       format("rows of {} never reach {}", route.from, route.to), scopes()},
+                      loss.grant());
     const bool has_stamps = rows_->mode().starts_with("timestamp");
-    for (const auto& [key, row] : rows_->source()) {
-      if (!row.is_missed() || row.is_deleted || rows_->copies().contains(key)) continue;
+    for (const auto& each : differences) {
+      if (each.state != KeyState::missing || !rows_->source().at(each.key).is_missed()) continue;
       findings.breach({"C-INV-12",
                        Harm::loss,
                        format("rows of {} were committed after a query had read past their {}, so "
@@ -178,168 +181,34 @@ class RowsConverge : public Checker {
                               route.from, has_stamps ? "timestamps" : "ids"),
                        scopes(),
                        1,
-                       {row.fact}},
+                       {rows_->source().at(each.key).fact}},
                       {has_stamps ? &excuses::late_timestamp : &excuses::late_id});
     }
   }
 
-  /// Copies of rows that one reason explains, with the facts of the first that has any.
-  struct Copies {
-    std::int64_t count = 0;
-    std::vector<sim::EventId> facts{};
-    void add(std::int64_t more, const std::vector<sim::EventId>& why) {
-      if (more > 0 && facts.empty()) facts = why;
-      count += more;
-    }
-  };
-
-  bool is_repeated_below_stored_offset(const RowTracker::SourceRow& row) const {
-    const auto groups = obstacles_->sink_groups();
-    return std::ranges::any_of(row.places, [&](const RowTracker::Place& place) {
-      if (rows_->mode() == "incrementing" && rereads_->has(place.partition, place.offset.value()))
-        return true;
-      return std::ranges::any_of(groups, [&](const std::string& group) {
-        return redeliveries_->has(group, place.partition, place.offset);
-      });
-    });
-  }
-
-  void check_copies(Findings& findings) const {
-    if (std::ranges::all_of(rows_->copies(), [](const auto& each) { return each.second < 2; }))
-      return;
-    RowCopies reasons(*rows_);
-    Copies updated;
-    Copies read_again;
-    Copies stored_again;
-    Copies inserted_again;
-    Copies aborted;
-    Copies below_stored_offset;
-    for (const auto& [key, copies] : rows_->copies()) {
-      if (copies < 2) continue;
-      const auto source = rows_->source().find(key);
-      const auto versions = source == rows_->source().end() || !rows_->reads_updates()
-                                ? std::size_t{1}
-                                : std::max<std::size_t>(source->second.versions.size(), 1);
-      const auto updates = std::min(copies, static_cast<std::int64_t>(versions)) - 1;
-      updated.add(updates, reasons.commits(key));
-      const auto extra = copies - 1 - updates;
-      if (extra == 0) continue;
-      if (rows_->mode() == "bulk") {
-        read_again.add(extra, reasons.commits(key));
-        continue;
-      }
-      if (source != rows_->source().end() && is_repeated_below_stored_offset(source->second)) {
-        below_stored_offset.add(extra, reasons.commits(key));
-        continue;
-      }
-      const auto stored = reasons.stored_again(key);
-      const auto by_kafka = std::min(extra, stored.again);
-      stored_again.add(by_kafka, stored.appends);
-      const auto dirty = source == rows_->source().end()
-                             ? 0
-                             : std::min(extra - by_kafka, rows_->aborted_copies(source->second));
-      aborted.add(dirty, reasons.commits(key));
-      inserted_again.add(extra - by_kafka - dirty, reasons.commits(key));
-    }
-    tell(nullptr, "more than once: a task repeated records from before its stored offset",
-         below_stored_offset, findings);
-    tell(&excuses::row_per_update,
-         "in several versions: the table has no key, so each update is inserted as a new row",
-         updated, findings);
-    tell(&excuses::bulk_mode, "more than once: mode=bulk reads the whole table at every poll",
-         read_again, findings);
-    const auto* at_least_once = repeat_causes_->exist() ? &excuses::at_least_once : nullptr;
-    tell(at_least_once,
-         "more than once: the sink also inserted aborted records, because its isolation.level is "
-         "read_uncommitted",
-         aborted, findings);
-    tell(rows_->is_exactly_once() ? nullptr : at_least_once,
-         "more than once: Kafka stored one record twice, and the table has no key", stored_again,
-         findings);
-    tell(at_least_once,
-         "more than once: the sink inserted one record twice, and the table has no key",
-         inserted_again, findings);
-  }
-
-  void tell(const Excuse* excuse, std::string_view how, const Copies& copies,
-            Findings& findings) const {
-    if (copies.count == 0) return;
-    findings.breach(
-        {"C-INV-61", Harm::duplicates, format("rows appear in {} {}", rows_->route().to, how),
-         scopes(), copies.count, copies.facts},
-        {excuse});
-  }
-
-  /// Why the target has another version of the row than the last, by excuse and reason.
-  std::pair<const Excuse*, std::string> why_outdated(const RowTracker::SourceRow& row) const {
-    const auto& route = rows_->route();
-    if (!rows_->reads_updates()) {
-      return {&excuses::unseen_update,
-              format("rows of {} were updated after they had been read: {} keeps the "
-                     "version read first",
-                     route.from, route.to)};
-    }
-    if (row.is_missed()) {
-      return {&excuses::late_timestamp,
-              format("rows of {} were updated with timestamps that a query had already read past: "
-                     "{} keeps an older version",
-                     route.from, route.to)};
-    }
-    return {
-        &excuses::unordered_versions,
-        format(
-            "an older version of rows of {} reached {} after the newest: their records are in "
-            "different partitions{}",
-            route.from, route.to,
-            row.partitions.size() > 1 ? "" : ", or one was still in flight when its worker died")};
-  }
-
-  void check_versions(Findings& findings) const {
-    const auto is_unchanged = [](const auto& row) {
-      return row.second.rows.size() == 1 && !row.second.is_deleted;
+  void check_version(const ledger::ComparedKey& each, Findings& findings) const {
+    const auto source = rows_->source().find(each.key);
+    if (source == rows_->source().end() || source->second.rows.empty()) return;  // see C-INV-18
+    const auto& row = source->second;
+    const auto stale = [&](const ledger::ExplainedRows& reason) {
+      findings.breach({"C-INV-63", Harm::staleness, reason.why, scopes(), 1, {row.fact}},
+                      {reason.excuse});
     };
-    const auto is_exact = [](const auto& row) { return row.second.is_exact_copy; };
-    if (std::ranges::all_of(rows_->source(), is_unchanged) &&
-        std::ranges::all_of(rows_->target(), is_exact))
-      return;
-    const auto& route = rows_->route();
-    const ledger::TableComparison tables{route};
-    CachedMap<std::string, std::vector<const database::RowImage*>> arrived;
-    for (const auto& [row_key, row] : rows_->target()) arrived[row.key].push_back(&row.row);
-    for (const auto& [key, row] : rows_->source()) {
-      const auto copies = arrived.find(key);
-      if (copies == arrived.end() || row.rows.empty()) continue;
-      const auto state =
-          tables.state_of(row.is_deleted ? nullptr : &row.rows.back(), copies->second);
-      if (state == ledger::KeyState::undeleted) {
-        findings.breach(
-            {"C-INV-63",
-             Harm::staleness,
+    if (each.state == KeyState::undeleted)
+      stale({&excuses::unseen_delete,
              format("rows deleted from {} stay in {}: a polling query cannot see deletes",
-                    route.from, route.to),
-             scopes(),
-             1,
-             {row.fact}},
-            {&excuses::unseen_delete});
-        continue;
-      }
-      if (state == ledger::KeyState::equal || rows_->is_overwritten(key)) continue;
-      const bool is_awaited = rows_->reads_updates() && !row.is_missed() && !row.is_overtaken();
-      if (is_awaited) continue;  // told as missing where all has healed
-      auto [excuse, why] = why_outdated(row);
-      findings.breach({"C-INV-63", Harm::staleness, std::move(why), scopes(), 1, {row.fact}},
-                      {excuse});
-    }
+                    rows_->route().from, rows_->route().to)});
+    // check_arrival() reports a version that can still arrive.
+    const bool can_arrive = rows_->reads_updates() && !row.is_missed() && !row.is_overtaken();
+    if (each.state == KeyState::different && !can_arrive && !rows_->is_overwritten(each.key))
+      stale(ledger::why_outdated(*rows_, row));
   }
 
   sim::SharedView<RowTracker> rows_;
   bool is_asked_for_;
   sim::KindFilter kinds_;
-  sim::SharedView<Obstacles> obstacles_;
+  ledger::PollingEvidence evidence_;
   sim::SharedView<VanishedClients> vanished_clients_;
-  sim::SharedView<Rereads> rereads_;
-  sim::SharedView<Redeliveries> redeliveries_;
-  sim::SharedView<RepeatCauses> repeat_causes_;
 };
 
 CheckerFactory factory_of(RowRoute route, bool is_asked_for) {

@@ -15,7 +15,6 @@
 #include "scenarios/connect/views/row_images.h"
 #include "scenarios/connect/views/wal_capture.h"
 #include "scenarios/kafka/excuses.h"
-#include "sim/base/cached_map.h"
 #include "sim/base/contains.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -85,18 +84,16 @@ class Comparison {
     if (!flow.not_checked.empty()) return {std::move(flow), std::move(tables_)};
     flow.total = std::ssize(capture_.keys());
     std::vector<RowDifference> differences;
-    std::int64_t matched = 0;
-    for (const auto& [key, history] : capture_.keys()) {
-      auto row = rows_of(key, &history);
-      matched += row.copies.empty() ? 0 : 1;
-      row.outcome = outcome_of(row);
-      count(flow, row.outcome);
-      if (row.outcome.column != Column::delivered) differences.push_back(std::move(row));
-    }
-    for (auto copy = copies_.begin(); copy != copies_.end() && matched < std::ssize(copies_);
-         ++copy) {
-      if (!capture_.keys().contains(copy->first))
-        differences.push_back(rows_of(copy->first, nullptr));
+    auto history = capture_.keys().begin();
+    for (auto& each : tables_.compare(source_rows(), copies_, TableComparison::Absent::nulls)) {
+      RowDifference row{each.key, nullptr, each.row, std::move(each.copies)};
+      if (history != capture_.keys().end()) {
+        row.history = &(history++)->second;
+        row.outcome = outcome_of(row, each.state);
+        count(flow, row.outcome);
+        if (row.outcome.column == Column::delivered) continue;
+      }
+      differences.push_back(std::move(row));
     }
     for (auto& row : differences) row.copy_history = copy_history_of(row.key);
     return {std::move(flow), std::move(tables_), std::move(owned_target_), std::move(differences)};
@@ -208,18 +205,14 @@ class Comparison {
             has_value(target_, name, wraps_around));
   }
 
-  struct Copy {
-    const std::string* key;  // in the target
-    const RowImage* row;
-  };
-
-  RowDifference rows_of(const std::string& key, const KeyHistory* history) const {
-    RowDifference rows{key, history};
-    const auto& source = capture_.contents().rows;
-    if (const auto row = source.find(key); row != source.end()) rows.row = &row->second;
-    if (const auto copies = copies_.find(key); copies != copies_.end())
-      std::ranges::transform(copies->second, std::back_inserter(rows.copies), &Copy::row);
-    return rows;
+  std::vector<KeyedRow> source_rows() const {
+    std::vector<KeyedRow> all;
+    const auto& live = capture_.contents().rows;
+    for (const auto& [key, history] : capture_.keys()) {
+      const auto row = live.find(key);
+      all.push_back({&key, row == live.end() ? nullptr : &row->second});
+    }
+    return all;
   }
 
   const KeyHistory* copy_history_of(const std::string& key) const {
@@ -229,11 +222,10 @@ class Comparison {
     return own == keys.end() ? nullptr : &own->second;
   }
 
-  Outcome outcome_of(const RowDifference& compared) const {
+  Outcome outcome_of(const RowDifference& compared, KeyState state) const {
     const auto& key = compared.key;
     const auto& history = *compared.history;
     const auto& rows = compared.copies;
-    const auto state = tables_.state_of(compared.row, rows, TableComparison::Absent::nulls);
     if (state == KeyState::equal && rows.size() == 1)
       return outcome_of_unsent(*compared.row, *rows.front());
     if (state == KeyState::equal) return rows.size() > 1 ? why_twice(key, history) : Outcome{};
@@ -454,7 +446,7 @@ class Comparison {
     const auto copies = copies_.find(key);
     if (route_.has_other_writers || copies == copies_.end()) return route_.has_other_writers;
     const auto& keys = sink_.server->history(target_name_).keys;
-    return std::ranges::any_of(copies->second, [&](const Copy& copy) {
+    return std::ranges::any_of(copies->second, [&](const KeyedRow& copy) {
       const auto own = keys.find(*copy.key);
       return own != keys.end() && !own->second.changes.empty() &&
              (!sink_.first_put || own->second.changes.front().at < *sink_.first_put);
@@ -476,7 +468,7 @@ class Comparison {
   std::unique_ptr<TableContents> owned_target_ = std::make_unique<TableContents>();
   TableContents& target_ = *owned_target_;
   std::vector<database::Column> unsent_;
-  CachedMap<std::string, std::vector<Copy>> copies_;  // by the source's key
+  CopiesByKey copies_;
 };
 
 }  // namespace

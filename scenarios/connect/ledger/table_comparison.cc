@@ -33,6 +33,27 @@ Result<std::string> TableComparison::key_of(const database::RowImage& row,
   return key;
 }
 
+std::vector<ComparedKey> TableComparison::compare(const std::vector<KeyedRow>& source,
+                                                  const CopiesByKey& copies, Absent absent) const {
+  std::vector<ComparedKey> all;
+  all.reserve(source.size());
+  std::size_t matched = 0;
+  const auto add = [&](const std::string& key, const database::RowImage* row) {
+    auto& each = all.emplace_back(ComparedKey{key, row});
+    if (const auto found = copies.find(key); found != copies.end()) {
+      ++matched;
+      for (const auto& copy : found->second) each.copies.push_back(copy.row);
+    }
+    each.state = state_of(row, each.copies, absent);
+  };
+  for (const auto& [key, row] : source) add(*key, row);
+  const auto key_in = [](const KeyedRow& each) -> const std::string& { return *each.key; };
+  for (auto copy = copies.begin(); copy != copies.end() && matched < copies.size(); ++copy) {
+    if (!std::ranges::binary_search(source, copy->first, {}, key_in)) add(copy->first, nullptr);
+  }
+  return all;
+}
+
 KeyState TableComparison::state_of(const database::RowImage* source,
                                    const std::vector<const database::RowImage*>& copies,
                                    Absent absent) const {

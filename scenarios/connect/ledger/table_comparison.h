@@ -1,5 +1,5 @@
-// The rules by which rows of a source table and of its copy are compared. The ledger applies them to
-// the tables, and `rows-converge` to the rows in trace events.
+// The comparison of a source table with its copy. The ledger gives it the servers' tables, and
+// `rows-converge` the rows in trace events.
 #pragma once
 
 #include <map>
@@ -7,11 +7,26 @@
 
 #include "models/database/values/schema.h"
 #include "scenarios/connect/views/row_images.h"
+#include "sim/base/cached_map.h"
 
 namespace logquake::scenario::ledger {
 
 /// What the target has of one key of the source.
 enum class KeyState : std::uint8_t { equal, defaulted, different, missing, undeleted };
+
+struct KeyedRow {
+  const std::string* key;
+  const database::RowImage* row;  // null if it was deleted
+};
+/// The target's rows by the source's key, each with its key in the target.
+using CopiesByKey = CachedMap<std::string, std::vector<KeyedRow>>;
+
+struct ComparedKey {
+  const std::string& key;
+  const database::RowImage* row = nullptr;  // null if the source does not have it now
+  std::vector<const database::RowImage*> copies{};
+  KeyState state = KeyState::equal;
+};
 
 struct TableComparison {
   /// Columns that the target's row may lack, because they were added after it was written.
@@ -26,6 +41,11 @@ struct TableComparison {
   /// The row's key, by the source's key `columns`. Errors: the column that cannot be compared.
   Result<std::string> key_of(const database::RowImage& row, const std::vector<std::string>& columns,
                              bool is_of_copy) const;
+
+  /// An entry for each of `source`, which is sorted by key, and then for each key that only the
+  /// target has. The entries point into the arguments' keys and rows.
+  std::vector<ComparedKey> compare(const std::vector<KeyedRow>& source, const CopiesByKey& copies,
+                                   Absent absent = Absent::none) const;
 
   /// `source` is null for a deleted row. Of several copies the closest counts. `defaulted`: equal, but
   /// for a NULL that has become its column's default.

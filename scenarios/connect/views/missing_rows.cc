@@ -90,29 +90,22 @@ std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) cons
                     "the topic's retention removed them before the sink had read them");
 }
 
-std::vector<RowTracker::LostRows> RowTracker::lost_rows() const {
-  std::map<std::pair<std::string, std::string>, LostRows> by_reason;
-  for (const auto& key : unread_) {
-    if (source_.at(key).is_missed() || was_there(key, source_.at(key))) continue;
-    const auto excuse =
-        !unsaved_.contains(key)
-            ? excused(source_.at(key))
-            : Excuse::by(excuses::unsynced_commit,
-                         format("{} had them but lost its last commits in a power failure, which "
-                                "its innodb_flush_log_at_trx_commit allows",
-                                target_server_));
-    if (excuse)
-      ++by_reason.try_emplace({excuse->clause, excuse->why}, LostRows{*excuse}).first->second.count;
-  }
-  std::vector<LostRows> lost;
-  lost.reserve(by_reason.size());
-  for (auto& [reason, rows] : by_reason) lost.push_back(std::move(rows));
-  return lost;
+std::optional<RowTracker::Excuse> RowTracker::loss_of(const std::string& key) const {
+  if (!unread_.contains(key)) return std::nullopt;
+  const auto& row = source_.at(key);
+  if (row.is_missed() || was_there(key, row)) return std::nullopt;
+  if (!unsaved_.contains(key)) return excused(row);
+  return Excuse::by(excuses::unsynced_commit,
+                    format("{} had them but lost its last commits in a power failure, which its "
+                           "innodb_flush_log_at_trx_commit allows",
+                           target_server_));
 }
 
 std::map<std::pair<std::string, std::string>, std::int64_t> RowTracker::lost_in_kafka() const {
   std::map<std::pair<std::string, std::string>, std::int64_t> lost;
-  for (const auto& [excuse, count] : lost_rows()) lost[{excuse.clause, excuse.why}] = count;
+  for (const auto& key : unread_) {
+    if (const auto excuse = loss_of(key)) ++lost[{excuse->clause, excuse->why}];
+  }
   return lost;
 }
 
