@@ -48,6 +48,7 @@ struct OperatorProgress {
   bool is_ready = false;  // everything was created
   bool has_created_topics = false;
   std::string refused;        // what the cluster refused for good, in its words
+  std::string refused_topic;  // if that was a topic's creation
   std::string task;           // what the operator is at until all is ready: "creates topic orders"
   std::string trouble;        // what was said when that failed last; empty where it has not
   bool restarts_now = false;  // set from outside when all has healed

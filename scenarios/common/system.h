@@ -14,6 +14,7 @@
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/common/store_world.h"
 #include "sim/trace/fact_list.h"
 
 namespace logquake::scenario {
@@ -32,7 +33,7 @@ class Part : public Subsystem {
   /// Adds its links and stores, once all parts have finished.
   virtual void describe(Pipeline& /*pipeline*/) const {}
   virtual void rehearse(const Value& /*document*/, Problems& /*problems*/) const {}
-  /// Null where the scenario does not use this system. Servers are placed by Cluster instead.
+  /// Null where the scenario does not use this system. Servers have System::store_world instead.
   virtual std::unique_ptr<World> build(Platform& /*platform*/) const { return nullptr; }
 };
 
@@ -45,6 +46,7 @@ struct SharedSetup {
   /// Makes the endpoints for real clients anew, because they hold state such as ACLs.
   std::function<std::vector<Door>()> doors;
   std::set<std::string> node_names;  // "feeder" for feeder-1: no application may have one of these
+  std::vector<StoreWorldFactory> store_worlds;
   std::vector<std::unique_ptr<Part>> parts;  // that were read so far
   std::shared_ptr<const Pipeline> pipeline;  // null until all parts have finished
 };
@@ -81,7 +83,17 @@ struct System {
   const char* (*explanation)(const Symptom& symptom) = nullptr;
   /// The same for a scenario with a [[program]]. It takes precedence over `explanation`.
   const char* (*code_change)(const Symptom& symptom) = nullptr;
+  /// For a system whose servers start together with the brokers.
+  StoreWorldFactory store_world = nullptr;
 };
+
+inline std::vector<StoreWorldFactory> store_worlds_of(const std::vector<System>& systems) {
+  std::vector<StoreWorldFactory> all;
+  for (const auto& system : systems) {
+    if (system.store_world != nullptr) all.push_back(system.store_world);
+  }
+  return all;
+}
 
 /// The models' arrays, one after another.
 template <class First, class... More>

@@ -16,6 +16,7 @@
 #include "scenarios/database/plan/database_reader.h"
 #include "scenarios/database/plan/replica_reader.h"
 #include "scenarios/database/workloads/sql_workload.h"
+#include "scenarios/database/world/database_world.h"
 
 namespace logquake::scenario {
 namespace {
@@ -112,7 +113,8 @@ System database_system() {
           .yield_sites = list_of(database::database_yield_sites),
           .facts = sim::shapes_of<database::DatabaseFacts, database::ReplicaFacts>,
           .title_of = database::title_of,
-          .remedies = database_remedies};
+          .remedies = database_remedies,
+          .store_world = make_store_world<DatabaseWorld>};
 }
 
 }  // namespace logquake::scenario

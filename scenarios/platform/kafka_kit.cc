@@ -6,8 +6,10 @@
 #include "scenarios/platform/fact_kinds.h"
 #include "scenarios/platform/kafka_setup.h"
 #include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/platform/plan/pipeline.h"
 #include "scenarios/platform/platform_kit.h"
 #include "scenarios/platform/system.h"
+#include "scenarios/platform/world/kafka_world.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -23,6 +25,9 @@ std::unique_ptr<Kit> kafka_kit() {
 
 KafkaSetup::KafkaSetup(TableReader& root)
     : PlatformSetup(std::make_shared<std::vector<System>>(kafka_systems()), root) {}
+KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
+    : KafkaWorld(simulation, plan, read_pipeline(plan, DatabaseTrial()),
+                 store_worlds_of(kafka_systems())) {}
 std::vector<std::string> KafkaSetup::file_keys() { return kafka_kit()->file_keys(); }
 std::vector<Shrinkable> KafkaSetup::shrinkable() { return kafka_kit()->shrinkable(); }
 std::vector<Choice> kafka_keys() { return kafka_kit()->keys(); }

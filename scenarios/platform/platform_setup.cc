@@ -29,6 +29,7 @@ bool can_run(const SharedSetup& setup, const std::string& checker) {
 PlatformSetup::PlatformSetup(Systems systems, TableReader& root) : systems_(std::move(systems)) {
   shared_->databases = std::make_shared<DatabaseTrial>();
   shared_->doors = [&cluster = plan().cluster] { return doors_of(Cluster(cluster)); };
+  shared_->store_worlds = store_worlds_of(*systems_);
   for (const auto& system : *systems_) shared_->parts.push_back(system.read(root, *shared_));
   refuse_equal_names(root);
 }

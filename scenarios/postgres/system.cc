@@ -140,7 +140,8 @@ System postgres_system() {
           .facts = sim::shapes_of<postgres::PostgresFacts>,
           .title_of = postgres::title_of,
           .remedies = postgres_remedies,
-          .explanation = postgres_server_explanation};
+          .explanation = postgres_server_explanation,
+          .store_world = make_store_world<PostgresWorld>};
 }
 
 }  // namespace logquake::scenario

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scenarios/database/workloads/sql_workload.h"
+#include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/trace/shared_view.h"
 
@@ -17,6 +18,10 @@ DatabaseWorld::DatabaseWorld(sim::Simulation& simulation, const KafkaPlan& plan)
   if (plan.has_replicas) replicas_ = sim::SharedView<ReplicaLag>().fed_by(simulation.trace());
 }
 
+void DatabaseWorld::prepare(ClusterSettings& /*settings*/, OperatorProgress& progress) {
+  progress.dead_sessions = [this] { return dead_sessions(); };
+}
+
 void DatabaseWorld::healed(const std::set<std::string>& gone) {
   clients_.give_up(gone);
   healed_at_ = simulation_.now();
@@ -27,7 +32,7 @@ bool DatabaseWorld::has_work_in_flight() const {
   constexpr Duration retransmission = 60s;  // chosen: the back-off after a minute's partition
   return simulation_.now() < healed_at_ + retransmission &&
          !simulation_.injector().struck().empty() &&
-         std::ranges::any_of(clients(),
+         std::ranges::any_of(clients_.progress(),
                              [](const auto& client) { return !client->trouble.empty(); });
 }
 
@@ -39,15 +44,38 @@ std::vector<Pending> DatabaseWorld::pending() const {
   return pending;
 }
 
+// Each statement of a workload must succeed at least once.
+std::vector<std::string> DatabaseWorld::idle() const {
+  const auto with_error = [](const std::string& error) {
+    return error.empty() ? "" : ": " + error;
+  };
+  std::vector<std::string> lines;
+  const auto& loads = clients_.progress();
+  for (std::size_t at = 0; at < loads.size(); ++at) {
+    const auto& database = plan_.sql[at].connection.database;
+    if (loads[at]->parts.empty())
+      lines.push_back(
+          format("no statement on {} was executed{}", database, with_error(loads[at]->trouble)));
+    for (const auto& [statement, part] : loads[at]->parts) {
+      if (part.done == 0 && !lacks_replica_identity(part.trouble))
+        lines.push_back(format("{} of {} statements on {} failed{} ({})", part.failed, part.failed,
+                               database, with_error(part.trouble), statement));
+    }
+  }
+  return lines;
+}
+
 std::vector<report::Timing> DatabaseWorld::timings(
     const std::vector<report::Flow>& /*flows*/) const {
   std::vector<report::Timing> all;
-  for (std::size_t at = 0; at < clients().size(); ++at)
-    all.push_back(clients()[at]->writes.timing("clients", plan_.sql[at].connection.address.host));
+  const auto& loads = clients_.progress();
+  for (std::size_t at = 0; at < loads.size(); ++at)
+    all.push_back(loads[at]->writes.timing("clients", plan_.sql[at].connection.address.host));
   return all;
 }
 
-bool DatabaseWorld::are_replicas_ready() const {
+bool DatabaseWorld::is_ready() const {
+  if (!replicas_) return true;
   std::set<std::string> delayed;  // their schema would arrive after the start-up timeout
   for (const auto& server : plan_.cluster.databases) {
     if (server.delay >= 1min) delayed.insert(server.node);

@@ -7,36 +7,36 @@
 #include <string>
 #include <vector>
 
-#include "harness/scenario/kit.h"
-#include "scenarios/common/client_nodes.h"
-#include "scenarios/common/operator_plan.h"
-#include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/common/store_world.h"
 #include "scenarios/database/views/replica_lag.h"
 #include "scenarios/database/views/vanished_clients.h"
 
 namespace logquake::scenario {
 
-class DatabaseWorld : public World {
+class DatabaseWorld : public StoreWorld {
  public:
   DatabaseWorld(sim::Simulation& simulation, const KafkaPlan& plan);
 
+  void prepare(ClusterSettings& settings, OperatorProgress& progress) override;
+  bool delays_connectors() const override { return plan_.has_replicas; }
+  /// Whether the replicas have their primaries' initial data.
+  bool is_ready() const override;
   void start_load() override { clients_.start(simulation_); }
-  bool load_done() const override { return are_finished(clients()); }
-  void stop_load() override { stop(clients()); }
+  bool load_done() const override { return are_finished(clients_.progress()); }
+  void stop_load() override { stop(clients_.progress()); }
   bool has_load() const override { return !plan_.sql.empty(); }
   void healed(const std::set<std::string>& gone) override;
   bool has_work_in_flight() const override;
   std::vector<Pending> pending() const override;
+  std::vector<std::string> idle() const override;
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
   std::map<std::string, std::int64_t> counts() const override { return clients_.counts(); }
+  Loads clients() const override { return clients_.progress(); }
 
-  const Loads& clients() const { return clients_.progress(); }
-  /// Whether the replicas have their primaries' initial data. Only for a plan with replicas.
-  bool are_replicas_ready() const;
+ private:
   /// Sessions whose clients are gone, which the operator kills.
   std::vector<OperatorProgress::DeadSession> dead_sessions() const;
 
- private:
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
   ClientNodes clients_;

@@ -18,18 +18,20 @@ void AilingBrokers::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* differs = event.as<kafka::TopicIdDiffers>()) {
     auto& ailment = ailments_[std::string(event.node_name)];
     ailment.line = differs->sentence();
+    ailment.partition = differs->partition;
     ailment.wrong_ids.insert(differs->file);
   } else if (const auto* started = event.as<sim::NodeStarted>()) {
     ailments_.erase(started->node);
   }
 }
 
-std::vector<std::string> AilingBrokers::lines(const std::set<kafka::BrokerId>& gone) const {
-  std::vector<std::string> lines;
+std::vector<Pending> AilingBrokers::pending(const std::set<kafka::BrokerId>& gone) const {
+  std::vector<Pending> all;
   for (const auto& [node, ailment] : ailments_) {
-    if (!gone.contains(*broker_of_node(node))) lines.push_back(ailment.line);
+    if (!gone.contains(*broker_of_node(node)))
+      all.push_back({.line = ailment.line, .clause = "K-INV-80", .partition = ailment.partition});
   }
-  return lines;
+  return all;
 }
 
 void AilingBrokers::treat(sim::Simulation& simulation, sim::Node& terminal) const {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/scenario/kit.h"
 #include "models/protocol/ids.h"
 #include "sim/simulation.h"
 #include "sim/trace/fact.h"
@@ -19,14 +20,15 @@ class AilingBrokers {
 
   void on_fact(const sim::TraceEvent& event);
 
-  /// A line for each that has not gone for good.
-  std::vector<std::string> lines(const std::set<kafka::BrokerId>& gone) const;
+  /// One for each that has not gone for good.
+  std::vector<Pending> pending(const std::set<kafka::BrokerId>& gone) const;
   /// What operators do: removes each partition.metadata that is in the way, and restarts them.
   void treat(sim::Simulation& simulation, sim::Node& terminal) const;
 
  private:
   struct Ailment {
     std::string line;
+    std::string partition;            // whose topic id is wrong
     std::set<std::string> wrong_ids;  // files
   };
   std::map<std::string, Ailment> ailments_;  // by machine

@@ -79,11 +79,11 @@ void ClusterWorld::add_roles() {
   });
 }
 
-std::optional<Hopeless> ClusterWorld::never_ready(const std::string& refused) const {
+std::optional<Hopeless> ClusterWorld::never_ready(const OperatorProgress& progress) const {
   for (const auto& topic : plan_.operations.topics) {
-    if (!refused.starts_with(format("create topic {}:", topic.name))) continue;
+    if (topic.name != progress.refused_topic) continue;
     if (const auto hold = hold_on_topic(topic, plan_.cluster))
-      return Hopeless{"an admin operation was rejected: " + refused, {}, *hold};
+      return Hopeless{"an admin operation was rejected: " + progress.refused, {}, *hold};
   }
   constexpr Duration patience = 60s;  // chosen: several starts of every broker
   const auto serving = view_->serving().size();
@@ -272,8 +272,7 @@ std::vector<Pending> ClusterWorld::pending() const {
   if (quorum_) std::ranges::move(quorum_->pending(gone_nodes_), std::back_inserter(pending));
   std::ranges::move(pending_transactions(view_->transactions(), plan_),
                     std::back_inserter(pending));
-  for (auto& line : degraded_brokers_->lines(gone_))
-    pending.push_back({std::move(line), "K-INV-80"});
+  std::ranges::move(degraded_brokers_->pending(gone_), std::back_inserter(pending));
   return pending;
 }
 

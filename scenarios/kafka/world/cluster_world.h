@@ -70,8 +70,8 @@ class ClusterWorld : public World {
 
   /// Where the plan asks for it, a new consumer reads all topics once `whole` has finished its load.
   void add_final_reader(const World& whole);
-  /// Why the settings alone keep the cluster from starting. `refused`: the operator's last error.
-  std::optional<Hopeless> never_ready(const std::string& refused) const;
+  /// Why the settings alone keep the cluster from starting.
+  std::optional<Hopeless> never_ready(const OperatorProgress& progress) const;
   std::vector<GroupBehind> groups_behind(std::size_t most = SIZE_MAX) const;
   /// Restarts brokers with an offline log directory or a wrong topic id, as an operator would.
   void repair(sim::Node& terminal) const { degraded_brokers_->treat(simulation_, terminal); }

@@ -101,6 +101,7 @@ class Operator {
       if (created.is(kafka::ErrorCode::invalid_replication_factor) &&
           topic.replication <= plan_.brokers && !std::exchange(has_waited, true))
         return false;
+      progress_.refused_topic = topic.name;
       progress_.refused = format("create topic {}: {}", topic.name, progress_.trouble);
       return true;
     });
@@ -122,6 +123,7 @@ class Operator {
     progress_.trouble = answer ? format("{} {}", answer->status, answer->body)
                                : std::string("the worker does not respond");
     if (!answer || answer->status >= server_error || answer->status == conflict) return false;
+    progress_.refused_topic.clear();
     progress_.refused = format("POST connector {}: {}", name, progress_.trouble);
     return true;
   }

@@ -7,7 +7,6 @@
 #include <set>
 
 #include "harness/document/suggestion.h"
-#include "scenarios/database/workloads/sql_workload.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -35,8 +34,6 @@ class IdleParts {
   }
 
   std::vector<std::string> find() && {
-    for (std::size_t at = 0; at < load_.databases.size(); ++at)
-      statements(load_.plan.sql[at], *load_.databases[at]);
     producers();
     for (const auto& source : load_.copies.idle_sources())
       lines_.push_back(
@@ -51,20 +48,6 @@ class IdleParts {
   }
 
  private:
-  /// Of a load of several statements each must work at times.
-  void statements(const SqlWorkload& workload, const Progress& progress) {
-    const auto& database = workload.connection.database;
-    if (progress.parts.empty()) {
-      lines_.push_back(
-          format("no statement on {} was executed{}", database, said(progress.trouble)));
-    }
-    for (const auto& [statement, part] : progress.parts) {
-      if (part.done > 0 || lacks_replica_identity(part.trouble)) continue;
-      lines_.push_back(format("{} of {} statements on {} failed{} ({})", part.failed, part.failed,
-                              database, said(part.trouble), statement));
-    }
-  }
-
   void producers() {
     for (std::size_t at = 0; at < load_.producers.size(); ++at) {
       const auto& topic = load_.plan.produce[at].topic;

@@ -20,7 +20,6 @@ struct LoadAtEnd {
   const ClusterView& view;
   const Obstacles& obstacles;
   const CopyWork& copies;
-  const Clients& databases;
   const Clients& producers;
   const Clients& consumers;
   const Clients& terminals;

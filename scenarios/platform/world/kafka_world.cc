@@ -7,11 +7,9 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/listening.h"
 #include "scenarios/connect/world/blocked_connectors.h"
-#include "scenarios/database/plan/database_trial.h"
 #include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/kafka/world/open_transactions.h"
 #include "scenarios/platform/ledger/ledger.h"
-#include "scenarios/platform/plan/pipeline.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
 #include "scenarios/platform/world/dead_ends.h"
@@ -40,17 +38,16 @@ bool may_create_declared_topic(const KafkaPlan& plan) {
 }  // namespace
 
 KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
-                       const std::shared_ptr<const Pipeline>& pipeline)
+                       const std::shared_ptr<const Pipeline>& pipeline,
+                       const std::vector<StoreWorldFactory>& stores)
     : plan_(plan),
       cluster_(simulation, plan),
-      databases_(simulation, plan),
-      postgres_(simulation, plan),
+      stores_(simulation, plan, stores),
       connect_(simulation, plan, cluster_),
-      ledger_(ledger::Ledger::open(simulation, plan,
-                                   pipeline ? pipeline : read_pipeline(plan, DatabaseTrial()))),
+      ledger_(ledger::Ledger::open(simulation, plan, pipeline)),
       application_troubles_(
           listening(simulation, std::make_shared<ledger::ApplicationTroubles>())) {
-  add(databases_);
+  add(stores_);
   add(cluster_);
   add(connect_);
   if (plan.is_served) listening(simulation, status_);
@@ -67,20 +64,18 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
     const auto* struck = event.as<sim::FaultStruck>();
     if (struck != nullptr && struck->fault == "invoke") *until = event.at + 2s;
   });
-  if (plan.has_replicas || postgres_.has_servers()) {
+  if (stores_.delays_connectors())
     operator_->are_replicas_ready = [this] {
-      return have_databases_started() && (!plan_.has_replicas || databases_.are_replicas_ready());
+      return have_databases_started() && stores_.is_ready();
     };
-  }
   operator_->lacks_tasks = [this](const std::string& connector) {
     return connect_.obstacles().lacks_tasks(connector);
   };
   operator_->silent_connectors = [this] { return connect_.silent_connectors(); };
-  operator_->dead_sessions = [this] { return databases_.dead_sessions(); };
   add_kafka_actions(simulation, plan);
   request_faults_ = kafka::RequestFaults::install(simulation, Cluster(plan.cluster).broker_nodes());
   auto settings = plan.cluster;
-  settings.fenced_servers = postgres_.fenced();
+  stores_.prepare(settings, *operator_);
   settings.request_faults = request_faults_;
   if (may_create_declared_topic(plan))
     settings.have_topics_been_created = {operator_, &operator_->has_created_topics};
@@ -89,9 +84,7 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
 }
 
 // A platform that can never start goes on without workloads, so that the run ends soon and says why.
-bool KafkaWorld::is_ready() const {
-  return is_complete() || cluster_.never_ready(operator_->refused);
-}
+bool KafkaWorld::is_ready() const { return is_complete() || cluster_.never_ready(*operator_); }
 
 bool KafkaWorld::have_databases_started() const {
   return cluster_.view().started_databases().size() == plan_.cluster.databases.size();
@@ -110,7 +103,7 @@ void KafkaWorld::start_load() {
     ledger_->start_load();
     CompositeWorld::start_load();
   } else {
-    unready_ = cluster_.never_ready(operator_->refused);
+    unready_ = cluster_.never_ready(*operator_);
   }
 }
 
@@ -142,8 +135,7 @@ std::vector<Hopeless> KafkaWorld::hopeless() const {
                         .gone = cluster_.gone(),
                         .captures = connect_.captures(),
                         .pending = pending()});
-  if (postgres_.has_servers())
-    std::ranges::move(postgres_.hopeless(connect_.pending()), std::inserter(all, all.begin()));
+  std::ranges::move(stores_.dead_ends(connect_.pending()), std::inserter(all, all.begin()));
   std::ranges::move(connect_.missing_workers(), std::back_inserter(all));
   std::ranges::move(connect_.stuck_on_postgres(), std::back_inserter(all));
   std::ranges::move(hanging_transactions(*cluster_.permitted_losses(), plan_, pending()),
@@ -191,8 +183,7 @@ std::vector<Pending> KafkaWorld::pending() const {
     for (auto& each : more) explain(pending.emplace_back(std::move(each)));
   };
   append(cluster_.pending());
-  append(databases_.pending());
-  append(postgres_.pending());
+  append(stores_.pending());
   append(connect_.pending());
   append(cluster_.pending_consumers());
   if (pending.empty()) append(cluster_.pending_last());
@@ -216,14 +207,15 @@ std::vector<std::string> KafkaWorld::idle() const {
   if (unready_)
     return {format("the workloads could not start: {}: {}", unready_->pending, unready_->why)};
   if (!failed_sql_->empty()) return {format("{} failed: {}", run_sql_action, *failed_sql_)};
-  auto lines = idle_parts({.plan = plan_,
-                           .view = cluster_.view(),
-                           .obstacles = connect_.obstacles(),
-                           .copies = connect_.copies(),
-                           .databases = databases_.clients(),
-                           .producers = cluster_.producers(),
-                           .consumers = cluster_.consumers(),
-                           .terminals = connect_.terminals()});
+  auto lines = stores_.idle();
+  std::ranges::move(idle_parts({.plan = plan_,
+                                .view = cluster_.view(),
+                                .obstacles = connect_.obstacles(),
+                                .copies = connect_.copies(),
+                                .producers = cluster_.producers(),
+                                .consumers = cluster_.consumers(),
+                                .terminals = connect_.terminals()}),
+                    std::back_inserter(lines));
   for (auto& flow : ledger_->idle_connectors()) {
     if (flow.kind == "capture" && lines.empty() && (!plan_.is_served || ledger_->has_programs()))
       lines.push_back(std::move(flow.not_checked));
@@ -270,10 +262,10 @@ std::vector<Outage> KafkaWorld::outages(const std::vector<report::Timing>& timin
   auto all = ledger::client_outages(troubles, ledger_->left_out_topics());
   // A command or a real client may stop a flow on purpose, so there no stall counts as unending.
   const auto end = plan_.is_served || !plan_.commands.empty() ? Instant::max() : ledger_->now();
-  for (auto more :
-       {application_troubles_->outages(), ledger::statement_outages(databases_.clients()),
-        ledger::long_stalls(timings, troubles, end,
-                            [this](Outage& stall) { connect_.explain_table_stall(stall); })})
+  for (auto more : {application_troubles_->outages(), ledger::statement_outages(stores_.clients()),
+                    ledger::long_stalls(timings, troubles, end, [this](Outage& stall) {
+                      connect_.explain_table_stall(stall);
+                    })})
     std::ranges::move(more, std::back_inserter(all));
   return all;
 }

@@ -10,13 +10,12 @@
 #include "harness/scenario/composite_world.h"
 #include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/common/store_worlds.h"
 #include "scenarios/connect/world/connect_world.h"
-#include "scenarios/database/world/database_world.h"
 #include "scenarios/kafka/world/cluster_world.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/platform/ledger/client_outages.h"
 #include "scenarios/platform/views/platform_sight.h"
-#include "scenarios/postgres/world/postgres_world.h"
 
 namespace logquake::scenario {
 
@@ -26,9 +25,11 @@ class Ledger;
 
 class KafkaWorld : public CompositeWorld, public HasReaders {
  public:
-  /// Without a pipeline it reads one from the plan.
   KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
-             const std::shared_ptr<const Pipeline>& pipeline = nullptr);
+             const std::shared_ptr<const Pipeline>& pipeline,
+             const std::vector<StoreWorldFactory>& stores);
+  /// Released form: with the stores of the kit "kafka", and a pipeline read from the plan.
+  KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan);
 
   bool is_ready() const override;
   std::string preparing() const override { return operator_->task; }
@@ -57,8 +58,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders {
 
   const KafkaPlan& plan_;
   ClusterWorld cluster_;
-  DatabaseWorld databases_;
-  PostgresWorld postgres_;
+  StoreWorlds stores_;
   ConnectWorld connect_;
   std::shared_ptr<ledger::Ledger> ledger_;
   std::shared_ptr<const ledger::ApplicationTroubles> application_troubles_;

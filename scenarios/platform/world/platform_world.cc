@@ -6,6 +6,8 @@
 #include "harness/scenario/composite_world.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/nodes.h"
+#include "scenarios/database/plan/database_trial.h"
+#include "scenarios/platform/plan/pipeline.h"
 #include "scenarios/platform/world/dead_ends.h"
 #include "scenarios/platform/world/kafka_world.h"
 #include "scenarios/platform/world/server_runtime.h"
@@ -26,7 +28,10 @@ bool waits_behind(const std::string& partition, const Pending& waiting) {
 
 std::unique_ptr<World> servers_world(sim::Simulation& simulation, const SharedSetup& setup) {
   if (const auto* runtime = server_runtime_of(setup)) return runtime->build_servers(simulation);
-  return std::make_unique<KafkaWorld>(simulation, setup.plan, setup.pipeline);
+  return std::make_unique<KafkaWorld>(
+      simulation, setup.plan,
+      setup.pipeline ? setup.pipeline : read_pipeline(setup.plan, DatabaseTrial()),
+      setup.store_worlds);
 }
 
 class PlatformWorld : public CompositeWorld {

@@ -199,7 +199,7 @@ std::vector<Pending> PostgresWorld::pending() const {
   return all;
 }
 
-std::vector<Hopeless> PostgresWorld::hopeless(const std::vector<Pending>& dependent) const {
+std::vector<Hopeless> PostgresWorld::dead_ends(const std::vector<Pending>& dependent) const {
   std::vector<Hopeless> all;
   for (const auto& group : groups_) {
     for (const auto& work : pending_of_servers(*group)) {

@@ -6,8 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/scenario/kit.h"
-#include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/common/store_world.h"
 
 namespace logquake::scenario {
 
@@ -21,16 +20,20 @@ inline constexpr std::string_view stop_postgres_action = "stop-postgres";
 /// Empty if that is a PostgreSQL server.
 std::string stop_postgres_problem(const ClusterSettings& cluster, std::string_view server);
 
-class PostgresWorld {
+class PostgresWorld : public StoreWorld {
  public:
   PostgresWorld(sim::Simulation& simulation, const KafkaPlan& plan);
 
-  bool has_servers() const { return !groups_.empty(); }
-  /// For ClusterSettings::fenced_servers.
-  std::shared_ptr<const std::set<std::string>> fenced() const { return fenced_; }
-  std::vector<Pending> pending() const;
-  /// A primary that can never commit again also explains `dependent`, the connectors' work.
-  std::vector<Hopeless> hopeless(const std::vector<Pending>& dependent) const;
+  void prepare(ClusterSettings& settings, OperatorProgress& /*progress*/) override {
+    settings.fenced_servers = fenced_;
+  }
+  bool delays_connectors() const override { return !groups_.empty(); }
+  // DatabaseWorld runs the SQL workloads of both engines.
+  bool has_load() const override { return false; }
+  void start_load() override {}
+  bool load_done() const override { return true; }
+  std::vector<Pending> pending() const override;
+  std::vector<Hopeless> dead_ends(const std::vector<Pending>& dependent) const override;
 
  private:
   void add_roles();

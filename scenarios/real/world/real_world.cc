@@ -7,15 +7,14 @@
 #include "harness/scenario/composite_world.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/listening.h"
+#include "scenarios/common/store_worlds.h"
 #include "scenarios/connect/workloads/command_workload.h"
-#include "scenarios/database/world/database_world.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "scenarios/platform/ledger/client_outages.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
-#include "scenarios/postgres/world/postgres_world.h"
 #include "scenarios/real/ledger/outside_ledger.h"
 #include "scenarios/real/plan/launches.h"
 #include "scenarios/real/world/placed_servers.h"
@@ -44,13 +43,12 @@ class RealWorld : public CompositeWorld {
         seen_(std::make_shared<Observations>(real.has_real_brokers)),
         ledger_(std::make_shared<OutsideLedger>(simulation, plan_, pipeline_, seen_->cluster,
                                                 seen_->end)),
-        databases_(simulation, plan_),
-        postgres_(simulation, plan_),
+        stores_(simulation, plan_, setup.store_worlds),
         view_(sim::SharedView<ClusterView>().fed_by(simulation.trace())),
         troubles_(sim::SharedView<ClientTroubles>().fed_by(simulation.trace())),
         application_troubles_(
             listening(simulation, std::make_shared<ledger::ApplicationTroubles>())) {
-    add(databases_);
+    add(stores_);
     // The trace outlives the world.
     simulation.trace().subscribe([alive = std::weak_ptr(ledger_)](const sim::TraceEvent& event) {
       if (const auto ledger = alive.lock()) ledger->on_fact(event);
@@ -60,12 +58,14 @@ class RealWorld : public CompositeWorld {
       (void)sim::SharedView<traffic::AwaitedOutputs>("", {[this] { return missing_outputs(); }})
           .fed_by(simulation.trace());
     add_kafka_actions(simulation, plan_);
+    ClusterSettings prepared;
+    stores_.prepare(prepared, *operator_);
     servers_ = place_servers(simulation, {real,
                                           setup,
                                           programs,
                                           seen_,
                                           {operator_, &operator_->has_created_topics},
-                                          postgres_.fenced()});
+                                          prepared.fenced_servers});
     seen_->may_read_back = [this] { return healed_at_ && load_done(); };
     simulation.add_node(std::string(observer_node),
                         observer(real, plan_, pipeline_.internal_topics, seen_));
@@ -79,17 +79,17 @@ class RealWorld : public CompositeWorld {
     if (!failure().empty()) return;
     has_started_ = true;
     ledger_->start_load();
-    databases_.start_load();
+    stores_.start_load();
     for (auto* clients : {&producers_, &consumers_, &terminals_}) clients->start(simulation_);
   }
 
   bool load_done() const override {
-    return !failure().empty() || (databases_.load_done() && are_finished(producers_.progress()) &&
+    return !failure().empty() || (stores_.load_done() && are_finished(producers_.progress()) &&
                                   are_finished(terminals_.progress()));
   }
 
   void stop_load() override {
-    databases_.stop_load();
+    stores_.stop_load();
     for (const auto* clients : {&producers_, &consumers_, &terminals_}) stop(clients->progress());
   }
 
@@ -97,12 +97,12 @@ class RealWorld : public CompositeWorld {
     healed_at_ = simulation_.now();
     gone_ = gone;
     operator_->restarts_now = plan_.operations.restarts_failed;
-    databases_.healed(gone);
+    stores_.healed(gone);
     for (auto* clients : {&producers_, &consumers_, &terminals_}) clients->give_up(gone);
   }
 
   bool has_load() const override {
-    return databases_.has_load() || !plan_.produce.empty() || !plan_.consume.empty() ||
+    return stores_.has_load() || !plan_.produce.empty() || !plan_.consume.empty() ||
            !plan_.commands.empty() || !plan_.operations.connectors.empty();
   }
 
@@ -113,8 +113,7 @@ class RealWorld : public CompositeWorld {
       return {{format("the operator {}", operator_->task),
                {},
                operator_->trouble + waiting_connector({})}};
-    auto all = databases_.pending();
-    std::ranges::move(postgres_.pending(), std::back_inserter(all));
+    auto all = stores_.pending();
     if (!load_done())
       all.push_back({"a workload is still waiting for its last responses", "K-INV-81"});
     add_pending_brokers(all);
@@ -137,12 +136,10 @@ class RealWorld : public CompositeWorld {
   }
 
   std::vector<std::string> idle() const override {
-    std::vector<std::string> lines;
-    for (const auto* loads : {&producers_.progress(), &databases_.clients()}) {
-      for (const auto& load : *loads) {
-        if (load->done_so_far == 0)
-          lines.push_back("a workload has written nothing: " + load->trouble);
-      }
+    auto lines = stores_.idle();
+    for (const auto& load : producers_.progress()) {
+      if (load->done_so_far == 0)
+        lines.push_back("a workload has written nothing: " + load->trouble);
     }
     const auto written = ledger_->flows(true);
     for (const auto& group : plan_.consume) {
@@ -158,7 +155,7 @@ class RealWorld : public CompositeWorld {
   }
 
   std::map<std::string, std::int64_t> counts() const override {
-    auto counts = databases_.counts();
+    auto counts = stores_.counts();
     for (const auto* clients : {&producers_, &consumers_, &terminals_})
       counts.merge(clients->counts());
     return counts;
@@ -179,7 +176,7 @@ class RealWorld : public CompositeWorld {
   }
 
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override {
-    auto all = databases_.timings(flows);
+    auto all = stores_.timings(flows);
     std::ranges::move(ledger_->write_timings(), std::back_inserter(all));
     return all;
   }
@@ -187,7 +184,7 @@ class RealWorld : public CompositeWorld {
   std::vector<Outage> outages(const std::vector<report::Timing>& timings) const override {
     auto all = ledger::client_outages(*troubles_, pipeline_.internal_topics);
     for (auto more :
-         {application_troubles_->outages(), ledger::statement_outages(databases_.clients()),
+         {application_troubles_->outages(), ledger::statement_outages(stores_.clients()),
           ledger::long_stalls(timings, *troubles_, Instant::max(), [](Outage&) {})})
       std::ranges::move(more, std::back_inserter(all));
     return all;
@@ -201,9 +198,8 @@ class RealWorld : public CompositeWorld {
     }
     operator_->are_replicas_ready = [this] {
       return view_->started_databases().size() == plan_.cluster.databases.size() &&
-             (!plan_.has_replicas || databases_.are_replicas_ready());
+             stores_.is_ready();
     };
-    operator_->dead_sessions = [this] { return databases_.dead_sessions(); };
     simulation_.add_node(
         std::string(operator_node),
         [seen = seen_, work = operator_at_work(std::move(operations), operator_)](sim::Node& node) {
@@ -346,8 +342,7 @@ class RealWorld : public CompositeWorld {
   const std::set<std::string>& skipped_checkers_;
   std::shared_ptr<Observations> seen_;
   std::shared_ptr<OutsideLedger> ledger_;
-  DatabaseWorld databases_;
-  PostgresWorld postgres_;
+  StoreWorlds stores_;
   std::shared_ptr<const ClusterView> view_;
   std::shared_ptr<const ClientTroubles> troubles_;
   std::shared_ptr<const ledger::ApplicationTroubles> application_troubles_;
