@@ -305,6 +305,10 @@ connect::WorkerSettings Cluster::worker_settings() const {
   worker.properties = worker_defaults(settings_.brokers) + settings_.connect_properties;
   worker.is_one_of_several = settings_.connect_workers > 1;
   worker.standalone_connectors = settings_.standalone_connectors;
+  for (const auto& each : settings_.release.producer_defaults)
+    worker.client_defaults.producer.insert(each);
+  for (const auto& each : settings_.release.consumer_defaults)
+    worker.client_defaults.consumer.insert(each);
   worker.resolve = [self = *this](std::string_view where) { return self.resolve_database(where); };
   worker.resolve_cluster = [self = *this](std::string_view where) {
     return self.resolve_brokers(where);

@@ -38,7 +38,7 @@ bool send_task_configs(sim::Node& node, const std::string& leader,
 
 Status request_fencing(sim::Node& node, const std::string& leader, const FenceRequest& request) {
   if (leader_accepts(node, leader, request)) return {};
-  return connect_error("Failed to perform zombie fencing: the leader did not confirm it");
+  return connect_error(std::string(fencing_failed) + "the leader did not confirm it");
 }
 
 std::optional<std::string> responsible_for(const RestRequest& request, const WorkerGroup& group,

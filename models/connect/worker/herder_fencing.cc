@@ -75,8 +75,7 @@ Status Herder::fence_producers(const std::string& connector, int tasks) {
              {"transaction.timeout.ms", std::to_string(environment_.fencing_timeout_ms)}},
             ""));
     const auto fenced = producer ? producer->init_transactions() : producer.error();
-    if (!fenced)
-      return connect_error("Failed to perform zombie fencing: " + to_string(fenced.error()));
+    if (!fenced) return connect_error(std::string(fencing_failed) + to_string(fenced.error()));
   }
   return {};
 }

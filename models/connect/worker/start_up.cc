@@ -92,6 +92,8 @@ TopicLog::Settings log_settings(const WorkerEnvironment& environment, const Stor
   log.consumer = config.client_config(
       environment.bootstrap, client_id,
       {{"auto.offset.reset", "earliest"}, {"enable.auto.commit", "false"}}, "");
+  log.producer.merge(kafka::Config(config.client_defaults.producer));
+  log.consumer.merge(kafka::Config(config.client_defaults.consumer));
   log.reads_committed = config.is_exactly_once && &topic != &config.status_topic;
   if (config.has_transactional_leader && &topic == &config.config_topic)
     log.leader_id = "connect-cluster-" + config.group_id;

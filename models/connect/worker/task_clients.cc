@@ -21,14 +21,17 @@ kafka::Config laid_over(kafka::Config config, const Properties& connector,
 }
 
 kafka::Config producer_called(const TaskClients& clients, const std::string& client_id) {
-  return laid_over(clients.worker.client_config(clients.bootstrap, client_id,
-                                                {{"acks", "all"},
-                                                 {"max.in.flight.requests.per.connection", "1"},
-                                                 {"delivery.timeout.ms", "2147483647"},
-                                                 {"max.block.ms", "9223372036854775807"},
-                                                 {"enable.idempotence", "false"}},
-                                                "producer."),
-                   clients.connector, "producer.override.");
+  auto config =
+      laid_over(clients.worker.client_config(clients.bootstrap, client_id,
+                                             {{"acks", "all"},
+                                              {"max.in.flight.requests.per.connection", "1"},
+                                              {"delivery.timeout.ms", "2147483647"},
+                                              {"max.block.ms", "9223372036854775807"},
+                                              {"enable.idempotence", "false"}},
+                                             "producer."),
+                clients.connector, "producer.override.");
+  config.merge(kafka::Config(clients.worker.client_defaults.producer));
+  return config;
 }
 
 }  // namespace
@@ -75,12 +78,14 @@ kafka::Config TaskClients::admin() const {
 }
 
 kafka::Config TaskClients::consumer() const {
-  return laid_over(worker.client_config(bootstrap, format("connector-consumer-{}", id),
-                                        {{"group.id", "connect-" + id.connector},
-                                         {"auto.offset.reset", "earliest"},
-                                         {"enable.auto.commit", "false"}},
-                                        "consumer."),
-                   connector, "consumer.override.");
+  auto config = laid_over(worker.client_config(bootstrap, format("connector-consumer-{}", id),
+                                               {{"group.id", "connect-" + id.connector},
+                                                {"auto.offset.reset", "earliest"},
+                                                {"enable.auto.commit", "false"}},
+                                               "consumer."),
+                          connector, "consumer.override.");
+  config.merge(kafka::Config(worker.client_defaults.consumer));
+  return config;
 }
 
 Result<TaskConverters> TaskClients::converters(const RegistryAccess& registry) const {

@@ -16,6 +16,7 @@ WorkerEnvironment environment_of(sim::Node& node, const WorkerSettings& settings
                                  WorkerConfig config, std::vector<sim::Address> bootstrap) {
   if (settings.standalone_connectors)  // only a distributed worker reads the setting
     config.has_transactional_leader = config.is_exactly_once = false;
+  config.client_defaults = settings.client_defaults;
   std::string id =
       format("{}:{}", config.rest_host.empty() ? node.name() : config.rest_host, config.rest_port);
   return {.node = node,

@@ -29,6 +29,16 @@ struct StorageTopic {
   bool operator==(const StorageTopic&) const = default;
 };
 
+/// The start of a task's failure if its predecessors could not be fenced. The error follows.
+inline constexpr std::string_view fencing_failed = "Failed to perform zombie fencing: ";
+
+/// The defaults of the workers' Java client, where they differ from those of models/client.
+struct ClientDefaults {
+  kafka::Config producer;
+  kafka::Config consumer;
+  bool operator==(const ClientDefaults&) const = default;
+};
+
 struct WorkerConfig {
   Properties properties;
   std::string group_id;
@@ -54,6 +64,7 @@ struct WorkerConfig {
   // exactly.once.source.support (C-EOS-1).
   bool has_transactional_leader = false;  // preparing or enabled
   bool is_exactly_once = false;           // enabled
+  ClientDefaults client_defaults{};       // of WorkerSettings
 
   /// Errors: config, in ConfigDef's words. What is wrong under "producer." and the like is found by
   /// the tasks that need it, and by check_worker_settings().
@@ -86,6 +97,7 @@ struct WorkerSettings {
   std::optional<std::vector<std::string>> standalone_connectors{};
   /// The transaction timeout of zombie fencing, and so the time that the coordinator waits for replication. Kafka 3.7.0 sends 1 ms, which slow followers miss (KAFKA-16047).
   std::int32_t fencing_timeout_ms = 1;
+  ClientDefaults client_defaults{};
 };
 
 /// Everything that is to be said about a connect-distributed.properties: all problems and notices,
