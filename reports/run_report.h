@@ -47,6 +47,8 @@ struct Violation {
   std::vector<sim::EventId> facts;
   std::string detail;         // lines to be shown as they are, below the message; may be empty
   bool is_forbidden = false;  // it has an excuse, which the scenario does not accept; not stored
+  /// What it is about: a partition, or "group/partition". Known hazards match these; not stored.
+  std::vector<std::string> subjects{};
 };
 
 /// What went against the naive expectation and is excused by a clause.

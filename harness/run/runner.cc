@@ -377,9 +377,9 @@ class OneRun {
   void give_up(std::string_view what, Duration bound, const Pending& missing) {
     Findings findings{std::string(liveness_checker)};
     findings.judge(simulation_.now(), sim::EventId());
-    findings.violation(missing.clause,
-                       format("{} within {}: {}", what, to_text(bound), line_of(missing)), {},
-                       lag_lines(world_->flows(true)));
+    findings.violation_about({missing.subject, missing.partition}, missing.clause,
+                             format("{} within {}: {}", what, to_text(bound), line_of(missing)), {},
+                             lag_lines(world_->flows(true)));
     violated_ = true;
     own_findings_.push_back(std::move(findings));
   }

@@ -15,6 +15,14 @@ void Findings::violation(std::string clause, std::string message, std::vector<si
       {checker_, std::move(clause), std::move(message), now_, std::move(facts), std::move(detail)});
 }
 
+void Findings::violation_about(std::vector<std::string> subjects, std::string clause,
+                               std::string message, std::vector<sim::EventId> facts,
+                               std::string detail) {
+  if (violations_.size() == most) return;
+  violation(std::move(clause), std::move(message), std::move(facts), std::move(detail));
+  violations_.back().subjects = std::move(subjects);
+}
+
 void Findings::anomaly(std::string clause, std::string message, std::int64_t count,
                        std::vector<sim::EventId> facts) {
   // "K-INV-1 (precondition: ...)" is K-INV-1.

@@ -27,6 +27,9 @@ class Findings {
   /// `most` are kept.
   void violation(std::string clause, std::string message, std::vector<sim::EventId> facts = {},
                  std::string detail = {});
+  /// The same with Violation::subjects.
+  void violation_about(std::vector<std::string> subjects, std::string clause, std::string message,
+                       std::vector<sim::EventId> facts = {}, std::string detail = {});
   /// Against the naive expectation, but excused by `clause`. Equal (clause, message) pairs are
   /// counted as one; the first few examples are kept. Where the scenario forbids the clause's
   /// excuse, a violation.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/client/error_texts.h"
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
@@ -364,7 +365,7 @@ AccumulatorEffects Accumulator::drop_queued(ErrorCode error, bool also_retried) 
     const auto& batch = (next++)->second;
     if (batch.is_on_the_wire || (batch.has_sequence() && !also_retried)) continue;
     sequences_.forget(batch);
-    fail(batch, error, "Failing batch since transaction was aborted", effects);
+    fail(batch, error, std::string(client::aborted_batch), effects);
     finish(batch.id);
   }
   return effects;

@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <sstream>
 #include <stdexcept>
 #include <utility>
 
@@ -182,13 +183,18 @@ class SecondOpinion {
 /// Whether a watch explains this message, as a violation of any rule that hazards can break.
 bool is_explained(const std::string& message,
                   const std::vector<std::unique_ptr<Checker>>& watches) {
+  std::vector<std::string> subjects;  // an anomaly keeps none, so every word counts as one
+  std::istringstream words(message);
+  for (std::string word; words >> word;)
+    subjects.push_back(word.substr(0, word.find_first_of(":,")));
   for (const auto* clause : {"K-INV-17", "K-INV-80", "K-INV-81", "K-ANO-3", "Z-INV-22"}) {
     for (const auto& watch : watches) {
       if (dynamic_cast<const HazardWatch&>(*watch).explain({.checker = "liveness",
                                                             .clause = clause,
                                                             .message = message,
                                                             .facts = {},
-                                                            .detail = ""}))
+                                                            .detail = "",
+                                                            .subjects = subjects}))
         return true;
     }
   }
@@ -341,6 +347,16 @@ TEST_P(KnownHazards, AreNamedOnlyWithTheirEvidence) {
 
 INSTANTIATE_TEST_SUITE_P(Catalogue, KnownHazards,
                          ::testing::Range<std::size_t>(0, hazard_cases().size()));
+
+TEST(HazardSubjects, AreMatchedWhateverTheMessageSays) {
+  report::Violation violation;
+  violation.message = "group audit lags in orders-1";
+  violation.subjects = {"team/billing/orders-12"};
+
+  for (const auto* name : {"team/billing", "orders-12"})
+    EXPECT_TRUE(hazards::names(violation, name));
+  for (const auto* name : {"audit", "orders-1"}) EXPECT_FALSE(hazards::names(violation, name));
+}
 
 bool explains_a_fencing_timeout(bool is_kafka_3) {
   const connect::TaskFailed failed{.connector = "source",

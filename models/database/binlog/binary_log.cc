@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/database/values/error_texts.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -138,7 +139,7 @@ SqlResult<BinlogPosition> BinaryLog::start_at(BinlogPosition asked) const {
   if (asked.file.empty()) asked.file = files_.front().name;
   const File* file = find(asked.file);
   if (file == nullptr)
-    return cannot_read_log("Could not find first log file name in binary log index file");
+    return cannot_read_log(format("{} in binary log index file", error_texts::purged_file));
   if (asked.offset < first_event_offset || asked.offset > std::ssize(file->bytes))
     return cannot_read_log("Client requested master to start replication from impossible position");
   return asked;
@@ -151,9 +152,8 @@ SqlResult<BinlogPosition> BinaryLog::start_after(const Gtids& seen) const {
     });
     if (last == state_.rend() || has(gtid)) continue;
     return cannot_read_log(
-        format("Error: connecting slave requested to start from GTID {}, which is not in the "
-               "master's binlog{}",
-               to_string(gtid),
+        format("Error: connecting slave requested to start from GTID {}, which {}{}",
+               to_string(gtid), error_texts::unknown_gtid,
                last->sequence < gtid.sequence
                    ? ""
                    : ". Since the master's binlog contains GTIDs with higher sequence numbers, it "
@@ -170,8 +170,9 @@ SqlResult<BinlogPosition> BinaryLog::start_after(const Gtids& seen) const {
     if (before && std::ranges::all_of(*before, is_seen)) return BinlogPosition{file->name};
   }
   return cannot_read_log(
-      "Could not find GTID state requested by slave in any binlog files. Probably the slave state "
-      "is too old and required binlog files have been purged.");
+      format("{} requested by slave in any binlog files. Probably the slave state "
+             "is too old and required binlog files have been purged.",
+             error_texts::purged_gtid));
 }
 
 }  // namespace logquake::database

@@ -1,6 +1,7 @@
 // Reading, locking and changing rows. Source: PG-TXN-2, 3, 6 and 8.
 #include <array>
 
+#include "models/database/values/error_texts.h"
 #include "models/postgres/storage/backend_state.h"
 #include "models/postgres/storage/toast.h"
 #include "models/postgres/values/comparison.h"
@@ -390,11 +391,10 @@ bool Backend::wrote_since(const TableDefinition& table, const RowRef& row,
 SqlStatus Backend::check_replica_identity(const TableDefinition& table, char operation) {
   const LoggedTable& logged = *logged_table(*this, table.oid);
   if (!logged.identity.empty() || logged.publishers(operation).empty()) return {};
-  return sql_error(
-      "55000",
-      format("cannot {} table \"{}\" because it does not have a replica identity and publishes {}",
-             operation == 'u' ? "update" : "delete from", table.name,
-             operation == 'u' ? "updates" : "deletes"));
+  return sql_error("55000", format("cannot {} table \"{}\" because it {} and publishes {}",
+                                   operation == 'u' ? "update" : "delete from", table.name,
+                                   database::error_texts::no_replica_identity,
+                                   operation == 'u' ? "updates" : "deletes"));
 }
 
 SqlStatus check_new_index(Backend& backend, const TableDefinition& table,

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "models/database/values/error_texts.h"
 #include "models/postgres/values/numbers.h"
 #include "models/postgres/values/scanner.h"
 #include "models/postgres/values/text_format.h"
@@ -60,7 +61,7 @@ class JsonNormalizer {
   SqlResult<Value> run() {
     std::string out;
     if (value(out, 0) && strip_blanks(in_.rest()).empty()) return Value::of_text(std::move(out));
-    return error_.value_or(sql_error("22P02", "invalid input syntax for type json"));
+    return error_.value_or(sql_error("22P02", std::string(database::error_texts::invalid_json)));
   }
 
  private:

@@ -10,6 +10,7 @@
 #include "harness/scenario/grants.h"
 #include "models/connect/cdc_postgres/wal_facts.h"
 #include "models/connect/facts.h"
+#include "models/database/values/error_texts.h"
 #include "models/postgres/facts.h"
 #include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/postgres_excuses.h"
@@ -119,8 +120,8 @@ class FailuresAreExplained : public SelectiveChecker {
       "the config topic has a commit record with no task configurations before it, because the "
       "commit was written twice or compaction removed them";
   static bool is_position_gone(const std::string& reason) {
-    return reason.find("Could not find first log file name") != std::string::npos ||
-           reason.find("is not in the master's binlog") != std::string::npos;
+    using namespace database::error_texts;
+    return has(reason, purged_file) || has(reason, unknown_gtid);
   }
   struct Stall {
     Instant since{};

@@ -10,6 +10,7 @@
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/jdbc/jdbc_url.h"
+#include "models/database/values/error_texts.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/connect/plan/row_route.h"
 #include "scenarios/kafka/views/topic_identity.h"
@@ -342,7 +343,7 @@ std::optional<Obstacle> Obstacles::of_named(const std::string& connector) const 
 }
 
 bool is_invalid_json(const std::string& reason) {
-  return reason.find("invalid input syntax for type json") != std::string::npos;
+  return database::error_texts::has(reason, database::error_texts::invalid_json);
 }
 
 bool Obstacles::rejects_placeholder(const std::string& topic) const {

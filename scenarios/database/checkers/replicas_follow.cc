@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "harness/scenario/grants.h"
+#include "models/database/values/error_texts.h"
 #include "scenarios/database/checkers/checkers.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/views/replica_lag.h"
@@ -97,9 +98,10 @@ class ReplicasFollow : public Checker {
     if (failed.number == lock_wait_timeout) return excused(excuses::lock_wait, {fact});
     if (failed.number == cannot_read_log) {
       // MariaDB has one number for all of these: only the server's message tells them apart.
-      if (failed.message.find("Could not find") != std::string::npos)
+      using namespace database::error_texts;
+      if (has(failed.message, purged_file) || has(failed.message, purged_gtid))
         return excused(excuses::purged_binary_log, {fact});
-      const bool is_displaced = failed.message.find("error 4052") != std::string::npos;
+      const bool is_displaced = has(failed.message, "4052");  // SqlErrorCode::same_server_id
       if (is_displaced && late_requests_.contains(name))
         return excused(excuses::late_log_request, {late_requests_.extract(name).mapped(), fact});
     }

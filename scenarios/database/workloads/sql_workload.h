@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/database/client/database_client.h"
+#include "models/database/values/error_texts.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/common/rhythm.h"
@@ -38,7 +39,7 @@ sim::Program sql_client(SqlWorkload workload, std::shared_ptr<Progress> progress
 
 /// Whether this is the error of PG-OUT-4, which a checker reports with its cause.
 inline bool lacks_replica_identity(std::string_view error) {
-  return error.find("does not have a replica identity") != std::string_view::npos;
+  return database::error_texts::has(error, database::error_texts::no_replica_identity);
 }
 
 WorkloadType sql_load();

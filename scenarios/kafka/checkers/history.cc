@@ -227,8 +227,8 @@ class ClientHistory : public SelectiveChecker {
                          {write.fact}},
                         {&excuses::deleted_topic});
       } else {
-        return findings.violation(clause, format("{}, starting at offset {}", what, offset),
-                                  {write.fact});
+        return findings.violation_about(
+            {partition}, clause, format("{}, starting at offset {}", what, offset), {write.fact});
       }
     }
   }

@@ -8,6 +8,7 @@
 #include "models/broker/replication_facts.h"
 #include "models/broker/topic_facts.h"
 #include "models/broker/transaction_facts.h"
+#include "models/client/error_texts.h"
 #include "models/client/member_facts.h"
 #include "models/client/transaction_facts.h"
 #include "models/connect/facts.h"
@@ -179,7 +180,7 @@ void ClientTroubles::note_failure(const kafka::client::RecordFailed& failed,
                                   const sim::TraceEvent& event) {
   using kafka::ErrorCode;
   // An abort fails the sends that are still buffered, and the application asked for that.
-  if (failed.message.ends_with("transaction was aborted")) return;
+  if (failed.message.ends_with(kafka::client::aborted_batch)) return;
   const auto& topic = failed.partition.topic;
   const std::string error(name_of(failed.error));
   Cause cause;

@@ -8,9 +8,12 @@
 #include "harness/scenario/hazard_watch.h"
 #include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/facts.h"
+#include "models/connect/worker/worker_config.h"
 #include "models/database/facts.h"
+#include "models/protocol/errors.h"
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
+#include "sim/base/format.h"
 
 namespace logquake::scenario::hazards {
 namespace {
@@ -45,7 +48,9 @@ class ConnectorHazards : public HazardWatch {
                                      "a blocking snapshot read the table's new definition before "
                                      "the rows from before the ALTER were streamed",
                                      {snapshots_.at(failed->connector).fact, event.id}};
-      } else if (has_short_fencing_timeout_ && has("zombie fencing: REQUEST_TIMED_OUT")) {
+      } else if (has_short_fencing_timeout_ &&
+                 has(format("{}{}", connect::fencing_failed,
+                            name_of(kafka::ErrorCode::request_timed_out)))) {
         failures_[failed->reason] = {&excuses::short_fencing_timeout,
                                      "Kafka 3.7.0 gives zombie fencing 1 ms to replicate",
                                      {event.id}};

@@ -1,6 +1,7 @@
 // Known hazards of Kafka and Connect. See harness/scenario/hazard_watch.h.
 #pragma once
 
+#include <algorithm>
 #include <string_view>
 
 #include "harness/scenario/checker.h"
@@ -14,17 +15,12 @@ CheckerFactory of_kraft();
 /// `has_short_fencing_timeout`: the release has KAFKA-16047.
 CheckerFactory of_connectors(bool has_short_fencing_timeout);
 
-/// Whether the violation is about this partition or group: "events-1" is not in "events-12".
+/// Whether the violation is about this partition or group.
 inline bool names(const report::Violation& violation, std::string_view name) {
-  const std::string_view text = violation.message;
-  constexpr std::string_view separators = " :,";
-  for (auto at = text.find(name); at != std::string_view::npos; at = text.find(name, at + 1)) {
-    const auto end = at + name.size();
-    if ((at == 0 || text[at - 1] == ' ') &&
-        (end == text.size() || separators.find(text[end]) != std::string_view::npos))
-      return true;
-  }
-  return false;
+  return std::ranges::any_of(violation.subjects, [name](std::string_view subject) {
+    const auto slash = subject.rfind('/');
+    return subject.substr(0, slash) == name || subject.substr(slash + 1) == name;
+  });
 }
 
 }  // namespace logquake::scenario::hazards

@@ -8,6 +8,7 @@
 #include "harness/scenario/hazard_watch.h"
 #include "models/broker/facts.h"
 #include "models/broker/replication_facts.h"
+#include "scenarios/common/struck_action.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
@@ -78,7 +79,7 @@ class ReplicaHazards : public HazardWatch {
   };
 
   void note_fault(const sim::FaultStruck& struck, sim::EventId id) {
-    has_moves_ = has_moves_ || struck.sentence().starts_with("move-partition");
+    has_moves_ = has_moves_ || invokes(struck, "move-partition");
     for (const auto& node : struck.nodes) {
       const auto broker = broker_of_node(node);
       if (broker && struck.fault == "bit_rot") flips_[*broker] = id;

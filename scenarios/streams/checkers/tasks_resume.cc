@@ -12,6 +12,7 @@
 #include "models/broker/group_facts.h"
 #include "models/streams/facts.h"
 #include "scenarios/common/checker_factory.h"
+#include "scenarios/common/struck_action.h"
 #include "scenarios/kafka/views/kafka_losses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/streams/checkers/checkers.h"
@@ -102,7 +103,7 @@ class TasksResumeFromCommits : public Checker {
     } else if (const auto* deleted = event.as<kafka::SegmentDeleted>()) {
       others_delete_ |= deleted->why != "log start" && is_repartition(deleted->partition);
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {
-      others_delete_ |= struck->what.find("delete-records") != std::string::npos;
+      others_delete_ |= invokes(*struck, "delete-records");
     }
   }
 
