@@ -289,8 +289,12 @@ class OneRun {
            run_until([this] { return world_->is_settled(); }, scenario_.settle);
   }
 
+  bool has_failed_program() const {
+    return std::ranges::find(pending_, "program failure", &Pending::kind) != pending_.end();
+  }
+
   void report_outages(const std::vector<report::Timing>& timings) {
-    if (!has_settled_ || violated_) return;
+    if (!has_settled_ || violated_ || has_failed_program()) return;
     auto findings = findings_of("availability");
     findings.judge(simulation_.now(), sim::EventId());
     const bool has_liveness_outage = std::ranges::any_of(own_findings_, [](const Findings& own) {
@@ -308,7 +312,11 @@ class OneRun {
     if (has_settled_ && !violated_ && has_ledger) {
       auto findings = findings_of(std::string(ledger_checker));
       findings.judge(simulation_.now(), sim::EventId());
-      judge_flows(flows, scenario_.bans, findings);
+      // Data that waits for a program which cannot run is no outage of the user's pipeline.
+      auto bans = scenario_.bans;
+      if (has_failed_program())
+        std::erase_if(bans.harms, [](const Ban& ban) { return ban.harm == report::Harm::outage; });
+      judge_flows(flows, bans, findings);
       // A hunt passes with some idle runs; unexplained data loss must fail it.
       for (const auto& flow : flows) {
         for (const auto& cause : flow.causes) {
@@ -329,8 +337,7 @@ class OneRun {
     is_idle_ = std::any_of(struck.begin(), struck.end(),
                            [first_drawn](const auto& fault) { return fault.step >= first_drawn; });
     // A hunt passes with some idle runs, but must not when a program could not be simulated.
-    is_idle_ = is_idle_ && doubts_.empty() &&
-               std::ranges::find(pending_, "program failure", &Pending::kind) == pending_.end();
+    is_idle_ = is_idle_ && doubts_.empty() && !has_failed_program();
     for (auto& why : world_->idle()) doubts_.push_back(std::move(why));
     if (!world_->has_load() && !was_visited_ && struck.empty()) {
       doubts_.push_back(

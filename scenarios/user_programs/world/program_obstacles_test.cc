@@ -51,6 +51,32 @@ TEST_F(FailedStart, DoesNotBlameTheProgramForWhatFollows) {
   }
 }
 
+TEST_F(FailedStart, IsNoForbiddenOutage) {
+  const auto text = program("app") + R"([cluster]
+[[topic]]
+name = "orders"
+[[topic]]
+name = "invoices"
+[[workload]]
+type = "produce"
+topic = "orders"
+[[expect]]
+checker = "leads-to"
+from = "orders"
+to = "invoices"
+[[expect]]
+forbid = "outage"
+)";
+  scripts["app"] = [](Process& self) { self.emit(Kind::exit, 1); };
+  const runs::Played failing(text);
+  scripts["app"] = [](Process&) {};
+  const runs::Played idle(text);
+
+  EXPECT_EQ(failing.report.verdict, report::Verdict::unknown);
+  EXPECT_TRUE(has(failing.trouble(), "crash loop"));
+  EXPECT_EQ(idle.report.verdict, report::Verdict::violated);
+}
+
 TEST_F(FailedStart, AHarmlessCallIsOnlyNoted) {
   scripts["app"] = [](Process& self) { self.emit(Kind::unsupported, 0, 1, "UDP to port 8125"); };
   const runs::Played run("length = \"1s\"\n" + program("app"));
