@@ -77,6 +77,7 @@ add_library(logquake_engine
   scenario/required_probes.cc
   scenario/scenario.cc
   scenario/scenario_reader.cc
+  scenario/start_time.cc
   scenario/swarm.cc
   scenario/thread_reader.cc
   document/document_secrets.cc

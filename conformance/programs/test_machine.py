@@ -54,6 +54,13 @@ def run(cli: Cli, tmp_path: Path) -> Run:
     return run_program
 
 
+def test_the_clock_starts_at_the_scenarios_date(cli: Cli, tmp_path: Path) -> None:
+    (tmp_path / "app.py").write_text(PREAMBLE + "print(time.strftime('today is %F', time.gmtime()))")
+    (tmp_path / "s.toml").write_text("start = 2031-05-06" + SCENARIO + output('sometimes = "today is 2031-05-06"'))
+    assert cli("run", "s.toml", "--allow-programs").returncode == 0
+    assert cli("run", "s.toml", "--allow-programs", "--set", "start=2031-05-07").returncode == 1
+
+
 def output(keys: str) -> str:
     return f'\n[[expect]]\nchecker = "output"\n{keys}\n'
 

@@ -69,6 +69,9 @@ TEST_F(CommandLine, RefusesEveryBadFileWithPlaceAndExitCodeFour) {
        "./bad.toml:1:10: length: expected at most \"2562047h\", found \"99999999h\"\n"},
       {"length = \"876000h\"\n[gossip]\n",
        "./bad.toml:1:10: length: expected a duration of at most \"8760h\", found \"876000h\"\n"},
+      {"start = \"2027-02-30\"\n[gossip]\n",
+       "./bad.toml:1:9: start: expected a date from 1980 to 2199"},
+      {"start = 5\n[gossip]\n", "./bad.toml:1:9: start: expected a date from 1980 to 2199"},
       {"[gossip]\nnodes = \"many\"\n",
        "./bad.toml:2:9: gossip.nodes: expected a whole number from 1 to 500, found \"many\"\n"},
   };

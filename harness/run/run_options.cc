@@ -16,6 +16,7 @@ sim::Options simulation_options(const Scenario& scenario, const RunRequest& requ
   options.buggify = scenario.buggify;
   options.buggify_off.insert(scenario.buggify_off.begin(), scenario.buggify_off.end());
   options.max_events = scenario.max_events.value_or(options.max_events);
+  options.start = scenario.start.value_or(options.start);
   if (scenario.journal) {
     // A session lasts as long as people like.
     options.max_events = scenario.max_events.value_or(std::numeric_limits<std::int64_t>::max());

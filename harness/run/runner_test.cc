@@ -25,6 +25,20 @@ constexpr std::string_view busy =
     "\"200ms\"\ncount = 100\n"
     "[[expect]]\nchecker = \"few-ticks\"\n[faults]\nintensity = \"1/2\"\n";
 
+TEST(Runner, StartsTheWallClocksAtTheScenariosDate) {
+  const auto start_of = [](std::string_view text) {
+    WallTime start;
+    run(trial(text), {.watch = [&](sim::Simulation& on) { start = on.options().start; }});
+    return start.time_since_epoch() / 1s;
+  };
+
+  EXPECT_EQ(start_of(""), 1'700'000'000);
+  EXPECT_EQ(start_of("start = 2027-03-01"), 1'803'859'200);
+  for (const auto* same :
+       {"2027-03-01T08:30:00Z", "'2027-03-01 08:30:00'", "2027-03-01T17:30:00.25+09:00"})
+    EXPECT_EQ(start_of(format("start = {}", same)), 1'803'889'800) << same;
+}
+
 TEST(Runner, PassesWhatKeepsItsPromises) {
   const auto report = report_of("[[expect]]\nchecker = \"few-ticks\"");
 

@@ -61,6 +61,7 @@ struct Scenario {
   bool has_default_errors = false;  // likewise `faults.errors`
   /// The steps with `branch = true`. They count from 0 here, and follow the random steps in a run.
   sim::FaultPlan branch_plan{};
+  std::optional<WallTime> start{};  // of the wall clocks, instead of sim::Options::start
 
   /// Of the effective document, whatever its spacing and order of keys.
   std::uint64_t content_hash() const;

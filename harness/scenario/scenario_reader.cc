@@ -14,6 +14,7 @@
 #include "harness/scenario/kit_choice.h"
 #include "harness/scenario/program_tables.h"
 #include "harness/scenario/required_probes.h"
+#include "harness/scenario/start_time.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 
@@ -84,6 +85,7 @@ class Reader {
     scenario_.about = root_.text("about");
     scenario_.length = span("length", scenario_.length);
     scenario_.settle = span("settle", scenario_.settle);
+    scenario_.start = read_start_time(root_);
     read_network();
     if (const auto text = root_.optional_text("strategy")) {
       const auto strategy = sim::parse_strategy(*text);

@@ -1,6 +1,8 @@
 #include "scenarios/init/programs.h"
 
 #include <algorithm>
+#include <array>
+#include <ctime>
 #include <map>
 #include <set>
 #include <utility>
@@ -437,6 +439,15 @@ class ProgramsDraft {
   std::vector<std::pair<const FoundProgram*, const FoundProgram*>> after_;
 };
 
+/// The programs' certificates and tokens are valid now, and not at the default start in 2023.
+std::string start_line() {
+  const auto now = std::time(nullptr);
+  std::tm parts{};
+  std::array<char, 32> text{};
+  (void)std::strftime(text.data(), text.size(), "%FT%TZ", gmtime_r(&now, &parts));
+  return format("start = {}    # of the simulated clocks\n", text.data());
+}
+
 }  // namespace
 
 std::optional<std::vector<std::string>> add_programs(const std::string& folder,
@@ -449,6 +460,7 @@ std::optional<std::vector<std::string>> add_programs(const std::string& folder,
                     find_programs(ProjectFolder(folder), project, application, draft), draft)
           .add();
   if (programs.empty()) return std::nullopt;
+  draft.amend(draft.result().toml.find("length = "), 0, start_line());
   add_program_flows(project, programs, application, cluster, topics, draft);
   std::vector<std::string> commands;
   for (const auto& program : programs) {
