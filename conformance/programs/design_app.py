@@ -24,6 +24,7 @@ from confluent_kafka import (  # type: ignore[import-not-found]
     Producer,
     TopicPartition,
 )
+from confluent_kafka.admin import AdminClient, NewTopic  # type: ignore[import-not-found]
 
 BROKERS = {"bootstrap.servers": "kafka:9092", "log_level": 3}
 CALL_ERRORS = (OSError, http.client.HTTPException)
@@ -162,6 +163,41 @@ def gateway(mode: str = "alone") -> None:
     if mode == "and-bill":
         threading.Thread(target=bill).start()
     HTTPServer(("", 8080), Handler).serve_forever()
+
+
+def outbox(mode: str = "correct") -> None:
+    """Stores each request in a table before it answers. A relay sends the rows, and marks them."""
+    def execute(statement: str, *values: int) -> Any:
+        with pymysql.connect(host="database", user="app", database="shop", autocommit=True) as database:
+            cursor = database.cursor()
+            cursor.execute(statement, values)
+            return cursor.fetchall()
+
+    def relay() -> None:
+        service = Service()
+        while True:
+            time.sleep(12)
+            for (number,) in execute("SELECT id FROM outbox WHERE sent = 0"):
+                if mode == "correct" or number != 7:
+                    service.send(invoice(number))
+                execute("UPDATE outbox SET sent = 1 WHERE id = %s", number)
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            execute("INSERT IGNORE INTO outbox VALUES (%s, 0)", request["id"])
+            self.send_response(201)
+            self.send_header("Content-Length", "0")
+            self.end_headers()
+
+    threading.Thread(target=relay).start()
+    HTTPServer(("", 8080), Handler).serve_forever()
+
+
+def create_topic() -> None:
+    admin = AdminClient(BROKERS)
+    admin.create_topics([NewTopic("made", 1, 3)])["made"].result()
+    print(sorted(admin.list_topics().topics))
 
 
 def store(mode: str = "correct") -> None:

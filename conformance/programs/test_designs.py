@@ -49,6 +49,8 @@ FAILED_SEND = invoke("fail-requests", "Produce error=UNKNOWN_SERVER_ERROR client
 LOST_RESPONSE = invoke("fail-http", "payments drop=connection")
 KILL = '[[fault]]\non = { fact = "traffic.commit-acknowledged", occurrence = 11 }\nprocess_crash = { node = "app-1" }\n'
 CHARGES = leads_to("http=payments")
+OUTBOX = (DATABASE.replace("items (id INT PRIMARY KEY", "outbox (id INT PRIMARY KEY, sent INT")
+          + '[[fault]]\nat = "6s"\nprocess_crash = { node = "app-1" }\n')
 
 
 @dataclass
@@ -89,10 +91,20 @@ QUICK = {
     "a commit past what an earlier process had fetched": Case(
         program("buffer_from_latest 20") + leads_to() + '[[fault]]\nat = "2s"\nprocess_crash = { node = "app-1" }\n'
         + '[[fault]]\nat = "3s"\nrestart = { node = "app-1" }\n', "violated", "its next process skipped them"),
+    "an outbox row that is marked but not sent, after a kill": Case(
+        program("outbox drop-7") + OUTBOX + leads_to(**{"from": "http=app"}), "violated",
+        "the rows stored for them were updated, and nothing was written", REQUESTS),
+    "an admin job beside a service": Case(program("bill") + program("create_topic", name="job") + leads_to()),
     "changelog": Case(program("restore out") + leads_to()),
     "a late batch": Case(program("spool 120") + leads_to(within="5m"), within=150),
 }
 FURTHER = {
+    "an outbox": Case(program("outbox") + OUTBOX + leads_to(**{"from": "http=app"}), orders=REQUESTS),
+    "a row that is marked but not sent, after a kill": Case(
+        program("outbox drop-7") + OUTBOX + leads_to(match="id:value.order", **{"from": "shop.outbox"}), "violated",
+        "they were updated, and nothing was written", REQUESTS),
+    "an admin job alone": Case(program("create_topic"), "unknown", "to test an admin job", ""),
+    "an admin job's output": Case(program("create_topic") + '[[expect]]\nchecker = "output"\nsometimes = "made"\n', orders=""),
     "a match for each target": Case(program("bill dead-letter")
                                     + leads_to(["out", "in.DLT"], ["value.id:value.order", "value.id"])),
     "dead letters without leads-to": Case(program("bill dead-letter") + FAILED_SEND),

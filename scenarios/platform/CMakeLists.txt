@@ -9,6 +9,7 @@ logquake_library(kafka_scenarios
     ledger/leads_to_items.cc
     ledger/leads_to_verdict.cc
     ledger/ledger.cc
+    ledger/unsent_causes.cc
     plan/pipeline.cc
     platform_kit.cc
     platform_setup.cc

@@ -57,6 +57,7 @@ traffic::CatchUp::Options catch_up_options(const Value& root) {
   options.expects_only_leads_to =
       expected == nullptr || std::ranges::all_of(expected->elements(), is_leads_to);
   for (const auto& table : expected == nullptr ? std::vector<Value>() : expected->elements()) {
+    options.expects_output |= table.find("sometimes") != nullptr || table.find("at_end") != nullptr;
     const auto* within = table.find("within");
     if (within == nullptr || !is_leads_to(table)) continue;
     if (const auto length = parse_duration(within->text()))

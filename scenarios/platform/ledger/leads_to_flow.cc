@@ -8,6 +8,7 @@
 #include "scenarios/common/database_users.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/ledger/leads_to_items.h"
+#include "scenarios/platform/ledger/unsent_causes.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "sim/base/text.h"
 
@@ -296,40 +297,6 @@ class Matching {
     return std::nullopt;
   }
 
-  /// Of a row or a request.
-  Cause why_unsent(const Item& input, const Outcome* failure) const {
-    if (failure != nullptr)
-      return {failure->why + ", and no later attempt succeeded",
-              {failure->fact},
-              causes::program_ignored_error};
-    for (const auto& [name, server] : sources_.databases.servers()) {
-      for (const auto& [key, row] : server.history(without_server(leads_.from.name)).keys) {
-        if (row.changes.empty() || row.changes.front().fact != input.fact ||
-            !row.changes.back().removes())
-          continue;
-        const auto removal = row.changes.back().fact;
-        const auto deleter = sources_.programs.end_after_write(removal);
-        if (!deleter) return {"they were deleted, and nothing was written for them", {removal}};
-        return {deleter->why + " after they were deleted, and had not sent them",
-                {removal, deleter->facts.front()},
-                causes::program_early_delete};
-      }
-    }
-    if (leads_.from.is_http) {
-      if (auto next = sources_.programs.passed_on(leads_.from.name, input.at, target_topic()))
-        return *next;
-    }
-    const auto end = leads_.from.is_http ? sources_.programs.end_after(leads_.from.name, input.at)
-                                         : sources_.programs.end_after_write(input.fact);
-    if (!end) return {"nothing was written for them"};
-    return sources_.programs.with_files_lost_at_end(
-        {format("{} after it {} them, and nothing was written for them", end->why,
-                leads_.from.is_http ? "answered" : "committed"),
-         end->facts,
-         leads_.from.is_http ? causes::program_early_response : causes::program_dual_write},
-        input.at);
-  }
-
   /// Whether the input is in its topic, and whoever consumes it has not committed it. Real clients of
   /// `serve` stop when their test does, so nothing delivers it then.
   bool is_still_deliverable(const Item& input) const {
@@ -379,7 +346,12 @@ class Matching {
       gone->why = format("the database lost commits ({}): {}", gone->allowed_by.text, gone->why);
       return gone->upstream();
     }
-    if (input.fates == nullptr) return lost_by(why_unsent(input, failure));
+    if (input.fates == nullptr && failure != nullptr)
+      return lost_by({failure->why + ", and no later attempt succeeded",
+                      {failure->fact},
+                      causes::program_ignored_error});
+    if (input.fates == nullptr)
+      return lost_by(why_unsent(leads_.from, input, target_topic(), sources_));
     auto stored = input.fates->outcome(input.record);
     if (stored.column == Column::lost) {
       stored.why =

@@ -192,7 +192,7 @@ std::vector<report::Flow> ProgramRecords::flows(const std::vector<RecordFates>& 
 
 std::optional<Outcome> ProgramRecords::why_retried(const StoredRecord& first,
                                                    const StoredRecord& second) const {
-  const auto writer_of = [this](const StoredRecord& record) {
+  const auto process_of = [this](const StoredRecord& record) {
     const auto write = writes_.find(record.fact);
     return write != writes_.end() && write->second ? std::optional(write->second->process)
                                                    : std::nullopt;
@@ -200,7 +200,8 @@ std::optional<Outcome> ProgramRecords::why_retried(const StoredRecord& first,
   const bool is_copy = !first.is_acknowledged && second.is_acknowledged && first.producer < 0 &&
                        first.key == second.key && first.value == second.value &&
                        first.timestamp < second.timestamp;
-  if (!is_copy || !writer_of(first) || writer_of(first) != writer_of(second)) return std::nullopt;
+  if (!is_copy || !process_of(first) || process_of(first) != process_of(second))
+    return std::nullopt;
   return Outcome{Column::duplicated, excuses::retry_without_idempotence,
                  "the program sent them again after it got no acknowledgement", second.fact};
 }
@@ -399,6 +400,13 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_fetched_again(
   return Cause{format("program {} {} before their offsets were committed, and processed them again",
                       first.program, first.ending),
                {before.fact, first.end_fact, fetches.back().fact}};
+}
+
+std::string ProgramRecords::writer_of(sim::EventId write) const {
+  const auto found = writes_.lower_bound(write);
+  return found == writes_.end() || !found->second
+             ? ""
+             : processes_->all()[found->second->process].program;
 }
 
 std::optional<ProgramRecords::Cause> ProgramRecords::end_after_write(sim::EventId write) const {

@@ -85,6 +85,8 @@ class ProgramRecords {
                                      const std::string& target, const Outcome* failure) const;
   std::optional<Cause> why_fetched_again(const PartitionRecords& records, RecordNumber number,
                                          const std::string& target) const;
+  /// The program that made the append or row change; empty if none did.
+  std::string writer_of(sim::EventId write) const;
   /// If a program made the append or row change `write`, and its process ended soon afterwards:
   /// "program shop was killed".
   std::optional<Cause> end_after_write(sim::EventId write) const;

@@ -28,6 +28,11 @@ class Activity {
   bool has_connected(const std::string& program) const { return connected_.contains(program); }
   /// The programs that have fetched a record, sent one successfully, or run a statement on a table.
   const std::set<std::string>& working() const { return working_; }
+  /// Whether it has exited with code 0 and never tried to read or write data, as a job that creates
+  /// topics or migrates a schema does.
+  bool is_finished_job(const std::string& program) const {
+    return succeeded_.contains(program) && !data_clients_.contains(program);
+  }
 
  private:
   struct State {
@@ -44,6 +49,8 @@ class Activity {
   std::set<std::string> open_transactions_;
   std::set<std::string> connected_;
   std::set<std::string> working_;
+  std::set<std::string> succeeded_;
+  std::set<std::string> data_clients_;
   Instant latest_{};
   Duration longest_rest_{};
 };

@@ -24,6 +24,7 @@ class TrafficWorld : public World {
         activity_(platform.listening(std::make_shared<Activity>())),
         seen_(platform.listening(std::make_shared<SeenClients>())),
         has_servers_(has_servers),
+        expects_output_(options.expects_output),
         catch_up_(options) {}
 
   void start_load() override {}
@@ -58,18 +59,21 @@ class TrafficWorld : public World {
     return lines;
   }
 
-  // A program that uses no server may be a stub that the others call.
+  // Beside working programs, one that uses no server may be their stub, and a job may set them up.
   std::vector<std::string> idle() const override {
     std::vector<std::string> lines;
     if (!has_servers_) return lines;
     for (const auto& program : programs_) {
       const bool has_connected = activity_->has_connected(program.name);
-      if (activity_->working().contains(program.name) ||
-          (!has_connected && !activity_->working().empty()))
+      const bool is_job = has_connected && activity_->is_finished_job(program.name);
+      if (activity_->working().contains(program.name) || (is_job && expects_output_) ||
+          ((is_job || !has_connected) && !activity_->working().empty()))
         continue;
-      lines.push_back(format("program {} {}", program.name,
-                             has_connected ? "read and wrote no record and no row"
-                                           : "never connected to a broker or a database"));
+      lines.push_back(
+          format("program {} {}{}", program.name,
+                 has_connected ? "read and wrote no record and no row"
+                               : "never connected to a broker or a database",
+                 is_job ? "; to test an admin job, expect a line of its `output`" : ""));
     }
     return lines;
   }
@@ -95,6 +99,7 @@ class TrafficWorld : public World {
   std::shared_ptr<const Activity> activity_;
   std::shared_ptr<const SeenClients> seen_;
   bool has_servers_;
+  bool expects_output_;
   // The runner polls is_settled(); a timer of our own would change the run.
   mutable CatchUp catch_up_;
   mutable Instant next_sample_{};
