@@ -6,7 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/real/views/sent_records.h"
+#include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/world/scripted_testing.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::scripted {
 namespace {
@@ -139,6 +142,24 @@ TEST_F(ReadBack, BlamesAPowerLossOnlyIfNoOtherReplicaCouldLead) {
                     hit("12s", "power_loss", "broker-1") + hit("12.1s", "resume", "broker-2") +
                     hit("12.1s", "resume", "broker-3") + hit("29s", "restart", "broker-1"),
                 "broker.ack-before-replication", "loss in");
+}
+
+TEST(SentRecords, CountAPowerLossOnlyIfItTookData) {
+  real::SentRecords sent;
+  const auto state = [&sent]<class Fact>(const Fact& fact, Duration at) {
+    sim::TraceEvent event{.type = &sim::fact_type<Fact>, .fact = &fact};
+    event.at = Instant(at);
+    event.node_name = "broker-1";
+    sent.on_fact(event);
+  };
+
+  state(sim::NodeLostPower{.node = "broker-1"}, 1s);
+  state(sim::NodeLostPower{.node = "broker-1"}, 2s);
+  EXPECT_TRUE(sent.data_faults.empty());
+
+  state(ProgramLostFiles{"broker", "orders-0/00000000000000000000.log"}, 9s);
+  ASSERT_EQ(sent.data_faults.size(), 1U);
+  EXPECT_EQ(sent.data_faults.front().at, Instant(2s));
 }
 
 TEST_F(ReadBack, BlamesRetriesOnlyWithoutIdempotence) {

@@ -9,6 +9,7 @@
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/common/served_facts.h"
+#include "scenarios/user_programs/facts.h"
 #include "sim/faults/disk_faults.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -96,7 +97,11 @@ void SentRecords::on_fault(const sim::TraceEvent& event) {
       down_.erase(*broker);
     }
   } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
-    add(dark->node, true);
+    if (const auto broker = broker_of_node(dark->node)) last_power_loss_[*broker] = event.at;
+    if (dark->pages_lost + dark->pages_torn > 0 || !dark->files.empty()) add(dark->node, true);
+  } else if (event.as<ProgramLostFiles>() != nullptr) {
+    if (const auto broker = broker_of_node(std::string(event.node_name)))
+      data_faults.push_back({last_power_loss_[*broker], *broker, true});
   } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
     add(wiped->node, false);
   } else if (const auto* struck = event.as<sim::FaultStruck>()) {

@@ -50,7 +50,7 @@ struct SentRecord {
 
 class SentRecords {
  public:
-  /// A power loss, or a disk that lost or damaged what was synced.
+  /// A power loss that took unsynced data, or a disk that lost or damaged what was synced.
   struct DataFault {
     Instant at;
     kafka::BrokerId broker;
@@ -82,6 +82,8 @@ class SentRecords {
 
   std::map<std::string, Log> logs_;
   std::set<kafka::BrokerId> down_;
+  /// A real broker's files show what the power loss took only at its next start.
+  std::map<kafka::BrokerId, Instant> last_power_loss_;
   std::map<std::int64_t, std::shared_ptr<ClientTransaction>> transactions_;  // by session
 };
 
