@@ -87,6 +87,25 @@ process_crash = { node = "zookeeper-1" }
   EXPECT_PRED2(has, joined(result.changes), "in place of ZooKeeper");
 }
 
+TEST_F(RealScenario, LeavesNewTopicsAndPartitionsToTheStepsThatAddThem) {
+  const auto result = translated(producer + R"([cluster]
+[[fault]]
+at = "1s"
+invoke = { action = "grow-topic", argument = "orders partitions=9" }
+[[fault]]
+at = "2s"
+invoke = { action = "create-topic", argument = "audit partitions=1" }
+[[workload]]
+type = "commands"
+run = "kafka-topics --bootstrap-server localhost:9092 --create --topic=refunds"
+)");
+  std::map<std::string, std::size_t> partitions;
+  for (const auto& topic : result.document.find("cluster")->find("placement")->elements())
+    partitions[topic.find("topic")->text()] = topic.find("replicas")->elements().size();
+
+  EXPECT_EQ(partitions, (decltype(partitions){{"orders", 1}}));
+}
+
 TEST_F(RealScenario, NamesAFaultThatOnlyAModelCanGet) {
   const auto result = translated(producer + R"([cluster]
 [[fault]]

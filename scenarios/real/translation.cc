@@ -11,8 +11,10 @@
 #include "models/broker/topic_facts.h"
 #include "models/connect/data/json.h"
 #include "reports/plain_text.h"
+#include "scenarios/common/operator_plan.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/connect/workloads/command_workload.h"
 #include "scenarios/platform/platform_setup.h"
 #include "scenarios/real/fault_translation.h"
 #include "sim/base/contains.h"
@@ -25,15 +27,35 @@ namespace {
 
 /// The topics of a run, and the brokers that each partition was first assigned to.
 struct ModelTopics {
-  std::map<std::string, std::string> configs;  // by topic: "cleanup.policy=compact,segment.bytes=1"
+  struct Topic {
+    kafka::TopicCreated first;
+    int creations = 0;
+    bool is_created_by_a_step = false;  // which would fail if the topic existed already
+  };
+  std::map<std::string, Topic> topics;
   std::map<kafka::TopicPartition, std::vector<kafka::BrokerId>> replicas;
 
   void on_fact(const sim::TraceEvent& event) {
     if (const auto* created = event.as<kafka::TopicCreated>())
-      configs.try_emplace(created->topic, created->configs);
+      ++topics.try_emplace(created->topic, Topic{*created}).first->second.creations;
+    if (const auto* acted = event.as<OperatorActed>();
+        acted != nullptr && acted->action == "create-topic" && acted->outcome == "done")
+      note_step(acted->argument);
+    if (const auto* ran = event.as<CommandRan>();
+        ran != nullptr && ran->exit_code == 0 && ran->command.find("--create") != std::string::npos)
+      note_step(ran->command);
     const auto* elected = event.as<kafka::LeaderElected>();
     if (elected != nullptr && !elected->replicas.empty())
       replicas.try_emplace(*kafka::parse_topic_partition(elected->partition), elected->replicas);
+  }
+
+  void note_step(std::string text) {
+    std::ranges::replace_if(
+        text, [](char each) { return contains(std::string_view("=\"'\n"), each); }, ' ');
+    for (auto& [name, topic] : topics)
+      topic.is_created_by_a_step |=
+          topic.creations == 1 &&
+          format(" {} ", text).find(format(" {} ", name)) != std::string::npos;
   }
 };
 
@@ -51,12 +73,16 @@ Value configs_table(const std::string& text) {
   return table;
 }
 
-/// Faults name brokers, so each partition has to be on the same ones.
+/// Faults name brokers, so each partition has to be on the same ones. What the scenario's steps
+/// create or add is left to them.
 Value placement_of(const ModelTopics& topics) {
   std::vector<Value> tables;
-  for (const auto& [topic, configs] : topics.configs) {
+  for (const auto& [topic, seen] : topics.topics) {
+    if (seen.is_created_by_a_step) continue;
+    const auto& configs = seen.first.configs;
     std::vector<Value> partitions;
-    for (kafka::TopicPartition id{topic, 0}; topics.replicas.contains(id); ++id.partition) {
+    for (kafka::TopicPartition id{topic, 0};
+         id.partition < seen.first.partitions && topics.replicas.contains(id); ++id.partition) {
       std::vector<Value> brokers;
       for (const auto broker : topics.replicas.at(id))
         brokers.push_back(Value::of_integer(broker.value()));

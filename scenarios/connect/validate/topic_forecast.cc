@@ -29,6 +29,8 @@ TopicForecast::TopicForecast(const KafkaPlan& plan, const std::vector<PlacedConn
   const auto brokers = config ? *config : kafka::BrokerConfig{};
   topics_[std::string(kafka::offsets_topic)] = {.partitions = brokers.offsets_topic_num_partitions,
                                                 .is_internal = true};
+  topics_[std::string(kafka::transactions_topic)] = {
+      .partitions = brokers.transaction_topic_num_partitions, .is_internal = true};
   for (const auto& topic : plan.operations.topics) {
     if (topic.name.empty()) continue;  // that has been told
     topics_[topic.name] = {
