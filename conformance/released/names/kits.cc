@@ -1,4 +1,5 @@
 // What commit 426d5e3 declared in the kits, their checkers and the command line, by its headers of then.
+// Also a few later names in those headers.
 #include <type_traits>
 
 #include "models/cluster.h"
@@ -21,6 +22,7 @@
 #include "scenarios/cli/status_line.h"
 #include "scenarios/gossip/gossip_kit.h"
 #include "scenarios/gossip/rumours_reach_all.h"
+#include "scenarios/kafka/ailing_brokers.h"
 #include "scenarios/kafka/checkers/acked_records_survive.h"
 #include "scenarios/kafka/checkers/clean_history.h"
 #include "scenarios/kafka/checkers/committed_offsets_exist.h"
@@ -45,6 +47,7 @@
 #include "scenarios/kafka/checkers/zookeeper_promises.h"
 #include "scenarios/kafka/cluster_view.h"
 #include "scenarios/kafka/fact_kinds.h"
+#include "scenarios/kafka/idle_load.h"
 #include "scenarios/kafka/kafka_actions.h"
 #include "scenarios/kafka/kafka_kit.h"
 #include "scenarios/kafka/kafka_setup.h"
@@ -218,7 +221,10 @@ using NewRowTrackerSourceRow = decltype(RowTracker::SourceRow{.versions{}, .is_d
 using NewRowTrackerTargetRow = decltype(RowTracker::TargetRow{.key{}, .image{}, .fact{}});
 struct OfRowTracker : RowTracker { using RowTracker::Image, RowTracker::SourceRow,
     RowTracker::TargetRow, RowTracker::on_fact, RowTracker::route, RowTracker::source,
-    RowTracker::target, RowTracker::copies, RowTracker::missing, RowTracker::lost_in_kafka; };
+    RowTracker::target, RowTracker::copies, RowTracker::missing, RowTracker::lost_in_kafka,
+    RowTracker::lost_rows; };
+struct OfAilingBrokers : AilingBrokers { using AilingBrokers::lines, AilingBrokers::treat; };
+using LoadAtEndDatabases = decltype(LoadAtEnd::databases);
 static_assert(std::is_constructible_v<RowTracker, RowRoute>);
 using NewClusterViewPartition = decltype(ClusterView::Partition{.leader{}, .epoch{}, .isr{},
     .replicas{}, .high_watermark{}, .log_end{}, .has_lost_history{}});

@@ -44,15 +44,13 @@ std::vector<Pending> DatabaseWorld::pending() const {
   return pending;
 }
 
-// Each statement of a workload must succeed at least once.
-std::vector<std::string> DatabaseWorld::idle() const {
+std::vector<std::string> idle_statements(const KafkaPlan& plan, const Loads& loads) {
   const auto with_error = [](const std::string& error) {
     return error.empty() ? "" : ": " + error;
   };
   std::vector<std::string> lines;
-  const auto& loads = clients_.progress();
   for (std::size_t at = 0; at < loads.size(); ++at) {
-    const auto& database = plan_.sql[at].connection.database;
+    const auto& database = plan.sql[at].connection.database;
     if (loads[at]->parts.empty())
       lines.push_back(
           format("no statement on {} was executed{}", database, with_error(loads[at]->trouble)));

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "harness/document/suggestion.h"
+#include "scenarios/database/world/database_world.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -34,6 +35,7 @@ class IdleParts {
   }
 
   std::vector<std::string> find() && {
+    lines_ = idle_statements(load_.plan, load_.databases);
     producers();
     for (const auto& source : load_.copies.idle_sources())
       lines_.push_back(

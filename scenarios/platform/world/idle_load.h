@@ -20,6 +20,7 @@ struct LoadAtEnd {
   const ClusterView& view;
   const Obstacles& obstacles;
   const CopyWork& copies;
+  const Clients& databases;  // empty where a StoreWorld reports on them
   const Clients& producers;
   const Clients& consumers;
   const Clients& terminals;

@@ -212,6 +212,7 @@ std::vector<std::string> KafkaWorld::idle() const {
                                 .view = cluster_.view(),
                                 .obstacles = connect_.obstacles(),
                                 .copies = connect_.copies(),
+                                .databases = {},
                                 .producers = cluster_.producers(),
                                 .consumers = cluster_.consumers(),
                                 .terminals = connect_.terminals()}),
