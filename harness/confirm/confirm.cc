@@ -38,7 +38,9 @@ class Judge {
     const auto of_models = all_.findings.size();
     for (const auto& run : all_.runs) {
       for (auto harm : run.harms) {
-        const auto is_it = [&](const Finding& known) { return is_same(known.harm, harm); };
+        const auto is_it = [&](const Finding& known) {
+          return is_same(known.harm, harm) || may_be(known.harm, harm);
+        };
         if (!counts(harm) || std::ranges::any_of(all_.findings, is_it)) continue;
         harm.count = 0;
         all_.findings.push_back(
@@ -56,6 +58,11 @@ class Judge {
   bool is_same(const Symptom& one, const Symptom& other) const {
     return one.kind == other.kind && one.stage == other.stage && one.where == other.where &&
            (one.stage == "leads-to" || code_.are_same_cause(one.entry, other.entry));
+  }
+
+  bool may_be(const Symptom& modelled, const Symptom& seen) const {
+    return modelled.kind == seen.kind && modelled.stage == seen.stage &&
+           modelled.where == seen.where && code_.may_show_as(modelled.entry, seen.entry);
   }
 
   std::vector<std::int64_t> counts_of(const Symptom& harm) const {
@@ -89,6 +96,15 @@ class Judge {
     if (is_seen &&
         (finding.reason.empty() || (harm.stage == "checkers" && harm.entry.starts_with("program"))))
       return {harm, finding.counts, confirmed};
+    for (const auto& run : all_.runs) {
+      for (const auto& other : run.harms) {
+        if (finding.reason.empty() && may_be(harm, other))
+          finding.reason = format(
+              "the real code has {} there too (model {}, real {}), but does not show its exact "
+              "cause",
+              harm.kind, harm.count, other.count);
+      }
+    }
     if (finding.reason.empty()) finding.reason = why_inconclusive(harm.where);
     if (!finding.reason.empty()) return finding;
     finding.result = not_reproduced;

@@ -43,6 +43,10 @@ class RealCode {
   virtual std::string why_unobservable(const Value& document, const Symptom& harm) const = 0;
   /// Whether two entries of the catalogue of causes cannot be told apart from outside the servers.
   virtual bool are_same_cause(const std::string& entry, const std::string& other) const = 0;
+  /// Whether the models' cause `exact` shows from outside only as the more general `seen`.
+  virtual bool may_show_as(const std::string& /*exact*/, const std::string& /*seen*/) const {
+    return false;
+  }
 };
 
 /// A second base of such a kit.

@@ -212,6 +212,18 @@ TEST(Confirmation, TakesNoOtherHarmCauseOrFlowForAMatch) {
   }
 }
 
+TEST(Confirmation, NeitherConfirmsNorDeniesACauseThatOnlyAModelShows) {
+  const Symptom expired{
+      .kind = "duplicates", .stage = "consume", .where = flow, .entry = "kafka.expired-offset"};
+  auto seen = expired;
+  seen.entry = "kafka.begins-at-earliest";
+
+  const auto all = judged({expired}, {seen});
+  EXPECT_EQ(all.result, unconfirmable);
+  EXPECT_EQ(all.findings.size(), 1U);
+  EXPECT_EQ(judged({seen}, {expired}).result, not_reproduced);
+}
+
 TEST(Confirmation, OfAHarmlessRunNeedsAHarmlessRealRun) {
   EXPECT_EQ(judged({}, {}).result, confirmed);
   EXPECT_EQ(judged({}, {acks_1}).result, not_reproduced);

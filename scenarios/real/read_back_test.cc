@@ -144,6 +144,46 @@ TEST_F(ReadBack, BlamesAPowerLossOnlyIfNoOtherReplicaCouldLead) {
                 "broker.ack-before-replication", "loss in");
 }
 
+TEST_F(ReadBack, SeesRecordsThatOvertakeOthersInANewPartition) {
+  const auto text = orders("", "metadata.max.age.ms=1000", "20s") + R"([[workload]]
+type = "consume"
+group = "billing"
+members = 2
+topics = ["orders"]
+processing = "200ms"
+per_record = true
+properties = "max.poll.records=5\nmetadata.max.age.ms=1000"
+)";
+  EXPECT_EQ(causes(play(text), "consume"), Causes());
+  expect_cause(
+      text +
+          fault("12s", R"(invoke = { action = "grow-topic", argument = "orders partitions=2" })"),
+      "consume", "reordering: kafka.added-partitions");
+}
+
+TEST_F(ReadBack, TakesNoRecordForLostWhoseTombstoneHasExpired) {
+  const auto played = play(R"(length = "60s"
+[cluster]
+version = "4.3"
+properties = "log.cleaner.backoff.ms=500"
+[[topic]]
+name = "orders"
+properties = "cleanup.policy=compact\nsegment.ms=1000\ndelete.retention.ms=1000\nmin.cleanable.dirty.ratio=0.01"
+[[workload]]
+type = "produce"
+topic = "orders"
+every = "500ms"
+[[workload]]
+type = "commands"
+run = """
+printf 'gone:1\\ngone:NULL\\n' | kafka-console-producer --bootstrap-server localhost:9092 --topic orders --property parse.key=true --property key.separator=: --property null.marker=NULL
+"""
+)");
+  EXPECT_EQ(played.trouble(), "");
+  ASSERT_EQ(causes(played, "produce").size(), 1U);
+  EXPECT_EQ(causes(played, "produce").begin()->first, "filtering: kafka.compaction");
+}
+
 TEST(SentRecords, CountAPowerLossOnlyIfItTookData) {
   real::SentRecords sent;
   const auto state = [&sent]<class Fact>(const Fact& fact, Duration at) {
@@ -190,6 +230,21 @@ properties = "session.timeout.ms=6000\nauto.offset.reset=earliest\nauto.commit.i
 }
 
 // The copies are committed minutes after the faults have healed, just before the run would end.
+TEST_F(ReadBack, TakesNoRecordForLostThatAConsumerIsStillProcessing) {
+  const auto played = play(orders("", "", "6s") + R"([[workload]]
+type = "consume"
+group = "billing"
+topics = ["orders"]
+processing = "30min"
+per_record = true
+properties = "auto.offset.reset=earliest\nenable.auto.commit=false\nmax.poll.interval.ms=3600000"
+)");
+
+  EXPECT_EQ(played.report.verdict, report::Verdict::unknown) << played.trouble();
+  EXPECT_GT(played.report.flows.front().pending, 0);
+  EXPECT_EQ(played.report.flows.front().lost, 0);
+}
+
 TEST_F(ReadBack, ReadsTheLastCopiesOfALateTransaction) {
   const runs::Played played(
       orders("", "", "6s") + R"([[topic]]

@@ -92,6 +92,9 @@ class RealKafka : public RealCode {
   bool are_same_cause(const std::string& entry, const std::string& other) const override {
     return real::are_same_cause(entry, other);
   }
+  bool may_show_as(const std::string& exact, const std::string& seen) const override {
+    return real::may_show_as(exact, seen);
+  }
 };
 
 }  // namespace

@@ -15,6 +15,7 @@
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/workloads/command_workload.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/platform_setup.h"
 #include "scenarios/real/fault_translation.h"
 #include "sim/base/contains.h"
@@ -262,6 +263,18 @@ bool are_same_cause(const std::string& entry, const std::string& other) {
   constexpr std::array repeats{excuses::at_least_once.name, causes::at_least_once_offsets.name,
                                causes::sink_restart.name, causes::source_restart.name};
   return entry == other || (contains(repeats, entry) && contains(repeats, other));
+}
+
+// The evidence for each exact cause is an event inside a coordinator.
+bool may_show_as(const std::string& exact, const std::string& seen) {
+  using Causes = std::pair<std::string_view, std::string_view>;
+  constexpr auto general =
+      std::to_array<Causes>({{excuses::expired_offset.name, causes::begins_at_earliest.name},
+                             {excuses::expired_offset.name, excuses::begins_at_latest.name},
+                             {excuses::slow_poll.name, causes::at_least_once_commits.name},
+                             {excuses::slow_transaction.name, causes::client_error.name},
+                             {causes::expired_transactional_id.name, causes::client_error.name}});
+  return contains(general, Causes(exact, seen));
 }
 
 }  // namespace logquake::scenario::real

@@ -8,6 +8,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/ledger/table_comparison.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/real/ledger/change_events.h"
 #include "sim/base/ascii.h"
 #include "sim/base/setting_values.h"
@@ -133,6 +134,9 @@ class TableCopy {
       return ledger::pending(format("sink {} has not committed all records yet", sink_.name));
     if (auto loss = ends_.topics.loss_in(source_.topic))
       return {Column::lost, loss->allowed_by, "their topic lost records: " + loss->why, fact};
+    if (state == State::undeleted && ends_.topics.has_expired_tombstone(source_.topic))
+      return {Column::stale, causes::expired_tombstone,
+              "deleted rows stay in the target table, and compaction has removed tombstones", fact};
     if (const auto& loss = target_.last_loss()) return *loss;
     if (is_polled && changed >= last_record())
       return ledger::pending("the source has not sent them yet");

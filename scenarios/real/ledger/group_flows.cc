@@ -53,6 +53,7 @@ class GroupFlow {
         ledger::count(flow, outcome);
       }
     }
+    if (!consumption_.is_transactional) count_overtaken(flow);
     return flow;
   }
 
@@ -60,6 +61,41 @@ class GroupFlow {
   using Column = ledger::Column;
   using Outcome = ledger::Outcome;
   using Content = std::pair<std::int64_t, std::int64_t>;
+
+  /// Across partitions. Within one, the flow from the producers has the order of the log.
+  void count_overtaken(report::Flow& flow) const {
+    using Processed = std::pair<const SentRecord*, std::string>;  // with its partition
+    std::map<sim::EventId, Processed> in_order;
+    for (const auto& [partition, fates] : topics_.of_topic(topic_)) {
+      const auto& readings = progress_.of(group_, partition).readings;
+      for (const auto& fate : *fates) {
+        const auto* sent = fate.sent;
+        const auto read = readings.find({sent->offset, sent->value});
+        if (sent->session != 0 && sent->key != 0 && read != readings.end() &&
+            read->second.times > 0)
+          in_order[read->second.first] = {sent, partition};
+      }
+    }
+    const auto created = [this](const std::string& partition) {
+      const auto& seen = topics_.cluster().partitions;
+      return seen.contains(partition) ? seen.at(partition).terms.front().since : Instant();
+    };
+    std::map<std::pair<std::int64_t, std::int64_t>, Processed> newest;  // by session and key
+    for (const auto& [turn, each] : in_order) {
+      const auto& [sent, partition] = each;
+      auto& known = newest[{sent->session, sent->key}];
+      if (known.first == nullptr || known.first->send < sent->send) known = each;
+      if (known.second == partition) continue;
+      ledger::add_cause(
+          flow,
+          ledger::flow_cause(
+              report::Harm::reordering,
+              created(known.second) > created(partition) + 1s ? causes::added_partitions
+                                                              : causes::split_key,
+              "later records of their keys went to another partition, and were processed first",
+              {known.first->fact, sent->fact}));
+    }
+  }
 
   Outcome outcome_of(const std::string& partition, const RecordFate& fate) const {
     const auto& sent = *fate.sent;
@@ -108,6 +144,10 @@ class GroupFlow {
     const auto offset = fate.copies.front()->offset;
     const auto fact = fate.sent->fact;
     if (read.position <= offset) return ledger::pending("they have not been read yet");
+    // The position moves with poll(), before the records are processed.
+    if (was_fetched && topics_.end().are_consumers_processing && !read.jumps.empty() &&
+        read.jumps.back().to <= offset)
+      return ledger::pending("a consumer is still processing them");
     if (has_pending_copies_ && was_fetched)
       return ledger::pending("their copies have not been read back");
     if (read.position > log.end && !was_fetched)

@@ -168,6 +168,10 @@ Outcome TopicFates::why_missing(const std::string& name, const SentRecord& recor
   const auto is_newer = [&record](const auto& entry) {
     return entry.key == record.key && entry.offset > record.offset;
   };
+  // The tombstone that removed it may be gone too, after delete.retention.ms.
+  const auto is_newer_tombstone = [&](const SentRecord& other) {
+    return other.value == 0 && is_newer(other);
+  };
   const auto is_in_its_place = [&record](const auto& entry) {
     return entry.offset == record.offset;
   };
@@ -175,7 +179,8 @@ Outcome TopicFates::why_missing(const std::string& name, const SentRecord& recor
   if (cluster_.config(topic, "cleanup.policy").find("compact") != std::string::npos &&
       record.offset < log->second.end &&
       std::ranges::none_of(log->second.entries, is_in_its_place) &&
-      (record.value == 0 || std::ranges::any_of(log->second.entries, is_newer)))
+      (record.value == 0 || std::ranges::any_of(log->second.entries, is_newer) ||
+       std::ranges::any_of(sent_.by_partition.at(name), is_newer_tombstone)))
     return {Column::removed, causes::compaction,
             "compaction removed them because their keys have newer values"};
   const auto least_in_sync =
@@ -268,6 +273,14 @@ std::optional<Outcome> TopicFates::loss_in(const std::string& topic) const {
     }
   }
   return std::nullopt;
+}
+
+bool TopicFates::has_expired_tombstone(const std::string& topic) const {
+  return std::ranges::any_of(of_topic(topic), [](const auto& partition) {
+    return std::ranges::any_of(*partition.second, [](const RecordFate& fate) {
+      return fate.sent->value == 0 && fate.outcome.allowed_by.is(causes::compaction);
+    });
+  });
 }
 
 std::optional<Outcome> TopicFates::possible_loss_in(const std::string& topic, Instant since) const {

@@ -32,12 +32,15 @@ class TopicFates {
   std::map<std::string, const std::vector<RecordFate>*> of_topic(const std::string& topic) const;
   /// The first loss of an acknowledged record in that topic.
   std::optional<ledger::Outcome> loss_in(const std::string& topic) const;
+  /// Whether compaction has removed a tombstone from that topic.
+  bool has_expired_tombstone(const std::string& topic) const;
   /// A fault that may have taken records of one of that topic's partitions since `since`.
   std::optional<ledger::Outcome> possible_loss_in(const std::string& topic, Instant since) const;
   /// From the producers to each topic.
   std::vector<report::Flow> flows() const;
 
   const SentRecords& sent() const { return sent_; }
+  const ClusterState& cluster() const { return cluster_; }
   const FinalState& end() const { return end_; }
 
  private:

@@ -47,7 +47,8 @@ struct FinalState {
   std::map<std::string, Group> sink_groups;  // by group id
   /// When the last complete reading began; zero before the first.
   Instant read_at{};
-  std::string trouble;  // why the last attempt failed
+  std::string trouble;                    // why the last attempt failed
+  bool are_consumers_processing = false;  // when the flows are counted
 };
 
 }  // namespace logquake::scenario::real

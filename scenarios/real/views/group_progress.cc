@@ -23,19 +23,22 @@ void GroupProgress::on_fact(const sim::TraceEvent& event) {
   const auto own = [this](const auto& fact) -> Partition& {
     return partitions_[{fact.group, to_string(fact.partition)}];
   };
+  const auto process = [&event](Reading& reading) {
+    if (reading.times++ == 0) reading.first = event.id;
+  };
   if (const auto* delivered = event.as<client::RecordDelivered>()) {
     if (delivered->group.empty()) return;
     auto& partition = own(*delivered);
     const auto offset = delivered->offset.value();
     auto& reading = partition.readings[{offset, delivered->value_digest}];
     if (reading.times <= 1) reading.jumps = partition.jumps.size();
-    reading.times += instant_.contains(event.node_name) ? 1 : 0;
+    if (instant_.contains(event.node_name)) process(reading);
     partition.last_fetched[offset] = delivered->value_digest;
     if (partition.reader == event.node_name) partition.position = offset + 1;
   } else if (const auto* processed = event.as<RecordProcessed>()) {
     auto& partition = partitions_[{processed->group, processed->partition}];
     const auto offset = processed->offset.value();
-    ++partition.readings[{offset, partition.last_fetched[offset]}].times;
+    process(partition.readings[{offset, partition.last_fetched[offset]}]);
   } else if (const auto* set = event.as<client::PositionSet>()) {
     auto& partition = own(*set);
     partition.jumps.push_back({set->offset.value(), set->why,

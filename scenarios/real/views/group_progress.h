@@ -27,6 +27,7 @@ class GroupProgress {
   struct Reading {
     int times = 0;          // processed
     std::size_t jumps = 0;  // that came before it was fetched the second time
+    sim::EventId first{};   // when it was first processed
   };
   struct Partition {
     /// By offset and value, because a truncated log has had two records at one offset.

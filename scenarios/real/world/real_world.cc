@@ -163,6 +163,8 @@ class RealWorld : public CompositeWorld {
 
   std::vector<report::Flow> flows(bool has_settled) const override {
     if (!failure().empty()) return {};
+    seen_->end.are_consumers_processing =
+        std::ranges::any_of(consumers_.progress(), &Progress::is_processing);
     auto all = ledger_->flows(has_settled);
     all.push_back(
         {.kind = "outside",
