@@ -194,12 +194,15 @@ TEST(SentRecords, CountAPowerLossOnlyIfItTookData) {
   };
 
   state(sim::NodeLostPower{.node = "broker-1"}, 1s);
-  state(sim::NodeLostPower{.node = "broker-1"}, 2s);
+  state(ProgramStarted{}, 2s);
+  state(sim::NodeLostPower{.node = "broker-1"}, 3s);
+  state(sim::NodeLostPower{.node = "broker-1"}, 8s);
+  state(ProgramStarted{}, 9s);
   EXPECT_TRUE(sent.data_faults.empty());
 
   state(ProgramLostFiles{"broker", "orders-0/00000000000000000000.log"}, 9s);
-  ASSERT_EQ(sent.data_faults.size(), 1U);
-  EXPECT_EQ(sent.data_faults.front().at, Instant(2s));
+  ASSERT_EQ(sent.data_faults.size(), 2U);
+  EXPECT_EQ(sent.data_faults.front().at, Instant(3s));
 }
 
 TEST_F(ReadBack, BlamesRetriesOnlyWithoutIdempotence) {

@@ -86,9 +86,9 @@ void SentRecords::acknowledge_batch(const std::string& partition, std::int64_t o
 }
 
 void SentRecords::on_fault(const sim::TraceEvent& event) {
-  const auto add = [&](const std::string& node, bool spares_synced) {
+  const auto add = [&](const std::string& node, bool spares_synced, Instant at) {
     if (const auto broker = broker_of_node(node))
-      data_faults.push_back({event.at, *broker, spares_synced});
+      data_faults.push_back({at, *broker, spares_synced});
   };
   if (const auto lost = broker_of_node(machine_lost(event))) down_.insert(*lost);
   if (const auto* started = event.as<sim::NodeStarted>()) {
@@ -97,19 +97,23 @@ void SentRecords::on_fault(const sim::TraceEvent& event) {
       down_.erase(*broker);
     }
   } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
-    if (const auto broker = broker_of_node(dark->node)) last_power_loss_[*broker] = event.at;
-    if (dark->pages_lost + dark->pages_torn > 0 || !dark->files.empty()) add(dark->node, true);
+    power_losses_[dark->node].since_start.push_back(event.at);
+    if (dark->pages_lost + dark->pages_torn > 0 || !dark->files.empty())
+      add(dark->node, true, event.at);
+  } else if (event.as<ProgramStarted>() != nullptr) {
+    auto& losses = power_losses_[std::string(event.node_name)];
+    losses.before_start = std::exchange(losses.since_start, {});
   } else if (event.as<ProgramLostFiles>() != nullptr) {
-    if (const auto broker = broker_of_node(std::string(event.node_name)))
-      data_faults.push_back({last_power_loss_[*broker], *broker, true});
+    const std::string node(event.node_name);
+    for (const auto at : power_losses_[node].before_start) add(node, true, at);
   } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
-    add(wiped->node, false);
+    add(wiped->node, false, event.at);
   } else if (const auto* struck = event.as<sim::FaultStruck>()) {
     has_had_faults = true;
     has_had_disk_faults |=
         struck->fault == sim::FailSync::key || struck->fault == sim::StallDisk::key;
     for (const auto& node : struck->nodes) {
-      if (DiskDamage::is_lie(*struck)) add(node, false);
+      if (DiskDamage::is_lie(*struck)) add(node, false, event.at);
     }
   }
 }

@@ -83,7 +83,11 @@ class SentRecords {
   std::map<std::string, Log> logs_;
   std::set<kafka::BrokerId> down_;
   /// A real broker's files show what the power loss took only at its next start.
-  std::map<kafka::BrokerId, Instant> last_power_loss_;
+  struct PowerLosses {
+    std::vector<Instant> since_start;
+    std::vector<Instant> before_start;
+  };
+  std::map<std::string, PowerLosses, std::less<>> power_losses_;             // by node
   std::map<std::int64_t, std::shared_ptr<ClientTransaction>> transactions_;  // by session
 };
 
