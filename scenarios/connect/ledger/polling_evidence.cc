@@ -78,20 +78,21 @@ std::vector<ExplainedRows> PollingEvidence::duplicates(const RowTracker& rows,
 }
 
 std::vector<ComparedKey> differences_of(const RowTracker& rows, CopiesByKey& copies) {
-  // Most runs only insert, and the tracker has compared each copy when it arrived.
-  const auto is_unchanged = [](const auto& row) {
-    return row.second.rows.size() == 1 && !row.second.is_deleted;
-  };
-  const auto is_exact = [](const auto& row) { return row.second.is_exact_copy; };
-  if (rows.source().size() == rows.target().size() &&
-      rows.source().size() == rows.copies().size() &&
-      std::ranges::all_of(rows.source(), is_unchanged) &&
-      std::ranges::all_of(rows.target(), is_exact))
-    return {};
+  // The tracker has compared each copy when it arrived, so a row that never changed and arrived
+  // once needs no second look. Most runs have only such rows.
+  const bool are_exact =
+      std::ranges::all_of(rows.target(), [](const auto& row) { return row.second.is_exact_copy; });
   std::vector<KeyedRow> source;
-  for (const auto& [key, row] : rows.source())
+  auto arrived = rows.copies().begin();  // if all are exact, each of its keys is the source's
+  for (const auto& [key, row] : rows.source()) {
+    const bool has_copies = are_exact && arrived != rows.copies().end() && arrived->first == key;
+    if (has_copies && (arrived++)->second == 1 && row.rows.size() == 1 && !row.is_deleted) continue;
     source.push_back({&key, row.is_deleted ? nullptr : &row.rows.back()});
-  for (const auto& [own_key, row] : rows.target()) copies[row.key].push_back({&own_key, &row.row});
+  }
+  for (const auto& [own_key, row] : rows.target()) {
+    if (!are_exact || std::ranges::binary_search(source, row.key, {}, &KeyedRow::key_text))
+      copies[row.key].push_back({&own_key, &row.row});
+  }
   std::vector<ComparedKey> differences;
   for (auto& each : TableComparison{rows.route()}.compare(source, copies)) {
     if (each.state != KeyState::equal || each.copies.size() > 1)

@@ -47,9 +47,9 @@ std::vector<ComparedKey> TableComparison::compare(const std::vector<KeyedRow>& s
     each.state = state_of(row, each.copies, absent);
   };
   for (const auto& [key, row] : source) add(*key, row);
-  const auto key_in = [](const KeyedRow& each) -> const std::string& { return *each.key; };
   for (auto copy = copies.begin(); copy != copies.end() && matched < copies.size(); ++copy) {
-    if (!std::ranges::binary_search(source, copy->first, {}, key_in)) add(copy->first, nullptr);
+    if (!std::ranges::binary_search(source, copy->first, {}, &KeyedRow::key_text))
+      add(copy->first, nullptr);
   }
   return all;
 }

@@ -17,6 +17,8 @@ enum class KeyState : std::uint8_t { equal, defaulted, different, missing, undel
 struct KeyedRow {
   const std::string* key;
   const database::RowImage* row;  // null if it was deleted
+
+  const std::string& key_text() const { return *key; }
 };
 /// The target's rows by the source's key, each with its key in the target.
 using CopiesByKey = CachedMap<std::string, std::vector<KeyedRow>>;
