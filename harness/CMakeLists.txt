@@ -49,6 +49,7 @@ add_library(logquake_engine
   run/report_parts.cc
   run/run_recording.cc
   run/runner.cc
+  run/verdict.cc
   run/seed_choices.cc
   run/stage.cc
   scenario/attack.cc

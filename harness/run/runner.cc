@@ -21,6 +21,7 @@
 #include "harness/run/run_options.h"
 #include "harness/run/run_recording.h"
 #include "harness/run/stage.h"
+#include "harness/run/verdict.h"
 #include "harness/scenario/covers_table.h"
 #include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/grants.h"
@@ -35,7 +36,6 @@ namespace logquake::scenario {
 namespace {
 
 using logquake::to_text;
-
 using RealClock = std::chrono::steady_clock;
 using Reason = sim::Stop::Reason;
 
@@ -88,7 +88,8 @@ class OneRun {
     } catch (const std::exception& trouble) {
       crash(format("uncaught exception: {}", trouble.what()));
     }
-    settle_verdict(report);
+    settle_verdict(report, {stop_, simulation_.options().max_events, all_findings(), doubts_,
+                            violated_, is_idle_, has_programs(scenario_.document)});
     fill(report);
     hide_secrets(report, secrets_);
     result.plan = plan_;
@@ -409,38 +410,6 @@ class OneRun {
     for (const auto& watcher : checkers_.watchers) all.push_back(&watcher.findings);
     for (const auto& own : own_findings_) all.push_back(&own);
     return all;
-  }
-
-  void settle_verdict(report::RunReport& report) {
-    report.stop = stop_.message.empty() ? std::string(name_of(stop_.reason)) : stop_.message;
-    for (const auto* found : all_findings()) {
-      for (const auto& why : found->unknowns())
-        doubts_.push_back(format("{}: {}", found->checker(), why));
-    }
-    // A program that cannot run is a doubt of liveness, and the cause of all others.
-    if (has_programs(scenario_.document))
-      std::stable_partition(doubts_.begin(), doubts_.end(),
-                            [](const auto& why) { return why.starts_with(liveness_checker); });
-    if (stop_.is_crash()) {
-      report.verdict = report::Verdict::crashed;
-      report.stop = format("{}: {}", name_of(stop_.reason), stop_.message);
-    } else if (violated_) {
-      report.verdict = report::Verdict::violated;
-      report.stop = "an invariant was violated";
-    } else if (stop_.reason == Reason::max_events) {
-      report.verdict = report::Verdict::unknown;
-      report.stop =
-          format("the run reached its limit of {} events", simulation_.options().max_events);
-    } else if (!doubts_.empty()) {
-      report.verdict = report::Verdict::unknown;
-      report.stop = doubts_.front();
-      for (std::size_t at = 1; at < doubts_.size(); ++at) report.stop += "; " + doubts_[at];
-      report.doubts = std::move(doubts_);
-      report.is_idle = is_idle_;
-    } else {
-      report.verdict = report::Verdict::passed;
-      report.stop = "the workload is done and everything has converged";
-    }
   }
 
   void fill(report::RunReport& report) {
