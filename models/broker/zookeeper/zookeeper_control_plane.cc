@@ -69,7 +69,9 @@ Outcome<TopicPresence> ZookeeperStore::presence_of(const std::string& topic) {
 Outcome<> ZookeeperStore::add_topic(const std::string& topic, const TopicAssignment& assignment,
                                     const TopicSettings& settings) {
   const auto written = create_topic(topic, assignment, settings);
-  if (!written) return translated(written.error(), ErrorCode::topic_already_exists);
+  if (written.is(Code::node_exists))  // another request created it after check_free()
+    return Error{ErrorCode::topic_already_exists, format("Topic '{}' already exists.", topic)};
+  if (!written) return translated(written.error());
   return {};
 }
 
