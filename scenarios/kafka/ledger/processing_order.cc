@@ -1,7 +1,6 @@
 #include "scenarios/kafka/ledger/processing_order.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "scenarios/kafka/excuses.h"
@@ -23,12 +22,9 @@ report::FlowCause why_overtaken(const TopicReader& reader, const ProcessedRecord
     return flow_cause(report::Harm::reordering, std::move(allowed_by), std::move(why),
                       {newer.record().fact, older.record().fact}, is_upstream);
   };
-  if (older.records != newer.records) {
-    const bool has_grown = newer.records->created > older.records->created + 1s;
-    return because(
-        has_grown ? causes::added_partitions : causes::split_key,
-        "later records of their keys went to another partition, and were processed first");
-  }
+  if (older.records != newer.records)
+    return overtaken_across_partitions(older.records->created, newer.records->created,
+                                       {newer.record().fact, older.record().fact});
   if (older.number > newer.number)
     return because(causes::late_retry,
                    "the producer's retry was stored after a later record with the same key", true);
@@ -43,6 +39,15 @@ report::FlowCause why_overtaken(const TopicReader& reader, const ProcessedRecord
 }
 
 }  // namespace
+
+report::FlowCause overtaken_across_partitions(Instant older_created, Instant newer_created,
+                                              std::vector<sim::EventId> facts) {
+  return flow_cause(
+      report::Harm::reordering,
+      newer_created > older_created + 1s ? causes::added_partitions : causes::split_key,
+      "later records of their keys went to another partition, and were processed first",
+      std::move(facts));
+}
 
 void count_overtaken(report::Flow& flow, const TopicReader& reader,
                      const std::vector<RecordFates>& fates) {
@@ -59,16 +64,10 @@ void count_overtaken(report::Flow& flow, const TopicReader& reader,
     }
   }
   std::ranges::sort(processed, {}, &ProcessedRecord::turn);
-  std::map<std::pair<std::int64_t, std::int64_t>, const ProcessedRecord*>
-      newest;  // by session and key
-  for (const auto& each : processed) {
-    auto& known = newest[{each.record().session, each.record().key}];
-    if (known == nullptr || known->record().send < each.record().send) {
-      known = &each;
-    } else {
-      add_cause(flow, why_overtaken(reader, each, *known));
-    }
-  }
+  for_each_overtaken(processed, &ProcessedRecord::record,
+                     [&](const auto& older, const auto& newer) {
+                       add_cause(flow, why_overtaken(reader, older, newer));
+                     });
 }
 
 }  // namespace logquake::scenario::ledger

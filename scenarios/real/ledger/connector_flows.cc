@@ -49,19 +49,23 @@ class TableCopy {
     flow.not_checked =
         !original || !target_.is_up() ? "a database server is down" : prepare(*original, copy);
     if (!flow.not_checked.empty()) return flow;
-    for (const auto& [key, history] : source_.server.history(source_.table).keys) {
+    const auto& keys = source_.server.history(source_.table).keys;
+    std::vector<ledger::KeyedRow> rows;
+    for (const auto& [key, history] : keys) {
       const auto row = original->rows.find(key);
-      ++flow.total;
-      ledger::count(flow, outcome_of(history, row == original->rows.end() ? nullptr : &row->second,
-                                     copies_[key]));
+      rows.push_back({&key, row == original->rows.end() ? nullptr : &row->second});
     }
+    const auto compared =
+        comparison_.compare(rows, copies_, ledger::TableComparison::Absent::nulls);
+    flow.total = std::ssize(rows);
+    auto each = compared.begin();  // the source's keys come first, in their order
+    for (const auto& [key, history] : keys) ledger::count(flow, outcome_of(history, *each++));
     return flow;
   }
 
  private:
   using Column = ledger::Column;
   using Outcome = ledger::Outcome;
-  using Copies = std::vector<const database::RowImage*>;
 
   /// Why the tables cannot be compared; empty if they can.
   std::string prepare(const ledger::TableContents& original, const ledger::TableContents& copy) {
@@ -92,20 +96,19 @@ class TableCopy {
       if (flag != nullptr && (flag->value == "true" || flag->value == "1")) continue;
       const auto key = comparison_.key_of(row, columns, true);
       if (!key) return format("the key column {} cannot be compared", key.error().message);
-      copies_[*key].push_back(&row);
+      copies_[*key].push_back({&own_key, &row});
     }
     return {};
   }
 
-  Outcome outcome_of(const ledger::KeyHistory& history, const database::RowImage* row,
-                     const Copies& copies) const {
+  Outcome outcome_of(const ledger::KeyHistory& history, const ledger::ComparedKey& row) const {
     using State = ledger::KeyState;
-    const auto state = comparison_.state_of(row, copies, ledger::TableComparison::Absent::nulls);
+    const auto state = row.state;
     const auto fact = history.changes.empty() ? sim::EventId() : history.changes.back().fact;
     if (state == State::defaulted)
       return {Column::stale, excuses::default_for_null,
               "the converter replaces NULL with the column's default", fact};
-    if (state == State::equal && copies.size() <= 1) return {};
+    if (state == State::equal && row.copies.size() <= 1) return {};
     if (state == State::equal) {
       if (!history.older.empty())
         return {Column::duplicated, excuses::row_per_update,
@@ -174,7 +177,7 @@ class TableCopy {
   const ConnectorEnds& ends_;
   std::string table_;
   ledger::TableComparison comparison_;
-  std::map<std::string, Copies> copies_;  // by the source's key
+  ledger::CopiesByKey copies_;
 };
 
 }  // namespace

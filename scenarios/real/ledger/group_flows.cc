@@ -5,6 +5,7 @@
 
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/ledger/processing_order.h"
 
 namespace logquake::scenario::real {
 namespace {
@@ -64,8 +65,14 @@ class GroupFlow {
 
   /// Across partitions. Within one, the flow from the producers has the order of the log.
   void count_overtaken(report::Flow& flow) const {
-    using Processed = std::pair<const SentRecord*, std::string>;  // with its partition
-    std::map<sim::EventId, Processed> in_order;
+    struct Processed {
+      sim::EventId turn;
+      const SentRecord* sent;
+      std::string partition;
+
+      const SentRecord& record() const { return *sent; }
+    };
+    std::vector<Processed> processed;
     for (const auto& [partition, fates] : topics_.of_topic(topic_)) {
       const auto& readings = progress_.of(group_, partition).readings;
       for (const auto& fate : *fates) {
@@ -73,28 +80,21 @@ class GroupFlow {
         const auto read = readings.find({sent->offset, sent->value});
         if (sent->session != 0 && sent->key != 0 && read != readings.end() &&
             read->second.times > 0)
-          in_order[read->second.first] = {sent, partition};
+          processed.push_back({read->second.first, sent, partition});
       }
     }
     const auto created = [this](const std::string& partition) {
       const auto& seen = topics_.cluster().partitions;
       return seen.contains(partition) ? seen.at(partition).terms.front().since : Instant();
     };
-    std::map<std::pair<std::int64_t, std::int64_t>, Processed> newest;  // by session and key
-    for (const auto& [turn, each] : in_order) {
-      const auto& [sent, partition] = each;
-      auto& known = newest[{sent->session, sent->key}];
-      if (known.first == nullptr || known.first->send < sent->send) known = each;
-      if (known.second == partition) continue;
-      ledger::add_cause(
-          flow,
-          ledger::flow_cause(
-              report::Harm::reordering,
-              created(known.second) > created(partition) + 1s ? causes::added_partitions
-                                                              : causes::split_key,
-              "later records of their keys went to another partition, and were processed first",
-              {known.first->fact, sent->fact}));
-    }
+    std::ranges::stable_sort(processed, {}, &Processed::turn);
+    ledger::for_each_overtaken(
+        processed, &Processed::record, [&](const auto& older, const auto& newer) {
+          if (older.partition == newer.partition) return;
+          ledger::add_cause(flow, ledger::overtaken_across_partitions(
+                                      created(older.partition), created(newer.partition),
+                                      {newer.sent->fact, older.sent->fact}));
+        });
   }
 
   Outcome outcome_of(const std::string& partition, const RecordFate& fate) const {
