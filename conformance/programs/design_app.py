@@ -200,6 +200,26 @@ def create_topic() -> None:
     print(sorted(admin.list_topics().topics))
 
 
+def create_topic_or_hang() -> None:
+    try:
+        create_topic()
+    except KafkaException as error:
+        assert error.args[0].str() == "Topic 'made' already exists."
+        time.sleep(3600)
+
+
+def create_table() -> None:
+    with pymysql.connect(host="database", user="app", database="shop") as database:
+        database.cursor().execute("CREATE TABLE made (id INT PRIMARY KEY)")
+
+
+def send_to_misspelt_topic() -> None:
+    producer = Producer(BROKERS | {"allow.auto.create.topics": False})
+    producer.produce("inn", '{"id": 100}')
+    producer.flush(3)
+    print("done")
+
+
 def store(mode: str = "correct") -> None:
     for message in Service().messages():
         while True:

@@ -48,6 +48,8 @@ def invoke(action: str, argument: str) -> str:
 FAILED_SEND = invoke("fail-requests", "Produce error=UNKNOWN_SERVER_ERROR client=app-1")
 LOST_RESPONSE = invoke("fail-http", "payments drop=connection")
 KILL = '[[fault]]\non = { fact = "traffic.commit-acknowledged", occurrence = 11 }\nprocess_crash = { node = "app-1" }\n'
+SILENT_JOB = program("send_to_misspelt_topic", name="job")
+OUTPUT = '[[expect]]\nchecker = "output"\n'
 CHARGES = leads_to("http=payments")
 OUTBOX = (DATABASE.replace("items (id INT PRIMARY KEY", "outbox (id INT PRIMARY KEY, sent INT")
           + '[[fault]]\nat = "6s"\nprocess_crash = { node = "app-1" }\n')
@@ -95,6 +97,8 @@ QUICK = {
         program("outbox drop-7") + OUTBOX + leads_to(**{"from": "http=app"}), "violated",
         "the rows stored for them were updated, and nothing was written", REQUESTS),
     "an admin job beside a service": Case(program("bill") + program("create_topic", name="job") + leads_to()),
+    "a job that never sends, beside a service": Case(
+        program("bill") + SILENT_JOB + leads_to(), "unknown", "program job read and wrote no record"),
     "changelog": Case(program("restore out") + leads_to()),
     "a late batch": Case(program("spool 120") + leads_to(within="5m"), within=150),
 }
@@ -104,7 +108,17 @@ FURTHER = {
         program("outbox drop-7") + OUTBOX + leads_to(match="id:value.order", **{"from": "shop.outbox"}), "violated",
         "they were updated, and nothing was written", REQUESTS),
     "an admin job alone": Case(program("create_topic"), "unknown", "to test an admin job", ""),
-    "an admin job's output": Case(program("create_topic") + '[[expect]]\nchecker = "output"\nsometimes = "made"\n', orders=""),
+    "an admin job's output": Case(program("create_topic") + OUTPUT + 'sometimes = "made"\n', orders=""),
+    "a migration beside a service": Case(program("bill") + program("create_table", name="job") + DATABASE + leads_to()),
+    "an admin job with a copy that hangs": Case(
+        program("bill") + program("create_topic_or_hang", "copies = 2", "job") + leads_to(),
+        "unknown", "program job read and wrote no record"),
+    "a job's own output": Case(program("bill") + SILENT_JOB + OUTPUT + 'program = "job"\nsometimes = "done"\n'),
+    "another program's output": Case(
+        program("create_topic") + SILENT_JOB + OUTPUT + 'program = "app"\nsometimes = "made"\n',
+        "unknown", "program job read and wrote no record", ""),
+    "any program's output": Case(program("create_topic") + SILENT_JOB + OUTPUT + 'sometimes = "made"\n',
+                                 "unknown", "program job read and wrote no record", ""),
     "a match for each target": Case(program("bill dead-letter")
                                     + leads_to(["out", "in.DLT"], ["value.id:value.order", "value.id"])),
     "dead letters without leads-to": Case(program("bill dead-letter") + FAILED_SEND),

@@ -198,6 +198,17 @@ struct TransactionEnded {
   }
 };
 
+/// A request that only an admin client sends, or a DDL statement.
+struct AdminRequestSent {
+  static constexpr std::string_view kind = "traffic.admin-request-sent";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string program{};
+  std::string server{};
+  std::string request{};  // "CreateTopics", "ALTER"
+  LOGQUAKE_FIELDS(program, server, request);
+  std::string sentence() const { return format("sends {} to {}", request, server); }
+};
+
 /// A SELECT from a table was answered.
 struct SqlRead {
   static constexpr std::string_view kind = "traffic.sql-read";
@@ -256,6 +267,6 @@ struct SqlCommitted {
 using Facts =
     sim::FactList<Connected, Joining, Assigned, OffsetFetched, FetchStarted, Fetched, CommitSent,
                   CommitAcknowledged, CommitFailed, ProduceSent, ProduceAcknowledged, ProduceFailed,
-                  TransactionEnded, SqlRead, SqlWritten, SqlCommitted>;
+                  TransactionEnded, AdminRequestSent, SqlRead, SqlWritten, SqlCommitted>;
 
 }  // namespace logquake::scenario::traffic

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -57,7 +58,6 @@ traffic::CatchUp::Options catch_up_options(const Value& root) {
   options.expects_only_leads_to =
       expected == nullptr || std::ranges::all_of(expected->elements(), is_leads_to);
   for (const auto& table : expected == nullptr ? std::vector<Value>() : expected->elements()) {
-    options.expects_output |= table.find("sometimes") != nullptr || table.find("at_end") != nullptr;
     const auto* within = table.find("within");
     if (within == nullptr || !is_leads_to(table)) continue;
     if (const auto length = parse_duration(within->text()))
@@ -66,11 +66,31 @@ traffic::CatchUp::Options catch_up_options(const Value& root) {
   return options;
 }
 
+/// The programs that must print a line. A `sometimes` without `program` is met by a line of any
+/// program, so it says nothing about one of several.
+std::set<std::string> checked_by_output(const Value& root,
+                                        const std::vector<ProgramPlan>& programs) {
+  std::set<std::string> names;
+  const auto* expected = root.find("expect");
+  for (const auto& table : expected == nullptr ? std::vector<Value>() : expected->elements()) {
+    const bool checks_last_lines = table.find("at_end") != nullptr;
+    if (!checks_last_lines && table.find("sometimes") == nullptr) continue;
+    const auto* named = table.find("program");
+    for (const auto& program : programs) {
+      if (named != nullptr ? named->text() == program.name
+                           : checks_last_lines || programs.size() == 1)
+        names.insert(program.name);
+    }
+  }
+  return names;
+}
+
 class TrafficPart : public Part {
  public:
   TrafficPart(const Value& root, std::vector<ProgramPlan> programs, const KafkaPlan& plan)
       : programs_(std::move(programs)),
         plan_(plan),
+        checked_by_output_(checked_by_output(root, programs_)),
         options_(catch_up_options(root)),
         has_stubs_(root.find("stub") != nullptr) {}
 
@@ -108,7 +128,8 @@ class TrafficPart : public Part {
   }
 
   std::unique_ptr<World> build(Platform& platform) const override {
-    return is_awaited() ? traffic::traffic_world(platform, programs_, has_traffic(), options_)
+    return is_awaited() ? traffic::traffic_world(platform, programs_, has_traffic(),
+                                                 checked_by_output_, options_)
                         : nullptr;
   }
 
@@ -123,6 +144,7 @@ class TrafficPart : public Part {
 
   std::vector<ProgramPlan> programs_;
   const KafkaPlan& plan_;
+  std::set<std::string> checked_by_output_;
   traffic::CatchUp::Options options_;
   bool has_stubs_;
 };

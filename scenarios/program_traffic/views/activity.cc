@@ -34,11 +34,13 @@ void Activity::on_traffic(const Process& process, const sim::TraceEvent& event) 
   const auto* exited = event.as<ProgramExited>();
   if (event.as<ProgramStarted>() != nullptr || exited != nullptr) {
     if (exited != nullptr && exited->code == 0 && !exited->was_stopped)
-      succeeded_.insert(process.program);
+      succeeded_.insert(process.machine);
     state = {};
     latest_ = event.at;
   } else if (event.as<Connected>() != nullptr) {
     connected_.insert(process.program);
+  } else if (event.as<AdminRequestSent>() != nullptr) {
+    admins_.insert(process.program);
   } else if (event.as<Assigned>() != nullptr || event.as<SqlCommitted>() != nullptr) {
     latest_ = event.at;
   } else if (event.as<Fetched>() != nullptr) {

@@ -28,11 +28,12 @@ class Activity {
   bool has_connected(const std::string& program) const { return connected_.contains(program); }
   /// The programs that have fetched a record, sent one successfully, or run a statement on a table.
   const std::set<std::string>& working() const { return working_; }
-  /// Whether it has exited with code 0 and never tried to read or write data, as a job that creates
-  /// topics or migrates a schema does.
-  bool is_finished_job(const std::string& program) const {
-    return succeeded_.contains(program) && !data_clients_.contains(program);
-  }
+  /// Whether a process has exited there with code 0.
+  bool has_succeeded(const std::string& machine) const { return succeeded_.contains(machine); }
+  /// Whether it has joined a group, or tried to fetch, send or change rows.
+  bool is_data_client(const std::string& program) const { return data_clients_.contains(program); }
+  /// Whether it has sent an admin request or a DDL statement.
+  bool is_admin_client(const std::string& program) const { return admins_.contains(program); }
 
  private:
   struct State {
@@ -51,6 +52,7 @@ class Activity {
   std::set<std::string> working_;
   std::set<std::string> succeeded_;
   std::set<std::string> data_clients_;
+  std::set<std::string> admins_;
   Instant latest_{};
   Duration longest_rest_{};
 };

@@ -1,5 +1,6 @@
 // Trace events for a program's connection to a broker.
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -26,6 +27,32 @@ constexpr auto no_error = kafka::ErrorCode::none;
 
 std::string partition_name(const std::string& topic, std::int32_t index) {
   return format("{}-{}", topic, index);
+}
+
+/// Without Metadata, DescribeCluster and DescribeConfigs: some producers send those when they start.
+bool is_admin_request(kafka::ApiKey key) {
+  using enum kafka::ApiKey;
+  return std::ranges::count(std::array{create_topics,
+                                       delete_topics,
+                                       create_partitions,
+                                       delete_records,
+                                       alter_configs,
+                                       incremental_alter_configs,
+                                       alter_partition_reassignments,
+                                       list_partition_reassignments,
+                                       elect_leaders,
+                                       list_groups,
+                                       describe_groups,
+                                       consumer_group_describe,
+                                       delete_groups,
+                                       offset_delete,
+                                       describe_log_dirs,
+                                       describe_quorum,
+                                       describe_producers,
+                                       describe_transactions,
+                                       list_transactions,
+                                       describe_topic_partitions},
+                            key) > 0;
 }
 
 template <class Request>
@@ -58,7 +85,10 @@ class KafkaObserver : public Observer {
 
  private:
   void on_request(const sim::Payload& message, Passage& passage) override {
-    const auto& body = message.as<kafka::RequestEnvelope>()->body;
+    const auto& request = *message.as<kafka::RequestEnvelope>();
+    const auto& body = request.body;
+    if (!request.is_internal && is_admin_request(request.api_key))
+      record(passage, AdminRequestSent{{}, server(), std::string(name_of(request.api_key))});
     if (const auto* fetch = body.as<kafka::FetchRequest>()) {
       sent(*fetch, passage);
     } else if (const auto* produce = body.as<kafka::ProduceRequest>()) {

@@ -1,4 +1,6 @@
 // Trace events for a program's connection to a database.
+#include <algorithm>
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -15,6 +17,11 @@
 namespace logquake::scenario::traffic {
 namespace {
 
+constexpr auto ddl_verbs = std::to_array<std::string_view>(
+    {"CREATE", "ALTER", "DROP", "RENAME", "TRUNCATE", "GRANT", "REVOKE"});
+
+bool is_ddl(std::string_view verb) { return std::ranges::count(ddl_verbs, verb) > 0; }
+
 /// The first keyword of a statement that matters here, or empty. A SELECT without FROM is a ping.
 std::string verb_of(std::string_view sql) {
   using Kind = database::Token::Kind;
@@ -22,6 +29,9 @@ std::string verb_of(std::string_view sql) {
   auto token = lexer.next();
   for (const auto* verb : {"INSERT", "UPDATE", "DELETE", "REPLACE", "ROLLBACK"}) {
     if (token.is_word(verb)) return verb;
+  }
+  for (const auto verb : ddl_verbs) {
+    if (token.is_word(verb)) return std::string(verb);
   }
   if (!token.is_word("SELECT") && !token.is_word("WITH")) return {};
   for (; token.kind != Kind::end && token.kind != Kind::broken; token = lexer.next()) {
@@ -52,6 +62,8 @@ class SqlObserver : public Observer {
     const auto error = answer->error ? static_cast<std::int64_t>(answer->error->code) : 0;
     if (verb_ == "SELECT") {
       if (error == 0) record(passage, SqlRead{{}, server(), std::ssize(answer->result.rows)});
+    } else if (is_ddl(verb_)) {
+      record(passage, AdminRequestSent{{}, server(), verb_});
     } else if (!verb_.empty() && verb_ != "ROLLBACK") {
       record(passage, SqlWritten{{}, server(), verb_, answer->result.affected_rows, error});
       has_changes_ = has_changes_ || answer->result.affected_rows > 0;
@@ -69,6 +81,7 @@ class SqlObserver : public Observer {
     for (const auto& [verb, rows, error] : batch.statements) {
       was_undone_ = error || verb == "ROLLBACK";
       if (verb == "SELECT" && !error) record(passage, SqlRead{{}, server(), rows});
+      if (is_ddl(verb)) record(passage, AdminRequestSent{{}, server(), verb});
       if (verb == "INSERT" || verb == "UPDATE" || verb == "DELETE" || verb == "COPY") {
         record(passage, SqlWritten{{}, server(), verb, rows, 0, error ? error->sqlstate : ""});
         has_changes_ = has_changes_ || rows > 0;

@@ -16,7 +16,6 @@ class CatchUp {
     std::optional<Duration> settle{};    // if the scenario gives it
     bool expects_only_leads_to = false;  // then the ledger knows all that is awaited
     Duration within{};                   // the longest of any `leads-to`
-    bool expects_output = false;         // a line that a program must print
   };
   struct Sample {
     Instant now{};

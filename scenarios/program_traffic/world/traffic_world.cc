@@ -15,7 +15,7 @@ namespace {
 class TrafficWorld : public World {
  public:
   TrafficWorld(Platform& platform, std::vector<ProgramPlan> programs, bool has_servers,
-               CatchUp::Options options)
+               std::set<std::string> checked_by_output, CatchUp::Options options)
       : simulation_(platform.simulation),
         programs_(std::move(programs)),
         processes_(sim::SharedView<Processes>().fed_by(simulation_.trace())),
@@ -24,7 +24,7 @@ class TrafficWorld : public World {
         activity_(platform.listening(std::make_shared<Activity>())),
         seen_(platform.listening(std::make_shared<SeenClients>())),
         has_servers_(has_servers),
-        expects_output_(options.expects_output),
+        checked_by_output_(std::move(checked_by_output)),
         catch_up_(options) {}
 
   void start_load() override {}
@@ -59,21 +59,20 @@ class TrafficWorld : public World {
     return lines;
   }
 
-  // Beside working programs, one that uses no server may be their stub, and a job may set them up.
   std::vector<std::string> idle() const override {
     std::vector<std::string> lines;
     if (!has_servers_) return lines;
     for (const auto& program : programs_) {
-      const bool has_connected = activity_->has_connected(program.name);
-      const bool is_job = has_connected && activity_->is_finished_job(program.name);
-      if (activity_->working().contains(program.name) || (is_job && expects_output_) ||
-          ((is_job || !has_connected) && !activity_->working().empty()))
-        continue;
-      lines.push_back(
-          format("program {} {}{}", program.name,
-                 has_connected ? "read and wrote no record and no row"
-                               : "never connected to a broker or a database",
-                 is_job ? "; to test an admin job, expect a line of its `output`" : ""));
+      if (activity_->working().contains(program.name) || needs_no_data(program)) continue;
+      lines.push_back(format(
+          "program {} {}{}", program.name,
+          activity_->has_connected(program.name) ? "read and wrote no record and no row"
+                                                 : "never connected to a broker or a database",
+          is_finished_job(program)
+              ? format(
+                    "; to test an admin job, expect a line of its `output`, with program = \"{}\"",
+                    program.name)
+              : ""));
     }
     return lines;
   }
@@ -81,6 +80,24 @@ class TrafficWorld : public World {
   std::vector<report::SeenProgram> seen_programs() const override { return seen_->programs(); }
 
  private:
+  bool is_finished_job(const ProgramPlan& program) const {
+    return activity_->has_connected(program.name) && !activity_->is_data_client(program.name) &&
+           std::ranges::all_of(program.machines, [this](const std::string& machine) {
+             return activity_->has_succeeded(machine);
+           });
+  }
+
+  /// Beside working programs, one that uses no server may be their stub, and a job may set them up.
+  /// Exit code 0 is not enough for that: a producer whose topic is misspelt also connects, sends
+  /// nothing and exits.
+  bool needs_no_data(const ProgramPlan& program) const {
+    const bool do_others_work = !activity_->working().empty();
+    if (!activity_->has_connected(program.name)) return do_others_work;
+    return is_finished_job(program) &&
+           (checked_by_output_.contains(program.name) ||
+            (do_others_work && activity_->is_admin_client(program.name)));
+  }
+
   bool have_all_exited() const {
     return std::ranges::all_of(programs_, [this](const ProgramPlan& program) {
       return std::ranges::all_of(program.machines, [&](const std::string& machine) {
@@ -99,7 +116,7 @@ class TrafficWorld : public World {
   std::shared_ptr<const Activity> activity_;
   std::shared_ptr<const SeenClients> seen_;
   bool has_servers_;
-  bool expects_output_;
+  std::set<std::string> checked_by_output_;
   // The runner polls is_settled(); a timer of our own would change the run.
   mutable CatchUp catch_up_;
   mutable Instant next_sample_{};
@@ -109,8 +126,10 @@ class TrafficWorld : public World {
 }  // namespace
 
 std::unique_ptr<World> traffic_world(Platform& platform, std::vector<ProgramPlan> programs,
-                                     bool has_servers, CatchUp::Options options) {
-  return std::make_unique<TrafficWorld>(platform, std::move(programs), has_servers, options);
+                                     bool has_servers, std::set<std::string> checked_by_output,
+                                     CatchUp::Options options) {
+  return std::make_unique<TrafficWorld>(platform, std::move(programs), has_servers,
+                                        std::move(checked_by_output), options);
 }
 
 }  // namespace logquake::scenario::traffic

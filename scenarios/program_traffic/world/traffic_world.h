@@ -2,6 +2,8 @@
 #pragma once
 
 #include <memory>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "scenarios/kafka/world/platform.h"
@@ -12,6 +14,7 @@ namespace logquake::scenario::traffic {
 
 /// `has_servers`: the scenario has brokers or databases, which programs are then expected to use.
 std::unique_ptr<World> traffic_world(Platform& platform, std::vector<ProgramPlan> programs,
-                                     bool has_servers, CatchUp::Options options);
+                                     bool has_servers, std::set<std::string> checked_by_output,
+                                     CatchUp::Options options);
 
 }  // namespace logquake::scenario::traffic
