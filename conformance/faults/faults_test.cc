@@ -79,6 +79,7 @@ class UnderFaults : public ::testing::Test {
   UnderFaults() {
     catalog_.add(kafka_kit()).add(services_kit());
     const char* named = std::getenv("LOGQUAKE_FAULT_RECORDING");
+    is_stored_recording_ = named == nullptr;
     std::ifstream file(named != nullptr ? named : folder + "recorded.jsonl");
     for (std::string line; std::getline(file, line);)
       plans_.push_back(from_json_line<StoredPlan>(line));
@@ -95,6 +96,7 @@ class UnderFaults : public ::testing::Test {
 
   Catalog catalog_;
   std::vector<StoredPlan> plans_;
+  bool is_stored_recording_ = true;
 };
 
 TEST_F(UnderFaults, TheModelsAgreeWithTheRealCodeButForTheKnownDifferences) {
@@ -103,7 +105,8 @@ TEST_F(UnderFaults, TheModelsAgreeWithTheRealCodeButForTheKnownDifferences) {
     const auto found = disagreement_in(plan);
     if (known.erase(plan.name) == 0) {
       EXPECT_EQ(found, "") << plan.name << " is not in differences.txt";
-    } else {
+    } else if (is_stored_recording_) {
+      // In a new recording a race may go the model's way, as when Kafka fences brokers in id order.
       EXPECT_NE(found, "") << plan.name << " agrees: remove it from differences.txt";
     }
   }
