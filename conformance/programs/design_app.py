@@ -213,6 +213,10 @@ def create_table() -> None:
         database.cursor().execute("CREATE TABLE made (id INT PRIMARY KEY)")
 
 
+def list_groups() -> None:
+    AdminClient(BROKERS).list_groups(timeout=20)
+
+
 def send_to_misspelt_topic() -> None:
     producer = Producer(BROKERS | {"allow.auto.create.topics": False})
     producer.produce("inn", '{"id": 100}')

@@ -113,6 +113,8 @@ FURTHER = {
     "an admin job with a copy that hangs": Case(
         program("bill") + program("create_topic_or_hang", "copies = 2", "job") + leads_to(),
         "unknown", "program job read and wrote no record"),
+    "a job that changes nothing": Case(program("bill") + program("list_groups", name="job") + leads_to(),
+                                       "unknown", "to test an admin job"),
     "a job's own output": Case(program("bill") + SILENT_JOB + OUTPUT + 'program = "job"\nsometimes = "done"\n'),
     "another program's output": Case(
         program("create_topic") + SILENT_JOB + OUTPUT + 'program = "app"\nsometimes = "made"\n',

@@ -198,7 +198,7 @@ struct TransactionEnded {
   }
 };
 
-/// A request that only an admin client sends, or a DDL statement.
+/// An admin request that changes the cluster, or a DDL statement.
 struct AdminRequestSent {
   static constexpr std::string_view kind = "traffic.admin-request-sent";
   static constexpr sim::Level level = sim::Level::debug;

@@ -29,30 +29,20 @@ std::string partition_name(const std::string& topic, std::int32_t index) {
   return format("{}-{}", topic, index);
 }
 
-/// Without Metadata, DescribeCluster and DescribeConfigs: some producers send those when they start.
+/// Only requests that change the cluster. A producer may describe its topic, and give up if it is missing.
 bool is_admin_request(kafka::ApiKey key) {
   using enum kafka::ApiKey;
-  return std::ranges::count(std::array{create_topics,
-                                       delete_topics,
-                                       create_partitions,
-                                       delete_records,
-                                       alter_configs,
-                                       incremental_alter_configs,
-                                       alter_partition_reassignments,
-                                       list_partition_reassignments,
-                                       elect_leaders,
-                                       list_groups,
-                                       describe_groups,
-                                       consumer_group_describe,
-                                       delete_groups,
-                                       offset_delete,
-                                       describe_log_dirs,
-                                       describe_quorum,
-                                       describe_producers,
-                                       describe_transactions,
-                                       list_transactions,
-                                       describe_topic_partitions},
-                            key) > 0;
+  constexpr std::array changes{create_topics,
+                               delete_topics,
+                               create_partitions,
+                               delete_records,
+                               alter_configs,
+                               incremental_alter_configs,
+                               alter_partition_reassignments,
+                               elect_leaders,
+                               delete_groups,
+                               offset_delete};
+  return std::ranges::count(changes, key) > 0;
 }
 
 template <class Request>
