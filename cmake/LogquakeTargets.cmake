@@ -1,6 +1,6 @@
 # What every target of the house shares, so that each folder's CMakeLists.txt says only what is its own.
 
-# Warnings are errors for us (LOGQUAKE_WERROR, in CI and the debug presets), not for users.
+# Warnings are errors for us (LOGQUAKE_WERROR in the debug presets, and ./check --all), not for users.
 add_library(logquake_warnings INTERFACE)
 add_library(logquake::warnings ALIAS logquake_warnings)
 target_compile_options(logquake_warnings INTERFACE
@@ -33,8 +33,9 @@ function(logquake_apart)
   set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()
 
-# A tenth of a cold build is to read the same headers again. ccache cannot look into precompiled ones.
-if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+# A tenth of a cold build is to read the same headers again. ccache handles precompiled ones only with the settings of
+# cmake/compile.
+if(PROJECT_IS_TOP_LEVEL AND (NOT CMAKE_CXX_COMPILER_LAUNCHER OR CMAKE_CXX_COMPILER_LAUNCHER MATCHES "/cmake/compile$"))
   set(preludes_by_default ON)
 else()
   set(preludes_by_default OFF)
@@ -66,7 +67,7 @@ logquake_prelude(logquake_prelude prelude.h fmt::fmt)
 logquake_prelude(logquake_prelude_for_scenarios prelude_for_scenarios.h fmt::fmt)
 function(logquake_use_scenario_prelude)
   foreach(name connect_system database_system init interpreters kafka_scenarios kafka_system program_traffic
-      postgres_system queue_system services_kit services_system streams_system user_programs)
+      postgres_system queue_system real_servers services_kit services_system streams_system user_programs)
     logquake_use_prelude(logquake_${name} logquake_prelude_for_scenarios)
   endforeach()
 endfunction()
@@ -148,6 +149,12 @@ logquake_forward_moved_headers(${PROJECT_SOURCE_DIR}/cmake/moved_headers.txt ${P
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/moved_headers.txt)
 
 add_custom_target(logquake_tests)
+if(LOGQUAKE_BUILD_TESTS)
+  file(CONFIGURE OUTPUT source_dir.cc CONTENT [[#include <string>
+std::string logquake_source_dir() { return "@PROJECT_SOURCE_DIR@"; }
+]] @ONLY)
+  add_library(logquake_source_dir OBJECT ${CMAKE_CURRENT_BINARY_DIR}/source_dir.cc)
+endif()
 
 # The test program NAME_test: logquake_test(NAME SOURCES ... LIBRARIES ... [LABEL unit]). A further call with the same
 # name adds to it: every program costs about ten seconds of compiling before its first test.
@@ -178,7 +185,10 @@ function(logquake_test name)
   # What is tested is optimised, not the tests themselves: they run once, and a third of the work is to compile them.
   target_compile_options(${name}_test PRIVATE -O0)
   logquake_use_prelude(${name}_test logquake_prelude_for_tests)
-  target_compile_definitions(${name}_test PRIVATE LOGQUAKE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_link_libraries(${name}_test PRIVATE logquake_source_dir)
+  if(NOT LOGQUAKE_PRELUDES)
+    target_compile_options(${name}_test PRIVATE -include ${PROJECT_SOURCE_DIR}/cmake/source_dir.h)
+  endif()
   if(LOGQUAKE_TESTS_TOGETHER)
     add_test(NAME ${name} COMMAND ${PROJECT_SOURCE_DIR}/cmake/run-together 600 $<TARGET_FILE:${name}_test>)
     set_tests_properties(${name} PROPERTIES LABELS ${TEST_LABEL} TIMEOUT 3600)

@@ -133,8 +133,7 @@ jobs() {
 
 # configure PRESET [cmake's options]
 configure() {
-  if command -v ccache >/dev/null; then export CMAKE_CXX_COMPILER_LAUNCHER=ccache; fi
-  cmake --preset "$@" >"build/$1.configure.log" 2>&1 || {
+  cmake --preset "$@" -D "CMAKE_CXX_COMPILER_LAUNCHER=$PWD/cmake/compile" >"build/$1.configure.log" 2>&1 || {
     cat "build/$1.configure.log"
     return 1
   }

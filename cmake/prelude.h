@@ -1,5 +1,5 @@
-// What nearly every file includes, compiled once where no compiler cache is in use. Nobody includes this file, and each
-// file still includes what it uses: .ci/tidy reads them without it.
+// What nearly every file includes, compiled once. Nobody includes this file, and each file still includes what it
+// uses: .ci/tidy reads them without it.
 #pragma once
 
 #include <algorithm>

@@ -4,3 +4,4 @@
 #include <gtest/gtest.h>
 
 #include "cmake/prelude.h"
+#include "cmake/source_dir.h"

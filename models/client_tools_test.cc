@@ -16,7 +16,7 @@
 namespace logquake::kafka::tools {
 namespace {
 
-const std::string recordings = LOGQUAKE_SOURCE_DIR "/models/tools/testdata/";
+const std::string recordings = LOGQUAKE_SOURCE_DIR + "/models/tools/testdata/";
 
 /// Does it at a terminal of a cluster whose three brokers are up.
 void at_terminal(const std::function<void(const Terminal&)>& work) {

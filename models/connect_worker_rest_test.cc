@@ -22,7 +22,7 @@ TEST(ConnectWorkerRest, AnswersAsTheRealWorkerDid) {  // C-RST-24 to 26, 28, 29
   Platform().run([](Person& person) {
     person.get("/");
     ASSERT_TRUE(person.admin().create_topic({.name = "orders"}).ok());
-    std::ifstream recording(LOGQUAKE_SOURCE_DIR "/models/connect/testdata/rest.txt");
+    std::ifstream recording(LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/rest.txt");
     std::string request;
     std::getline(recording, request);
     int compared = 0;

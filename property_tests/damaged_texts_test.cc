@@ -43,7 +43,8 @@ using testing::damaged;
 
 std::vector<std::string> files_in(const std::string& folder, const std::string& extension) {
   std::vector<std::string> paths;
-  for (const auto& entry : std::filesystem::directory_iterator(LOGQUAKE_SOURCE_DIR "/" + folder)) {
+  for (const auto& entry :
+       std::filesystem::directory_iterator(LOGQUAKE_SOURCE_DIR + "/" + folder)) {
     if (entry.path().extension() == extension) paths.push_back(entry.path().string());
   }
   std::sort(paths.begin(), paths.end());

@@ -22,7 +22,7 @@
 namespace logquake::scenario {
 namespace {
 
-constexpr const char* library = LOGQUAKE_SOURCE_DIR "/scenarios/library";
+const std::string library = LOGQUAKE_SOURCE_DIR + "/scenarios/library";
 constexpr std::array levels{sim::Level::info, sim::Level::debug, sim::Level::trace};
 
 std::vector<std::string> names_of_library() {

@@ -35,7 +35,7 @@ TEST_F(ProjectSources, DeclareTheEventsThatTheyRead) { expect_none(check_subscri
 
 TEST_F(ProjectSources, ListWhatTheUmbrellaHeadersInclude) {
   std::set<std::string> listed;
-  std::ifstream list(LOGQUAKE_SOURCE_DIR "/cmake/public_headers.txt");
+  std::ifstream list(LOGQUAKE_SOURCE_DIR + "/cmake/public_headers.txt");
   for (std::string line; std::getline(list, line);) {
     if (!line.empty() && !line.starts_with('#')) listed.insert(line);
   }

@@ -19,7 +19,7 @@
 namespace logquake::scenario::confirm {
 namespace {
 
-const std::string folder = LOGQUAKE_SOURCE_DIR "/conformance/faults/";
+const std::string folder = LOGQUAKE_SOURCE_DIR + "/conformance/faults/";
 
 struct StoredPlan {
   std::string name;

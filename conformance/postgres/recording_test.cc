@@ -173,7 +173,7 @@ void replay(const std::vector<Step>& script) {
 TEST(PostgresRecording, GetsTheAnswersOfTheRealServer) {
   const char* other = std::getenv("LOGQUAKE_POSTGRES_RECORDING");
   const auto scripts =
-      read_scripts(other ? other : LOGQUAKE_SOURCE_DIR "/conformance/postgres/recording.txt");
+      read_scripts(other ? other : LOGQUAKE_SOURCE_DIR + "/conformance/postgres/recording.txt");
 
   ASSERT_FALSE(scripts.empty());
   for (const auto& script : scripts) replay(script);

@@ -33,7 +33,7 @@ set_target_properties(released_names PROPERTIES UNITY_BUILD OFF)
 option(LOGQUAKE_RELEASED_NAMES "Compile the names of earlier releases" ON)
 set_target_properties(released_names PROPERTIES EXCLUDE_FROM_ALL $<NOT:$<BOOL:${LOGQUAKE_RELEASED_NAMES}>>)
 target_compile_options(released_names PRIVATE -O0 -g0 -fno-sanitize=all)
-target_compile_definitions(released_names PRIVATE LOGQUAKE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+target_compile_definitions(released_names PRIVATE LOGQUAKE_SOURCE_DIR=".")
 set(LOGQUAKE_OURS ON)
 
 # What it stored, opened by today's commands.

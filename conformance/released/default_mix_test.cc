@@ -17,7 +17,7 @@ class DefaultMix : public testing::CommandLineTest {
  protected:
   DefaultMix() {
     catalog_.add(kafka_kit());
-    std::filesystem::copy(LOGQUAKE_SOURCE_DIR "/conformance/released/stored/no-mix", "hunt");
+    std::filesystem::copy(LOGQUAKE_SOURCE_DIR + "/conformance/released/stored/no-mix", "hunt");
     std::filesystem::copy("hunt/scenario.toml", "plain.toml");
   }
 

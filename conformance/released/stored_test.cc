@@ -38,7 +38,7 @@ void PrintTo(const Question& question, std::ostream* out) {
 Catalog program_catalog() {
   Catalog catalog;
   catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
-  add_library_folders(catalog, LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  add_library_folders(catalog, LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   return catalog;
 }
 
@@ -89,7 +89,7 @@ void find_missing(const Json& then, const Json& now, const std::string& path, Wo
 class Stored : public testing::CommandLineTest {
  protected:
   Stored() : CommandLineTest(program_catalog()) {
-    fs::copy(LOGQUAKE_SOURCE_DIR "/conformance/released/stored", folder_,
+    fs::copy(LOGQUAKE_SOURCE_DIR + "/conformance/released/stored", folder_,
              fs::copy_options::recursive);
   }
 };
@@ -179,7 +179,7 @@ TEST_F(Stored, AdviceKeepsItsFieldsAndItsExampleShowsTheLoss) {
       ask({"run", "advice/example-1.toml", "--seed", seed, "--forbid", "loss", "--out", "r"});
   EXPECT_EQ(example.code, 1) << example.err;
 
-  const auto now = ask({"advise", LOGQUAKE_SOURCE_DIR "/examples/mistakes/acks.toml", "--seeds",
+  const auto now = ask({"advise", LOGQUAKE_SOURCE_DIR + "/examples/mistakes/acks.toml", "--seeds",
                         "1..6", "--format", "json", "--out", "advice"});
 
   EXPECT_EQ(now.code, 0) << now.err;
@@ -198,7 +198,7 @@ TEST_F(Stored, ALessonThatHasChangedKeepsItsRunNamesAndCopies) {
                              "lq1:12-slow-hands,7d5a8368a81cad0d,seed=1,strategy=fifo,set=workload."
                              "1.properties/max.poll.interval.ms=41000"});
   std::filesystem::create_directories("lessons");
-  std::filesystem::copy_file(LOGQUAKE_SOURCE_DIR "/scenarios/lessons/earlier/12-slow-hands.toml",
+  std::filesystem::copy_file(LOGQUAKE_SOURCE_DIR + "/scenarios/lessons/earlier/12-slow-hands.toml",
                              "lessons/12-slow-hands.toml");
   const auto checked = ask({"lesson", "12", "--check", "--lang", "en"});
 

@@ -18,7 +18,7 @@ namespace logquake::conformance {
 namespace {
 
 std::vector<StreamsExample> examples_in(const std::string& file) {
-  return read_examples(LOGQUAKE_SOURCE_DIR "/conformance/streams/testdata/" + file);
+  return read_examples(LOGQUAKE_SOURCE_DIR + "/conformance/streams/testdata/" + file);
 }
 
 TEST(StreamsRecordings, AgreeWithTheTestDriver) {

@@ -134,9 +134,9 @@ TEST_F(CommandLine, RefusesEveryBadWordWithExitCodeFour) {
        "logquake: --strategy: expected \"fifo\", \"random\", \"random:20ms\" or \"pct:3:20ms\", "
        "found \"lifo\"\n"},
       {{"run", "gossip", "--defect", "gossip.forget"},
-       LOGQUAKE_SOURCE_DIR
-       "/scenarios/library/gossip.toml: defects: unknown defect \"gossip.forget\"; did you mean "
-       "\"gossip.forget-after-restart\"?\n"},
+       LOGQUAKE_SOURCE_DIR + "/scenarios/library/gossip.toml: defects: unknown defect "
+                             "\"gossip.forget\"; did you mean "
+                             "\"gossip.forget-after-restart\"?\n"},
       {{"run", "gossip", "--out", "somewhere"},
        "logquake: --out somewhere: holds files that logquake did not write, such as photo.jpg\n"},
       {{"hunt", "gossip", "--out", "somewhere"},
@@ -151,10 +151,10 @@ TEST_F(CommandLine, RefusesEveryBadWordWithExitCodeFour) {
        "logquake: --format: expected \"text\" or \"json\", found \"xml\" (see `logquake run "
        "--help`)\n"},
       {{"run", "gossip", "--set", "nodes"},
-       LOGQUAKE_SOURCE_DIR "/scenarios/library/gossip.toml: --set nodes: expected KEY=VALUE\n"},
+       LOGQUAKE_SOURCE_DIR + "/scenarios/library/gossip.toml: --set nodes: expected KEY=VALUE\n"},
       {{"run", "gossip", "--set", too_deep + "=1"},
-       LOGQUAKE_SOURCE_DIR
-       "/scenarios/library/gossip.toml: --set expected at most 16 parts in a dotted key\n"},
+       LOGQUAKE_SOURCE_DIR +
+           "/scenarios/library/gossip.toml: --set expected at most 16 parts in a dotted key\n"},
       {{"run", "gossip", "--keep", "loud"},
        "logquake: --keep: expected trace, debug, info, warn or error, found \"loud\"\n"},
       {{"run", "gossip", "--patience", "-3s"},
@@ -438,7 +438,7 @@ TEST_F(CommandLine, ReadsFlagsFromTheEnvironmentToo) {
 
 // The ten minutes of examples/first-scenario.toml, command by command.
 TEST_F(CommandLine, RunsTheFirstScenarioAsItsPageDoes) {
-  fs::copy(LOGQUAKE_SOURCE_DIR "/examples/first-scenario.toml", folder_ / "mine.toml");
+  fs::copy(LOGQUAKE_SOURCE_DIR + "/examples/first-scenario.toml", folder_ / "mine.toml");
 
   EXPECT_EQ(ask({"check", "./mine.toml"}).code, 0);
   EXPECT_EQ(ask({"run", "./mine.toml", "--seed", "1"}).code, 0);

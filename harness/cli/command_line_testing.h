@@ -30,7 +30,7 @@ inline std::string content_of(const std::filesystem::path& path) {
 /// The gossip kit and the library.
 inline Catalog gossip_catalog() {
   Catalog catalog;
-  catalog.add(gossip_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  catalog.add(gossip_kit()).add_library(std::string(LOGQUAKE_SOURCE_DIR) + "/scenarios/library");
   return catalog;
 }
 /// The trial kit too.

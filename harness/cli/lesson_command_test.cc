@@ -4,7 +4,7 @@
 namespace logquake::scenario {
 namespace {
 
-constexpr const char* testdata = LOGQUAKE_SOURCE_DIR "/harness/lesson/testdata";
+const std::string testdata = LOGQUAKE_SOURCE_DIR + "/harness/lesson/testdata";
 
 /// One lesson, about ticks, and no word from the environment.
 class LessonCommand : public testing::CommandLineTest {

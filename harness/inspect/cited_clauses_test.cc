@@ -11,7 +11,7 @@ namespace {
 class CitedClauses : public testing::Test {
  protected:
   CitedClauses() {
-    catalog.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library").call_program("bin/quake");
+    catalog.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library").call_program("bin/quake");
   }
 
   Catalog catalog = trial_catalog();

@@ -11,7 +11,7 @@ namespace {
 
 using Names = std::vector<std::string>;
 
-const std::string library = LOGQUAKE_SOURCE_DIR "/scenarios/library";
+const std::string library = LOGQUAKE_SOURCE_DIR + "/scenarios/library";
 
 TEST(RuleBook, IsFoundFromTheLibrary) {
   EXPECT_FALSE(rule_book_folder({"/nowhere"}).has_value());
@@ -33,7 +33,7 @@ TEST(RuleBook, IsFoundFromALinkToTheLibrary) {
 TEST(RuleBook, NeedsOnlyTheSpecFolderWhenInstalled) {
   const sim::testing::ScratchFolder share("installed-spec");
   std::filesystem::create_directory(share.path() / "library");
-  std::filesystem::copy(LOGQUAKE_SOURCE_DIR "/docs/spec", share.path() / "spec");
+  std::filesystem::copy(LOGQUAKE_SOURCE_DIR + "/docs/spec", share.path() / "spec");
 
   const auto folder = rule_book_folder({(share.path() / "library").string()});
 

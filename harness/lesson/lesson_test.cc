@@ -15,14 +15,14 @@
 namespace logquake::scenario {
 namespace {
 
-constexpr const char* sound =
-    LOGQUAKE_SOURCE_DIR "/harness/lesson/testdata/lessons/05-enough-ticks.toml";
+const std::string sound =
+    LOGQUAKE_SOURCE_DIR + "/harness/lesson/testdata/lessons/05-enough-ticks.toml";
 
 class LessonTest : public testing::Test {
  protected:
   LessonTest() {
-    catalog_.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library")
-        .add_lessons(LOGQUAKE_SOURCE_DIR "/harness/lesson/testdata/lessons");
+    catalog_.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library")
+        .add_lessons(LOGQUAKE_SOURCE_DIR + "/harness/lesson/testdata/lessons");
   }
 
   /// The sound lesson with some words replaced.

@@ -10,7 +10,7 @@ namespace {
 TEST(ContentHash, OfARewordedScenarioIsTheReleasedOne) {
   Problems problems("lesson");
   auto document =
-      read_document(LOGQUAKE_SOURCE_DIR "/scenarios/lessons/07-leader-said-yes.toml", problems)
+      read_document(LOGQUAKE_SOURCE_DIR + "/scenarios/lessons/07-leader-said-yes.toml", problems)
           .value_or(Value());
   document.remove("lesson");
   ASSERT_EQ(assign(document, "workload.0.properties/acks", "all"), "");

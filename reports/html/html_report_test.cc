@@ -106,7 +106,7 @@ TEST(TimelinePicture, IsDrawnAsReviewed) {
   const auto report = sample_violated_run();
   const auto story = tell(report, 48);
 
-  sim::testing::expect_golden(LOGQUAKE_SOURCE_DIR "/reports/testdata/timeline.svg",
+  sim::testing::expect_golden(LOGQUAKE_SOURCE_DIR + "/reports/testdata/timeline.svg",
                               timeline_svg(lay_out(report, story, 14)));
 }
 

@@ -14,7 +14,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-const std::string testdata = LOGQUAKE_SOURCE_DIR "/reports/testdata/";
+const std::string testdata = LOGQUAKE_SOURCE_DIR + "/reports/testdata/";
 
 bool has_type(const Json& value, const std::string& type) {
   if (type == "string") return value.is_string();

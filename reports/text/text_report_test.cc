@@ -11,7 +11,7 @@
 namespace logquake::report::text_report_test {
 namespace {
 
-const std::string testdata = LOGQUAKE_SOURCE_DIR "/reports/testdata/";
+const std::string testdata = LOGQUAKE_SOURCE_DIR + "/reports/testdata/";
 
 TEST(TextReport, TellsAViolatedRun) {
   sim::testing::expect_golden(testdata + "violated.txt", text_report(sample_violated_run()));

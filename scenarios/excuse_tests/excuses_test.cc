@@ -374,7 +374,7 @@ TEST(FencingTimeout, IsNoHazardOfKafka4) { EXPECT_FALSE(explains_a_fencing_timeo
 TEST(ExcuseCatalogue, HasTwoTestsForEachEntry) {
   std::string unit_tests;
   for (const auto& entry :
-       std::filesystem::recursive_directory_iterator(LOGQUAKE_SOURCE_DIR "/scenarios")) {
+       std::filesystem::recursive_directory_iterator(LOGQUAKE_SOURCE_DIR + "/scenarios")) {
     if (!entry.path().string().ends_with("_test.cc")) continue;
     std::ifstream file(entry.path());
     unit_tests.append(std::istreambuf_iterator<char>(file), {});

@@ -26,7 +26,7 @@ using testing::Witness;
 Clauses broken_in(std::uint64_t seeds, const std::vector<std::string>& defects,
                   const std::string& name = "gossip") {
   Catalog catalog;
-  catalog.add(gossip_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  catalog.add(gossip_kit()).add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   Problems problems("gossip");
   const auto scenario = load_scenario(name, catalog, {.defects = defects}, problems);
   EXPECT_TRUE(scenario.has_value()) << problems.to_text();

@@ -18,7 +18,7 @@ namespace {
 class GossipShrink : public ::testing::Test {
  protected:
   GossipShrink() {
-    catalog_.add(gossip_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+    catalog_.add(gossip_kit()).add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   }
 
   Scenario load(const std::vector<std::string>& defects) {

@@ -19,7 +19,7 @@ class AimedFaults : public ::testing::Test {
  protected:
   AimedFaults() {
     catalog_.add(kafka_kit()).add(services_kit({})).add(zookeeper_kit());
-    catalog_.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+    catalog_.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   }
 
   Scenario aimed(const std::string& name, std::vector<std::string> sets = {}) {
@@ -33,7 +33,7 @@ class AimedFaults : public ::testing::Test {
   /// Three replicas, min.insync.replicas=2 and an idempotent producer with acks=all.
   Scenario sound(std::vector<std::string> sets) {
     sets.insert(sets.begin(), "cluster.properties/min.insync.replicas=2");
-    return aimed(LOGQUAKE_SOURCE_DIR "/examples/mistakes/min-isr.toml", std::move(sets));
+    return aimed(LOGQUAKE_SOURCE_DIR + "/examples/mistakes/min-isr.toml", std::move(sets));
   }
 
   /// Of 20 seeds, counting no further than three.

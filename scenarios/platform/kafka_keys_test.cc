@@ -103,7 +103,7 @@ TEST(KafkaCheckers, AreCalledAsTheirRows) {
     std::string text(needs_kafka_4 ? "[cluster]\nversion = \"4.3\"\n" : platform);
     if (choice.name.starts_with("postgres-") || choice.name == "slots-follow-offsets" ||
         choice.name == "claimed-once") {
-      std::ifstream file(LOGQUAKE_SOURCE_DIR "/scenarios/library/pg-failover.toml");
+      std::ifstream file(LOGQUAKE_SOURCE_DIR + "/scenarios/library/pg-failover.toml");
       text.assign(std::istreambuf_iterator<char>(file), {});
     }
     if (choice.name == "sources-write-once")

@@ -60,7 +60,7 @@ TEST(KafkaThreads, NameFactsAndFieldsThatThereAre) {
 // The first promise of the README: why does a row stand twice in the copy?
 TEST(KafkaThreads, FollowARowThatStandsTwice) {
   Catalog catalog;
-  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   Problems problems("users-table-to-replica");
   const auto scenario = load_scenario("users-table-to-replica", catalog, {}, problems);
   ASSERT_TRUE(scenario) << problems.to_text();
@@ -85,8 +85,8 @@ TEST(KafkaThreads, FollowARowThatStandsTwice) {
 
 /// The way of the first row, as the terminal tells it, where the source reads in that mode.
 std::string way_of_first_row(const std::string& mode) {
-  constexpr const char* path =
-      LOGQUAKE_SOURCE_DIR "/scenarios/platform/testdata/copy-of-everything.toml";
+  const std::string path =
+      LOGQUAKE_SOURCE_DIR + "/scenarios/platform/testdata/copy-of-everything.toml";
   Catalog catalog;
   catalog.add(kafka_kit());
   Problems problems(path);
@@ -117,7 +117,7 @@ TEST(KafkaThreads, FollowARowWhoseSourceDoesNotNameIt) {
 
 TEST(KafkaThreads, FollowEveryChangeOfARowThroughTheBinaryLog) {
   Catalog catalog;
-  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   for (const auto& [name, changes] : {std::pair{"tables-cdc", 4},  // with the tombstone
                                       std::pair{"tables-cdc-forgetful-source", 1}}) {
     Problems problems(name);

@@ -47,7 +47,7 @@ TEST(KafkaViews, NameFactsAndFieldsThatThereAre) {
 
 // The page prints what the tools of a terminal print.
 TEST(KafkaViews, HaveTheLinesOfTheTools) {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/scenarios/platform/views.toml");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/scenarios/platform/views.toml");
   std::string views{std::istreambuf_iterator<char>(file), {}};
   for (auto at = views.find("\\t"); at != views.npos; at = views.find("\\t", at))
     views.replace(at, 2, "\t");

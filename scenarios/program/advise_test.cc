@@ -23,13 +23,13 @@ using Changes = std::set<std::string>;
 
 Catalog advised_catalog() {
   Catalog catalog;
-  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   catalog.set_environment_drafter(init::draft_scenario);
   return catalog;
 }
 
 std::string mistake(const std::string& name) {
-  return LOGQUAKE_SOURCE_DIR "/examples/mistakes/" + name + ".toml";
+  return LOGQUAKE_SOURCE_DIR + "/examples/mistakes/" + name + ".toml";
 }
 
 Changes changes_in(const Json& fix) {
@@ -103,7 +103,7 @@ TEST_F(Advise, ResumesWithTheStoredRunsOfTheSameBuild) {
   const auto whole = advise("kafka-acks-1", "1..2");
   Problems problems("kafka-acks-1");
   const auto catalog = advised_catalog();
-  const auto scenario = load_scenario(LOGQUAKE_SOURCE_DIR "/scenarios/library/kafka-acks-1.toml",
+  const auto scenario = load_scenario(LOGQUAKE_SOURCE_DIR + "/scenarios/library/kafka-acks-1.toml",
                                       catalog, {}, problems);
   const auto interrupt_after_a_run = [&](const std::string& build) {
     std::filesystem::remove_all("a");
@@ -162,7 +162,7 @@ TEST_F(Advise, AdvisesNothingThatTheBudgetLeftUnverified) {
 }
 
 TEST_F(Advise, NamesTheSettingWhereAndAsTheUserWroteIt) {
-  std::filesystem::copy(LOGQUAKE_SOURCE_DIR "/examples/cdc-project", folder_);
+  std::filesystem::copy(LOGQUAKE_SOURCE_DIR + "/examples/cdc-project", folder_);
   ASSERT_EQ(ask({"init"}).code, 0);
 
   const auto isr = proposal("min.insync.replicas=1", {"cluster.properties/num.partitions=2"});

@@ -66,7 +66,7 @@ TEST(ScenarioCatalogue, ListsTheLibrary) {
   ASSERT_EQ(rows[""], "") << "add a prefix to catalogue_sections()";
 
   // The introduction is edited in the page itself.
-  const std::string file = LOGQUAKE_SOURCE_DIR "/docs/scenario-catalogue.md";
+  const std::string file = LOGQUAKE_SOURCE_DIR + "/docs/scenario-catalogue.md";
   const auto before = read_text_file(file, problems).value_or("");
   ASSERT_TRUE(problems.empty()) << problems.to_text();
   auto page = before.substr(0, before.find("\n## "));

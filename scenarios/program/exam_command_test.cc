@@ -49,7 +49,7 @@ class LibraryExam : public ::testing::Test {
     return read.value_or(ExamPaper{});
   }
 
-  Catalog catalog_ = whole_catalog(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  Catalog catalog_ = whole_catalog(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
 };
 
 /// Everything that checkers and worlds are made of.

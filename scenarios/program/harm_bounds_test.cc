@@ -23,7 +23,7 @@ class HarmBounds : public ::testing::Test {
  protected:
   HarmBounds() {
     catalog_.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
-    catalog_.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+    catalog_.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
     paper_ = read_exam(find_exam(catalog_).value(), catalog_, problems_).value();
   }
 
@@ -75,7 +75,7 @@ TEST_F(HarmBounds, TheSwarmsHaveTheirStoredTotals) {
       totals += format("{}: {} {}\n", swarm.name, count, cause);
   }
 
-  sim::testing::expect_golden(LOGQUAKE_SOURCE_DIR "/scenarios/program/testdata/harm-totals.txt",
+  sim::testing::expect_golden(LOGQUAKE_SOURCE_DIR + "/scenarios/program/testdata/harm-totals.txt",
                               totals);
 }
 

@@ -61,7 +61,7 @@ TEST_F(ProgramHelp, ExamplesUseFlagsAndScenariosThatExist) {
 }
 
 TEST_F(ProgramHelp, TheReferencePageIsTheManual) {
-  sim::testing::expect_golden(LOGQUAKE_SOURCE_DIR "/docs/command-line.md",
+  sim::testing::expect_golden(LOGQUAKE_SOURCE_DIR + "/docs/command-line.md",
                               ask({"manual", "--format", "markdown"}).out);
 }
 

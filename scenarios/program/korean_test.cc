@@ -33,7 +33,7 @@ using Texts = std::vector<std::string>;
 using Json = nlohmann::ordered_json;
 
 Json json_of(const std::string& path) {
-  std::ifstream file(std::string(LOGQUAKE_SOURCE_DIR "/") + path);
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/" + path);
   return Json::parse(file);
 }
 
@@ -62,7 +62,7 @@ TEST(Korean, HasASentenceForEachKindOfFact) {
 }
 
 TEST(Korean, HasASentenceForEachClause) {
-  std::ifstream page(LOGQUAKE_SOURCE_DIR "/docs/spec/clauses.md");
+  std::ifstream page(LOGQUAKE_SOURCE_DIR + "/docs/spec/clauses.md");
   const std::regex row("\\| ([A-Z]+-[\\w-]+) \\| .*");
   std::set<std::string> listed;
   std::smatch found;
@@ -190,7 +190,7 @@ void add_untold(const report::RunReport& report, const Phrasebook& faults,
 TEST(Korean, HasWordsForWhatLessonsFind) {
   Catalog catalog;
   catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
-  catalog.add_lessons(LOGQUAKE_SOURCE_DIR "/scenarios/lessons");
+  catalog.add_lessons(LOGQUAKE_SOURCE_DIR + "/scenarios/lessons");
   Problems problems("lessons");
   std::vector<Scenario> scenarios;
   std::vector<std::uint64_t> seeds;

@@ -56,7 +56,7 @@ pause = { node = "broker-1", for = "11s" }
 }
 
 TEST_F(Measurements, TellAFrozenDatabaseFromAFrozenWorker) {
-  const std::string pipeline = LOGQUAKE_SOURCE_DIR "/examples/first-pipeline.toml";
+  const std::string pipeline = LOGQUAKE_SOURCE_DIR + "/examples/first-pipeline.toml";
   const auto rows = rows_of(
       {pipeline, "--set", R"(fault=[{ at = "5s", pause = { node = "connect-1", for = "15s" } }])",
        "--vary", "fault.0.pause.node=database-1,connect-1"});

@@ -92,7 +92,7 @@ TEST_F(ShownPipeline, BlamesRepeatedChangesOnTheRestartAndNotOnALaterDatabaseCra
   catalog_.set_drafter([](const std::string& folder, const Catalog& catalog) {
     return init::draft_scenario(folder, catalog, "");
   });
-  std::filesystem::copy(LOGQUAKE_SOURCE_DIR "/examples/cdc-project", "demo");
+  std::filesystem::copy(LOGQUAKE_SOURCE_DIR + "/examples/cdc-project", "demo");
   std::filesystem::remove("demo/logquake.toml");
   ask({"init", "demo"});
   ask({"run", "demo/logquake.toml", "--seed", "1", "--out", "r"});

@@ -33,7 +33,7 @@ void PrintTo(const FilesCase& tested, std::ostream* out) { *out << tested.name; 
 std::vector<FilesCase> cases_of(const std::string& folder) {
   std::vector<FilesCase> cases;
   for (const auto& path :
-       config::files_in(LOGQUAKE_SOURCE_DIR "/scenarios/" + folder + "/testdata")) {
+       config::files_in(LOGQUAKE_SOURCE_DIR + "/scenarios/" + folder + "/testdata")) {
     std::ifstream lines(path);
     std::string file;
     for (std::string line; std::getline(lines, line);) {

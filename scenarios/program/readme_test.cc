@@ -77,7 +77,7 @@ Catalog shipped_catalog() {
   Catalog catalog;
   catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
   catalog.set_environment_drafter(init::draft_scenario);
-  add_library_folders(catalog, LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  add_library_folders(catalog, LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   return catalog;
 }
 

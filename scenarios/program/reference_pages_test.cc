@@ -105,8 +105,8 @@ std::string with_tables(const std::string& path, const std::map<std::string, std
 }
 
 TEST(ReferencePages, ListEveryKeyAndWorkload) {
-  const std::string path = LOGQUAKE_SOURCE_DIR "/docs/scenario-file.md";
-  const std::string keys = LOGQUAKE_SOURCE_DIR "/docs/generated/scenario-keys.md";
+  const std::string path = LOGQUAKE_SOURCE_DIR + "/docs/scenario-file.md";
+  const std::string keys = LOGQUAKE_SOURCE_DIR + "/docs/generated/scenario-keys.md";
 
   sim::testing::expect_golden(
       path, with_tables(path, {{"common", overview_table("Key", common_keys())}}));
@@ -118,7 +118,7 @@ TEST(ReferencePages, ListEveryKeyAndWorkload) {
 
 // The program knows a fault's fields; its effect, in the next column, is written by hand.
 TEST(ReferencePages, ListEveryFaultRoleAndAction) {
-  const std::string path = LOGQUAKE_SOURCE_DIR "/docs/faults.md";
+  const std::string path = LOGQUAKE_SOURCE_DIR + "/docs/faults.md";
   auto page =
       with_tables(path, {{"roles", overview_table("Role", of_all_kits(&Kit::roles))},
                          {"actions", overview_table("Action", of_all_kits(&Kit::actions))}});

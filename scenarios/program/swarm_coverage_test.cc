@@ -307,7 +307,7 @@ class SwarmCoverage : public ::testing::Test {
  protected:
   SwarmCoverage() {
     catalog_.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
-    catalog_.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+    catalog_.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
     paper_ = read_exam(find_exam(catalog_).value(), catalog_, problems_).value();
   }
 

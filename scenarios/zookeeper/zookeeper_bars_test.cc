@@ -26,8 +26,8 @@ TEST(ZookeeperBars, TurnAnExcuseIntoAFailure) {
   const auto verdict_with = [](const std::vector<std::string>& sets) {
     Problems problems("stale-read");
     const auto scenario =
-        load_scenario(LOGQUAKE_SOURCE_DIR "/scenarios/library/zookeeper-stale-read.toml", catalog(),
-                      {.sets = sets}, problems);
+        load_scenario(LOGQUAKE_SOURCE_DIR + "/scenarios/library/zookeeper-stale-read.toml",
+                      catalog(), {.sets = sets}, problems);
     EXPECT_TRUE(scenario.has_value()) << problems.to_text();
     return run(*scenario, {.seed = 1}).report.verdict;
   };

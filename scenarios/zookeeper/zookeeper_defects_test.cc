@@ -31,7 +31,7 @@ class ZookeeperDefects : public ::testing::TestWithParam<Story> {
     Catalog catalog;
     catalog.add(zookeeper_kit());
     const auto path =
-        LOGQUAKE_SOURCE_DIR "/scenarios/library/defects/zookeeper-" + GetParam().name + ".toml";
+        LOGQUAKE_SOURCE_DIR + "/scenarios/library/defects/zookeeper-" + GetParam().name + ".toml";
     Problems problems(path);
     const auto scenario = load_scenario(path, catalog, {.defects = defects}, problems);
     EXPECT_TRUE(scenario.has_value()) << problems.to_text();

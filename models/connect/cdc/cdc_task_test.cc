@@ -182,7 +182,7 @@ class ChangePlayer {
 TEST(
     CdcTask,
     MakesTheRecordsOfTheRealConnector) {  // C-DBZ-10 to 20, 30, 46, 47, 50, 52, 54, 56, 57, C-SMT-4
-  std::ifstream in(LOGQUAKE_SOURCE_DIR "/models/connect/testdata/changes.answers");
+  std::ifstream in(LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/changes.answers");
   sim::Simulation simulation;
   simulation.add_node("database-1", [](sim::Node& node) {
     database::run_database(

@@ -14,7 +14,7 @@ namespace logquake::connect {
 namespace {
 
 std::vector<Json> avro_answers() {
-  std::ifstream in(LOGQUAKE_SOURCE_DIR "/models/connect/testdata/avro.answers");
+  std::ifstream in(LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/avro.answers");
   std::vector<Json> lines;
   for (std::string line; std::getline(in, line);) lines.push_back(parse_json(line).value());
   return lines;

@@ -52,7 +52,7 @@ Work work_of(const std::vector<int>& tasks) {
 }
 
 TEST(CooperativeAssignor, SharesOutAsKafkasOwn) {  // C-GRP-7 to 9, 12 to 15, 22
-  std::ifstream in(LOGQUAKE_SOURCE_DIR "/models/connect/testdata/rebalances.answers");
+  std::ifstream in(LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/rebalances.answers");
   std::optional<ObedientGroup> group;
   int number = 0;
   for (std::string line; std::getline(in, line);) {

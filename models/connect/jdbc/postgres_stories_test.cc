@@ -133,7 +133,7 @@ TEST(JdbcOnPostgres, FollowsTheStories) {
   int checks = 0;
   sim::testing::run_program(simulation, [&](sim::Node& node) {
     Story story(node);
-    std::ifstream file(LOGQUAKE_SOURCE_DIR "/models/connect/testdata/postgres-jdbc.txt");
+    std::ifstream file(LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/postgres-jdbc.txt");
     std::string output;
     int number = 0;
     for (std::string line; std::getline(file, line);) {

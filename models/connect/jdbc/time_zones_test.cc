@@ -30,7 +30,7 @@ void live(const std::function<void(sim::Node&)>& story) {
 }
 
 TEST(TimeZones, AreAheadOfUtcAsJavaHasThem) {
-  std::ifstream recorded(LOGQUAKE_SOURCE_DIR "/models/connect/testdata/zones.answers");
+  std::ifstream recorded(LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/zones.answers");
   std::vector<std::string> names;
   for (std::string line; std::getline(recorded, line);) {
     std::istringstream words(line);

@@ -54,7 +54,7 @@ std::string retold(const std::string& path) {
 }
 
 TEST(ConnectorInputs, AreReadAndAnswered) {
-  const std::string path = LOGQUAKE_SOURCE_DIR "/models/connect/testdata/inputs.txt";
+  const std::string path = LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/inputs.txt";
 
   sim::testing::expect_golden(path, retold(path));
 }

@@ -49,7 +49,7 @@ Properties changed(const std::string& directive) {
 }
 
 TEST(ConnectorValidation, AnswersAsTheRealWorkerDid) {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/models/connect/testdata/creations.txt");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/creations.txt");
   std::string directive;
   int cases = 0;
   while (std::getline(file, directive)) {
@@ -117,7 +117,7 @@ TEST(ConnectorValidation, SaysWhatTheTasksWouldFailOf) {
 }
 
 TEST(ConnectorValidation, HasNoLimitThatTheDocumentationLeavesOut) {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/docs/supported.md");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/docs/supported.md");
   std::ostringstream page;
   page << file.rdbuf();
   std::vector<std::string> limited = refused_parameters();

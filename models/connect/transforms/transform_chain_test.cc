@@ -85,7 +85,7 @@ std::string outcome(const std::string& links, const ConnectRecord& before) {
 }
 
 TEST(TransformChain, DoesWhatKafkasOwnClassesDid) {  // C-SMT-1, C-SMT-2, C-SMT-3, C-SMT-5, C-SMT-6
-  const std::string folder = LOGQUAKE_SOURCE_DIR "/models/connect/testdata/";
+  const std::string folder = LOGQUAKE_SOURCE_DIR + "/models/connect/testdata/";
   std::map<std::string, ConnectRecord> records;
   std::ifstream questions(folder + "transforms.txt");
   for (std::string line; std::getline(questions, line);) {

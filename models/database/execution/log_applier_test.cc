@@ -32,7 +32,7 @@ std::string replay(const Engine& from, Engine& into) {
 TEST(LogApplier, MakesTheSameTablesOfTheLogOfEveryRecordedScript) {  // C-INV-80
   int tables = 0;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(
-           LOGQUAKE_SOURCE_DIR "/models/database/testdata")) {
+           LOGQUAKE_SOURCE_DIR + "/models/database/testdata")) {
     if (entry.path().extension() != ".sql") continue;
     std::ifstream in(entry.path());
     Engine primary = logging_engine();

@@ -90,7 +90,7 @@ class ReplicaStory {
 };
 
 TEST(Replicas, AnswerAsRealOnes) {  // C-DB-70 to 74
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/models/database/testdata/replicas.txt");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/models/database/testdata/replicas.txt");
   std::optional<ReplicaStory> story(std::in_place);
   int answers = 0;
   for (std::string line; std::getline(file, line);) {

@@ -26,7 +26,7 @@ std::string read_file(const std::filesystem::path& path) {
 }
 
 std::filesystem::path testdata() {
-  return LOGQUAKE_SOURCE_DIR "/models/postgres/execution/testdata";
+  return LOGQUAKE_SOURCE_DIR + "/models/postgres/execution/testdata";
 }
 
 std::string repeated(const std::string& text, int count) {

@@ -47,7 +47,7 @@ class Expressions : public ::testing::Test {
 
 // PG-TXN-10, PG-WIRE-4
 TEST_F(Expressions, EqualTheRealServer) {
-  std::ifstream recording(LOGQUAKE_SOURCE_DIR "/models/postgres/values/testdata/expressions.tsv");
+  std::ifstream recording(LOGQUAKE_SOURCE_DIR + "/models/postgres/values/testdata/expressions.tsv");
   ASSERT_TRUE(recording.is_open());
   for (std::string line; std::getline(recording, line);) {
     if (line.starts_with('#')) continue;

@@ -12,7 +12,7 @@ namespace logquake::kafka::wire {
 
 /// The decompressed text of testdata/`name`.
 inline std::istringstream open_recording(const std::string& name) {
-  const auto path = std::string(LOGQUAKE_SOURCE_DIR "/models/protocol/wire/testdata/") + name;
+  const auto path = std::string(LOGQUAKE_SOURCE_DIR) + "/models/protocol/wire/testdata/" + name;
   std::string text;
   std::array<char, 1 << 16> part{};
   const auto file = gzopen(path.c_str(), "rb");

@@ -162,7 +162,7 @@ using Layouts = std::map<std::string, std::string>;
 
 // The layouts on file are those of 3.7.0. Golden messages cover the later versions.
 int newest_on_file(const std::string& message) {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/models/protocol/wire/testdata/layouts.txt");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/models/protocol/wire/testdata/layouts.txt");
   for (std::string line; std::getline(file, line);) {
     if (line.starts_with(message + " ")) return std::stoi(line.substr(line.find('-') + 1));
   }
@@ -208,7 +208,7 @@ Layouts kafkas() {
   Layouts all;
   std::string* message = nullptr;
   std::vector<Versions> outer;
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/models/protocol/wire/testdata/layouts.txt");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/models/protocol/wire/testdata/layouts.txt");
   for (std::string line; std::getline(file, line);) {
     if (line.empty() || line.starts_with('#')) continue;
     std::istringstream words(line);

@@ -178,7 +178,7 @@ std::string retold(const std::string& path) {
 }
 
 void expect_story(const std::string& name) {
-  const auto path = LOGQUAKE_SOURCE_DIR "/models/zookeeper/testdata/" + name + ".election";
+  const auto path = LOGQUAKE_SOURCE_DIR + "/models/zookeeper/testdata/" + name + ".election";
   sim::testing::expect_golden(path, retold(path));
 }
 

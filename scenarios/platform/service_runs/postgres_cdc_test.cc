@@ -29,7 +29,7 @@ Causes harms_of(const Played& played) {
 
 TEST(PostgresPipelines, NameExactlyTheirCauses) {
   for (const auto& entry :
-       std::filesystem::directory_iterator(LOGQUAKE_SOURCE_DIR "/scenarios/library/" + inputs)) {
+       std::filesystem::directory_iterator(LOGQUAKE_SOURCE_DIR + "/scenarios/library/" + inputs)) {
     SCOPED_TRACE(entry.path().stem().string());
     constexpr std::string_view label = "# causes:";
     std::ifstream file(entry.path());

@@ -19,7 +19,7 @@ class PostgresRuns : public ::testing::Test {
   PostgresRuns() { catalog_.add(kafka_kit()).add(services_kit()); }
 
   std::optional<Scenario> load(const std::string& name, const Overrides& overrides = {}) {
-    return load_scenario(LOGQUAKE_SOURCE_DIR "/scenarios/library/" + name + ".toml", catalog_,
+    return load_scenario(LOGQUAKE_SOURCE_DIR + "/scenarios/library/" + name + ".toml", catalog_,
                          overrides, problems_);
   }
 

@@ -75,7 +75,7 @@ class Played {
   std::string refusal;
 
  private:
-  static constexpr const char* library = LOGQUAKE_SOURCE_DIR "/scenarios/library";
+  static inline const std::string library = std::string(LOGQUAKE_SOURCE_DIR) + "/scenarios/library";
   Catalog catalog_;
 };
 

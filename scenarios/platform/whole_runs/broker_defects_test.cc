@@ -25,7 +25,7 @@ class BrokerDefects : public ::testing::TestWithParam<BrokerStory> {
   BrokerDefects() { catalog_.add(kafka_kit()); }
 
   report::RunReport told(std::vector<std::string> defects) {
-    const auto path = LOGQUAKE_SOURCE_DIR "/scenarios/library/" + GetParam().file;
+    const auto path = LOGQUAKE_SOURCE_DIR + "/scenarios/library/" + GetParam().file;
     Problems problems(path);
     Overrides overrides;
     overrides.defects = std::move(defects);

@@ -18,8 +18,8 @@ TEST_P(ConcreteLibrary, RunsLikeTheOriginal) {
   Catalog catalog;
   catalog.add(kafka_kit())
       .add(zookeeper_kit())
-      .add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
-  catalog.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library/defects");
+      .add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
+  catalog.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library/defects");
   Problems problems(GetParam());
   const auto scenario = load_scenario(GetParam(), catalog, {}, problems);
   ASSERT_TRUE(scenario.has_value()) << problems.to_text();

@@ -21,7 +21,7 @@ namespace {
 
 /// `steps` are the elements of a TOML array.
 void expect_survives(const std::string& steps, std::uint64_t seed = 1) {
-  const std::string path = LOGQUAKE_SOURCE_DIR "/scenarios/platform/testdata/busy-cluster.toml";
+  const std::string path = LOGQUAKE_SOURCE_DIR + "/scenarios/platform/testdata/busy-cluster.toml";
   Catalog catalog;
   catalog.add(kafka_kit());
   Problems problems(path);

@@ -46,7 +46,7 @@ class IdleDefects : public ::testing::TestWithParam<Idle> {
     return result.verdict;
   }
 
-  static constexpr const char* library = LOGQUAKE_SOURCE_DIR "/scenarios/library";
+  static inline const std::string library = LOGQUAKE_SOURCE_DIR + "/scenarios/library";
   Catalog catalog_;
   bool ran_kraft_ = false;
   std::map<std::string, std::string> files_;  // by path

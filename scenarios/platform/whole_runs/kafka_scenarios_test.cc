@@ -24,7 +24,7 @@ class KafkaScenarios : public ::testing::Test {
  protected:
   KafkaScenarios() {
     catalog_.add(kafka_kit());
-    catalog_.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+    catalog_.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   }
 
   Scenario load(const std::string& name, const Overrides& overrides = {}) {
@@ -70,7 +70,7 @@ std::string told(const report::RunReport& report) {
 class KafkaActions : public KafkaScenarios {
  protected:
   std::vector<std::string> invoked(const std::string& action, const std::string& argument) {
-    std::ifstream file(LOGQUAKE_SOURCE_DIR "/scenarios/library/users-table-to-replica.toml");
+    std::ifstream file(LOGQUAKE_SOURCE_DIR + "/scenarios/library/users-table-to-replica.toml");
     std::string text(std::istreambuf_iterator<char>(file), {});
     text.resize(text.find("[[fault]]"));
     text += format("[[fault]]\nat = \"10s\"\ninvoke = {{ action = \"{}\", argument = \"{}\" }}\n",
@@ -217,7 +217,7 @@ TEST_F(KafkaScenarios, UpdatesAndDeletesNeverArriveAndTheRunSaysWhy) {
 TEST_F(KafkaScenarios, ARowThatIsInsertedWithADeletedIdIsNotCalledAnUpdate) {
   const std::string insert = "workload.2.statement=insert into users values (15 + {n}, 'again')";
   const auto report =
-      run_seed(load(LOGQUAKE_SOURCE_DIR "/scenarios/library/defects/reused-ids.toml",
+      run_seed(load(LOGQUAKE_SOURCE_DIR + "/scenarios/library/defects/reused-ids.toml",
                     {.sets = {insert, "expect=[]"}}),
                1);
 
@@ -280,7 +280,7 @@ TEST_F(KafkaScenarios, AConnectionUrlThatNoSimulatedNodeHasIsRefusedWithItsPlace
 }
 
 TEST_F(KafkaScenarios, RefuseToWaitForRowsThatNothingCarries) {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/scenarios/library/users-table-to-replica.toml");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/scenarios/library/users-table-to-replica.toml");
   std::string text{std::istreambuf_iterator<char>(file), {}};
   const auto sink = text.rfind("[[connector]]");
   text.erase(sink, text.find("[[workload]]") - sink);
@@ -299,7 +299,7 @@ TEST_F(KafkaScenarios, RefuseToWaitForRowsThatNothingCarries) {
 
 // Each mistake is told once, with its place in the file and, inside of a connector, in its JSON.
 TEST_F(KafkaScenarios, RefuseMistakesWithTheirPlace) {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR "/scenarios/library/users-table-to-replica.toml");
+  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/scenarios/library/users-table-to-replica.toml");
   const std::string good{std::istreambuf_iterator<char>(file), {}};
   struct Mistake {
     std::string from;

@@ -22,7 +22,7 @@ class Mirrors : public ::testing::Test {
  protected:
   Mirrors() {
     catalog_.add(kafka_kit());
-    std::ifstream file(LOGQUAKE_SOURCE_DIR "/scenarios/library/tables-cdc.toml");
+    std::ifstream file(LOGQUAKE_SOURCE_DIR + "/scenarios/library/tables-cdc.toml");
     text_.assign(std::istreambuf_iterator<char>(file), {});
   }
 

@@ -25,7 +25,7 @@ class NamedAnomalies : public ::testing::TestWithParam<NamedAnomaly> {};
 
 TEST_P(NamedAnomalies, StandInTheReport) {
   Catalog catalog;
-  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+  catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   Problems problems(GetParam().scenario);
   const auto scenario = load_scenario(GetParam().scenario, catalog, {}, problems);
   ASSERT_TRUE(scenario.has_value()) << problems.to_text();

@@ -21,13 +21,13 @@ namespace {
 
 using report::Verdict;
 
-const std::string stories = LOGQUAKE_SOURCE_DIR "/scenarios/library/defects/";
+const std::string stories = LOGQUAKE_SOURCE_DIR + "/scenarios/library/defects/";
 
 class PipelineDefects : public ::testing::Test {
  protected:
   PipelineDefects() {
     catalog_.add(kafka_kit());
-    catalog_.add_library(LOGQUAKE_SOURCE_DIR "/scenarios/library");
+    catalog_.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   }
 
   Scenario load(const std::string& name, const sim::Defect* defect) {

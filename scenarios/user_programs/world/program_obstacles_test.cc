@@ -109,7 +109,7 @@ TEST_F(FailedStart, ReplaysFromItsJournal) {
 
 // Recorded when a name meant one copy, and the first unsupported call ended the run.
 TEST_F(FailedStart, AJournalOfVersion1KeepsItsRules) {
-  const std::string stored = LOGQUAKE_SOURCE_DIR "/scenarios/user_programs/testdata/version-1";
+  const std::string stored = LOGQUAKE_SOURCE_DIR + "/scenarios/user_programs/testdata/version-1";
   Catalog catalog;
   catalog.add(kafka_kit()).add(services_kit({}));
   Problems problems("");
