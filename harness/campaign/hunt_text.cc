@@ -313,10 +313,11 @@ std::string to_json(const HuntReport& report) {
                          {"count", anomaly.count},
                          {"first_seed", anomaly.first_seed}});
   }
-  Json harms;
-  JsonWriter{harms}("harms", report.counts.outcome);
+  Json parts;
+  JsonWriter write_part(parts);
+  write_part("harms", report.counts.outcome);
+  write_part("covers", covers_of(campaign));
   const bool one = campaign.scenarios.size() == 1;
-  JsonWriter{harms}("covers", covers_of(campaign));
   const Json out = {{"schema_version", 1},
                     {"logquake", campaign.version},
                     {"binary", campaign.binary},
@@ -330,9 +331,9 @@ std::string to_json(const HuntReport& report) {
                     {"shard", {{"index", campaign.shard.index}, {"count", campaign.shard.count}}},
                     {"interrupted", report.interrupted},
                     {"headline", headline_of(report).front()},
-                    {"harms", harms["harms"]},
+                    {"harms", parts.at("harms")},
                     {"not_checked", report.not_checked},
-                    {"covers", harms["covers"]},
+                    {"covers", parts.at("covers")},
                     {"runs", report.counts.runs},
                     {"branches", report.branches},
                     {"passed", report.counts.passed},
