@@ -252,7 +252,8 @@ class Server {
           hello->user, hello->database, !hello->password.empty(),
           [said = hello->password](const std::string& password) { return said == password; }};
     }
-    LOGQUAKE_CHECK(first->as<Knock>() != nullptr, "a client begins with a hello, or knocks");
+    if (first->as<Knock>() == nullptr)
+      return Error{ErrorCode::invalid_argument, "the client does not speak the MySQL protocol"};
     // Always the same, so that a recorded client is let in under any seed and as any connection.
     const std::string salt(salt_bytes, 's');
     if (auto sent = connection.send(Greeting{id, salt}); !sent.ok()) return sent.error();
