@@ -335,6 +335,8 @@ void Cluster::place_brokers(sim::Simulation& simulation) const {
   auto& injector = simulation.injector();
   injector.add_action(std::string(stop_broker_action),
                       [&simulation, brokers](std::string_view broker) {
+                        const auto nodes = simulation.injector().resolve(std::string(broker));
+                        if (nodes.size() == 1) broker = simulation.node(nodes.front()).name();
                         return stop(simulation, *brokers, broker);
                       });
   injector.add_action(std::string(reconfigure_broker_action),

@@ -148,6 +148,10 @@ class FieldReader {
       if (name_of(fate) == chosen) field = fate;
     }
   }
+  void operator()(sim::field::Buffer name, std::int64_t& field) {
+    field = 65'536;  // chosen: a TCP window without scaling
+    if (table_.has(name)) (*this)(std::string_view(name), field);
+  }
   // Counts of bytes.
   void operator()(std::string_view name, std::int64_t& field) {
     constexpr std::int64_t most = 1'000'000'000'000;

@@ -13,6 +13,7 @@ logquake_library(database_system
     plan/database_reader.cc
     plan/database_trial.cc
     plan/mariadb_trial.cc
+    plan/ignored_variables.cc
     plan/pipeline.cc
     plan/postgres_reader.cc
     plan/postgres_trial.cc

@@ -6,6 +6,7 @@
 #include "models/database/sql/parser.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
+#include "scenarios/database/plan/ignored_variables.h"
 #include "scenarios/database/plan/trial_server.h"
 #include "scenarios/database/workloads/sql_workload.h"
 #include "sim/base/format.h"
@@ -43,6 +44,7 @@ std::vector<KeyChoice> sql_keys() {
 // A statement must at least parse.
 void check_syntax(const PlacedText& statement, const std::string& path, bool is_postgres,
                   Problems& problems) {
+  if (!is_postgres) note_ignored_variables(statement.text, problems);
   const auto refused = syntax_error(statement_of(statement.text, 1), is_postgres);
   if (!refused) return;
   const auto& error = refused->error;

@@ -4,6 +4,7 @@
 
 #include "harness/document/suggestion.h"
 #include "models/broker/request_fault.h"
+#include "scenarios/database/plan/ignored_variables.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
 #include "scenarios/platform/validate/validation.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
@@ -37,7 +38,7 @@ class FaultValidation : Validation {
       if (entry.key == "partition" && path.ends_with(".where") && entry.value.is(Value::Kind::text))
         check_partition(forecast, entry.value, entry.value.text(), here);
       if (entry.key == "invoke") {
-        check_action(entry.value, here);
+        check_action(forecast, entry.value, here);
       } else {
         check_names(forecast, entry.value, here);
       }
@@ -50,7 +51,7 @@ class FaultValidation : Validation {
       problems.add(value.place, format("{}: {}", path, trouble));
   }
 
-  void check_action(const Value& invoke, const std::string& path) {
+  void check_action(const TopicForecast& forecast, const Value& invoke, const std::string& path) {
     const auto action = text_at(invoke, "action");
     const auto argument = text_at(invoke, "argument");
     const auto fail = [&](const std::string& message) {
@@ -64,6 +65,9 @@ class FaultValidation : Validation {
         fail(format("no connector is called \"{}\"{}", argument, suggestion(argument, names)));
     } else if (action == run_sql_action) {
       if (const auto server = server_for_sql(plan, argument); !server) fail(server.error().message);
+      note_ignored_variables(argument, problems);
+    } else if (action == stop_broker_action && invoke.find("argument") != nullptr) {
+      check_names(forecast, *invoke.find("argument"), path + ".argument");
     } else if (action == reconfigure_broker_action) {
       if (const auto fits = Cluster(plan.cluster).try_reconfiguration(argument); !fits)
         fail(fits.error().message);

@@ -337,7 +337,8 @@ constexpr auto action_table = std::to_array<Action>({
     {"expire-session", "argument: a node, or `crashed`; closes its current ZooKeeper session",
      begin_with_session<expire_session>},
     {stop_broker_action,
-     "argument: a broker's node; shuts the broker down gracefully, and its supervisor restarts it",
+     "argument: a broker's node, or a role such as `leader-of:orders-0`; shuts the broker down "
+     "gracefully, and its supervisor restarts it",
      nullptr},
     {stop_worker_action,
      "argument: a Connect worker's node; the worker stops its tasks, leaves its group and exits, "

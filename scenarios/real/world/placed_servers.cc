@@ -63,7 +63,11 @@ std::shared_ptr<RealServers> place_real_brokers(sim::Simulation& simulation,
   brokers->place(nullptr);
   auto& injector = simulation.injector();
   injector.add_action(std::string(stop_broker_action),
-                      std::bind_front(&RealServers::stop, brokers));
+                      [&simulation, brokers](std::string_view broker) {
+                        const auto nodes = simulation.injector().resolve(std::string(broker));
+                        if (nodes.size() == 1) broker = simulation.node(nodes.front()).name();
+                        return brokers->stop(broker);
+                      });
   injector.add_action(std::string(reconfigure_broker_action),
                       std::bind_front(&RealServers::reconfigure, brokers));
   injector.add_action(std::string(unregister_broker_action),
