@@ -40,7 +40,6 @@ add_library(logquake_engine
   run/fact_counter.cc
   run/failure.cc
     run/fault_log.cc
-  run/flow_verdict.cc
   run/missed_steps.cc
   run/patience.cc
   run/regression.cc
@@ -49,11 +48,9 @@ add_library(logquake_engine
   run/report_parts.cc
   run/run_recording.cc
   run/runner.cc
-  run/verdict.cc
   run/seed_choices.cc
   run/stage.cc
   scenario/attack.cc
-  scenario/bans.cc
   scenario/catalog.cc
   scenario/checker.cc
   scenario/common_checkers.cc

@@ -19,7 +19,12 @@ add_library(logquake_reports
   machine/junit_report.cc
   machine/markdown_summary.cc
   story/older_texts.cc
-  outcome.cc
+  bans.cc
+  judge/dead_links.cc
+  judge/findings.cc
+  judge/flow_rules.cc
+  judge/headline.cc
+  judge/judge.cc
   html/page_choice.cc
   html/page_columns.cc
   html/page_data.cc

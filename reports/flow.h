@@ -27,6 +27,8 @@ struct FlowCause {
   bool is_upstream = false;
   std::vector<sim::EventId> facts{};  // of one example
   std::string entry{};  // the name of `allowed_by` in the catalogue of causes: "kafka.acks-1"
+  /// The link that pending items wait at, if that is not Flow::to. Not stored.
+  std::string link{};
 
   /// Whether the user's program is at fault, and not a setting.
   bool is_program_bug() const { return entry.starts_with("program."); }

@@ -34,8 +34,7 @@ struct HarmTotal {
   }
 };
 
-/// By harm, loss first. The ledger gives the counts. For a harm that it does not show, such as a
-/// job that ran twice, the excused anomalies are counted.
+/// The findings by harm, loss first.
 std::vector<HarmTotal> outcome_of(const RunReport& report);
 
 /// Adds the outcome of another run.
@@ -53,6 +52,15 @@ std::string blame_text(const HarmTotal& total);
 /// "PASSED", or "DATA LOSS: 12 rows (acks=1). PASSED, because this configuration allows it;
 /// --forbid loss fails on it." and a further sentence for each other harm.
 std::string passed_text(const std::vector<HarmTotal>& outcome, std::int64_t runs = 0);
+
+/// The result in one paragraph.
+std::string headline_of(const RunReport& report);
+/// The same if it begins with a harm: a dead link, or what a run has passed with. Otherwise empty.
+std::string harm_headline(const RunReport& report);
+/// "Also data loss: 12 rows (acks=1)." for each harm of an unknown run.
+std::string harms_beside_doubt(const RunReport& report);
+/// "sink orders has stopped: " and its error.
+std::string dead_link_text(const LinkStatus& link);
 
 /// Whether the run passed, and data was harmed all the same.
 bool has_passed_with_harm(const RunReport& report);

@@ -11,7 +11,9 @@
 #include <vector>
 
 #include "reports/covers.h"
+#include "reports/doubt.h"
 #include "reports/flow.h"
+#include "reports/link_status.h"
 #include "reports/pipeline_view.h"
 #include "reports/seen_program.h"
 #include "reports/threads.h"
@@ -171,6 +173,8 @@ struct RunReport {
   FaultSummary fault_summary{};  // not stored
   PipelineView pipeline{};       // only of recorded runs
   std::vector<SeenProgram> programs{};
+  std::vector<DoubtKind> doubt_kinds{};  // of `doubts`; empty in the runs of 0.4.0 and earlier
+  std::vector<LinkStatus> links{};       // of a run that had its time to recover
 };
 
 /// "The verdict changed: ..." for such a replay; empty for every other run.

@@ -27,6 +27,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"sim", "sim/base"},
     {"reports", "sim sim/base"},
     {"reports/secrets", "sim/base"},
+    {"reports/judge", "reports sim sim/base"},
     {"reports/story", "reports sim sim/base"},
     {"reports/text", "reports/story reports sim sim/base"},
     {"reports/machine", "reports sim sim/base"},

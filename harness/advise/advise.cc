@@ -14,6 +14,7 @@
 #include "harness/document/document_secrets.h"
 #include "harness/scenario/covers_table.h"
 #include "harness/scenario/program_tables.h"
+#include "reports/judge/judge.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 
@@ -71,7 +72,8 @@ class Adviser {
         std::ranges::any_of(flows_in(calm), [](const auto& flow) { return flow.pending > 0; });
     for (const auto& symptom : symptoms_in(calm)) {
       if (!advice_.complete ||
-          (symptom.kind != "unjudged" && (symptom.kind != "violation" || !is_stuck)))
+          (symptom.kind != "unjudged" && symptom.cause != report::dead_link_checker &&
+           (symptom.kind != "violation" || !is_stuck)))
         continue;
       advice_.stopped_by = symptom.why;
       advice_.complete = false;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "reports/judge/findings.h"
+#include "reports/judge/judge.h"
 #include "reports/outcome.h"
 #include "sim/base/contains.h"
 #include "sim/base/text.h"
@@ -17,31 +19,33 @@ std::string kind_of(Harm harm) {
 
 }  // namespace
 
-// Selects what report::outcome_of() does, and adds internal state and the verdict.
 std::vector<Symptom> symptoms_of(const report::RunReport& report) {
   std::vector<Symptom> all;
-  std::vector<std::string> in_ledger;
-  for (const auto& flow : report.flows) {
-    for (const auto& cause : flow.causes) {
-      const bool is_pending = cause.harm == Harm::outage;
-      if (!is_pending) in_ledger.push_back(kind_of(cause.harm));
-      if (cause.is_upstream || (is_pending && report.verdict != report::Verdict::passed)) continue;
-      add_symptom(all,
-                  {kind_of(cause.harm), is_pending ? "ledger" : flow.kind,
-                   is_pending ? "undelivered data" : cause.allowed_by, flow.from + " -> " + flow.to,
-                   cause.why, flow.scopes, cause.count, cause.entry});
+  for (const auto& finding : report::findings_of(report)) {
+    Symptom symptom{(finding.is_internal() ? "internal-" : "") + kind_of(finding.harm),
+                    finding.flow != nullptr ? finding.flow->kind : "checkers",
+                    finding.allowed_by,
+                    finding.where(),
+                    finding.why,
+                    finding.scopes(),
+                    finding.count,
+                    finding.entry};
+    if (finding.is_pending()) {
+      // Its last error differs from run to run, so without a cause all pending data is one symptom.
+      const bool has_cause = finding.allowed_by != finding.why;
+      symptom.stage = has_cause ? "checkers" : "ledger";
+      if (!has_cause) symptom.cause = "undelivered data";
     }
+    add_symptom(all, symptom);
   }
-  for (const auto& anomaly : report.anomalies) {
-    if (!anomaly.harm) continue;
-    Symptom symptom{kind_of(*anomaly.harm), "checkers",      anomaly.allowed_by,
-                    joined(anomaly.scopes), anomaly.message, anomaly.scopes,
-                    anomaly.count,          anomaly.entry};
-    if (anomaly.is_internal) symptom.kind = "internal-" + symptom.kind;
-    if (!anomaly.unit.empty() || !contains(in_ledger, symptom.kind)) add_symptom(all, symptom);
+  // The findings have the cause of a dead link, if it is known.
+  const bool are_links_explained = std::ranges::none_of(
+      report.links, [](const auto& link) { return link.is_dead && link.allowed_by.empty(); });
+  for (const auto& violation : report.violations) {
+    if (violation.checker != report::dead_link_checker ||
+        (!are_links_explained && &violation == report.violations.data()))
+      add_symptom(all, {"violation", "checkers", violation.checker, "", violation.message});
   }
-  for (const auto& violation : report.violations)
-    add_symptom(all, {"violation", "checkers", violation.checker, "", violation.message});
   if (report.verdict != report::Verdict::passed && report.violations.empty())
     add_symptom(all,
                 {"unjudged", "", std::string(report::name_of(report.verdict)), "", report.stop});

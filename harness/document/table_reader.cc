@@ -68,9 +68,9 @@ std::string unquoted_hint(const Value& found, std::int64_t low, std::int64_t hig
 
 /// What follows a table's head in TOML belongs to that table, which surprises people.
 bool belongs_at_the_top(const Value::Entry& entry) {
-  constexpr std::array keys{std::string_view("length"), std::string_view("settle"),
+  constexpr std::array keys{std::string_view("length"),   std::string_view("settle"),
                             std::string_view("strategy"), std::string_view("max-events"),
-                            std::string_view("defects")};
+                            std::string_view("defects"),  std::string_view("allow-dead-links")};
   return std::find(keys.begin(), keys.end(), entry.key) != keys.end();
 }
 

@@ -102,6 +102,15 @@ void read_lists(const Json& json, report::RunReport& report) {
   json.at("pending").get_to(report.pending);
   for (const auto& flow : json.value("flows", Json::array()))
     report.flows.push_back(read_flow(flow));
+  for (const auto& kind : json.value("doubt_kinds", Json::array()))
+    report.doubt_kinds.push_back(named(every(report::DoubtKind()), kind));
+  for (const auto& link : json.value("links", Json::array()))
+    report.links.push_back({.link = link.at("link"),
+                            .state = named(every(report::LinkState()), link.at("state")),
+                            .error = link.at("error"),
+                            .since = instant(link.at("since_ns")),
+                            .allowed_by = link.at("allowed_by"),
+                            .is_dead = link.at("dead")});
   if (json.contains("pipeline"))
     report.pipeline = from_json_line<report::PipelineView>(printed_json(json.at("pipeline")));
   for (const auto& program : json.value("programs", Json::array()))

@@ -20,11 +20,12 @@ class LinearizabilityChecker final : public scenario::Checker {
   }
 
   void at_end(const scenario::Ending&, scenario::Findings& findings) override {
-    if (!recorder_.problem().empty()) return findings.unknown(recorder_.problem());
+    if (!recorder_.problem().empty())
+      return findings.doubt(report::DoubtKind::not_checked, recorder_.problem());
     const auto judgement = judge(recorder_.history(), *model_, promise_.limits);
     switch (judgement.verdict) {
       case Verdict::unknown:
-        return findings.unknown(judgement.reason);
+        return findings.doubt(report::DoubtKind::not_checked, judgement.reason);
       case Verdict::not_linearizable:
         return tell(*judgement.counterexample, findings);
       case Verdict::linearizable:

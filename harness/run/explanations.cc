@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/run/flow_verdict.h"
 #include "harness/scenario/grants.h"
 #include "harness/scenario/hazard_watch.h"
+#include "reports/judge/findings.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -21,7 +21,7 @@ report::Harm harm_of(const report::Violation& violation, const Excuse& excuse) {
 
 Grant hazard_behind(const report::Violation& violation, const CheckerDispatch& checkers) {
   // What the scenario forbids has a cause already.
-  if (violation.is_forbidden || violation.checker == ledger_checker) return {};
+  if (violation.is_forbidden) return {};
   for (const auto& watcher : checkers.watchers) {
     const auto* watch = dynamic_cast<const HazardWatch*>(watcher.checker.get());
     if (auto grant = watch == nullptr ? Grant{} : watch->explain(violation)) return grant;
@@ -40,7 +40,7 @@ std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
     const Pending waiting = *found;
     std::erase_if(pending, explains);
     if (each.is_only_late) {
-      findings.unknown(format("{}: {}", each.pending, each.why));
+      findings.doubt(report::DoubtKind::not_checked, format("{}: {}", each.pending, each.why));
     } else if (each.excuse != nullptr) {
       findings.breach(
           {waiting.clause, harm_of_waiting(waiting, *each.excuse), waiting.line, each.scopes},
@@ -50,6 +50,21 @@ std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
     }
   }
   return pending;
+}
+
+void report_outages(std::vector<Outage> outages, const std::vector<report::Anomaly>& dead_ends,
+                    Findings& findings) {
+  for (auto& outage : outages) {
+    const auto& scopes = outage.what.scopes;
+    const auto is_same_stall = [&scopes](const report::Anomaly& end) {
+      return scopes.empty() || end.scopes.empty() || report::share_data(scopes, end.scopes);
+    };
+    if (outage.what.unit == "stall" && std::ranges::any_of(dead_ends, is_same_stall)) continue;
+    if (outage.is_unexplained)
+      findings.doubt(report::DoubtKind::unexplained,
+                     outage.what.message + ", and no setting or fault explains it");
+    findings.breach(std::move(outage.what), outage.cause);
+  }
 }
 
 bool explain_by_hazards(const std::vector<const Findings*>& all, const CheckerDispatch& checkers,

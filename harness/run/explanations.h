@@ -17,4 +17,8 @@ std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
 bool explain_by_hazards(const std::vector<const Findings*>& all, const CheckerDispatch& checkers,
                         Findings& findings);
 
+/// Leaves out the stalls that liveness has reported as `dead_ends`.
+void report_outages(std::vector<Outage> outages, const std::vector<report::Anomaly>& dead_ends,
+                    Findings& findings);
+
 }  // namespace logquake::scenario

@@ -138,6 +138,7 @@ void verify_by_repeating(const Scenario& scenario, const RunRequest& request,
   report.verdict = report::Verdict::nondeterministic;
   report.is_idle = false;
   report.doubts.clear();
+  report.doubt_kinds.clear();
   report.replay_command += " --check-determinism";
 }
 

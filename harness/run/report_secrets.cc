@@ -30,6 +30,7 @@ void hide_secrets(report::RunReport& report, const report::Secrets& secrets) {
   for (auto& promise : report.promises) hide(promise.summary);
   for (auto& violation : report.violations) hide(violation.message, violation.detail);
   for (auto& anomaly : report.anomalies) hide(anomaly.message, anomaly.allowed_by);
+  for (auto& link : report.links) hide(link.link, link.error, link.allowed_by);
   for (auto& flow : report.flows) {
     hide(flow.from, flow.to, flow.not_checked);
     for (auto& cause : flow.causes) hide(cause.allowed_by, cause.why);

@@ -146,6 +146,8 @@ void RunPrograms::correct(report::RunReport& report) const {
   report.anomalies.clear();
   report.pending.clear();
   report.flows.clear();
+  report.links.clear();
+  report.doubt_kinds.assign(report.doubts.size(), report::DoubtKind::not_checked);
 }
 
 std::shared_ptr<ProgramHost> program_host_of(sim::Simulation& simulation) {

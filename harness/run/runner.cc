@@ -12,7 +12,6 @@
 #include "harness/run/fact_counter.h"
 #include "harness/run/failure.h"
 #include "harness/run/fault_log.h"
-#include "harness/run/flow_verdict.h"
 #include "harness/run/journaled_run.h"
 #include "harness/run/missed_steps.h"
 #include "harness/run/patience.h"
@@ -21,13 +20,13 @@
 #include "harness/run/run_options.h"
 #include "harness/run/run_recording.h"
 #include "harness/run/stage.h"
-#include "harness/run/verdict.h"
 #include "harness/scenario/covers_table.h"
 #include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/grants.h"
 #include "harness/scenario/healing.h"
 #include "harness/scenario/program_tables.h"
 #include "harness/scenario/run_facts.h"
+#include "reports/judge/judge.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
@@ -38,6 +37,7 @@ namespace {
 using logquake::to_text;
 using RealClock = std::chrono::steady_clock;
 using Reason = sim::Stop::Reason;
+using report::DoubtKind;
 
 // How often the runner looks up from the run: whether the load is done, what is pending. Chosen:
 // small against every length, large against the cost of asking.
@@ -69,7 +69,7 @@ class OneRun {
     simulation_.trace().subscribe(
         [this, counts = request.count_facts](const sim::TraceEvent& event) {
           if (counts) fact_counter_.add(*event.type);
-          judge(event);
+          check(event);
         });
   }
 
@@ -78,19 +78,19 @@ class OneRun {
     try {
       run_phases();
       if (violated_ && !stop_.is_crash()) name_known_hazards();
-      close_ledger(report);
+      report.flows = world_->flows(has_settled_ && !is_still_catching_up_);
+      if (has_settled_) report.links = world_->links();
       result.timings = report::combined_timings(world_->timings(report.flows));
-      report_outages(result.timings);
-      if (scenario_.bans.gaps && add_gaps(report, doubts_)) is_idle_ = false;
+      check_availability(result.timings);
     } catch (const CheckFailed& failed) {
       // Outside all tasks: a checker, or the world between two events.
       crash(failed.what());
     } catch (const std::exception& trouble) {
       crash(format("uncaught exception: {}", trouble.what()));
     }
-    settle_verdict(report, {stop_, simulation_.options().max_events, all_findings(), doubts_,
-                            violated_, is_idle_, has_programs(scenario_.document)});
     fill(report);
+    store_judgement(report::judge(report, scenario_.bans, run_end()), report);
+    if (recording_) recording_->move_into(report);
     hide_secrets(report, secrets_);
     result.plan = plan_;
     result.load_began = load_began_;
@@ -119,13 +119,14 @@ class OneRun {
     if (const auto* missed = event.as<sim::FaultMissed>()) {
       misses_.push_back(*missed);
       // Earlier misses of a session were reported in the reply to `ctl`.
-      if (healing_began_ && missed->step >= first_ctl_step_) doubts_.push_back(missed->sentence());
+      if (healing_began_ && missed->step >= first_ctl_step_)
+        doubts_.push_back({DoubtKind::not_checked, missed->sentence()});
     }
     if (const auto* healed = event.as<sim::FaultHealed>(); healed && healed->is_everything)
       healings_.push_back(event.id);
   }
 
-  void judge(const sim::TraceEvent& event) {
+  void check(const sim::TraceEvent& event) {
     if (violated_) return;
     if (const auto* broken = event.as<sim::ProbeBroken>()) return break_probe(*broken, event);
     violated_ = checkers_.deliver(event);
@@ -182,7 +183,8 @@ class OneRun {
     }
     was_visited_ = stage.was_visited();
     if (!stage.cut_short().empty())
-      doubts_.push_back("the session was cut short: " + stage.cut_short());
+      doubts_.push_back(
+          {DoubtKind::not_checked, "the session was cut short: " + stage.cut_short()});
     refusals_ = stage.visitors().refusals();
     return stage.goes_on();
   }
@@ -198,9 +200,10 @@ class OneRun {
       if (is_deadlocked()) return;
       // No fault has struck yet, and nothing was asked of it: that proves nothing against it.
       pending_ = world_->pending();
-      doubts_.push_back(format("not ready for the workload within {}: {}", to_text(preparation),
-                               pending_.empty() ? "no component reports what it is waiting for"
-                                                : line_of(pending_.front())));
+      doubts_.push_back({DoubtKind::not_checked,
+                         format("not ready for the workload within {}: {}", to_text(preparation),
+                                pending_.empty() ? "no component reports what it is waiting for"
+                                                 : line_of(pending_.front()))});
       return;
     }
 
@@ -242,7 +245,7 @@ class OneRun {
     }
     if (!violated_ && !unexplained.empty())
       give_up("not converged after healing", time_given_, unexplained.front());
-    if (!violated_) doubt();
+    if (!violated_) note_missing_work();
   }
 
   /// False where the run has come to its end by itself.
@@ -294,60 +297,57 @@ class OneRun {
     return std::ranges::find(pending_, "program failure", &Pending::kind) != pending_.end();
   }
 
-  void report_outages(const std::vector<report::Timing>& timings) {
+  void check_availability(const std::vector<report::Timing>& timings) {
     if (!has_settled_ || violated_ || has_failed_program()) return;
     auto findings = findings_of("availability");
     findings.judge(simulation_.now(), sim::EventId());
-    const bool has_liveness_outage = std::ranges::any_of(own_findings_, [](const Findings& own) {
-      return own.checker() == liveness_checker && !own.anomalies().empty();
-    });
-    judge_outages(world_->outages(timings), has_liveness_outage, findings);
-    violated_ = !findings.violations().empty();
+    std::vector<report::Anomaly> dead_ends;
+    for (const auto& own : own_findings_) {
+      if (own.checker() == liveness_checker)
+        std::ranges::copy(own.anomalies(), std::back_inserter(dead_ends));
+    }
+    report_outages(world_->outages(timings), dead_ends, findings);
     own_findings_.push_back(std::move(findings));
   }
 
-  void close_ledger(report::RunReport& report) {
-    auto flows = world_->flows(has_settled_ && !is_still_catching_up_);
-    const bool has_ledger = !flows.empty() || !scenario_.bans.internal.empty();
-    // A run that has failed already keeps its first reason.
-    if (has_settled_ && !violated_ && has_ledger) {
-      auto findings = findings_of(std::string(ledger_checker));
-      findings.judge(simulation_.now(), sim::EventId());
-      // Data that waits for a program which cannot run is no outage of the user's pipeline.
-      auto bans = scenario_.bans;
-      if (has_failed_program())
-        std::erase_if(bans.harms, [](const Ban& ban) { return ban.harm == report::Harm::outage; });
-      judge_flows(flows, bans, findings);
-      // A hunt passes with some idle runs; unexplained data loss must fail it.
-      for (const auto& flow : flows) {
-        for (const auto& cause : flow.causes) {
-          if (cause.harm == report::Harm::loss && cause.allowed_by.empty() && !cause.is_upstream)
-            is_idle_ = false;
-        }
-      }
-      violated_ = !findings.violations().empty();
-      own_findings_.push_back(std::move(findings));
-    }
-    report.flows = std::move(flows);
+  /// The workloads and scripted faults that did nothing.
+  void note_missing_work() {
+    const auto add = [this](std::string why) {
+      doubts_.push_back({DoubtKind::no_work, std::move(why)});
+    };
+    const auto& struck = simulation_.injector().struck();
+    std::ranges::for_each(world_->idle(), add);
+    if (!world_->has_load() && !was_visited_ && struck.empty())
+      add(format("nothing was tested: {}, and no fault was injected",
+                 scenario_.journal ? "no client connected" : "there is no [[workload]]"));
+    std::ranges::for_each(missed_steps(scenario_.plan, simulation_.options().seed, struck, misses_),
+                          add);
   }
 
-  /// What keeps a run that broke nothing from having proved anything.
-  void doubt() {
-    const auto first_drawn = sim::next_number(scenario_.plan);
-    const auto& struck = simulation_.injector().struck();
-    is_idle_ = std::any_of(struck.begin(), struck.end(),
-                           [first_drawn](const auto& fault) { return fault.step >= first_drawn; });
-    // A hunt passes with some idle runs, but must not when a program could not be simulated.
-    is_idle_ = is_idle_ && doubts_.empty() && !has_failed_program();
-    for (auto& why : world_->idle()) doubts_.push_back(std::move(why));
-    if (!world_->has_load() && !was_visited_ && struck.empty()) {
-      doubts_.push_back(
-          format("nothing was tested: {}, and no fault was injected",
-                 scenario_.journal ? "no client connected" : "there is no [[workload]]"));
+  report::RunEnd run_end() {
+    using Phase = report::RunEnd::Phase;
+    const auto is_drawn = [first = sim::next_number(scenario_.plan)](const auto& fault) {
+      return fault.step >= first;
+    };
+    report::RunEnd end{
+        .phase = has_settled_ ? Phase::settled : Phase::cut_short,
+        .doubts = doubts_,
+        .healed = healing_began_.value_or(Instant()),
+        .has_drawn_faults = std::ranges::any_of(simulation_.injector().struck(), is_drawn),
+        .has_gone_nodes = !gone_.empty(),
+        .has_failed_program = has_failed_program()};
+    if (stop_.is_crash()) end.crash = format("{}: {}", name_of(stop_.reason), stop_.message);
+    if (stop_.reason == Reason::max_events)
+      end.limit =
+          format("the run reached its limit of {} events", simulation_.options().max_events);
+    for (const auto* found : all_findings()) {
+      // A program that cannot run is a doubt of liveness, and the cause of all others.
+      const bool is_cause =
+          found->checker() == liveness_checker && has_programs(scenario_.document);
+      end.doubts.insert(is_cause ? end.doubts.begin() : end.doubts.end(), found->doubts().begin(),
+                        found->doubts().end());
     }
-    const auto missed = missed_steps(scenario_.plan, simulation_.options().seed,
-                                     simulation_.injector().struck(), misses_);
-    doubts_.insert(doubts_.end(), missed.begin(), missed.end());
+    return end;
   }
 
   /// What is pending and not beyond recovery; tells of the rest as excused anomalies.
@@ -357,8 +357,9 @@ class OneRun {
     findings.judge(simulation_.now(), sim::EventId());
     auto unexplained = explain_dead_ends(pending_, world_->hopeless(), findings);
     if (is_still_catching_up_ && !unexplained.empty()) {
-      findings.unknown(format("still catching up {} after healing: {}", to_text(time_given_),
-                              line_of(unexplained.front())));
+      findings.doubt(DoubtKind::not_checked,
+                     format("still catching up {} after healing: {}", to_text(time_given_),
+                            line_of(unexplained.front())));
       unexplained.clear();
     }
     violated_ = violated_ || !findings.violations().empty();
@@ -376,9 +377,10 @@ class OneRun {
     }
     const auto& hazards = own_findings_.emplace_back(std::move(findings));
     if (violated_) return;
-    doubt();
+    note_missing_work();
     if (has_settled_) return;
-    doubts_ = {"the run stopped at a known hazard: " + hazards.anomalies().front().message};
+    doubts_ = {{DoubtKind::not_checked,
+                "the run stopped at a known hazard: " + hazards.anomalies().front().message}};
   }
 
   /// Something had to happen within bounded time and did not: a broken promise of liveness.
@@ -427,7 +429,6 @@ class OneRun {
     report.fault_summary = fault_log_.summary();
     add_findings(report, scenario_, all_findings(), explained_);
     report.pending = pending_lines();
-    if (recording_) recording_->move_into(report);
   }
 
   const Scenario& scenario_;
@@ -442,8 +443,7 @@ class OneRun {
   FaultLog fault_log_{plan_};
   std::vector<sim::FaultMissed> misses_;
   std::vector<sim::EventId> healings_;
-  std::vector<std::string> doubts_;
-  bool is_idle_ = false;  // whatever doubts there are, drawn faults may be their reason
+  std::vector<report::Doubt> doubts_;
   FactCounter fact_counter_;
   std::vector<Pending> pending_;
   std::vector<PendingStall> stalls_;

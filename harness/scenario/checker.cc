@@ -95,6 +95,11 @@ void Findings::promise(std::string clause, std::string summary) {
   promises_.push_back({checker_, std::move(clause), std::move(summary)});
 }
 
-void Findings::unknown(std::string why) { unknowns_.push_back(std::move(why)); }
+void Findings::doubt(report::DoubtKind kind, std::string why) {
+  doubts_.push_back({kind, format("{}: {}", checker_, why)});
+  unknowns_.push_back(std::move(why));
+}
+
+void Findings::unknown(std::string why) { doubt(report::DoubtKind::no_work, std::move(why)); }
 
 }  // namespace logquake::scenario

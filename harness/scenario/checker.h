@@ -40,8 +40,9 @@ class Findings {
   void breach(Breach breach, const Grant& grant);
   /// What was watched and held, one line: "312 records judged". Call from at_end().
   void promise(std::string clause, std::string summary);
-  /// The run cannot be judged, and why: a checker that was asked for and saw nothing to compare
-  /// says so here. Any violation still counts for more.
+  /// The run cannot be judged, and why. Any violation still counts for more.
+  void doubt(report::DoubtKind kind, std::string why);
+  /// A doubt of the kind no_work: the checker saw nothing to compare. A hunt tolerates a few.
   void unknown(std::string why);
 
   const std::string& checker() const { return checker_; }
@@ -49,6 +50,8 @@ class Findings {
   const std::vector<report::Anomaly>& anomalies() const { return anomalies_; }
   const std::vector<report::Promise>& promises() const { return promises_; }
   const std::vector<std::string>& unknowns() const { return unknowns_; }
+  /// The same with their kinds, each after the name of the checker.
+  const std::vector<report::Doubt>& doubts() const { return doubts_; }
 
   /// For the runner: clauses whose excuses do not count in this run, "K-REP-26".
   void forbid(std::set<std::string> clauses) { forbidden_ = std::move(clauses); }
@@ -81,6 +84,7 @@ class Findings {
   std::vector<report::Anomaly> anomalies_;
   std::vector<report::Promise> promises_;
   std::vector<std::string> unknowns_;
+  std::vector<report::Doubt> doubts_;
   std::map<std::pair<std::string, std::string>, Folded> folded_;  // by clause and message
 };
 

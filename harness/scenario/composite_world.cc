@@ -58,6 +58,10 @@ std::vector<Hopeless> CompositeWorld::hopeless() const {
 std::vector<std::string> CompositeWorld::idle() const { return from_all(parts_, &World::idle); }
 std::vector<Pending> CompositeWorld::pending() const { return from_all(parts_, &World::pending); }
 
+std::vector<report::LinkStatus> CompositeWorld::links() const {
+  return from_all(parts_, &World::links);
+}
+
 std::vector<report::SeenProgram> CompositeWorld::seen_programs() const {
   return from_all(parts_, &World::seen_programs);
 }

@@ -28,6 +28,7 @@ class CompositeWorld : public World {
   bool is_settled() const override;
   bool has_work_in_flight() const override;
   std::vector<Outage> outages(const std::vector<report::Timing>& timings) const override;
+  std::vector<report::LinkStatus> links() const override;
   std::map<std::string, std::int64_t> counts() const override;
   std::vector<report::SeenProgram> seen_programs() const override;
   std::vector<report::Flow> flows(bool has_settled) const override;

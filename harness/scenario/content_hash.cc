@@ -14,9 +14,11 @@ extern const std::string_view reworded_abouts_tsv;
 // `about` is part of the hash. A shipped scenario whose `about` was reworded is hashed with the
 // released wording, so that its run names stay valid and its stored hunts can be resumed.
 std::uint64_t content_hash_of(const Value& document) {
-  if (document.find(covers_key) != nullptr) {
+  // These keys change no event of a run.
+  for (const auto key : {std::string_view(covers_key), std::string_view("allow-dead-links")}) {
+    if (document.find(key) == nullptr) continue;
     Value run_only = document;
-    run_only.remove(covers_key);
+    run_only.remove(key);
     return content_hash_of(run_only);
   }
   const auto* about = document.find("about");

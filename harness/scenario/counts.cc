@@ -29,7 +29,7 @@ class Counts : public Checker {
     if (promise_.least && count_ < *promise_.least) {
       const auto short_of = format("{}, expected at least {}", told, *promise_.least);
       // What has to come in the end is owed only by those who could.
-      if (!ending.healed) return findings.unknown(short_of);
+      if (!ending.healed) return findings.doubt(report::DoubtKind::not_checked, short_of);
       return findings.violation("", short_of);
     }
     findings.promise("", told);

@@ -85,7 +85,8 @@ bool FactPicker::picks(const sim::TraceEvent& event, Findings& findings) {
   if (!std::exchange(knows_fields_, true)) {
     for (const auto& field : fields_) {
       if (!field_or_node(event, field))
-        findings.unknown(
+        findings.doubt(
+            report::DoubtKind::not_checked,
             format("{} has no field \"{}\": {}", filter_.kind, field, to_line(event.fields())));
     }
   }

@@ -20,6 +20,7 @@
 #include "harness/scenario/remedy.h"
 #include "harness/serve/endpoint/door.h"
 #include "harness/serve/endpoint/sight.h"
+#include "reports/link_status.h"
 #include "reports/pipeline_view.h"
 #include "reports/seen_program.h"
 #include "reports/threads.h"
@@ -249,6 +250,8 @@ class World {
   virtual std::vector<Outage> outages(const std::vector<report::Timing>& /*timings*/) const {
     return {};
   }
+  /// The state of each link of the pipeline. Asked once, when the time to converge is over.
+  virtual std::vector<report::LinkStatus> links() const { return {}; }
 };
 
 /// What a scenario says about one kit's models: a value that builds any number of runs.

@@ -159,6 +159,9 @@ std::vector<Choice> common_keys() {
       {"about", "one sentence that says what the scenario checks"},
       {"length", "how long the workload runs under fault injection, \"180s\"; default 60s"},
       {"settle", "how long everything may take to converge after healing; default 60s"},
+      {"allow-dead-links",
+       "true: a connector or application that has stopped for good is reported, but does not fail "
+       "the run by itself"},
       {"start",
        "the date and time at which the wall clocks start, in UTC: 2027-03-01 or "
        "2027-03-01T08:30:00Z; default 2023-11-14T22:13:20Z"},

@@ -85,6 +85,7 @@ class Reader {
     scenario_.about = root_.text("about");
     scenario_.length = span("length", scenario_.length);
     scenario_.settle = span("settle", scenario_.settle);
+    scenario_.bans.allows_dead_links = root_.boolean("allow-dead-links", false);
     scenario_.start = read_start_time(root_);
     read_network();
     if (const auto text = root_.optional_text("strategy")) {

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "harness/document/document_secrets.h"
-#include "harness/run/flow_verdict.h"
 #include "harness/run/report_secrets.h"
 #include "harness/scenario/covers_table.h"
+#include "reports/judge/judge.h"
 #include "reports/outcome.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
@@ -53,15 +53,13 @@ report::RunReport report_so_far(const Stage& stage) {
   for (auto& flow : run.flows)
     std::erase_if(flow.causes,
                   [](const auto& cause) { return cause.harm == report::Harm::outage; });
-  Findings of_flows{std::string(ledger_checker)};
-  judge_flows(run.flows, stage.scenario().bans, of_flows);
-  auto all = stage.findings();
-  all.push_back(&of_flows);
-  for (const auto* found : all) {
+  report::RunEnd so_far{.phase = report::RunEnd::Phase::serving};
+  for (const auto* found : stage.findings()) {
     std::ranges::copy(found->violations(), std::back_inserter(run.violations));
     std::ranges::copy(found->anomalies(), std::back_inserter(run.anomalies));
-    std::ranges::copy(found->unknowns(), std::back_inserter(run.doubts));
+    std::ranges::copy(found->doubts(), std::back_inserter(so_far.doubts));
   }
+  store_judgement(report::judge(run, stage.scenario().bans, so_far), run);
   hide_secrets(run, secrets_of(stage.scenario().document));
   return run;
 }
@@ -86,11 +84,11 @@ std::string provisional_verdict_json(const report::RunReport& so_far) {
 
 std::string final_verdict_json(const report::RunReport& report) {
   const auto name = report::name_of(report.verdict);
-  const auto headline = report.verdict == report::Verdict::passed
-                            ? report::passed_text(report::outcome_of(report))
-                        : report.violations.empty() && report.doubts.empty()
-                            ? format("{}: {}", upper_case(name), report.stop)
-                            : upper_case(name);
+  // Violations and doubts follow as details.
+  const bool has_details = !report.violations.empty() || !report.doubts.empty();
+  const auto headline = has_details && report::harm_headline(report).empty()
+                            ? upper_case(name)
+                            : report::headline_of(report);
   return verdict_as_json(name, headline, report, true);
 }
 

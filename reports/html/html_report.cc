@@ -142,10 +142,11 @@ class Page {
   void banner() {
     put(R"(<header class="card banner {}">)", tone());
     put(R"(<div class="verdict">{}</div><h1>{}</h1>)", verdict(), e(report_.scenario));
-    if (has_passed_with_harm(report_)) {
+    const auto harm = harm_headline(report_);
+    if (!harm.empty()) {
       const auto outcome = outcome_of(report_);
       put(R"(<p class="{}">{}</p>)", outcome.front().harm == Harm::loss ? "is-lost" : "is-harmed",
-          e(passed_text(outcome)));
+          e(harm));
     }
     if (report_.changed_from) put(R"(<p id="changed"><b>{}</b></p>)", e(change_text(report_)));
     if (report_.verdict == Verdict::violated && !report_.violations.empty()) {
@@ -155,6 +156,8 @@ class Page {
     } else if (report_.verdict != Verdict::passed && !report_.stop.empty()) {
       put(R"(<p id="finding"><b>{}</b></p>)", e(report_.stop));
     }
+    if (const auto harms = harms_beside_doubt(report_); harm.empty() && !harms.empty())
+      put(R"(<p class="is-harmed">{}</p>)", e(harms));
     for (const auto& line : covers_lines(report_.covers))
       put(R"(<p class="covers">{}</p>)", e(line));
     if (!report_.about.empty()) put("<p>{}</p>", e(report_.about));

@@ -122,11 +122,13 @@ Json harms_of(const RunReport& report) {
   return out;
 }
 
-std::string headline_of(const RunReport& report) {
-  if (report.verdict == Verdict::passed) return passed_text(outcome_of(report));
-  const bool has_violation = report.verdict == Verdict::violated && !report.violations.empty();
-  return format("{}: {}", upper_case(name_of(report.verdict)),
-                has_violation ? report.violations.front().message : report.stop);
+Json link_as_json(const LinkStatus& link) {
+  return {{"link", link.link},
+          {"state", name_of(link.state)},
+          {"error", link.error},
+          {"since_ns", nanoseconds(link.since)},
+          {"allowed_by", link.allowed_by},
+          {"dead", link.is_dead}};
 }
 
 Json nodes_of(const RunReport& report) {
@@ -170,6 +172,8 @@ std::string json_report(const RunReport& report) {
               {"reproduce", report.replay_command}};
   if (const auto& [files, guessed, left_out] = report.covers; !files.empty())
     out["covers"] = {{"files", files}, {"guessed", guessed}, {"left_out", left_out}};
+  for (const auto kind : report.doubt_kinds) out["doubt_kinds"].push_back(name_of(kind));
+  for (const auto& link : report.links) out["links"].push_back(link_as_json(link));
   if (!report.pipeline.parts.empty())
     out["pipeline"] = parsed_json<Json>(to_json(DescribedView(report.pipeline)));
   for (const auto& program : report.programs)

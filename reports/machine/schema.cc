@@ -28,6 +28,15 @@ constexpr std::string_view result_schema = R"json({
     "stop": {"type": "string", "description": "why the run ended"},
     "doubts": {"type": "array", "items": {"type": "string"},
                "description": "why a run without violations is inconclusive (verdict unknown)"},
+    "doubt_kinds": {"type": "array", "description": "one for each of the doubts",
+                    "items": {"enum": ["no-work", "not-checked", "unexplained", "inconsistent"]}},
+    "links": {"type": "array", "description": "the final state of each client, connector, application and replica", "items": {
+      "type": "object", "required": ["link", "state", "error", "dead"],
+      "properties": {
+        "link": {"type": "string"}, "state": {"enum": ["working", "waiting", "retrying", "failed"]},
+        "error": {"type": "string", "description": "its own error, or what it waits for"},
+        "since_ns": {"type": "integer", "description": "0 if not known"}, "allowed_by": {"type": "string"},
+        "dead": {"type": "boolean", "description": "it moves no more data until an operator intervenes"}}}},
     "events": {"type": "integer", "minimum": 0},
     "facts": {"type": "integer", "minimum": 0},
     "simulated_ns": {"type": "integer", "minimum": 0},

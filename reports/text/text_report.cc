@@ -151,15 +151,18 @@ class TextWriter {
   }
 
   void heading() {
-    const auto why = reason();
+    const auto harm = harm_headline(report_);
+    const auto why = harm.empty() ? reason() : "";
     const auto what = format("  {}  seed {}{}{}", readable(report_.scenario), report_.seed,
                              defects(), why.empty() ? "" : ": ");
     const auto verdict = upper_case(name_of(report_.verdict));
-    if (has_passed_with_harm(report_)) {
-      line(painted(Colour::yellow, wrapped_with("", passed_text(outcome_of(report_)), "  ")));
+    if (!harm.empty()) {
+      line(painted(report_.verdict == Verdict::passed ? Colour::yellow : verdict_colour(),
+                   wrapped_with("", harm, "  ")));
       line(what);
     } else {
       line(painted(verdict_colour(), verdict) + beside(what, length_of(verdict), why, "  "));
+      if (const auto harms = harms_beside_doubt(report_); !harms.empty()) paragraph("  ", harms);
     }
     if (report_.changed_from)
       line(painted(Colour::yellow, wrapped_with("  ", change_text(report_), "  ")));
@@ -192,6 +195,12 @@ class TextWriter {
     const auto table = flow_table_text(report_.flows, options_.columns, limited(flow_lines));
     if (!table.empty()) section("Data flows");
     out_ += table;
+    std::vector<std::string> troubled;
+    for (const auto& link : report_.links) {
+      if (link.state != LinkState::working)
+        troubled.push_back(format("{} ({}): {}", link.link, name_of(link.state), link.error));
+    }
+    list("Links that are not working", troubled, "  - ");
     list("Not checked", not_checked_of(report_));
     list("Rejected client requests", report_.refusals);
     list("Seen on the wire", seen_lines(report_.programs), "  - ");

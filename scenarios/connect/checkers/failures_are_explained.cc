@@ -73,8 +73,9 @@ class FailuresAreExplained : public SelectiveChecker {
                          "task failure"},
                         {&excuses::failed_task, "", {}, known->second.text, known->second.entry});
       } else if (times.is_unexplained) {
-        findings.unknown(format("{} FAILED at {}{}, before any fault was injected: {}", who,
-                                to_text(times.first), again, reason));
+        findings.doubt(report::DoubtKind::unexplained,
+                       format("{} FAILED at {}{}, before any fault was injected: {}", who,
+                              to_text(times.first), again, reason));
       } else if (is_now && is_position_gone(reason)) {
         // changes-are-captured verifies that the server really lacks that position.
         findings.breach({"C-TSK-1",
@@ -85,9 +86,10 @@ class FailuresAreExplained : public SelectiveChecker {
                          {times.fact}},
                         {&excuses::failed_task, "", {}, "a purged or reset binary log"});
       } else if (is_now) {
-        findings.unknown(format("{} has been FAILED since {}{}{}: {}", who, to_text(times.last),
-                                again, ending.healed ? ", although all faults have healed" : "",
-                                reason));
+        findings.doubt(
+            report::DoubtKind::unexplained,
+            format("{} has been FAILED since {}{}{}: {}", who, to_text(times.last), again,
+                   ending.healed ? ", although all faults have healed" : "", reason));
       } else {
         findings.breach({"C-TSK-1",
                          Harm::outage,
@@ -99,8 +101,9 @@ class FailuresAreExplained : public SelectiveChecker {
       }
     }
     for (const auto& [connector, stall] : without_tasks_) {
-      findings.unknown(format("connector {} has had no tasks since {}: {}", connector,
-                              to_text(stall.since), no_configurations));
+      findings.doubt(report::DoubtKind::unexplained,
+                     format("connector {} has had no tasks since {}: {}", connector,
+                            to_text(stall.since), no_configurations));
     }
     for (const auto& [connector, stall] : stalls_) {
       findings.breach({"C-TSK-1",

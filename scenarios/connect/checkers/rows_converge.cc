@@ -48,7 +48,8 @@ class RowsConverge : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     const auto& route = rows_->route();
     if (const auto trouble = rows_->query_trouble(); !trouble.empty()) {
-      return findings.unknown(
+      return findings.doubt(
+          report::DoubtKind::not_checked,
           format("{} cannot be compared with the source's query: {}", route.to, trouble));
     }
     if (rows_->source().empty()) {
@@ -58,8 +59,9 @@ class RowsConverge : public Checker {
       return;
     }
     if (!rows_->is_keyed()) {
-      findings.unknown(format("{} and {} have no common column {} to match their rows by",
-                              route.from, route.to, route.key));
+      findings.doubt(report::DoubtKind::not_checked,
+                     format("{} and {} have no common column {} to match their rows by", route.from,
+                            route.to, route.key));
       return;
     }
     ledger::CopiesByKey copies;

@@ -91,7 +91,8 @@ class TableIsFold : public Checker {
           format("{} has {} rows, but {} keys of {} have a latest record that is not a tombstone",
                  table_, rows, alive, topic_);
       if (!ending.healed)
-        return findings.unknown(std::move(difference) + ", and some faults have not healed");
+        return findings.doubt(report::DoubtKind::not_checked,
+                              std::move(difference) + ", and some faults have not healed");
       tell(difference, std::abs(rows - alive), findings);
     }
     findings.promise("C-INV-60",

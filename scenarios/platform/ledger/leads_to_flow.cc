@@ -41,6 +41,11 @@ class Matching {
     inputs_ = inputs_of(leads_, sources_);
     outputs_ = outputs_of(leads_, sources_);
     due_until_ = end_of_due_inputs();
+    // A table that cannot be read may have inputs.
+    result_.has_inputs = (leads_.from.is_table && !inputs_.not_checked.empty()) ||
+                         std::ranges::any_of(inputs_.items, [](const Item& each) {
+                           return each.is_promised && !each.is_excluded;
+                         });
     flow.not_checked = outputs_.not_checked.empty() ? inputs_.not_checked : outputs_.not_checked;
     if (flow.not_checked.empty()) flow.not_checked = why_without_inputs();
     if (!flow.not_checked.empty()) return std::move(result_);

@@ -24,6 +24,7 @@ struct LeadsToResult {
   traffic::MissingOutputs missing{};
   std::vector<std::string> doubts{};  // why some inputs cannot be judged
   std::string targets{};              // as `flow.to`; of several, with the count of each
+  bool has_inputs = true;
 };
 
 struct LeadsToSources {

@@ -8,14 +8,19 @@ void report_result(const LeadsToResult& result, const Ending& ending, Findings& 
   const auto& flow = result.flow;
   for (const auto& failure : result.failures)
     findings.violation("", failure.message, failure.facts);
-  if (!flow.not_checked.empty()) return findings.unknown(flow.not_checked);
+  if (!flow.not_checked.empty())
+    return findings.doubt(
+        result.has_inputs ? report::DoubtKind::not_checked : report::DoubtKind::no_work,
+        flow.not_checked);
   if (!ending.pending.empty())
-    return findings.unknown(
+    return findings.doubt(
+        report::DoubtKind::not_checked,
         format("{} cannot be compared with {}: {}", flow.from, flow.to, ending.pending.front()));
-  for (const auto& doubt : result.doubts) findings.unknown(doubt);
+  for (const auto& doubt : result.doubts) findings.doubt(report::DoubtKind::not_checked, doubt);
   if (!result.doubts.empty()) return;
   if (flow.pending > 0) {
-    findings.unknown(
+    findings.doubt(
+        report::DoubtKind::not_checked,
         format("{} of {} have not reached {} yet: their offsets are not committed, so they may "
                "still arrive; set `within` to bound the wait",
                report::counted(flow.pending, flow.unit), flow.from, flow.to));

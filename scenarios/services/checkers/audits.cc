@@ -51,9 +51,10 @@ class AuditChecker : public Checker {
       facts_.push_back(found->second.second);
       return &found->second.first.rows;
     }
-    findings.unknown(found == read_.end()
-                         ? "the system never became idle, so the final check did not read " + source
-                         : found->second.first.sentence());
+    findings.doubt(report::DoubtKind::not_checked,
+                   found == read_.end()
+                       ? "the system never became idle, so the final check did not read " + source
+                       : found->second.first.sentence());
     return nullptr;
   }
 

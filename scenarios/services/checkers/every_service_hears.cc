@@ -166,7 +166,8 @@ class EveryServiceHears : public Checker {
       ++handled;
     }
     if (handled == 0) return;
-    findings.unknown(
+    findings.doubt(
+        report::DoubtKind::not_checked,
         format("{} has handled {} records and committed none, so a restart repeats them all: "
                "ack_mode MANUAL needs an `acknowledge` step",
                service.name, handled));

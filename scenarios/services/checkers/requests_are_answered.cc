@@ -32,7 +32,8 @@ class RequestsAreAnswered : public Checker {
     // A slow handler is cause enough for a time-out.
     if (answered->outcome == "failed" && !has_cause_) {
       if (findings.unknowns().empty())
-        findings.unknown(
+        findings.doubt(
+            report::DoubtKind::unexplained,
             format("{} failed, although no fault had been injected and no handler had failed: {}",
                    answered->request, answered->why));
       return;

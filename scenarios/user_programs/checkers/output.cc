@@ -44,7 +44,8 @@ class OutputChecker : public SelectiveChecker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (!ending.pending.empty() && !(expected_.sometimes.empty() && expected_.at_end.empty()))
-      return findings.unknown("the run did not converge, so the output may be incomplete");
+      return findings.doubt(report::DoubtKind::not_checked,
+                            "the run did not converge, so the output may be incomplete");
     for (const auto& pattern : expected_.sometimes)
       findings.violation("",
                          format("none of {} lines of output matches \"{}\"", lines_, pattern.text));

@@ -74,10 +74,14 @@ class TableIsMirrored : public Checker {
              each.capture.source().placed.name == mirror_.capture.connector;
     });
     if (route == flows.routes().end())
-      return findings.unknown(format("no connectors copy {} to {}", mirror_.from, mirror_.to));
+      return findings.doubt(report::DoubtKind::not_checked,
+                            format("no connectors copy {} to {}", mirror_.from, mirror_.to));
     const auto compared = ledger::compare_tables(*route, flows.end());
     if (auto why = why_unknown(*route, compared); !why.empty())
-      return findings.unknown(std::move(why));
+      return findings.doubt(compared.flow.not_checked.empty() && compared.flow.total == 0
+                                ? report::DoubtKind::no_work
+                                : report::DoubtKind::not_checked,
+                            std::move(why));
     std::string excluded;
     if (is_of_wal_) {
       for (const auto& row : compared.differences) judge_by_cause(row, findings);
@@ -188,7 +192,8 @@ class TableIsMirrored : public Checker {
     if (!may_be_behind || row.outcome.column != ledger::Column::pending)
       return findings.violation("C-INV-64", std::move(what), facts_of(row));
     if (findings.unknowns().empty())
-      findings.unknown(format("{}; it may not have caught up: {}", what, row.outcome.why));
+      findings.doubt(report::DoubtKind::not_checked,
+                     format("{}; it may not have caught up: {}", what, row.outcome.why));
   }
 
   static std::vector<sim::EventId> facts_of(const RowDifference& row) {

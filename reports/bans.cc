@@ -1,8 +1,8 @@
-#include "harness/scenario/bans.h"
+#include "reports/bans.h"
 
 #include <algorithm>
 
-namespace logquake::scenario {
+namespace logquake::report {
 
 bool Ban::matches(const std::vector<std::string>& scopes) const {
   return scope.empty() || std::ranges::any_of(scopes, [this](const std::string& each) {
@@ -19,10 +19,10 @@ bool Bans::is_internal(const std::vector<std::string>& scopes) const {
          std::ranges::all_of(scopes, [this](const auto& each) { return internal.contains(each); });
 }
 
-bool Bans::forbid(report::Harm harm, const std::vector<std::string>& scopes) const {
+bool Bans::forbid(Harm harm, const std::vector<std::string>& scopes) const {
   return std::ranges::any_of(harms, [&](const Ban& ban) {
     return ban.harm == harm && ban.matches(scopes) && !(ban.scope.empty() && is_internal(scopes));
   });
 }
 
-}  // namespace logquake::scenario
+}  // namespace logquake::report

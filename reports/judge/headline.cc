@@ -1,13 +1,17 @@
-#include "reports/outcome.h"
-
+// The findings of one run or of many, added up and put into words.
 #include <algorithm>
 
+#include "reports/judge/findings.h"
+#include "reports/judge/judge.h"
+#include "reports/outcome.h"
 #include "reports/plain_text.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
 namespace logquake::report {
 namespace {
+
+constexpr const char* dead_link_unit = "dead link";
 
 HarmTotal& total_for(std::vector<HarmTotal>& totals, Harm harm, std::uint64_t seed) {
   auto place = std::ranges::lower_bound(totals, harm, {}, &HarmTotal::harm);
@@ -21,73 +25,93 @@ void add_reason(HarmTotal& total, const std::string& allowed_by) {
     total.allowed_by.push_back(allowed_by);
 }
 
-/// A filter drops records on purpose, and ZooKeeper promises no more than its reads and locks give.
-bool is_headline_harm(Harm harm) {
-  return harm != Harm::filtering && harm != Harm::stale_reads && harm != Harm::lost_locks;
+/// ZooKeeper promises no more than its reads and locks give.
+bool is_headline_harm(Harm harm) { return harm != Harm::stale_reads && harm != Harm::lost_locks; }
+
+std::string also_text(const HarmTotal& total, std::int64_t runs) {
+  return format(" Also {}: {}.",
+                total.by_program > 0 ? blame_text(total) : std::string(title_of(total.harm)),
+                amount_text(total, runs));
 }
 
-bool is_from_program(const RunReport& report, const Flow& flow, const FlowCause& cause) {
-  // A `leads-to` with at-most-once passes with a loss, which is then by design.
-  const bool breaks_leads_to =
-      flow.kind == "leads-to" && cause.harm == Harm::loss && report.verdict == Verdict::violated;
-  return cause.is_program_bug() ||
-         (cause.allowed_by == by_application && (flow.kind == "outside" || breaks_leads_to));
-}
-
-/// The setting behind a dead end of this flow, or else the last symptom.
-std::string why_undelivered(const RunReport& report, const Flow& flow, const FlowCause& cause) {
-  for (const auto& anomaly : report.anomalies) {
-    const bool is_of_flow =
-        std::ranges::find_first_of(anomaly.scopes, flow.scopes) != anomaly.scopes.end();
-    const bool is_dead_end = anomaly.checker == "liveness" || anomaly.checker == "known-hazards";
-    if (is_dead_end && (is_of_flow || anomaly.scopes.empty()) && !anomaly.allowed_by.empty())
-      return anomaly.allowed_by;
+std::string dead_link_headline(const RunReport& report, const LinkStatus& link) {
+  auto text = "OUTAGE: " + dead_link_text(link);
+  if (!text.ends_with('.')) text += '.';
+  if (!link.allowed_by.empty()) text += format(" Cause: {}.", link.allowed_by);
+  const auto is_own = [](const Violation& each) { return each.checker == dead_link_checker; };
+  if (std::ranges::any_of(report.violations, is_own)) {
+    text += " VIOLATED because it does not recover by itself.";
+  } else if (report.verdict == Verdict::passed) {
+    text += " PASSED because the scenario has allow-dead-links; --forbid outage fails on it.";
+  } else {
+    text += format(" {} for the reasons below.", upper_case(name_of(report.verdict)));
   }
-  return cause.why;
+  for (const auto& other : report.links) {
+    if (other.is_dead && &other != &link) text += format(" Also dead: {}.", other.link);
+  }
+  for (auto total : outcome_of(report)) {
+    if (total.harm != Harm::outage) {
+      text += also_text(total, 0);
+      continue;
+    }
+    std::erase_if(total.allowed_by, [&link](const auto& reason) {
+      return reason == link.error || reason == link.allowed_by;
+    });
+    for (const auto* unit : {dead_link_unit, uncounted_unit}) total.counts.erase(unit);
+    if (!total.counts.empty()) text += format(" In all: {}.", amount_text(total));
+  }
+  return text;
 }
 
 }  // namespace
 
 std::vector<HarmTotal> outcome_of(const RunReport& report) {
   std::vector<HarmTotal> totals;
-  const auto add = [&](Harm harm, const std::string& unit, std::int64_t count,
-                       const std::string& allowed_by, bool is_program_bug = false) {
-    auto& total = total_for(totals, harm, report.seed);
-    total.runs = 1;
-    total.counts[unit] += count;
-    if (is_program_bug) total.by_program += count;
-    add_reason(total, allowed_by);
-  };
-  std::vector<Harm> in_ledger;
-  for (const auto& flow : report.flows) {
-    for (const auto& cause : flow.causes) {
-      in_ledger.push_back(cause.harm);
-      if (cause.harm == Harm::divergence) in_ledger.push_back(Harm::staleness);
-      // A real consumer stops when its test does, and a failed run before its data has arrived.
-      const bool is_cut_short = flow.kind == "outside" || report.verdict != Verdict::passed;
-      if (cause.is_upstream || !is_headline_harm(cause.harm) ||
-          (cause.harm == Harm::outage && is_cut_short))
-        continue;
-      if (cause.harm == Harm::outage) {
-        add(cause.harm, "undelivered " + flow.unit, cause.count,
-            why_undelivered(report, flow, cause));
-      } else {
-        add(cause.harm, flow.unit, cause.count, cause.allowed_by,
-            is_from_program(report, flow, cause));
-      }
-    }
+  for (const auto& finding : findings_of(report)) {
+    if (finding.is_internal() || !is_headline_harm(finding.harm)) continue;
+    auto& total = total_for(totals, finding.harm, report.seed);
+    total.counts[finding.unit] += finding.count;
+    if (finding.is_program_bug) total.by_program += finding.count;
+    add_reason(total, finding.allowed_by);
   }
-  for (const auto& anomaly : report.anomalies) {
-    if (!anomaly.harm || anomaly.is_internal || !is_headline_harm(*anomaly.harm)) continue;
-    // The ledger counts neither failed sends nor a program's crashes, which have units of their own.
-    if (anomaly.unit.empty() && std::ranges::count(in_ledger, *anomaly.harm) > 0) continue;
-    const auto unit = !anomaly.unit.empty()           ? anomaly.unit
-                      : !anomaly.item.empty()         ? anomaly.item
-                      : anomaly.checker == "liveness" ? "stall"
-                                                      : anomaly.checker + " finding";
-    add(*anomaly.harm, unit, anomaly.count, anomaly.allowed_by, anomaly.is_program_bug());
+  for (const auto& link : report.links) {
+    if (link.is_dead) ++total_for(totals, Harm::outage, report.seed).counts[dead_link_unit];
   }
+  for (auto& total : totals) total.runs = 1;
   return totals;
+}
+
+std::string dead_link_text(const LinkStatus& link) {
+  const auto* state = link.state == LinkState::failed     ? "has stopped"
+                      : link.state == LinkState::retrying ? "keeps failing"
+                                                          : "hangs";
+  return format("{} {}: {}", link.link, state, link.error);
+}
+
+std::string harm_headline(const RunReport& report) {
+  const auto dead = std::ranges::find(report.links, true, &LinkStatus::is_dead);
+  if (dead != report.links.end() && report.verdict != Verdict::crashed &&
+      report.verdict != Verdict::nondeterministic)
+    return dead_link_headline(report, *dead);
+  return has_passed_with_harm(report) ? passed_text(outcome_of(report)) : "";
+}
+
+std::string harms_beside_doubt(const RunReport& report) {
+  std::string text;
+  for (const auto& total :
+       report.verdict == Verdict::unknown ? outcome_of(report) : std::vector<HarmTotal>())
+    text += also_text(total, 0);
+  return text.empty() ? text : text.substr(1);
+}
+
+std::string headline_of(const RunReport& report) {
+  if (auto harm = harm_headline(report); !harm.empty()) return harm;
+  if (report.verdict == Verdict::passed) return "PASSED";
+  const bool has_violation = report.verdict == Verdict::violated && !report.violations.empty();
+  const auto harms = harms_beside_doubt(report);
+  return format("{}: {}{}{}", upper_case(name_of(report.verdict)),
+                has_violation ? report.violations.front().message : report.stop,
+                harms.empty() ? "" : ". ", harms);
 }
 
 void add_outcome(std::vector<HarmTotal>& all, const std::vector<HarmTotal>& more) {
@@ -104,8 +128,10 @@ void add_outcome(std::vector<HarmTotal>& all, const std::vector<HarmTotal>& more
 std::string amount_text(const HarmTotal& total, std::int64_t runs) {
   constexpr std::size_t most_reasons = 3;  // chosen: a swarm has dozens
   std::string text;
-  for (const auto& [unit, count] : total.counts)
-    text += (text.empty() ? "" : " and ") + counted(count, unit);
+  for (const auto& [unit, count] : total.counts) {
+    if (unit != uncounted_unit) text += (text.empty() ? "" : " and ") + counted(count, unit);
+  }
+  if (text.empty()) text = "reported by a checker";
   if (runs > 0) text += format(" in {} of {}", grouped(total.runs), counted(runs, "run"));
   const auto& reasons = total.allowed_by;
   for (std::size_t at = 0; at < std::min(reasons.size(), most_reasons); ++at)
@@ -151,11 +177,7 @@ std::string passed_text(const std::vector<HarmTotal>& outcome, std::int64_t runs
       first.harm == Harm::outage ? "OUTAGE" : upper_case(title),
       is_allowed ? "" : blame_text(first).substr(title.size()), amount_text(first, runs),
       is_allowed ? "this configuration allows it" : "nothing forbids it", name_of(first.harm));
-  for (std::size_t at = 1; at < outcome.size(); ++at)
-    text += format(" Also {}: {}.",
-                   outcome[at].by_program > 0 ? blame_text(outcome[at])
-                                              : std::string(title_of(outcome[at].harm)),
-                   amount_text(outcome[at], runs));
+  for (std::size_t at = 1; at < outcome.size(); ++at) text += also_text(outcome[at], runs);
   return text;
 }
 

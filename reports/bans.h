@@ -1,0 +1,37 @@
+// What a scenario forbids although settings or faults allow it: `forbid = "loss:topic=orders"`.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "reports/harm.h"
+
+namespace logquake::report {
+
+struct Ban {
+  Harm harm = Harm::loss;
+  /// "topic=orders", or only "orders" for whatever has that name. Empty: all of the user's data.
+  std::string scope{};
+
+  /// Whether one of the scopes is the ban's. A ban without a scope matches all.
+  bool matches(const std::vector<std::string>& scopes) const;
+  /// As the user writes it: "loss:topic=orders".
+  std::string text() const;
+};
+
+struct Bans {
+  std::vector<Ban> harms;
+  std::set<std::string> clauses;  // named one by one: "K-REP-26"
+  /// Scopes that hold the platform's own state, such as "topic=__consumer_offsets".
+  std::set<std::string> internal;
+  bool gaps = false;  // a guess, a left-out part or an unchecked flow makes the run unknown
+  bool allows_dead_links = false;
+
+  /// Whether there are scopes and all are internal.
+  bool is_internal(const std::vector<std::string>& scopes) const;
+  /// Harm to an internal topic is forbidden only by a ban that names the topic.
+  bool forbid(Harm harm, const std::vector<std::string>& scopes) const;
+};
+
+}  // namespace logquake::report

@@ -1,0 +1,79 @@
+#include "reports/judge/judge.h"
+
+#include <algorithm>
+
+#include "reports/judge/findings.h"
+#include "reports/judge/rules.h"
+#include "reports/outcome.h"
+#include "sim/base/format.h"
+
+namespace logquake::report {
+namespace {
+
+void judge_gaps(const RunReport& observed, Judgement& result) {
+  const auto add = [&result](std::string_view label, const std::vector<std::string>& gaps) {
+    for (const auto& gap : gaps)
+      result.doubts.push_back(
+          {DoubtKind::not_checked, format("--forbid gaps: {}: {}", label, gap)});
+  };
+  add("guessed", observed.covers.guessed);
+  add("left out", observed.covers.left_out);
+  add("not checked", not_checked_of(observed));
+}
+
+/// A sink that has written nothing had work if records are waiting for it.
+bool has_unexplained_backlog(const RunReport& observed) {
+  return std::ranges::any_of(observed.flows, [&observed](const Flow& flow) {
+    return flow.kind != "outside" && dead_end_of(flow, observed.anomalies) == nullptr &&
+           std::ranges::any_of(flow.causes, [](const FlowCause& cause) {
+             return cause.harm == Harm::outage && !cause.is_upstream;
+           });
+  });
+}
+
+}  // namespace
+
+Judgement judge(const RunReport& observed, const Bans& bans, const RunEnd& end) {
+  Judgement result{.violations = observed.violations, .doubts = end.doubts};
+  if (bans.gaps && end.phase != RunEnd::Phase::serving) judge_gaps(observed, result);
+  // A run that has failed already keeps its first reason.
+  if (end.phase != RunEnd::Phase::cut_short && result.violations.empty())
+    judge_flows(observed, bans, end, result);
+  if (end.phase == RunEnd::Phase::settled) judge_links(observed, bans, end, result);
+
+  auto doubts = std::exchange(result.doubts, {});
+  if (!end.crash.empty()) {
+    result.verdict = Verdict::crashed;
+    result.stop = end.crash;
+  } else if (!result.violations.empty()) {
+    result.verdict = Verdict::violated;
+    result.stop = "an invariant was violated";
+  } else if (!end.limit.empty()) {
+    result.verdict = Verdict::unknown;
+    result.stop = end.limit;
+  } else if (!doubts.empty()) {
+    result.verdict = Verdict::unknown;
+    for (const auto& doubt : doubts) result.stop += (result.stop.empty() ? "" : "; ") + doubt.why;
+    result.is_idle =
+        end.has_drawn_faults && !has_unexplained_backlog(observed) &&
+        std::ranges::count(doubts, DoubtKind::no_work, &Doubt::kind) == std::ssize(doubts);
+    result.doubts = std::move(doubts);
+  } else {
+    result.stop = "the workload is done and everything has converged";
+  }
+  return result;
+}
+
+void store_judgement(Judgement judgement, RunReport& report) {
+  report.verdict = judgement.verdict;
+  report.stop = std::move(judgement.stop);
+  report.violations = std::move(judgement.violations);
+  report.links = std::move(judgement.links);
+  report.is_idle = judgement.is_idle;
+  for (auto& doubt : judgement.doubts) {
+    report.doubts.push_back(std::move(doubt.why));
+    report.doubt_kinds.push_back(doubt.kind);
+  }
+}
+
+}  // namespace logquake::report

@@ -1,0 +1,50 @@
+// The verdict of a run, as a pure function of what was observed. See docs/architecture.md.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reports/bans.h"
+#include "reports/run_report.h"
+
+namespace logquake::report {
+
+/// The names under which the judge reports its own violations.
+inline constexpr std::string_view ledger_checker = "ledger";
+inline constexpr std::string_view dead_link_checker = "dead-link";
+
+/// How the run ended.
+struct RunEnd {
+  enum class Phase : std::uint8_t {
+    cut_short,  // by a violation, a crash or a limit: data is still on its way
+    serving,    // a session that goes on
+    settled,    // the faults were healed, and the time to recover is over
+  };
+  Phase phase = Phase::cut_short;
+  std::string crash{};
+  std::string limit{};          // that the run has reached
+  std::vector<Doubt> doubts{};  // of the runner and the checkers
+  Instant healed{};
+  bool has_drawn_faults = false;
+  bool has_gone_nodes = false;  // which the scenario keeps down
+  bool has_failed_program =
+      false;  // which cannot run, so its data waits for no fault of the pipeline
+};
+
+struct Judgement {
+  Verdict verdict = Verdict::passed;
+  std::string stop{};
+  std::vector<Violation> violations{};  // the checkers' first
+  std::vector<Doubt> doubts{};          // only of an unknown run
+  std::vector<LinkStatus> links{};
+  bool is_idle = false;  // unknown only because drawn faults left it without work
+};
+
+/// Reads the flows, links, anomalies, violations and coverage of `observed`.
+Judgement judge(const RunReport& observed, const Bans& bans, const RunEnd& end);
+
+void store_judgement(Judgement judgement, RunReport& report);
+
+}  // namespace logquake::report
