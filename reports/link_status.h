@@ -31,9 +31,9 @@ struct LinkStatus {
   // Evidence for the judge; not stored.
   Instant last_error{};
   sim::EventId fact{};
-  bool waits_forever = false;      // no timeout will end its wait
-  bool has_other_members = false;  // which work, and can take over from the one with the error
-  bool has_backlog = false;        // also where no flow shows it
+  bool waits_forever = false;  // no timeout will end its wait
+  bool needs_backlog = false;  // to count as dead, as where other members can take over
+  bool has_backlog = false;    // also where no flow shows it
   // The judge's result.
   std::string allowed_by{};  // the setting or fault behind the error, if that is known
   bool is_dead = false;      // it moves no more data until an operator intervenes

@@ -17,11 +17,11 @@ std::int64_t bucket_bound(std::int64_t microseconds) {
   return (microseconds + step - 1) / step * step;
 }
 
-std::vector<StallPeriod> disjoint_stalls(std::vector<StallPeriod> stalls) {
+std::vector<StallPeriod> disjoint_stalls(std::vector<StallPeriod> stalls, Duration gap = {}) {
   std::ranges::sort(stalls, {}, &StallPeriod::from);
   std::vector<StallPeriod> disjoint;
   for (const auto& stall : stalls) {
-    if (disjoint.empty() || stall.from > disjoint.back().to) disjoint.push_back(stall);
+    if (disjoint.empty() || stall.from > disjoint.back().to + gap) disjoint.push_back(stall);
     disjoint.back().to = std::max(disjoint.back().to, stall.to);
   }
   return disjoint;
@@ -87,9 +87,15 @@ std::vector<Timing> combined_timings(std::vector<Timing> timings) {
     } else {
       same->latency.add(timing.latency);
       same->stalls.insert(same->stalls.end(), timing.stalls.begin(), timing.stalls.end());
+      std::ranges::copy(timing.evidence.busy, std::back_inserter(same->evidence.busy));
+      std::ranges::copy(timing.evidence.last_items, std::back_inserter(same->evidence.last_items));
     }
   }
-  for (auto& timing : all) timing.stalls = disjoint_stalls(std::move(timing.stalls));
+  for (auto& timing : all) {
+    auto& evidence = timing.evidence;
+    evidence.of_lanes = std::exchange(timing.stalls, disjoint_stalls(timing.stalls));
+    evidence.busy = disjoint_stalls(std::move(evidence.busy), TimingEvidence::longest_pause);
+  }
   return all;
 }
 
@@ -100,7 +106,13 @@ LOGQUAKE_HOT void TimingMeter::succeeded(Instant began, Instant ended, std::size
   auto since = std::max(began, state.last_success);
   if (state.failing) since = std::min(since, state.failing->from);
   add_if_stalled(timing_, {since, ended});
-  state = {.last_success = std::max(state.last_success, ended)};
+  state = {.last_success = std::max(state.last_success, ended),
+           .last_began = std::max(state.last_began, began)};
+  auto& busy = timing_.evidence.busy;
+  if (busy.empty() || ended < busy.back().from ||
+      ended > busy.back().to + TimingEvidence::longest_pause)
+    busy.push_back({ended, ended});
+  busy.back().to = std::max(busy.back().to, ended);
 }
 
 void TimingMeter::failed(Instant began, Instant ended, std::size_t lane) {
@@ -113,12 +125,14 @@ void TimingMeter::waited(Instant began, Instant until, std::size_t lane) {
   add_if_stalled(timing_, {std::max(began, lanes_[lane].last_success), until});
 }
 
-Timing TimingMeter::timing(std::string from, std::string to) const {
+Timing TimingMeter::timing(std::string from, std::string to, std::vector<std::string> links) const {
   auto result = timing_;
   result.from = std::move(from);
   result.to = std::move(to);
+  result.evidence.links = std::move(links);
   for (const auto& [lane, state] : lanes_) {
     if (state.failing) add_if_stalled(result, *state.failing);
+    result.evidence.last_items.push_back({state.last_began, state.last_success});
   }
   return result;
 }

@@ -56,6 +56,20 @@ struct StallPeriod {
 /// Overlapping stalls count once.
 Duration unavailable_time(std::vector<StallPeriod> stalls);
 
+/// What tells a standstill from a stalled partition and from a growing lag. It is not stored, and
+/// so not compared.
+struct TimingEvidence {
+  /// Successes that are at most this far apart belong to one busy period.
+  static constexpr Duration longest_pause = 30s;
+
+  std::vector<std::string> links{};       // that carry the flow
+  std::vector<StallPeriod> busy{};        // each from a success to a success
+  std::vector<StallPeriod> of_lanes{};    // the stalls before they were joined
+  std::vector<StallPeriod> last_items{};  // of each lane, from its send to its arrival
+
+  bool operator==(const TimingEvidence&) const { return true; }
+};
+
 /// The measurements of one kind of write, or of one flow from end to end.
 struct Timing {
   bool is_write = false;
@@ -63,6 +77,7 @@ struct Timing {
   std::string to{};
   Latencies latency{};
   std::vector<StallPeriod> stalls{};
+  TimingEvidence evidence{};
 
   bool operator==(const Timing&) const = default;
 
@@ -98,12 +113,13 @@ class TimingMeter {
   /// An operation without a result: its client died, or the run ended.
   void waited(Instant began, Instant until, std::size_t lane = 0);
 
-  Timing timing(std::string from, std::string to) const;
+  Timing timing(std::string from, std::string to, std::vector<std::string> links = {}) const;
 
  private:
   struct LaneState {
     Instant last_success{};
     std::optional<StallPeriod> failing{};
+    Instant last_began{};
   };
 
   Timing timing_;

@@ -41,7 +41,7 @@ bool still_fails(const LinkStatus& link, const RunEnd& end, Instant now) {
 
 bool is_dead(const LinkStatus& link, bool has_dead_end, const RunEnd& end) {
   constexpr Duration lasting = 60s;  // chosen: as for a stall
-  if (link.has_other_members && !link.has_backlog) return false;
+  if (link.needs_backlog && !link.has_backlog) return false;
   if (link.state == LinkState::failed) return true;
   // It may be waiting for a node that the scenario keeps down, which the liveness rules judge.
   if (end.has_gone_nodes) return false;

@@ -5,6 +5,7 @@ logquake_library(scenario_common
     database_users.cc
     disk_damage.cc
     key_choices.cc
+    link_history.cc
     nodes.cc
     outcome.cc
     pipeline.cc

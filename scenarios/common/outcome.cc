@@ -11,6 +11,7 @@ void count(report::Flow& flow, const Outcome& outcome, std::int64_t count) {
     column += count;
     auto cause = flow_cause(harm, outcome.allowed_by, outcome.why, {}, outcome.is_upstream);
     cause.count = count;
+    if (outcome.link != nullptr) cause.link = *outcome.link;
     if (outcome.fact != sim::EventId()) cause.facts.push_back(outcome.fact);
     add_cause(flow, std::move(cause));
   };
@@ -45,7 +46,8 @@ report::FlowCause flow_cause(report::Harm harm, AllowedBy allowed_by, std::strin
 void add_cause(report::Flow& flow, report::FlowCause cause) {
   const auto same = std::ranges::find_if(flow.causes, [&cause](const report::FlowCause& known) {
     return known.harm == cause.harm && known.is_upstream == cause.is_upstream &&
-           known.allowed_by == cause.allowed_by && known.why == cause.why;
+           known.allowed_by == cause.allowed_by && known.why == cause.why &&
+           known.link == cause.link;
   });
   if (same == flow.causes.end()) {
     flow.causes.push_back(std::move(cause));

@@ -17,15 +17,16 @@ struct Outcome {
   AllowedBy allowed_by{};  // empty: the ledger knows of no setting or fault that explains it
   std::string why{};
   sim::EventId fact{};
-  bool is_upstream = false;  // see report::FlowCause
+  bool is_upstream = false;           // see report::FlowCause
+  const std::string* link = nullptr;  // likewise
 
   bool has_arrived() const { return column == Column::delivered || column == Column::duplicated; }
   /// The same cause, as a later flow counts it.
-  Outcome upstream() const { return {column, allowed_by, why, fact, true}; }
+  Outcome upstream() const { return {column, allowed_by, why, fact, true, link}; }
 };
 
-inline Outcome pending(std::string why) {
-  return {Column::pending, causes::run_ended, std::move(why)};
+inline Outcome pending(std::string why, const std::string* link = nullptr) {
+  return {Column::pending, causes::run_ended, std::move(why), {}, false, link};
 }
 
 /// Counts `count` items in the outcome's column, and under its cause.

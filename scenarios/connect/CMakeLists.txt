@@ -45,6 +45,7 @@ logquake_library(connect_system
     views/carried_value.cc
     views/copy_work.cc
     views/missing_rows.cc
+    views/connector_states.cc
     views/obstacles.cc
     views/query_rows.cc
     views/repeat_causes.cc

@@ -4,6 +4,8 @@ logquake_library(kafka_scenarios
     attacks.cc
     kafka_kit.cc
     ledger/client_outages.cc
+    ledger/client_states.cc
+    ledger/stalls.cc
     ledger/item_parts.cc
     ledger/leads_to_flow.cc
     ledger/leads_to_items.cc

@@ -69,7 +69,7 @@ class FailuresAreExplained : public SelectiveChecker {
                          format("{} FAILED: {}", who, reason),
                          {},
                          1,
-                         {times.fact},
+                         {times.last_fact},
                          "task failure"},
                         {&excuses::failed_task, "", {}, known->second.text, known->second.entry});
       } else if (times.is_unexplained) {
@@ -83,7 +83,7 @@ class FailuresAreExplained : public SelectiveChecker {
                          format("{} stays FAILED: {}", who, reason),
                          {},
                          1,
-                         {times.fact}},
+                         {times.last_fact}},
                         {&excuses::failed_task, "", {}, "a purged or reset binary log"});
       } else if (is_now) {
         findings.doubt(
@@ -96,7 +96,8 @@ class FailuresAreExplained : public SelectiveChecker {
                          format("{} was FAILED until it was restarted: {}", who, reason),
                          {},
                          times.count,
-                         {times.fact}},
+                         {times.fact},
+                         "task failure"},
                         {&excuses::failed_task});
       }
     }
@@ -136,6 +137,7 @@ class FailuresAreExplained : public SelectiveChecker {
     Instant last{};
     bool is_unexplained = false;
     sim::EventId fact;
+    sim::EventId last_fact;
   };
 
   void on_postgres_fact(const sim::TraceEvent& event) {
@@ -179,6 +181,7 @@ class FailuresAreExplained : public SelectiveChecker {
       times.is_unexplained = !has_struck_;
     }
     times.last = event.at;
+    times.last_fact = event.id;
     failed_[who] = reason;
   }
   void recover(const std::string& who) { failed_.erase(who); }

@@ -311,7 +311,9 @@ Outcome Capture::why_not_streamed(const KeyHistory& row, std::size_t at, bool wa
     return missed(server.is_replica() ? causes::unlogged_updates : causes::unlogged_rows,
                   "the binary log has no row events for them");
   }
-  if (!end_->has_settled || change.commit > source_->reached) return waiting();
+  // A connector whose position is gone never gets to the later changes either.
+  if (!end_->has_settled || (change.commit > source_->reached && !source_->is_refused))
+    return waiting();
   if (!source_->refusal.empty()) return missed(excuses::purged_binary_log, source_->refusal);
   // Each of these can only have skipped what was committed before it.
   if (change.fact < source_->moved)
@@ -349,7 +351,8 @@ Outcome Capture::why_unsent(const RowRead& read) const {
 
 Outcome Capture::waiting() const {
   const auto obstacle = end_->obstacle_of(*source_);
-  return pending(obstacle.empty() ? source_->placed.name + " has not produced them yet" : obstacle);
+  return pending(obstacle.empty() ? source_->placed.name + " has not produced them yet" : obstacle,
+                 &source_->title);
 }
 
 report::Flow Capture::flow(bool is_compared) const {

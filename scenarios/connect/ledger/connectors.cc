@@ -8,6 +8,7 @@
 #include "models/connect/plugins/connector_validation.h"
 #include "models/database/values/key_label.h"
 #include "scenarios/connect/excuses.h"
+#include "scenarios/connect/plan/pipeline.h"
 #include "scenarios/connect/views/wal_capture.h"
 #include "sim/base/ascii.h"
 #include "sim/base/setting_values.h"
@@ -106,6 +107,7 @@ void Connectors::configure(const connect::ConnectorConfigured& fact, sim::EventI
   connector.placed.config = config;
   connector.placed.locate(cluster_.settings());
   connector.description = &connector.placed.description();
+  connector.title = title_of_connector(connector.placed);
   connector.cdc.reset();
   if (connector.placed.is_log_based()) {
     if (auto settings = connect::CdcSettings::of(fact.config)) connector.cdc = *std::move(settings);
@@ -298,7 +300,9 @@ void Connectors::on_other_fact(const sim::TraceEvent& event) {
     lose_letters_of(event.node);
   } else if (const auto* asked = event.as<database::LogRequested>()) {
     for (auto& [name, source] : connectors_) {
-      if (source.cdc && source.cdc->server_id == asked->reader && !asked->refusal.empty())
+      if (!source.cdc || source.cdc->server_id != asked->reader) continue;
+      source.is_refused = !asked->refusal.empty();
+      if (source.is_refused)
         source.refusal =
             format("the binary log of {} does not contain {}", event.node_name, asked->from);
     }

@@ -53,6 +53,7 @@ struct TableReads {
 
 struct Connector {
   PlacedConnector placed;
+  std::string title;  // of its link
   const connect::ConnectorDescription* description = nullptr;
   std::optional<connect::CdcSettings> cdc;
   const WalCapture* wal = nullptr;  // of Debezium on PostgreSQL
@@ -75,6 +76,7 @@ struct Connector {
   std::int64_t signalled_commit = -1;   // the last that a signalled snapshot has seen
   bool has_committed = false;           // a transaction
   std::string refusal;                  // of its request for the binary log
+  bool is_refused = false;              // and no later request has succeeded
   StoredOffsets offsets;
   bool has_late_writes = false;  // a commit timed out, or a cancelled task may still commit
   bool has_ignored_offset =

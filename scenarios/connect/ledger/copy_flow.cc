@@ -262,7 +262,8 @@ class Comparison {
   }
 
   Outcome at_sink(const RowRead& read) const {
-    if (read.record == no_record) return end_.has_settled ? Outcome{} : pending(not_written());
+    if (read.record == no_record)
+      return end_.has_settled ? Outcome{} : pending(not_written(), &sink_.title);
     return route_.reader.outcome(end_.fates[read.partition->id], read.record, end_.has_settled);
   }
 
@@ -351,14 +352,14 @@ class Comparison {
     bool is_written = false;
     for (const auto* read : last.reads) {
       auto outcome = at_sink(*read);
-      if (outcome.column == Column::pending) return pending(not_written());
+      if (outcome.column == Column::pending) return pending(not_written(), &sink_.title);
       is_written = is_written || outcome.has_arrived();
       if (!outcome.has_arrived() && (!unwritten || outcome.column == Column::lost))
         unwritten = std::move(outcome);
     }
     if (!is_written || (unwritten && unwritten->column == Column::lost))
       return undeleted(*unwritten);
-    if (!end_.has_settled) return pending(not_written());
+    if (!end_.has_settled) return pending(not_written(), &sink_.title);
     auto outcome = why_not_applied(key, traces, is_live);
     outcome.fact = history.changes.back().fact;
     return outcome;

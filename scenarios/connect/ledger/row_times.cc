@@ -100,6 +100,8 @@ std::vector<report::Timing> row_timings(Connectors& connectors,
         timer.add_table(source, table);
         all.push_back(
             timer.timing("table " + source.placed.with_server(table), std::move(to), flows, now));
+        all.back().evidence.links = {source.title};
+        if (reader != nullptr) all.back().evidence.links.push_back(reader->options().to);
       };
       const auto topic = source.placed.routed(first_topic_of(source, table));
       measure(nullptr, topic ? "topic " + *topic : "topics of " + source.placed.name);

@@ -12,6 +12,7 @@
 #include "models/connect/jdbc/jdbc_url.h"
 #include "models/database/values/error_texts.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/row_route.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
@@ -32,16 +33,17 @@ void Obstacles::Connector::configure(const std::map<std::string, std::string>& c
 void Obstacles::on_fact(const sim::TraceEvent& event) {
   event.subscribe_to<
       database::ConnectionOpened, connect::ConnectorConfigured, connect::TasksCommitted,
-      connect::TablesListed, connect::QueryStarted, connect::RecordProduced,
-      connect::SinkPartitionsAssigned, connect::SinkPutCompleted, connect::SinkRowsWritten,
-      connect::SinkRecordSkipped, connect::SourceRecordSkipped, connect::TaskFailed,
-      connect::ConnectorFailed, connect::StatusWritten, connect::SinkPutRetried,
-      connect::DatabaseUnreachable, connect::CaptureInterrupted, connect::StreamingBegan,
-      connect::SendFailed, connect::WorkerFailed, connect::WorkerStarted, kafka::TopicRefused,
-      kafka::TopicCreated, kafka::ProduceRefused, kafka::ProduceAcknowledged,
-      kafka::client::RecordFailed, kafka::GroupStateChanged, kafka::client::PartitionsAssigned,
-      sim::NodeLostPower, sim::NodeStarted, sim::NodeExited, connect::TaskStarted,
-      connect::TaskCancelled, connect::SlotUnavailable, connect::PlaceholderUsed>();
+      connect::TablesListed, connect::QueryStarted, connect::QueryRetried,
+      connect::ConnectorRemoved, connect::SinkPartitionsAssigned, connect::SinkPutCompleted,
+      connect::SinkRowsWritten, connect::SinkRecordSkipped, connect::SourceRecordSkipped,
+      connect::TaskFailed, connect::StatusWritten, connect::SinkPutRetried,
+      connect::DatabaseUnreachable, connect::StreamingBegan, connect::WorkerFailed,
+      connect::WorkerStarted, kafka::TopicRefused, kafka::TopicCreated, kafka::ProduceRefused,
+      kafka::ProduceAcknowledged, kafka::client::RecordFailed, kafka::GroupStateChanged,
+      kafka::client::PartitionsAssigned, sim::NodeLostPower, sim::NodeStarted, sim::NodeExited,
+      connect::TaskStarted, connect::TaskCancelled, connect::SlotUnavailable,
+      connect::PlaceholderUsed>();
+  tasks_.on_fact(event);
   enum Source : std::uint8_t { unseen, of_connect, of_database, of_broker, of_others };
   auto& source = sources_[event.type->kind_hash];
   if (source == unseen) {
@@ -69,6 +71,8 @@ void Obstacles::end_silence(const sim::TraceEvent& event) {
   const auto heard = [&](const std::string& connector) { connectors_[connector].silence.reset(); };
   if (const auto* query = event.as<connect::QueryStarted>()) {
     heard(query->connector);
+  } else if (const auto* again = event.as<connect::QueryRetried>()) {
+    heard(again->connector);
   } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
     heard(put->connector);
   } else if (const auto* retried = event.as<connect::SinkPutRetried>()) {
@@ -89,11 +93,9 @@ void Obstacles::end_silence(const sim::TraceEvent& event) {
 
 void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
   end_silence(event);
-  const auto troubled = [&](const std::string& connector, std::string why) {
-    connectors_[connector].trouble = Obstacle{std::move(why), {event.id}};
-  };
   if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
     connectors_[configured->connector].type = configured->type;
+    connectors_[configured->connector].is_removed = false;
     connectors_[configured->connector].configure(configured->config);
   } else if (const auto* committed = event.as<connect::TasksCommitted>()) {
     auto& lacks_tasks = connectors_[committed->connector].lacks_tasks;
@@ -108,17 +110,13 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
   } else if (const auto* listed = event.as<connect::TablesListed>()) {
     auto& connector = connectors_[listed->connector];
     connector.tables = {listed->tables.begin(), listed->tables.end()};
-    if (listed->tables.empty())
-      troubled(listed->connector, format("connector {} finds no table to read", listed->connector));
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
     connectors_[query->connector].tables.insert(query->table);
-  } else if (const auto* produced = event.as<connect::RecordProduced>()) {
-    connectors_[produced->connector].trouble.reset();
+  } else if (const auto* removed = event.as<connect::ConnectorRemoved>()) {
+    connectors_[removed->connector].is_removed = true;
   } else if (const auto* assigned = event.as<connect::SinkPartitionsAssigned>()) {
     for (const auto& partition : assigned->partitions)
       connectors_[assigned->connector].topics.insert(topic_of(partition));
-  } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
-    connectors_[put->connector].trouble.reset();
   } else if (const auto* written = event.as<connect::SinkRowsWritten>()) {
     if (written->without_row == 0) return;
     connectors_[written->connector].adds_no_rows = Obstacle{
@@ -128,12 +126,6 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     connectors_[skipped->connector].skips = Obstacle{skipped->sentence(), {event.id}};
   } else if (const auto* dropped = event.as<connect::SourceRecordSkipped>()) {
     connectors_[dropped->connector].skips = Obstacle{dropped->sentence(), {event.id}};
-  } else if (const auto* failed = event.as<connect::TaskFailed>()) {
-    troubled(failed->connector,
-             format("task {}-{} is FAILED: {}", failed->connector, failed->task, failed->reason));
-  } else if (const auto* instance = event.as<connect::ConnectorFailed>()) {
-    troubled(instance->connector,
-             format("connector {} is FAILED: {}", instance->connector, instance->reason));
   } else if (const auto* status = event.as<connect::StatusWritten>()) {
     if (status->task) return;
     auto& rest = connectors_[status->connector].rest;
@@ -142,26 +134,13 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
       rest = Obstacle{format("connector {} is {} on request", status->connector, status->status),
                       {event.id}};
     }
-  } else if (const auto* retried = event.as<connect::SinkPutRetried>()) {
-    troubled(retried->connector, format("task {}-{} keeps retrying a failed write: {}",
-                                        retried->connector, retried->task, retried->reason));
-  } else if (const auto* unreachable = event.as<connect::DatabaseUnreachable>()) {
-    troubled(unreachable->connector,
-             format("connector {} cannot reach {}: {}", unreachable->connector, unreachable->url,
-                    unreachable->reason));
-  } else if (const auto* interrupted = event.as<connect::CaptureInterrupted>()) {
-    troubled(interrupted->connector, interrupted->sentence());
   } else if (const auto* waits = event.as<connect::SlotUnavailable>()) {
-    troubled(waits->connector, waits->sentence());
-    slot_wait_ = connectors_[waits->connector].trouble;
+    slot_wait_ = Obstacle{waits->sentence(), {event.id}};
   } else if (event.as<connect::PlaceholderUsed>() != nullptr) {
     has_placeholders_ = true;
   } else if (const auto* stream = event.as<connect::StreamingBegan>()) {
     connectors_[stream->connector].reads_log = true;
     connectors_[stream->connector].silence.reset();
-  } else if (const auto* unsent = event.as<connect::SendFailed>()) {
-    troubled(unsent->connector, format("task {}-{} cannot send to topic {}: {}", unsent->connector,
-                                       unsent->task, unsent->topic, unsent->reason));
   } else if (const auto* worker = event.as<connect::WorkerFailed>()) {
     worker_ = Obstacle{format("the worker {} cannot start: {}", worker->worker, worker->reason),
                        {event.id}};
@@ -240,10 +219,7 @@ std::optional<Obstacle> Obstacles::of_connector(const std::string& type,
                                     [&](const auto& entry) { return serves(entry.second); });
   for (const auto& [name, connector] : connectors_) {
     const bool is_asked = is_known ? serves(connector) : connector.type == type;
-    if (is_asked && connector.rest) return connector.rest;
-    if (is_asked && connector.lacks_tasks) return connector.lacks_tasks;
-    if (is_asked && connector.trouble) return connector.trouble;
-    if (is_asked && connector.silence && connector.may_hang) return connector.silence;
+    if (auto obstacle = is_asked ? of_named(name) : std::nullopt) return obstacle;
   }
   return std::nullopt;
 }
@@ -339,7 +315,38 @@ std::optional<Obstacle> Obstacles::of_sources() const {
 std::optional<Obstacle> Obstacles::of_named(const std::string& connector) const {
   const auto found = connectors_.find(connector);
   if (worker_ || found == connectors_.end()) return worker_;
-  return found->second.lacks_tasks ? found->second.lacks_tasks : found->second.trouble;
+  const auto status = status_of(connector);
+  if (status.state == report::LinkState::working) return std::nullopt;
+  return Obstacle{status.error, {status.fact}};
+}
+
+report::LinkStatus Obstacles::status_of(const std::string& name) const {
+  using enum report::LinkState;
+  const auto& connector = connectors_.at(name);
+  const auto title = connector.type + " " + name;
+  const auto with = [&title](report::LinkState state, const Obstacle& obstacle) {
+    return report::LinkStatus{
+        .link = title, .state = state, .error = obstacle.why, .fact = obstacle.facts.front()};
+  };
+  if (connector.rest) return with(waiting, *connector.rest);
+  if (connector.lacks_tasks) return with(failed, *connector.lacks_tasks);
+  auto status = tasks_.history().status(name);
+  if (status.state != failed && connector.silence && connector.may_hang) {
+    status = with(waiting, *connector.silence);
+    status.waits_forever = true;
+    status.allowed_by = excuses::no_socket_timeout.allowed_by;
+  }
+  status.link = title;
+  status.needs_backlog = false;  // Connect does not restart or replace a FAILED task
+  return status;
+}
+
+std::vector<report::LinkStatus> Obstacles::links() const {
+  std::vector<report::LinkStatus> all;
+  for (const auto& [name, connector] : connectors_) {
+    if (!connector.is_removed && !connector.type.empty()) all.push_back(status_of(name));
+  }
+  return all;
 }
 
 bool is_invalid_json(const std::string& reason) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/connect/views/connector_states.h"
 #include "scenarios/connect/views/row_tracker.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
@@ -52,24 +53,29 @@ class Obstacles {
   bool rejects_placeholder(const std::string& topic) const;
   const std::optional<Obstacle>& last_slot_wait() const { return slot_wait_; }
 
+  /// The state of each connector, as "source NAME" or "sink NAME".
+  std::vector<report::LinkStatus> links() const;
+  const ConnectorStates& states() const { return tasks_; }
+
  private:
   struct Connector {
     void configure(const std::map<std::string, std::string>& config);
 
     std::string type;  // "source" or "sink"
     bool reads_log = false;
+    bool is_removed = false;
     bool has_socket_timeout = false;
     std::string host;       // of its connection.url
     bool may_hang = false;  // `silence` can be the reason, and is not only a cue for a restart
-    std::set<std::string> tables;     // that it reads
-    std::set<std::string> topics;     // that it reads
-    std::optional<Obstacle> trouble;  // the last, until something succeeds
-    std::optional<Obstacle> rest;     // it was paused or stopped
+    std::set<std::string> tables;  // that it reads
+    std::set<std::string> topics;  // that it reads
+    std::optional<Obstacle> rest;  // it was paused or stopped
     std::optional<Obstacle> lacks_tasks;
     std::optional<Obstacle> silence;
     std::optional<Obstacle> adds_no_rows;
     std::optional<Obstacle> skips;  // the last record that it went on without
   };
+  report::LinkStatus status_of(const std::string& name) const;
   void end_silence(const sim::TraceEvent& event);
   void on_connect_fact(const sim::TraceEvent& event);
   void on_broker_fact(const sim::TraceEvent& event);
@@ -81,6 +87,7 @@ class Obstacles {
   std::optional<Obstacle> of_connector(const std::string& type, const std::string& served) const;
 
   CachedMap<std::uint64_t, std::uint8_t> sources_;  // of trace events, by the hash of their kind
+  ConnectorStates tasks_;
   std::map<std::string, Connector> connectors_;
   std::vector<Obstacle> ended_silences_;
   std::set<std::string> databases_;  // their machines

@@ -103,7 +103,12 @@ TEST(Obstacles, ForgetWhatWasOvercome) {
   const connect::TaskFailed failed{.connector = "sink", .reason = "the database is away"};
   const connect::SinkPutCompleted put{.connector = "sink", .partition = "other-0"};
 
-  EXPECT_EQ(Waiting().stored().state(failed).state(put).why(),
+  EXPECT_EQ(Waiting()
+                .stored()
+                .state(failed)
+                .state(connect::TaskStarted{.connector = "sink"})
+                .state(put)
+                .why(),
             "it is at offset 7 of items-0, and no sink has written it");
 }
 

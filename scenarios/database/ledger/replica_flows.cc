@@ -48,7 +48,7 @@ std::vector<report::Timing> ReplicaFlows::timings(Instant now) const {
     if (replica.primary == ends.first && lag_->behind(replica.primary, replica.position) > 0) {
       for (const auto& [gtid, began] : link.unapplied) meter.waited(began, now);
     }
-    all.push_back(meter.timing(ends.first, ends.second));
+    all.push_back(meter.timing(ends.first, ends.second, {ends.second}));
   }
   return all;
 }

@@ -290,7 +290,7 @@ report::Timing TopicReader::timing(const std::vector<report::Flow>& flows, Insta
     while (unread > records.begin() && finished_at(records, unread - 1) == Instant::max()) --unread;
     if (unread < records.end()) meter.waited(records[unread].sent, now, records.id);
   }
-  return meter.timing(retired_.from, retired_.to);
+  return meter.timing(retired_.from, retired_.to, {retired_.to});
 }
 
 TopicReader::Progress& TopicReader::progress_of(const PartitionRecords& records) {

@@ -13,41 +13,17 @@
 #include "scenarios/user_programs/facts.h"
 
 namespace logquake::scenario::ledger {
-namespace {
 
 using report::counted;
 
-// Chosen: longer than a failover or a rebalance after session.timeout.ms takes with Kafka's defaults.
-constexpr Duration shortest_reported_stall = 60s;
-
 Outage outage_of(const Excuse& excuse, std::string unit, std::int64_t count, std::string message,
-                 const ClientTroubles::Cause& cause, std::vector<std::string> scopes = {}) {
+                 const ClientTroubles::Cause& cause, std::vector<std::string> scopes) {
   std::vector<sim::EventId> facts;
   if (cause.fact != sim::EventId()) facts.push_back(cause.fact);
   return {{std::string(excuse.clause), report::Harm::outage, std::move(message), std::move(scopes),
            count, std::move(facts), std::move(unit)},
           {&excuse, cause.why, {}, cause.allowed_by.text, cause.allowed_by.entry}};
 }
-
-/// "orders" of "topic orders"; empty for the other ends of flows.
-std::string topic_in(const std::string& end) {
-  constexpr std::string_view prefix = "topic ";
-  return end.starts_with(prefix) ? end.substr(prefix.size()) : "";
-}
-
-/// A flow's time includes that of the write, so it stalls whenever its topic does.
-bool follows_write_stall(const report::Timing& flow, const report::StallPeriod& stall,
-                         const std::vector<report::Timing>& timings) {
-  return std::ranges::any_of(timings, [&](const report::Timing& writes) {
-    return writes.is_write && writes.to == flow.from &&
-           std::ranges::any_of(writes.stalls, [&stall](const auto& own) {
-             return std::min(own.to, stall.to) - std::max(own.from, stall.from) >=
-                    shortest_reported_stall;
-           });
-  });
-}
-
-}  // namespace
 
 void ApplicationTroubles::on_fact(const sim::TraceEvent& event) {
   event.subscribe_to<services::ListenerStopped, queue::PublishAnswered, ProgramExited,
@@ -133,35 +109,6 @@ std::vector<Outage> statement_outages(const Loads& clients) {
                   format("{} failed", counted(unserved.failed, "SQL statement")),
                   {{causes::client_error, unserved.trouble.substr(0, unserved.trouble.find(" ("))},
                    unserved.trouble}));
-  }
-  return all;
-}
-
-std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
-                                const ClientTroubles& troubles, Instant end,
-                                const std::function<void(Outage&)>& explain_table) {
-  std::vector<Outage> all;
-  for (const auto& timing : timings) {
-    const auto topic = topic_in(timing.is_write ? timing.to : timing.from);
-    for (const auto& stall : timing.stalls) {
-      if (stall.to - stall.from < shortest_reported_stall ||
-          (!timing.is_write && follows_write_stall(timing, stall, timings)))
-        continue;
-      auto cause = timing.is_write ? troubles.why_unwritable(topic, stall.from, stall.to)
-                                   : troubles.transaction_timeout(stall.to - 15s, stall.to)
-                                         .value_or(troubles.last_fault(stall.to));
-      const bool has_cause = !cause.allowed_by.empty();
-      if (!has_cause) cause = {causes::unknown, "no fault had been injected"};
-      all.push_back(outage_of(
-          excuses::long_stall, "stall", 1,
-          format("nothing got from {} to {} for {}, from {} on", timing.from, timing.to,
-                 report::rounded_text(stall.to - stall.from),
-                 report::rounded_text(stall.from.time_since_epoch())),
-          cause,
-          topic.empty() ? std::vector<std::string>() : std::vector{report::topic_scope(topic)}));
-      all.back().is_unexplained = !has_cause && stall.to >= end;
-      if (timing.from.starts_with("table ")) explain_table(all.back());
-    }
   }
   return all;
 }

@@ -1,5 +1,5 @@
-// What an operator would be paged for although no data is harmed: failed writes, fatal client
-// errors and long stalls.
+// What an operator would be paged for although no data is harmed: failed writes and fatal
+// client errors.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +16,12 @@
 #include "scenarios/kafka/views/client_troubles.h"
 
 namespace logquake::scenario::ledger {
+
+// Chosen: longer than a failover or a rebalance after session.timeout.ms takes with Kafka's defaults.
+inline constexpr Duration shortest_reported_stall = 60s;
+
+Outage outage_of(const Excuse& excuse, std::string unit, std::int64_t count, std::string message,
+                 const ClientTroubles::Cause& cause, std::vector<std::string> scopes = {});
 
 /// The same as ClientTroubles for listeners, RabbitMQ's publishers and users' programs.
 class ApplicationTroubles {
@@ -36,9 +42,5 @@ class ApplicationTroubles {
 std::vector<Outage> client_outages(const ClientTroubles& troubles,
                                    const std::set<std::string>& internal);
 std::vector<Outage> statement_outages(const Loads& clients);
-/// `explain_table` may give the stall of a flow from a table another cause.
-std::vector<Outage> long_stalls(const std::vector<report::Timing>& timings,
-                                const ClientTroubles& troubles, Instant end,
-                                const std::function<void(Outage&)>& explain_table);
 
 }  // namespace logquake::scenario::ledger

@@ -9,7 +9,9 @@
 #include "scenarios/connect/world/blocked_connectors.h"
 #include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/kafka/world/open_transactions.h"
+#include "scenarios/platform/ledger/client_states.h"
 #include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/platform/ledger/stalls.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
 #include "scenarios/platform/world/dead_ends.h"
@@ -45,8 +47,9 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
       stores_(simulation, plan, stores),
       connect_(simulation, plan, cluster_),
       ledger_(ledger::Ledger::open(simulation, plan, pipeline)),
-      application_troubles_(
-          listening(simulation, std::make_shared<ledger::ApplicationTroubles>())) {
+      application_troubles_(listening(simulation, std::make_shared<ledger::ApplicationTroubles>())),
+      client_states_(
+          listening(simulation, std::make_shared<ledger::ClientStates>(plan, *pipeline))) {
   add(stores_);
   add(cluster_);
   add(connect_);
@@ -164,8 +167,22 @@ bool KafkaWorld::is_settled() const {
 }
 
 bool KafkaWorld::has_work_in_flight() const {
-  return is_acting_() || CompositeWorld::has_work_in_flight() ||
+  return is_acting_() || may_connector_recover() || CompositeWorld::has_work_in_flight() ||
          (!plan_.is_served && ledger_->has_pending_items());
+}
+
+bool KafkaWorld::may_connector_recover() const {
+  const auto& obstacles = connect_.obstacles();
+  return obstacles.states().has_failing_query() ||
+         (operator_->restarts_now && !plan_.is_served &&
+          std::ranges::count(obstacles.links(), report::LinkState::failed,
+                             &report::LinkStatus::state) > 0);
+}
+
+std::vector<report::LinkStatus> KafkaWorld::links() const {
+  auto all = connect_.obstacles().links();
+  std::ranges::move(client_states_->links(), std::back_inserter(all));
+  return all;
 }
 
 std::vector<Pending> KafkaWorld::pending() const {
@@ -263,10 +280,21 @@ std::vector<Outage> KafkaWorld::outages(const std::vector<report::Timing>& timin
   auto all = ledger::client_outages(troubles, ledger_->left_out_topics());
   // A command or a real client may stop a flow on purpose, so there no stall counts as unending.
   const auto end = plan_.is_served || !plan_.commands.empty() ? Instant::max() : ledger_->now();
+  const auto error_of = [this, at_end = links()](const std::string& link,
+                                                 const report::StallPeriod& stall) {
+    // A link that stopped before the next item came has no error during the stall.
+    const auto last = std::ranges::find(at_end, link, &report::LinkStatus::link);
+    if (stall.to >= ledger_->now() && last != at_end.end() &&
+        (last->state == report::LinkState::failed || last->waits_forever))
+      return &*last;
+    if (link.starts_with("source ") || link.starts_with("sink "))
+      return connect_.obstacles().states().history().error_during(link.substr(link.find(' ') + 1),
+                                                                  stall.from, stall.to);
+    return client_states_->history().error_during(link, stall.from, stall.to);
+  };
+  const auto explain_table = [this](Outage& stall) { connect_.explain_table_stall(stall); };
   for (auto more : {application_troubles_->outages(), ledger::statement_outages(stores_.clients()),
-                    ledger::long_stalls(timings, troubles, end, [this](Outage& stall) {
-                      connect_.explain_table_stall(stall);
-                    })})
+                    ledger::long_stalls(timings, {troubles, end, error_of, explain_table})})
     std::ranges::move(more, std::back_inserter(all));
   return all;
 }

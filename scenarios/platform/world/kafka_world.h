@@ -21,7 +21,8 @@ namespace logquake::scenario {
 
 namespace ledger {
 class Ledger;
-}
+class ClientStates;
+}  // namespace ledger
 
 class KafkaWorld : public CompositeWorld, public HasReaders {
  public:
@@ -46,12 +47,15 @@ class KafkaWorld : public CompositeWorld, public HasReaders {
   std::vector<report::Flow> flows(bool has_settled) const override;
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
   std::vector<Outage> outages(const std::vector<report::Timing>& timings) const override;
+  std::vector<report::LinkStatus> links() const override;
   ledger::Readers& readers() const override;
   Sight sight() const override;
 
  private:
   /// Whether everything that the workloads need exists.
   bool is_complete() const;
+  /// Whether a connector has an error of which it is not known yet if it lasts.
+  bool may_connector_recover() const;
   bool have_databases_started() const;
   /// Adds the last error of a waiting producer or consumer group.
   void explain(Pending& pending) const;
@@ -62,6 +66,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders {
   ConnectWorld connect_;
   std::shared_ptr<ledger::Ledger> ledger_;
   std::shared_ptr<const ledger::ApplicationTroubles> application_troubles_;
+  std::shared_ptr<const ledger::ClientStates> client_states_;
   std::function<bool()> is_acting_;  // the operator, just after an `invoke`
   std::shared_ptr<kafka::RequestFaults> request_faults_;
   std::shared_ptr<PlatformSight> status_ = std::make_shared<PlatformSight>();

@@ -6,6 +6,7 @@
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/http_request.h"
+#include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::traffic {
@@ -17,7 +18,10 @@ void Activity::on_fact(const sim::TraceEvent& event) {
     if (changed->to == "Ongoing") open_transactions_.insert(changed->transactional_id);
   } else if (event.as<sim::FaultStruck>() != nullptr) {
     for (auto& [machine, state] : machines_) state.was_disturbed = true;
+  } else if (const auto* answer = event.as<HttpAnswered>()) {
+    if (answer->status / 100 == 2) called_.insert(answer->program);
   } else if (const auto* call = event.as<CallReceived>()) {
+    called_.insert(call->service);
     // Calls between programs may be health checks, which never end.
     if (processes_->on(event.node_name) == nullptr && call->data->method != "GET")
       latest_ = event.at;
@@ -31,12 +35,24 @@ void Activity::on_traffic(const Process& process, const sim::TraceEvent& event) 
   if (event.as<Joining>() != nullptr || event.as<FetchStarted>() != nullptr ||
       event.as<ProduceSent>() != nullptr || event.as<SqlWritten>() != nullptr)
     data_clients_.insert(process.program);
+  if (event.as<Joining>() != nullptr || event.as<FetchStarted>() != nullptr)
+    consumers_.insert(process.program);
   const auto* exited = event.as<ProgramExited>();
   if (event.as<ProgramStarted>() != nullptr || exited != nullptr) {
     if (exited != nullptr && exited->code == 0 && !exited->was_stopped)
       succeeded_.insert(process.machine);
+    const auto link = "program " + process.program;
+    failures_.start(link, process.machine);
+    if (exited != nullptr && exited->code != 0 && !exited->was_stopped)
+      failures_.set_error(
+          link, process.machine, report::LinkState::failed,
+          format("exit code {}{}{}", exited->code,
+                 exited->last_line.empty() ? "" : "; it printed: ", exited->last_line),
+          event);
     state = {};
     latest_ = event.at;
+  } else if (event.as<CommitAcknowledged>() != nullptr) {
+    failures_.succeed("program " + process.program, process.machine);
   } else if (event.as<Connected>() != nullptr) {
     connected_.insert(process.program);
   } else if (event.as<AdminRequestSent>() != nullptr) {
@@ -59,7 +75,11 @@ void Activity::on_traffic(const Process& process, const sim::TraceEvent& event) 
   } else if (const auto* failed = event.as<ProduceFailed>()) {
     if (failed->error == injected_error) state.unacknowledged.erase(failed->partition);
   } else if (const auto* written = event.as<SqlWritten>()) {
-    if (!written->has_failed()) working_.insert(process.program);
+    constexpr Duration start_up = 2s;  // chosen: computing takes almost no simulated time
+    state.first_statement = state.first_statement.value_or(event.at);
+    if (!written->has_failed()) sql_clients_.insert(process.program);
+    if (written->rows > 0 && event.at > *state.first_statement + start_up)
+      working_.insert(process.program);
     if (written->rows > 0) latest_ = event.at;
   } else if (event.as<SqlRead>() != nullptr) {
     if (state.read_at) {
@@ -68,8 +88,15 @@ void Activity::on_traffic(const Process& process, const sim::TraceEvent& event) 
     }
     state.read_at = event.at;
     state.was_disturbed = false;
-    working_.insert(process.program);
+    state.first_statement = state.first_statement.value_or(event.at);
+    sql_clients_.insert(process.program);
   }
+}
+
+bool Activity::has_worked(const std::string& program, bool is_server) const {
+  const bool lacks_input =
+      (is_server || consumers_.contains(program)) && !called_.contains(program);
+  return working_.contains(program) || (sql_clients_.contains(program) && !lacks_input);
 }
 
 Duration Activity::poll_interval() const {

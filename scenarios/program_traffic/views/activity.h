@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 
+#include "scenarios/common/link_history.h"
 #include "scenarios/program_traffic/views/processes.h"
 #include "sim/trace/shared_view.h"
 
@@ -26,8 +27,11 @@ class Activity {
   /// Whether a send is unacknowledged, or a transaction is open.
   bool has_unfinished_writes() const;
   bool has_connected(const std::string& program) const { return connected_.contains(program); }
-  /// The programs that have fetched a record, sent one successfully, or run a statement on a table.
-  const std::set<std::string>& working() const { return working_; }
+  /// Whether it has fetched a record, sent one successfully, or run SQL. A consumer or a server waits for
+  /// input, so what it runs at start-up does not count: ORMs read the catalogue, and migrations write.
+  bool has_worked(const std::string& program, bool is_server) const;
+  /// The exits of programs with an error.
+  const LinkHistory& failures() const { return failures_; }
   /// Whether a process has exited there with code 0.
   bool has_succeeded(const std::string& machine) const { return succeeded_.contains(machine); }
   /// Whether it has joined a group, or tried to fetch, send or change rows.
@@ -38,6 +42,7 @@ class Activity {
  private:
   struct State {
     std::optional<Instant> read_at;
+    std::optional<Instant> first_statement;
     bool was_disturbed = false;  // by a fault since then
     std::optional<Duration> last_rest;
     std::set<std::string> unacknowledged;  // partitions
@@ -50,6 +55,10 @@ class Activity {
   std::set<std::string> open_transactions_;
   std::set<std::string> connected_;
   std::set<std::string> working_;
+  std::set<std::string> sql_clients_;
+  std::set<std::string> consumers_;
+  std::set<std::string> called_;  // that have answered an HTTP request
+  LinkHistory failures_;
   std::set<std::string> succeeded_;
   std::set<std::string> data_clients_;
   std::set<std::string> admins_;

@@ -21,9 +21,13 @@ bool ConsumerLag::Subscription::covers(const std::string& partition) const {
 void ConsumerLag::on_fact(const sim::TraceEvent& event) {
   processes_.on_fact(event);
   cluster_.on_fact(event);
+  now_ = event.at;
   if (const auto* joining = event.as<Joining>()) {
     subscriptions_[joining->program][joining->group].topics.insert(joining->topics.begin(),
                                                                    joining->topics.end());
+  } else if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
+    empty_since_.erase(changed->group);
+    if (changed->to == "Empty") empty_since_[changed->group] = event.at;
   } else if (const auto* commit = event.as<CommitSent>()) {
     auto& subscription = subscriptions_[commit->program][commit->group];
     subscription.partitions.insert(commit->partition);
@@ -87,6 +91,15 @@ std::vector<Lag> ConsumerLag::behind(Instant until, const MissingOutputs& output
            std::ranges::any_of(processes_->all(), has_fetched_all);
   });
   return lags;
+}
+
+// Clients prefetch, so a hung handler looks like one that commits in batches, until its client gives up.
+std::string ConsumerLag::why_stuck(const Lag& lag) const {
+  constexpr Duration rejoin = 20s;  // chosen: a consumer that polls is back much sooner
+  if (const auto empty = empty_since_.find(lag.group);
+      empty != empty_since_.end() && now_ - empty->second > rejoin)
+    return "it has left its group, as a consumer does that stops polling for max.poll.interval.ms";
+  return {};
 }
 
 // Kafka Streams reads a changelog once and then writes it. Others load a table at their start, and

@@ -38,6 +38,9 @@ class ConsumerLag {
   /// everything, and `leads-to` has found all outputs.
   std::vector<Lag> behind(Instant until, const MissingOutputs& outputs) const;
 
+  /// Why the program cannot be merely late with its commit; empty if it can.
+  std::string why_stuck(const Lag& lag) const;
+
  private:
   struct Subscription {
     std::set<std::string> topics;
@@ -55,7 +58,9 @@ class ConsumerLag {
   /// By program and group. Fetches name no group, so they are all under the empty name.
   std::map<std::string, std::map<std::string, Subscription>> subscriptions_;
   std::map<std::string, std::map<std::int64_t, Instant>> appended_;  // by partition and last offset
-  std::set<std::pair<std::string, std::string>> written_;            // program and topic
+  std::map<std::string, Instant> empty_since_;                       // groups without a member
+  Instant now_{};
+  std::set<std::pair<std::string, std::string>> written_;  // program and topic
   /// The connections on which each process has fetched it, by partition.
   std::map<std::string, std::map<std::size_t, std::vector<std::weak_ptr<const void>>>> fetchers_;
   /// The offset of a commit that got the injected error, by process and partition.

@@ -48,8 +48,10 @@ Duration CatchUp::patience(const Sample& sample) const {
   const bool may_be_blocked =
       sample.has_had_faults && (sample.has_unfinished_work || sample.missing.due > 0);
   const bool is_working = sample.now - sample.last_activity < long_silence;
-  // A program that has not committed its input may be waiting for a batch timer.
-  const bool may_be_batching = sample.missing.uncommitted > 0;
+  // A program that has not committed its input may be waiting for a batch timer. If it hangs
+  // instead, that shows after max.poll.interval.ms.
+  const bool may_be_batching = sample.missing.uncommitted > 0 ||
+                               (!sample.due_lags.empty() && sample.missing.complete_inputs.empty());
   const auto within = sample.missing.due > 0 ? options_.within : Duration{};
   if (!has_all_outputs && !sample.have_all_exited &&
       (may_be_blocked || is_working || may_be_batching))

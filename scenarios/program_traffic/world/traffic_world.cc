@@ -63,11 +63,12 @@ class TrafficWorld : public World {
     std::vector<std::string> lines;
     if (!has_servers_) return lines;
     for (const auto& program : programs_) {
-      if (activity_->working().contains(program.name) || needs_no_data(program)) continue;
+      if (has_worked(program) || needs_no_data(program)) continue;
       lines.push_back(format(
           "program {} {}{}", program.name,
-          activity_->has_connected(program.name) ? "read and wrote no record and no row"
-                                                 : "never connected to a broker or a database",
+          activity_->has_connected(program.name)
+              ? "read and wrote no record and no row after its start-up"
+              : "never connected to a broker or a database",
           is_finished_job(program)
               ? format(
                     "; to test an admin job, expect a line of its `output`, with program = \"{}\"",
@@ -79,7 +80,39 @@ class TrafficWorld : public World {
 
   std::vector<report::SeenProgram> seen_programs() const override { return seen_->programs(); }
 
+  std::vector<report::LinkStatus> links() const override {
+    const auto lags = lag_->behind(processes_->due_until(simulation_.now()), outputs_->count());
+    std::vector<report::LinkStatus> all;
+    for (const auto& program : programs_) all.push_back(status_of(program, lags));
+    return all;
+  }
+
  private:
+  report::LinkStatus status_of(const ProgramPlan& program, const std::vector<Lag>& lags) const {
+    using enum report::LinkState;
+    auto status = activity_->failures().status("program " + program.name);
+    // One that has never worked may only lack a library, and a job may end with an error.
+    status.needs_backlog = true;
+    const auto lag = std::ranges::find(lags, program.name, &Lag::program);
+    if (lag == lags.end() || !has_worked(program)) return status;
+    const bool is_running = std::ranges::any_of(processes_->all(), [&](const Process& each) {
+      return each.program == program.name && each.is_running();
+    });
+    const auto stuck = is_running ? lag_->why_stuck(*lag) : "";
+    if (status.state == working || (status.state == retrying && !stuck.empty()))
+      status = {.link = status.link,
+                .state = waiting,
+                .error = format("it is at offset {} of {} in {}{}{}", lag->offset, lag->end,
+                                lag->partition, stuck.empty() ? "" : ", and ", stuck),
+                .waits_forever = !stuck.empty()};
+    status.has_backlog = true;
+    return status;
+  }
+
+  bool has_worked(const ProgramPlan& program) const {
+    return activity_->has_worked(program.name, !program.ports.empty());
+  }
+
   bool is_finished_job(const ProgramPlan& program) const {
     return activity_->has_connected(program.name) && !activity_->is_data_client(program.name) &&
            std::ranges::all_of(program.machines, [this](const std::string& machine) {
@@ -91,7 +124,8 @@ class TrafficWorld : public World {
   /// Exit code 0 is not enough for that: a producer whose topic is misspelt also connects, sends
   /// nothing and exits.
   bool needs_no_data(const ProgramPlan& program) const {
-    const bool do_others_work = !activity_->working().empty();
+    const bool do_others_work =
+        std::ranges::any_of(programs_, [this](const auto& each) { return has_worked(each); });
     if (!activity_->has_connected(program.name)) return do_others_work;
     return is_finished_job(program) &&
            (checked_by_output_.contains(program.name) ||

@@ -8,11 +8,14 @@
 #include "reports/plain_text.h"
 #include "scenarios/common/listening.h"
 #include "scenarios/common/store_worlds.h"
+#include "scenarios/connect/plan/pipeline.h"
 #include "scenarios/connect/workloads/command_workload.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "scenarios/platform/ledger/client_outages.h"
+#include "scenarios/platform/ledger/client_states.h"
+#include "scenarios/platform/ledger/stalls.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
 #include "scenarios/real/ledger/outside_ledger.h"
@@ -47,7 +50,9 @@ class RealWorld : public CompositeWorld {
         view_(sim::SharedView<ClusterView>().fed_by(simulation.trace())),
         troubles_(sim::SharedView<ClientTroubles>().fed_by(simulation.trace())),
         application_troubles_(
-            listening(simulation, std::make_shared<ledger::ApplicationTroubles>())) {
+            listening(simulation, std::make_shared<ledger::ApplicationTroubles>())),
+        client_states_(
+            listening(simulation, std::make_shared<ledger::ClientStates>(plan_, pipeline_))) {
     add(stores_);
     // The trace outlives the world.
     simulation.trace().subscribe([alive = std::weak_ptr(ledger_)](const sim::TraceEvent& event) {
@@ -187,8 +192,25 @@ class RealWorld : public CompositeWorld {
     auto all = ledger::client_outages(*troubles_, pipeline_.internal_topics);
     for (auto more :
          {application_troubles_->outages(), ledger::statement_outages(stores_.clients()),
-          ledger::long_stalls(timings, *troubles_, Instant::max(), [](Outage&) {})})
+          ledger::long_stalls(timings, {*troubles_, Instant::max()})})
       std::ranges::move(more, std::back_inserter(all));
+    return all;
+  }
+
+  // The REST API shows that a task has failed, but not that it retries.
+  std::vector<report::LinkStatus> links() const override {
+    if (!failure().empty()) return {};
+    auto all = client_states_->links();
+    for (const auto& body : plan_.operations.connectors) {
+      const auto connector = posted_connector(body, plan_.cluster);
+      const auto seen = seen_->connectors.find(connector.name);
+      if (seen == seen_->connectors.end()) continue;
+      auto& link = all.emplace_back(
+          report::LinkStatus{.link = title_of_connector(connector), .error = seen->second.trouble});
+      if (!link.error.empty())
+        link.state = link.error.starts_with("FAILED") ? report::LinkState::failed
+                                                      : report::LinkState::waiting;
+    }
     return all;
   }
 
@@ -348,6 +370,7 @@ class RealWorld : public CompositeWorld {
   std::shared_ptr<const ClusterView> view_;
   std::shared_ptr<const ClientTroubles> troubles_;
   std::shared_ptr<const ledger::ApplicationTroubles> application_troubles_;
+  std::shared_ptr<const ledger::ClientStates> client_states_;
   ClientNodes producers_{produce_load(), plan_};
   ClientNodes consumers_{consume_load(), plan_};
   ClientNodes terminals_{command_load(), plan_};
