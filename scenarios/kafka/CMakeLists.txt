@@ -28,6 +28,8 @@ logquake_library(kafka_system
     checkers/sequences_go_on.cc
     checkers/zookeeper_promises.cc
     ledger/partition_owners.cc
+    ledger/modelled_brokers.cc
+    ledger/read_count.cc
     ledger/partition_records.cc
     ledger/processing_order.cc
     ledger/readers.cc

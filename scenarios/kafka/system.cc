@@ -135,7 +135,7 @@ std::vector<Choice> cluster_keys() {
         text_key(
             "runtime", "model",
             "\"real\" runs Kafka's own jars instead of the models, in KRaft mode; see `logquake "
-            "setup`"),
+            "setup`. \"observed\" runs the models, and checks only what real brokers would show"),
         {"placement", "a list of tables", "",
          "real brokers: topics to create first, each with `topic`, `replicas` (a list of broker "
          "ids for each partition) and `configs`"},

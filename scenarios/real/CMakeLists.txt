@@ -5,10 +5,9 @@ logquake_library(real_servers
     install.cc
     ledger/change_events.cc
     ledger/connector_flows.cc
-    ledger/group_flows.cc
-    ledger/leads_to.cc
+    ledger/observed_brokers.cc
+    ledger/observed_losses.cc
     ledger/outside_ledger.cc
-    ledger/topic_fates.cc
     plan/installed_code.cc
     plan/launches.cc
     plan/real_plan.cc
@@ -17,7 +16,7 @@ logquake_library(real_servers
     views/cluster_state.cc
     views/final_state.cc
     views/group_progress.cc
-    views/sent_records.cc
+    views/broker_faults.cc
     world/broker_port.cc
     world/observer.cc
     world/placed_servers.cc

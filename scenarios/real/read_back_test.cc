@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/real/views/sent_records.h"
+#include "scenarios/real/views/broker_faults.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/world/scripted_testing.h"
 #include "sim/trace/kernel_facts.h"
@@ -184,8 +184,8 @@ printf 'gone:1\\ngone:NULL\\n' | kafka-console-producer --bootstrap-server local
   EXPECT_EQ(causes(played, "produce").begin()->first, "filtering: kafka.compaction");
 }
 
-TEST(SentRecords, CountAPowerLossOnlyIfItTookData) {
-  real::SentRecords sent;
+TEST(BrokerFaults, CountAPowerLossOnlyIfItTookData) {
+  real::BrokerFaults sent;
   const auto state = [&sent]<class Fact>(const Fact& fact, Duration at) {
     sim::TraceEvent event{.type = &sim::fact_type<Fact>, .fact = &fact};
     event.at = Instant(at);

@@ -54,7 +54,9 @@ class RealServersPart : public Part, public ServerRuntime {
     }
   }
 
-  bool is_active() const override { return real_.has_real_brokers || real_.has_real_workers; }
+  bool is_active() const override {
+    return real_.has_real_brokers || real_.has_real_workers || real_.is_observed;
+  }
 
   bool admit_checker(const std::string& name) override {
     if (name == real::read_back_name) return true;

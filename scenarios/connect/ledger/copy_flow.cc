@@ -113,32 +113,11 @@ class Comparison {
     target_ = sink_.server->contents(target_name_).value_or(TableContents{});
     if (auto trouble = follow_transformations(); !trouble.empty()) return trouble;
 
-    for (const auto& [own_key, row] : target_.rows) {
-      const auto* flag = find_column(row, "__deleted");  // delete.handling.mode=rewrite
-      if (flag != nullptr && (flag->value == "true" || flag->value == "1")) continue;
-      const auto key = tables_.key_of(row, capture_.key_columns(), true);
-      if (!key)
-        return format("the key column {} is missing from {}, or is changed on the way there",
-                      key.error().message, route_.table);
-      copies_[*key].push_back({&own_key, &row});
-    }
-    return {};
+    return index_copies(tables_, target_, capture_.key_columns(), copies_);
   }
 
   std::string follow_transformations() {
-    bool is_unwrapped = !source_.cdc || sink_.placed.is_cdc_sink();
-    for (const auto* connector : {&source_.placed, &sink_.placed}) {
-      for (const auto& alias : list_value(connector->value("transforms"))) {
-        const auto type = connector->value(format("transforms.{}.type", alias));
-        is_unwrapped = is_unwrapped || type.ends_with("ExtractNewRecordState");
-        if (type.ends_with("EventRouter") || type.ends_with("Flatten$Value"))
-          return format("the transformation {} of {} changes the structure of the records", alias,
-                        connector->name);
-      }
-    }
-    if (!is_unwrapped)
-      return "the sink receives Debezium envelopes, because neither connector uses "
-             "ExtractNewRecordState";
+    if (auto why = why_no_rows(source_.placed, sink_.placed); !why.empty()) return why;
     shape(tables_.route, source_.placed, capture_.first_topic());
     shape(tables_.route, sink_.placed, *capture_.topic());
     for (const auto& column : capture_.contents().schema.columns) {
@@ -473,6 +452,37 @@ class Comparison {
 };
 
 }  // namespace
+
+std::string why_no_rows(const PlacedConnector& source, const PlacedConnector& sink) {
+  bool is_unwrapped = !source.is_log_based() || sink.is_cdc_sink();
+  for (const auto* connector : {&source, &sink}) {
+    for (const auto& alias : list_value(connector->value("transforms"))) {
+      const auto type = connector->value(format("transforms.{}.type", alias));
+      is_unwrapped = is_unwrapped || type.ends_with("ExtractNewRecordState");
+      if (type.ends_with("EventRouter") || type.ends_with("Flatten$Value"))
+        return format("the transformation {} of {} changes the structure of the records", alias,
+                      connector->name);
+    }
+  }
+  if (!is_unwrapped)
+    return "the sink receives Debezium envelopes, because neither connector uses "
+           "ExtractNewRecordState";
+  return {};
+}
+
+std::string index_copies(const TableComparison& tables, const TableContents& target,
+                         const std::vector<std::string>& key_columns, CopiesByKey& copies) {
+  for (const auto& [own_key, row] : target.rows) {
+    const auto* flag = find_column(row, "__deleted");  // delete.handling.mode=rewrite
+    if (flag != nullptr && (flag->value == "true" || flag->value == "1")) continue;
+    const auto key = tables.key_of(row, key_columns, true);
+    if (!key)
+      return format("the key column {} is missing from {}, or is changed on the way there",
+                    key.error().message, tables.route.to);
+    copies[*key].push_back({&own_key, &row});
+  }
+  return {};
+}
 
 ComparedTables compare_tables(const CopyRoute& route, const EndState& end) {
   return Comparison(route, end).result();

@@ -41,4 +41,10 @@ struct ComparedTables {
 /// transformation or a missing key keeps the rows from being compared.
 ComparedTables compare_tables(const CopyRoute& route, const EndState& end);
 
+/// Why the sink gets something else than the rows of the source; empty if it gets them.
+std::string why_no_rows(const PlacedConnector& source, const PlacedConnector& sink);
+/// Finds the key that each row of the target has at the source. Returns why it cannot, or an empty text.
+std::string index_copies(const TableComparison& tables, const TableContents& target,
+                         const std::vector<std::string>& key_columns, CopiesByKey& copies);
+
 }  // namespace logquake::scenario::ledger

@@ -23,7 +23,7 @@ void EventLedger::on_fact(const sim::TraceEvent& event) {
 void EventLedger::at_end(const ConnectorFlowsLink::Reader& read) {
   std::vector<RecordFates> fates;
   for (const auto& records : topics_.partitions())
-    fates.emplace_back(records, records.end(), topics_.history(), nullptr);
+    fates.emplace_back(records, records.end(), topics_.brokers(), nullptr);
   const auto nobody = [](const std::string&) { return false; };
   read({connectors_,
         topics_,

@@ -7,6 +7,16 @@
 
 namespace logquake::scenario::ledger {
 
+const kafka::Record& RecordContents::of(const StoredRecord& record) {
+  if (decoded_ != record.batch.get()) batch_ = kafka::wire::decode(*record.batch).value();
+  decoded_ = record.batch.get();
+  // A real broker's batch may be compacted when it is first seen.
+  return std::ranges::lower_bound(batch_.records, record.offset - batch_.header.base_offset.value(),
+                                  {},
+                                  [](const auto& each) { return std::int64_t{each.offset_delta}; })
+      ->record;
+}
+
 PartitionRecords::PartitionRecords(std::size_t number, std::string partition)
     : id(number), name(std::move(partition)), topic(topic_of(name)) {}
 

@@ -11,6 +11,7 @@
 
 #include "models/broker/storage_facts.h"
 #include "models/client/facts.h"
+#include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/views/transaction_log.h"
 
 namespace logquake::scenario::ledger {
@@ -44,6 +45,17 @@ struct StoredRecord {
   bool has_expired = false;              // likewise: the log start offset moved past it
   std::shared_ptr<const Bytes> batch{};  // only where a `leads-to` may need the content
   std::shared_ptr<const TransactionLog::Transaction> transaction{};
+};
+
+/// Decodes the records of a ledger that keeps their content.
+class RecordContents {
+ public:
+  /// Valid until the next call.
+  const kafka::Record& of(const StoredRecord& record);
+
+ private:
+  const Bytes* decoded_ = nullptr;
+  kafka::wire::RecordBatch batch_;
 };
 
 /// A send that was reported as successful and that no leader has appended, as with acks=0.

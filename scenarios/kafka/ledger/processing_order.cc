@@ -23,8 +23,10 @@ report::FlowCause why_overtaken(const TopicReader& reader, const ProcessedRecord
                       {newer.record().fact, older.record().fact}, is_upstream);
   };
   if (older.records != newer.records)
-    return overtaken_across_partitions(older.records->created, newer.records->created,
-                                       {newer.record().fact, older.record().fact});
+    return because(
+        newer.records->created > older.records->created + 1s ? causes::added_partitions
+                                                             : causes::split_key,
+        "later records of their keys went to another partition, and were processed first");
   if (older.number > newer.number)
     return because(causes::late_retry,
                    "the producer's retry was stored after a later record with the same key", true);
@@ -39,15 +41,6 @@ report::FlowCause why_overtaken(const TopicReader& reader, const ProcessedRecord
 }
 
 }  // namespace
-
-report::FlowCause overtaken_across_partitions(Instant older_created, Instant newer_created,
-                                              std::vector<sim::EventId> facts) {
-  return flow_cause(
-      report::Harm::reordering,
-      newer_created > older_created + 1s ? causes::added_partitions : causes::split_key,
-      "later records of their keys went to another partition, and were processed first",
-      std::move(facts));
-}
 
 void count_overtaken(report::Flow& flow, const TopicReader& reader,
                      const std::vector<RecordFates>& fates) {
@@ -64,10 +57,16 @@ void count_overtaken(report::Flow& flow, const TopicReader& reader,
     }
   }
   std::ranges::sort(processed, {}, &ProcessedRecord::turn);
-  for_each_overtaken(processed, &ProcessedRecord::record,
-                     [&](const auto& older, const auto& newer) {
-                       add_cause(flow, why_overtaken(reader, older, newer));
-                     });
+  std::map<std::pair<std::int64_t, std::int64_t>, const ProcessedRecord*>
+      newest;  // by session and key
+  for (const auto& each : processed) {
+    auto& known = newest[{each.record().session, each.record().key}];
+    if (known == nullptr || known->record().send < each.record().send) {
+      known = &each;
+    } else {
+      add_cause(flow, why_overtaken(reader, each, *known));
+    }
+  }
 }
 
 }  // namespace logquake::scenario::ledger

@@ -26,15 +26,19 @@ void Readers::on_fact(const sim::TraceEvent& event) {
 }
 
 [[gnu::noinline]] void Readers::note_commits() {
-  using Records = const PartitionRecords&;
   // A late marker can tear a transaction after its producer was told of the commit.
-  for (const auto& committed : topics_.history().transactions().just_decided()) {
-    if (!committed->was_told_committed && !committed->has_committed_batch) continue;
-    for (const auto& each : committed->offsets)
-      visit(each.group, to_string(each.partition), [&](TopicReader& reader, Records records) {
-        reader.commit_transaction(records, *committed);
-      });
+  for (const auto& each : topics_.history().transactions().just_decided()) {
+    if (each->was_told_committed || each->has_committed_batch) end_transaction(*each, true);
   }
+}
+
+void Readers::end_transaction(const TransactionLog::Transaction& transaction, bool is_committed) {
+  for (const auto& each : transaction.offsets)
+    visit(each.group, to_string(each.partition),
+          [&](TopicReader& reader, const PartitionRecords& records) {
+            is_committed ? reader.commit_transaction(records, transaction)
+                         : reader.abort_transaction(records, transaction.began);
+          });
 }
 
 inline void Readers::read_fact(const sim::TraceEvent& event) {
@@ -73,7 +77,7 @@ inline void Readers::read_fact(const sim::TraceEvent& event) {
   } else if (const auto* sent = event.as<kafka::client::TransactionOffsetSent>()) {
     visit(sent->group, to_string(sent->partition), [&](TopicReader& reader, Records records) {
       reader.add_to_transaction(records, sent->offset.value(),
-                                topics_.history().transactions().current(sent->session)->began);
+                                topics_.brokers().transaction_of(sent->session)->began);
     });
   } else if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
     const bool is_of_member = admitted->generation >= kafka::Generation{0};

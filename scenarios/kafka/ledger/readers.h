@@ -21,6 +21,8 @@ class Readers {
   /// A machine of a `consume` workload that has no work to do for a record: to fetch is to process.
   void add_instant_consumer(std::string node) { instant_.insert(std::move(node)); }
   void on_fact(const sim::TraceEvent& event);
+  void end_transaction(const TransactionLog::Transaction& transaction, bool is_committed);
+  Topics& topics() { return topics_; }
 
   /// Calls `visit(reader, records)` for the group's readers of the partition.
   template <class Visit>

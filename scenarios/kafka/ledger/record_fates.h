@@ -1,4 +1,4 @@
-// Where a partition's records are now, by the segment files on the brokers' disks.
+// Where a partition's records are now, and their count from producers to the topic.
 #pragma once
 
 #include <cstdint>
@@ -8,31 +8,20 @@
 #include <vector>
 
 #include "scenarios/common/outcome.h"
+#include "scenarios/kafka/ledger/broker_view.h"
 #include "scenarios/kafka/ledger/topics.h"
 
-namespace logquake::sim {
-class Simulation;
-}
-
 namespace logquake::scenario::ledger {
-
-enum class Fate : std::uint8_t {
-  lost,
-  in_log,      // of the leader
-  leaderless,  // some replica has it, and the next leader is not known yet
-  compacted,
-  expired,
-  deleted,  // with its topic
-};
 
 class RecordFates {
  public:
   /// Of the records below `end`. Without a `simulation` no disk is read: trace events tell what the
   /// replicas have.
-  RecordFates(const PartitionRecords& records, RecordNumber end, const CleanHistory& history,
+  RecordFates(const PartitionRecords& records, RecordNumber end, const BrokerView& brokers,
               sim::Simulation* simulation);
 
   const PartitionRecords& records() const { return *records_; }
+  const BrokerView& brokers() const { return *brokers_; }
   RecordNumber end() const { return end_; }
   Fate operator[](RecordNumber number) const { return fates_[index_of(number)]; }
   /// Unacknowledged copies of an acknowledged record, which its producer sent more than once.
@@ -42,11 +31,13 @@ class RecordFates {
   Outcome outcome(RecordNumber number) const;
   Outcome outcome(const UnstoredSend& send, Instant now) const;
   /// The setting or fault that let a record vanish from the log.
-  Outcome why_lost(RecordNumber number) const;
+  Outcome why_lost(RecordNumber number) const {
+    return brokers_->why_lost(*records_, (*records_)[number]);
+  }
   Outcome why_stored_twice(RecordNumber number) const;
   Outcome why_compacted(RecordNumber number) const;
   /// The offset after the leader's last record or marker; nothing without a leader.
-  std::optional<std::int64_t> log_end() const;
+  std::optional<std::int64_t> log_end() const { return brokers_->log_end(*records_); }
   /// Nothing unless the record is in a transaction that is aborted or still open.
   std::optional<Outcome> why_invisible(RecordNumber number) const;
 
@@ -54,24 +45,17 @@ class RecordFates {
   std::size_t index_of(RecordNumber number) const {
     return static_cast<std::size_t>(number - records_->begin());
   }
-  void find_in_log(sim::Simulation* simulation, kafka::BrokerId broker, Fate fate);
-  /// False where the files cannot be read to their ends.
-  bool find_in_files(sim::Simulation& simulation, kafka::BrokerId broker, Fate fate);
-  void found(RecordNumber number, Fate fate);
   void explain_missing();
   void find_retries();
 
   const PartitionRecords* records_;
   RecordNumber end_;
-  const CleanHistory* history_;
+  const BrokerView* brokers_;
   std::vector<Fate> fates_;
   std::map<RecordNumber, std::vector<RecordNumber>> retries_;
   std::vector<RecordNumber> none_;
   std::set<std::int64_t> forgotten_keys_;  // compaction has removed their tombstones too
 };
-
-/// How long a record that was sent with acks=0 may take to reach its broker. Chosen.
-inline constexpr Duration time_in_flight = 1s;
 
 /// Adds the records to the flow from producers to their topic.
 void count_produced(report::Flow& flow, const RecordFates& fates);

@@ -155,7 +155,7 @@ void TopicReader::commit_transaction(const PartitionRecords& records,
                                      const TransactionLog::Transaction& transaction) {
   auto& progress = progress_of(records);
   // A late TxnOffsetCommit can carry the offsets of any partition.
-  if (const auto grant = topics_->history().grant_for(transaction)) {
+  if (const auto grant = topics_->brokers().why_torn(transaction)) {
     for (auto& [id, each] : partitions_) each.inexact = grant;
   }
   for (const auto offset : progress.committing[transaction.began]) count_processed(records, offset);
@@ -172,7 +172,7 @@ void TopicReader::count_processed(const PartitionRecords& records, std::int64_t 
     const bool was_reset = (why.allowed_by.is(causes::begins_at_earliest) ||
                             why.allowed_by.is(excuses::begins_at_latest)) &&
                            progress_of(records).has_committed &&
-                           topics_->history().excuse(records.name) != nullptr;
+                           topics_->brokers().loss_in(records.name, {});
     if (const auto& grant = progress_of(records).inexact; is_transactional && !was_reset)
       why = {Column::duplicated, entry_of(grant), "two committed transactions processed them"};
     if (why.allowed_by.empty() && records.follows_deleted) {
@@ -201,46 +201,16 @@ void TopicReader::replay(const PartitionRecords& records) {
   for (auto& mark : progress_of(records).marks) mark.may_repeat = mark.times > 0;
 }
 
-Outcome TopicReader::outcome(const RecordFates& fates, RecordNumber number,
-                             bool has_settled) const {
-  const auto& records = fates.records();
-  auto mark = seen(records, number);
-  if (const auto invisible = fates.why_invisible(number)) {
-    if (mark.times == 0) return invisible->upstream();
-    if (invisible->column == Column::removed) {
-      const auto& transaction = records[number].transaction;
-      const auto torn = transaction ? topics_->history().grant_for(*transaction) : Grant{};
-      const auto cause = !reads_committed ? causes::read_uncommitted : entry_of(torn);
-      return {Column::duplicated, cause, "the group processed records of an aborted transaction",
-              records[number].fact};
-    }
-  }
-  int copies = mark.times > 0 ? 1 : 0;
-  auto surviving = number;
-  for (const auto retry : fates.retries_of(number)) {
-    const auto other = seen(records, retry);
-    copies += other.times > 0 ? 1 : 0;
-    if (other.times > mark.times || (mark.times == 0 && mark.cause == 0)) mark = other;
-    if (fates[surviving] == Fate::lost) surviving = retry;
-  }
-  if (mark.times > 1 && !deduplicates_offsets) return causes_[mark.cause - 1];
-  if (copies > 1) {
-    auto twice = fates.why_stored_twice(number);
-    twice.is_upstream = fates.outcome(number).column == Column::duplicated;
-    return twice;
-  }
-  if (copies == 1) return {};
-  if (mark.cause != 0) return causes_[mark.cause - 1];
-  if (fates[surviving] == Fate::lost) return fates.why_lost(number).upstream();
-  return why_unprocessed(fates, surviving, has_settled);
+ReaderView::Seen TopicReader::seen_of(const PartitionRecords& records, RecordNumber number) const {
+  const auto mark = seen(records, number);
+  return {deduplicates_offsets ? std::min<int>(mark.times, 1) : mark.times,
+          mark.cause == 0 ? nullptr : &causes_[mark.cause - 1]};
 }
 
 void TopicReader::retire(const RecordFates& fates) {
   const auto& records = fates.records();
   measure(retired_times_, records, fates.end());
-  for (auto number = records.begin(); number < fates.end(); ++number) {
-    if (records[number].is_acknowledged) count(retired_, outcome(fates, number, true));
-  }
+  count_reads(retired_, fates);
   auto& progress = progress_of(records);
   for (; progress.first < fates.end(); ++progress.first) {
     if (!progress.marks.empty()) progress.marks.pop_front();
@@ -264,10 +234,16 @@ report::Flow TopicReader::flow(const std::vector<RecordFates>& fates, bool has_s
       if (result.column == Column::duplicated && is_idempotent) result = {};
       count(flow, result);
     }
-    for (const auto& [content, send] : records.unstored)
-      count(flow, each.outcome(send, now).upstream());
+    for (const auto& [content, send] : records.unstored) {
+      const auto stored = each.outcome(send, now);
+      count(flow, stored.has_arrived() ? Outcome{Column::lost, causes::expired_record,
+                                                 "retention deleted them before they were read"}
+                                       : stored.upstream());
+    }
   }
-  if (has_settled) count_overtaken(flow, *this, fates);
+  // From outside, some transactions are known to be committed only at the end.
+  if (has_settled && (!is_transactional || topics_->brokers().sees_inside()))
+    count_overtaken(flow, *this, fates);
   return flow;
 }
 

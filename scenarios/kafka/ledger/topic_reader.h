@@ -11,11 +11,12 @@
 #include "models/broker/consumer_group_facts.h"
 #include "scenarios/common/cause.h"
 #include "scenarios/kafka/ledger/partition_owners.h"
+#include "scenarios/kafka/ledger/read_count.h"
 #include "scenarios/kafka/ledger/record_fates.h"
 
 namespace logquake::scenario::ledger {
 
-class TopicReader {
+class TopicReader : public ReaderView {
  public:
   struct Options {
     std::string kind;  // of its flow: "consume"
@@ -52,6 +53,9 @@ class TopicReader {
                           sim::EventId transaction);
   void commit_transaction(const PartitionRecords& records,
                           const TransactionLog::Transaction& transaction);
+  void abort_transaction(const PartitionRecords& records, sim::EventId transaction) {
+    progress_of(records).committing.erase(transaction);
+  }
   /// The coordinator's answer to a commit has reached the member.
   void acknowledge_commit(const PartitionRecords& records, std::int64_t offset);
   void fail_commit(const PartitionRecords& records, std::int64_t offset) {
@@ -88,7 +92,9 @@ class TopicReader {
   /// It reads the partition again on purpose, so the next pass is no duplicate.
   void replay(const PartitionRecords& records);
 
-  Outcome outcome(const RecordFates& fates, RecordNumber number, bool has_settled) const;
+  bool sees_processing() const override { return true; }
+  bool is_read_committed() const override { return reads_committed; }
+  Seen seen_of(const PartitionRecords& records, RecordNumber number) const override;
   /// Work that was begun for the record, and not finished, may then have had its effect twice.
   bool has_fetched_again(const PartitionRecords& records, RecordNumber number) const {
     return seen(records, number).is_fetched_again;
@@ -168,7 +174,8 @@ class TopicReader {
   std::uint32_t cause_of(const Outcome& outcome);
   Outcome why_repeated(const PartitionRecords& records, std::int64_t offset) const;
   Outcome why_resumed_early(const PartitionRecords& records, const Jump& jump) const;
-  Outcome why_unprocessed(const RecordFates& fates, RecordNumber number, bool has_settled) const;
+  Outcome why_unprocessed(const RecordFates& fates, RecordNumber number,
+                          bool has_settled) const override;
   Outcome why_passed_over(const RecordFates& fates, RecordNumber number) const;
 
   Options options_;

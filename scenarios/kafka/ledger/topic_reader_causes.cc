@@ -8,9 +8,10 @@ namespace logquake::scenario::ledger {
 
 std::string_view TopicReader::objection_to(const PartitionRecords& records,
                                            const Progress& progress, bool is_reset) const {
-  if (progress.owners.is_shared() && topics_->loss_of_offsets() == nullptr)
+  if (!topics_->brokers().sees_inside()) return {};
+  if (progress.owners.is_shared() && !topics_->brokers().loss_of_offsets(options_.group))
     return "two members of the group had the partition at once";
-  if (has_forgotten_epoch_ && topics_->loss_of_offsets() == nullptr)
+  if (has_forgotten_epoch_ && !topics_->brokers().loss_of_offsets(options_.group))
     return "a new coordinator had forgotten the epochs of the group's members";
   if (has_stale_commit_) return "the coordinator accepted a commit from an earlier generation";
   if (is_reset && progress.has_expired && progress.has_expired_early)
@@ -26,7 +27,8 @@ bool TopicReader::has_valid_offset(const PartitionRecords& records,
   const auto& history = topics_->history();
   const auto inherited = progress.inherited.find(topics_->node());
   const bool has_commit = progress.acknowledged > 0 && inherited != progress.inherited.end() &&
-                          inherited->second > 0 && topics_->loss_of_offsets() == nullptr;
+                          inherited->second > 0 &&
+                          !topics_->brokers().loss_of_offsets(options_.group);
   if (!has_commit && !progress.positioned.contains(topics_->node())) return false;
   const auto logs = history.logs().partitions().find(records.name);
   return logs != history.logs().partitions().end() && !logs->second.start_beyond(kafka::Offset{}) &&
@@ -45,6 +47,12 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
     return {Column::lost, excuses::deleted_topic, "the topic was deleted before they were read"};
   const auto progress = partitions_.find(records.id);
   const bool is_passed = progress != partitions_.end() && record.offset < progress->second.position;
+  const auto holds_it = [&record](const auto& transaction) {
+    return std::ranges::binary_search(transaction.second, record.offset);
+  };
+  if (is_passed && !topics_->brokers().sees_inside() &&
+      std::ranges::any_of(progress->second.committing, holds_it))
+    return pending("the result of their transaction has not been read back");
   if (const auto end = fates.log_end(); is_passed && end && progress->second.position > *end &&
                                         fates[number] == Fate::in_log && !is_fetched)
     return pending("the group is beyond the end of the truncated log, and has yet to rewind");
@@ -84,14 +92,15 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
     return jump.to > record.offset && jump.why != "truncation";
   };
   // If the lost log had a transaction marker here, the fetched record before it stands in for it.
-  const bool replaces_marker = record.replaces == no_record && record.offset > 0 &&
-                               topics_->history().transactions().is_used();
+  const bool replaces_marker =
+      record.replaces == no_record && record.offset > 0 && topics_->brokers().has_transactions();
   for (auto old = replaces_marker ? records.latest_at(record.offset - 1) : record.replaces;
        old >= records.begin(); old = records[old].replaces) {
     if (replaces_marker &&
         (old > number || fates[old] != Fate::lost || !seen(records, old).is_fetched))
       continue;
     const bool is_undetectable = records[old].epoch >= record.epoch ||
+                                 !topics_->brokers().sees_inside() ||
                                  topics_->history().tear(records.name).excuse ||
                                  std::ranges::any_of(partitions_.at(records.id).jumps, is_blind);
     auto lost = fates.why_lost(old);
@@ -114,8 +123,8 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
     }
   }
   // The lost log may have had a transaction marker at that offset.
-  const auto* loss = topics_->history().excuse_from(records.name, kafka::Offset(record.offset));
-  if (loss != nullptr && loss->entry != nullptr && topics_->history().transactions().is_used() &&
+  const auto loss = topics_->brokers().loss_in(records.name, record.offset);
+  if (loss && loss->entry != nullptr && topics_->brokers().has_transactions() &&
       std::ranges::any_of(partitions_.at(records.id).jumps, is_blind)) {
     return {Column::lost, *loss->entry,
             "the log was truncated, and the group was already past their offsets", record.fact};
@@ -178,12 +187,12 @@ Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t 
 
 // At-least-once delivery repeats only what comes after the last acknowledged commit.
 Outcome TopicReader::why_resumed_early(const PartitionRecords& records, const Jump& jump) const {
-  if (const auto* loss = topics_->loss_of_offsets())
+  if (const auto loss = topics_->brokers().loss_of_offsets(options_.group))
     return {Column::duplicated, causes::lost_offsets,
             "the group's last commits were lost: " + loss->why, jump.fact};
   // A commit that got no answer, or a transaction's, takes effect only when a coordinator loads it.
   if (partitions_.at(records.id).unanswered.contains(jump.to) ||
-      topics_->history().transactions().is_used() || records.follows_deleted)
+      topics_->brokers().has_transactions() || records.follows_deleted)
     return {Column::duplicated, causes::at_least_once_commits,
             "a late commit set the group's offset back", jump.fact};
   return {Column::duplicated, causes::none,

@@ -41,15 +41,6 @@ PartitionRecords* Topics::partition(const std::string& name) {
   return known->second;
 }
 
-const CleanHistory::Excuse* Topics::loss_of_offsets() const {
-  for (const auto& [name, logs] : history_->logs().partitions()) {
-    const auto* loss =
-        is_partition_of(name, kafka::offsets_topic) ? history_->excuse(name) : nullptr;
-    if (loss != nullptr) return loss;
-  }
-  return nullptr;
-}
-
 bool Topics::has_topic(const std::string& topic) const {
   return std::ranges::find(partitions_, topic, &PartitionRecords::topic) != partitions_.end();
 }
@@ -57,7 +48,7 @@ bool Topics::has_topic(const std::string& topic) const {
 void Topics::on_fact(const sim::TraceEvent& event) {
   now_ = event.at;
   node_ = event.node;
-  history_.on_fact(event);
+  if (brokers_ == &modelled_) history_.on_fact(event);
 
   kinds_.pass(event, [&] { read_fact(event); });
 }

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "models/kraft/facts.h"
+#include "scenarios/kafka/ledger/modelled_brokers.h"
 #include "scenarios/kafka/ledger/partition_records.h"
 #include "scenarios/kafka/ledger/send_times.h"
 #include "scenarios/kafka/views/clean_history.h"
@@ -39,10 +40,10 @@ class Topics {
   std::deque<PartitionRecords>& partitions() { return partitions_; }
   const std::deque<PartitionRecords>& partitions() const { return partitions_; }
   bool has_topic(const std::string& topic) const;
-  /// Only for naming causes, and as a fallback where a disk cannot be read.
+  const BrokerView& brokers() const { return *brokers_; }
+  /// Replaces the view of modelled brokers. history() then stays empty.
+  void observe_through(const BrokerView& brokers) { brokers_ = &brokers; }
   const CleanHistory& history() const { return *history_; }
-  /// Why __consumer_offsets may have lost commits; null if it has not.
-  const CleanHistory::Excuse* loss_of_offsets() const;
   /// The time of the latest trace event.
   Instant now() const { return now_; }
   sim::NodeId node() const { return node_; }
@@ -71,6 +72,8 @@ class Topics {
   Instant now_{};
   sim::NodeId node_{};
   sim::SharedView<CleanHistory> history_;
+  ModelledBrokers modelled_{history_};
+  const BrokerView* brokers_ = &modelled_;
   sim::KindFilter kinds_;
 };
 

@@ -237,7 +237,10 @@ class Matching {
     }
     if (both.outputs.empty()) return;
     const auto& [input, output] = std::pair(both.inputs.front(), both.outputs.front());
-    if (leads_.within && output->at - input->at > *leads_.within) {
+    const bool is_late = leads_.within && output->at - input->at > *leads_.within;
+    if (is_late && !output->has_exact_time) {
+      ++uncertain_["real brokers do not show when they stored an unacknowledged record"];
+    } else if (is_late) {
       late_.add(format("{} after {}", shown, report::rounded_text(output->at - input->at)),
                 {input->fact, output->fact});
     }
@@ -338,10 +341,16 @@ class Matching {
     const auto* failure = failed == outputs_.failures.end() ? nullptr : &failed->second;
     if (is_still_deliverable(input))
       return pending("their offsets are not committed, so they are read again");
+    if (input.fates != nullptr && (*input.fates)[input.record] == Fate::leaderless)
+      return input.fates->brokers()
+          .why_unreadable(input.fates->records(), input.fates->records()[input.record])
+          .upstream();
     if (!outputs_.absent.empty()) return lost(outputs_.absent);
     if (const auto found = outputs_.discarded.find(text); found != outputs_.discarded.end()) {
       auto gone = found->second;
       proof.push_back(gone.fact);
+      if (gone.column == Column::pending && !sources_.readers.topics().brokers().sees_inside())
+        return gone.upstream();
       if (gone.column != Column::lost || gone.allowed_by.empty())
         return lost("they were sent, but " + gone.why);
       gone.why = format("{} lost them ({}): {}", result_.flow.to, gone.allowed_by.text, gone.why);

@@ -69,14 +69,10 @@ LeadsToItems topic_items(const LeadsTo::End& end, bool is_input, const LeadsToSo
     const auto& records = fates.records();
     if (records.topic != end.name) continue;
     found.absent.clear();
-    kafka::wire::RecordBatch batch;
-    const Bytes* decoded = nullptr;
+    RecordContents contents;
     for (auto number = records.begin(); number < records.end(); ++number) {
       const auto& record = records[number];
-      if (decoded != record.batch.get()) batch = kafka::wire::decode(*record.batch).value();
-      decoded = record.batch.get();
-      const auto at = static_cast<std::size_t>(record.offset - batch.header.base_offset.value());
-      auto item = record_item(batch.records.at(at).record, end, parts);
+      auto item = record_item(contents.of(record), end, parts);
       if (auto why = why_discarded(fates, number, is_input)) {
         why->fact = record.fact;
         if (item.text) found.discarded[*item.text] = *std::move(why);
@@ -86,6 +82,8 @@ LeadsToItems topic_items(const LeadsTo::End& end, bool is_input, const LeadsToSo
           fates.why_invisible(number).value_or(Outcome{}).column == Column::pending;
       item.fact = record.fact;
       item.at = record.at;
+      item.has_exact_time =
+          (record.is_acknowledged && record.acks != 0) || fates.brokers().sees_inside();
       item.is_promised = record.is_acknowledged && !is_open;
       item.fates = &fates;
       item.record = number;

@@ -24,6 +24,7 @@ struct LeadsToItems {
     std::string unreadable{};     // see ItemPart
     std::uint64_t digest = 0;     // of the value, where there is no text
     bool was_unanswered = false;  // a request whose response was dropped
+    bool has_exact_time = true;   // false: `at` is when it was first fetched from a real broker
   };
 
   std::vector<Item> items{};  // in the order in which they were written

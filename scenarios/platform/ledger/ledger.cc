@@ -43,6 +43,23 @@ class LeadsToChecker : public Checker {
   sim::SharedView<LedgerLink> link_;
 };
 
+/// Of a real consumer the wire shows what it commits, and not what it did with the records.
+class CommittedOffset : public ReaderView {
+ public:
+  explicit CommittedOffset(std::int64_t offset) : offset_(offset) {}
+
+  Seen seen_of(const PartitionRecords& records, RecordNumber number) const override {
+    return {records[number].offset < offset_ ? 1 : 0};
+  }
+  Outcome why_unprocessed(const RecordFates& /*fates*/, RecordNumber /*number*/,
+                          bool /*has_settled*/) const override {
+    return pending("their offsets are not committed");
+  }
+
+ private:
+  std::int64_t offset_;
+};
+
 bool may_change_contents(const sim::TraceEvent& event) {
   return event.type->level >= sim::Level::info ||
          event.as<kafka::HighWatermarkAdvanced>() != nullptr ||
@@ -102,13 +119,15 @@ std::shared_ptr<Ledger> Ledger::open(sim::Simulation& simulation, const KafkaPla
 }
 
 Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
-               std::shared_ptr<const Pipeline> pipeline)
+               std::shared_ptr<const Pipeline> pipeline, const BrokerView* outside)
     : simulation_(simulation),
       plan_(plan),
       pipeline_(std::move(pipeline)),
-      topics_(pipeline_->internal_topics, may_have_leads_to(plan)),
+      outside_(outside),
+      topics_(pipeline_->internal_topics, may_have_leads_to(plan) || outside != nullptr),
       obstacles_(sim::SharedView<Obstacles>().fed_by(simulation.trace())),
       leads_to_(plan.leads_to) {
+  if (outside != nullptr) topics_.observe_through(*outside);
   topics_.set_producer_expiry(producer_expiry_of(plan.cluster));
   if (!plan.is_served && plan.commands.empty())
     connectors_.rely_on_offsets_in(pipeline_->source_offsets_topic);
@@ -144,10 +163,11 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
 }
 
 void Ledger::on_fact(const sim::TraceEvent& event) {
+  if (outside_ != nullptr && !outside_->can_see(event)) return programs_.on_fact(event);
   topics_.on_fact(event);
   readers_.on_fact(event);
   if (!plan_.cluster.databases.empty()) databases_.on_fact(event);
-  if (plan_.cluster.connect_workers > 0) connectors_.on_fact(event);
+  if (plan_.cluster.connect_workers > 0 && outside_ == nullptr) connectors_.on_fact(event);
   if (plan_.has_replicas) replicas_.on_fact(event);
   if (plan_.is_served) programs_.on_fact(event);
   if (missing_outputs_ && may_change_contents(event)) missing_outputs_.reset();
@@ -172,7 +192,7 @@ void Ledger::on_fact(const sim::TraceEvent& event) {
          records[end].at + grace < simulation_.now())
     ++end;
   if (end == records.begin()) return;
-  const RecordFates fates(records, end, topics_.history(), nullptr);
+  const RecordFates fates(records, end, topics_.brokers(), nullptr);
   count_produced(retired_[records.topic], fates);
   for (auto& reader : readers_.all()) {
     if (reader.options().topic == records.topic) reader.retire(fates);
@@ -226,7 +246,7 @@ traffic::MissingOutputs Ledger::missing_outputs() {
 std::vector<RecordFates> Ledger::fates_now() const {
   std::vector<RecordFates> fates;
   for (const auto& records : topics_.partitions())
-    fates.emplace_back(records, records.end(), topics_.history(), &simulation_);
+    fates.emplace_back(records, records.end(), topics_.brokers(), &simulation_);
   return fates;
 }
 
@@ -246,8 +266,9 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
   for (const auto& reader : readers_.all()) {
     if (reader.is_hidden) continue;
     const auto& options = reader.options();
-    const auto obstacle = options.kind == "sink" ? obstacles_->of_sink(options.topic)
-                                                 : obstacles_->of_group(options.group);
+    const auto obstacle = outside_ != nullptr      ? std::nullopt
+                          : options.kind == "sink" ? obstacles_->of_sink(options.topic)
+                                                   : obstacles_->of_group(options.group);
     auto flow = reader.flow(fates, has_settled, simulation_.now(), obstacle ? obstacle->why : "");
     all.push_back(std::move(flow));
   }
@@ -318,7 +339,6 @@ std::vector<report::Flow> Ledger::produce_flows(const std::vector<RecordFates>& 
   return flows;
 }
 
-// Of a real consumer the wire shows what it commits, and not what it did with the records.
 std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates>& fates) const {
   std::vector<report::Flow> flows;
   for (const auto& [group, offsets] : readers_.other_commits()) {
@@ -334,17 +354,8 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
       for (const auto& each : fates) {
         const auto& records = each.records();
         if (records.topic != topic) continue;
-        flow.total +=
-            records.acknowledged - records.retired_acknowledged - std::ssize(records.unstored);
-        const auto committed = offsets.contains(records.id) ? offsets.at(records.id) : 0;
-        for (auto number = records.begin(); number < records.end(); ++number) {
-          if (!records[number].is_acknowledged) continue;
-          const auto stored = each.outcome(number);
-          count(flow,
-                stored.column == Column::lost || each.why_invisible(number) ? stored.upstream()
-                : records[number].offset < committed                        ? Outcome{}
-                                                     : pending("their offsets are not committed"));
-        }
+        CommittedOffset(offsets.contains(records.id) ? offsets.at(records.id) : 0)
+            .count_reads(flow, each);
       }
       flows.push_back(std::move(flow));
       const auto is_followed = [&topic](const LeadsTo& leads) { return leads.from.name == topic; };

@@ -22,11 +22,15 @@ class Ledger {
   /// Listens to the simulation's facts. The plan must outlive it.
   static std::shared_ptr<Ledger> open(sim::Simulation& simulation, const KafkaPlan& plan,
                                       std::shared_ptr<const Pipeline> pipeline);
+  /// With `outside`, the brokers are seen only through that view, and connectors are not followed.
   Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
-         std::shared_ptr<const Pipeline> pipeline);
+         std::shared_ptr<const Pipeline> pipeline, const BrokerView* outside = nullptr);
+  void on_fact(const sim::TraceEvent& event);
 
   /// For kits that put more readers on the platform.
   Readers& readers() { return readers_; }
+  const Databases& databases() const { return databases_; }
+  std::vector<RecordFates> fates_now() const;
   /// Whether data is on its way that nobody else waits for: a record sent with acks=0, or the work
   /// of connectors that real clients have posted. Waits for a limited time.
   bool is_in_flight();
@@ -43,10 +47,8 @@ class Ledger {
   bool has_programs() const { return !programs_.processes().all().empty(); }
 
  private:
-  void on_fact(const sim::TraceEvent& event);
   traffic::MissingOutputs missing_outputs();
   void retire_old_records(PartitionRecords& records);
-  std::vector<RecordFates> fates_now() const;
   ConnectorFlows connector_flows(const std::vector<RecordFates>& fates, bool has_settled);
   std::vector<report::Flow> produce_flows(const std::vector<RecordFates>& fates,
                                           const std::set<std::string>& absorbed) const;
@@ -56,6 +58,7 @@ class Ledger {
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
   std::shared_ptr<const Pipeline> pipeline_;
+  const BrokerView* outside_;
   Topics topics_;
   Readers readers_{topics_};
   Databases databases_;

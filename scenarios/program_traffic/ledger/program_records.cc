@@ -179,11 +179,7 @@ std::vector<report::Flow> ProgramRecords::flows(const std::vector<RecordFates>& 
       if (records.topic != topic || readers == readings_.end() ||
           !readers->second.contains(program))
         continue;
-      for (auto number = records.begin(); number < records.end(); ++number) {
-        if (!records[number].is_acknowledged) continue;
-        ++flow.total;
-        count(flow, readers->second.at(program).outcome(each, number));
-      }
+      readers->second.at(program).count_reads(flow, each);
     }
     all.push_back(std::move(flow));
   }
@@ -245,15 +241,10 @@ void ProgramRecords::count_retries(std::vector<report::Flow>& flows,
   }
 }
 
-// A second fetch is no duplicate: clients prefetch, and drop what they hold in a rebalance.
-Outcome ProgramRecords::Reading::outcome(const RecordFates& fates, RecordNumber number) const {
-  const auto& record = fates.records()[number];
-  const auto stored = fates.outcome(number);
-  const bool was_fetched = !fetches_of(record).empty();
-  if (stored.column == Column::lost || fates.why_invisible(number) ||
-      (!stored.has_arrived() && !was_fetched))
-    return stored.upstream();
-  return was_fetched ? Outcome{} : why_skipped(record).value_or(pending("it has not fetched them"));
+Outcome ProgramRecords::Reading::why_unprocessed(const RecordFates& fates, RecordNumber number,
+                                                 bool /*has_settled*/) const {
+  if (const auto stored = fates.outcome(number); !stored.has_arrived()) return stored.upstream();
+  return why_skipped(fates.records()[number]).value_or(pending("it has not fetched them"));
 }
 
 bool ProgramRecords::holds(const PartitionRecords& records, RecordNumber number,

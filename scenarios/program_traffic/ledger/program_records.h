@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "models/protocol/record.h"
+#include "scenarios/kafka/ledger/read_count.h"
 #include "scenarios/kafka/ledger/record_fates.h"
 #include "scenarios/program_traffic/views/processes.h"
 #include "scenarios/program_traffic/views/sql_failures.h"
@@ -108,7 +109,7 @@ class ProgramRecords {
     bool follows_sql_failure = false;  // of a commit
   };
   /// Of one partition by one program.
-  struct Reading {
+  struct Reading : ReaderView {
     std::multimap<std::int64_t, Step> fetches;           // by offset
     std::vector<std::pair<std::int64_t, Step>> commits;  // in the order of their requests
     std::map<std::int64_t, Step> starts;
@@ -118,7 +119,11 @@ class ProgramRecords {
 
     std::optional<Outcome> before_first_assignment(const StoredRecord& record) const;
     std::vector<Step> fetches_of(const StoredRecord& record) const;
-    Outcome outcome(const RecordFates& fates, RecordNumber number) const;
+    Seen seen_of(const PartitionRecords& records, RecordNumber number) const override {
+      return {fetches_of(records[number]).empty() ? 0 : 1};
+    }
+    Outcome why_unprocessed(const RecordFates& fates, RecordNumber number,
+                            bool has_settled) const override;
     /// Of a record that was never fetched.
     std::optional<Outcome> why_skipped(const StoredRecord& record) const;
   };

@@ -5,6 +5,7 @@
 #include "models/database/values/key_label.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/connect/excuses.h"
+#include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/ledger/item_parts.h"
 
 namespace logquake::scenario::real {
@@ -21,7 +22,7 @@ ChangeEvents::ChangeEvents(const SourceTable& source, const ConnectorEnds& ends)
   } else if (!source.connector.value("skipped.operations").empty()) {
     not_checked_ = "the connector skips some operations";
   }
-  for (const auto& [partition, log] : ends.topics.end().logs) {
+  for (const auto& [partition, log] : ends.brokers.end().logs) {
     if (topic_part(partition) != source.topic) continue;
     for (const auto& entry : log.entries) {
       auto* event =
@@ -29,11 +30,8 @@ ChangeEvents::ChangeEvents(const SourceTable& source, const ConnectorEnds& ends)
       if (event != nullptr) ++event->copies;
     }
   }
-  for (const auto& [partition, fates] : ends.topics.of_topic(source.topic)) {
-    for (const auto& [sent, copies, outcome] : *fates) {
-      const bool is_gone = copies.empty() && sent->appended && outcome.column != Column::pending;
-      if (auto* event = is_gone ? event_of(sent->appended->record) : nullptr) event->loss = outcome;
-    }
+  for (const auto& fates : ends.fates) {
+    if (fates.records().topic == source.topic) note_missing_records(fates);
   }
   for (const auto& [key, history] : source.server.history(source.table).keys) {
     const auto row = rows_.find(key);
@@ -46,6 +44,49 @@ ChangeEvents::ChangeEvents(const SourceTable& source, const ConnectorEnds& ends)
   }
 }
 
+void ChangeEvents::note_missing_records(const ledger::RecordFates& fates) {
+  using ledger::Fate;
+  const auto& records = fates.records();
+  ledger::RecordContents contents;
+  for (auto number = records.begin(); number < records.end(); ++number) {
+    const auto& record = records[number];
+    // A sink that had read the truncated record at this offset may never read this one.
+    if (record.replaces != ledger::no_record && fates[record.replaces] == Fate::lost) {
+      if (auto loss = fates.why_lost(record.replaces); !loss.allowed_by.empty())
+        unread_[key_of(contents.of(record))] = std::move(loss);
+    }
+    if (!record.is_acknowledged || fates[number] == Fate::in_log ||
+        fates[number] == Fate::leaderless)
+      continue;
+    const auto outcome = fates.outcome(number);
+    if (auto* event = event_of(contents.of(record))) event->loss = outcome;
+    if (outcome.column == Column::lost || outcome.allowed_by.is(causes::expired_tombstone))
+      unread_[key_of(contents.of(record))] = outcome;
+  }
+}
+
+const Outcome* ChangeEvents::why_unread(const std::string& key) const {
+  // A record whose key cannot be read may be of any row.
+  auto found = unread_.find(key);
+  if (found == unread_.end()) found = unread_.find(std::nullopt);
+  return found == unread_.end() ? nullptr : &found->second;
+}
+
+std::optional<std::string> ChangeEvents::key_of(const kafka::Record& record) const {
+  ledger::ItemParts parts(ends_.simulation);
+  const auto columns = source_.server.key_columns(source_.table);
+  std::string key;
+  for (const auto& column : columns) {
+    std::optional<std::string> part;
+    for (const auto* place : {"key.", "key.payload.", "value.", "value.payload."}) {
+      if (!part) part = parts.of(record, place + column).text;
+    }
+    if (!part) return std::nullopt;
+    database::append_key_label(key, *part, &column == &columns.back());
+  }
+  return key;
+}
+
 ChangeEvents::Event* ChangeEvents::event_of(const kafka::Record& record) {
   if (!record.value || !not_checked_.empty()) return nullptr;
   ledger::ItemParts parts(ends_.simulation);
@@ -55,24 +96,17 @@ ChangeEvents::Event* ChangeEvents::event_of(const kafka::Record& record) {
     return plain ? plain : parts.of(record, format("{}.payload.{}", side, path)).text;
   };
   const auto operation = field("value", "op");
-  const auto columns = source_.server.key_columns(source_.table);
-  std::string key;
-  bool has_key = true;
-  for (const auto& column : columns) {
-    const auto part = field("key", column);
-    has_key = has_key && part;
-    database::append_key_label(key, part.value_or(""), &column == &columns.back());
-  }
+  const auto key = key_of(record);
   if (operation == "t") return nullptr;
-  if (!operation || !has_key || !source_.server.history(source_.table).keys.contains(key)) {
+  if (!operation || !key || !source_.server.history(source_.table).keys.contains(*key)) {
     // Rows of the initial script have no history.
     const auto contents = source_.server.contents(source_.table);
-    if (!operation || !has_key || !contents || !contents->rows.contains(key))
+    if (!operation || !key || !contents || !contents->rows.contains(*key))
       not_checked_ =
           "the records are not Debezium's envelopes with the table's key as it is printed";
     return nullptr;
   }
-  auto& row = rows_[key];
+  auto& row = rows_[*key];
   row.is_in_snapshot |= operation == "r";
   if (operation == "r") return nullptr;
   auto identity = *operation;
@@ -124,10 +158,10 @@ report::Flow ChangeEvents::flow() const {
           copies == 0 ? loss->upstream()
           : copies == 1
               ? Outcome{}
-              : Outcome{Column::duplicated,
-                        ends_.topics.sent().has_had_faults ? causes::at_least_once_offsets
-                                                           : causes::none,
-                        "the source sent them again from its last stored offset", change->fact});
+              : Outcome{
+                    Column::duplicated,
+                    ends_.brokers.has_had_faults() ? causes::at_least_once_offsets : causes::none,
+                    "the source sent them again from its last stored offset", change->fact});
     }
   }
   return flow;

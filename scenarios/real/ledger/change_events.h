@@ -25,6 +25,8 @@ class ChangeEvents {
   ChangeEvents(const SourceTable& source, const ConnectorEnds& ends);
 
   report::Flow flow() const;
+  /// Why a sink may never get a record of that row; null if the topic has kept them all.
+  const ledger::Outcome* why_unread(const std::string& key) const;
   /// Whether the source has yet to send a change that was committed at that time.
   bool is_behind(Instant committed) const { return not_checked_.empty() && committed > reached_; }
 
@@ -38,6 +40,8 @@ class ChangeEvents {
     bool is_in_snapshot = false;
   };
 
+  void note_missing_records(const ledger::RecordFates& fates);
+  std::optional<std::string> key_of(const kafka::Record& record) const;
   /// Null for a tombstone, and for a row of a snapshot.
   Event* event_of(const kafka::Record& record);
   std::vector<const ledger::KeyChange*> changes_of(const ledger::KeyHistory& history) const;
@@ -46,6 +50,7 @@ class ChangeEvents {
   const SourceTable& source_;
   const ConnectorEnds& ends_;
   std::map<std::string, Row> rows_;
+  std::map<std::optional<std::string>, ledger::Outcome> unread_;  // by key
   Instant reached_{};  // of the latest change that has an event
   std::string not_checked_;
 };

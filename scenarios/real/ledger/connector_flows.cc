@@ -7,6 +7,7 @@
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/connect/excuses.h"
+#include "scenarios/connect/ledger/copy_flow.h"
 #include "scenarios/connect/ledger/table_comparison.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/real/ledger/change_events.h"
@@ -71,17 +72,9 @@ class TableCopy {
   std::string prepare(const ledger::TableContents& original, const ledger::TableContents& copy) {
     const auto columns = source_.server.key_columns(source_.table);
     if (columns.empty()) return "the source table has no primary key";
-    bool is_unwrapped = !source_.connector.is_log_based() || sink_.is_cdc_sink();
-    for (const auto* connector : {&source_.connector, &sink_}) {
-      for (const auto& alias : list_value(connector->value("transforms"))) {
-        const auto type = connector->value(format("transforms.{}.type", alias));
-        is_unwrapped = is_unwrapped || type.ends_with("ExtractNewRecordState");
-        if (type.ends_with("EventRouter") || type.ends_with("Flatten$Value"))
-          return format("the transformation {} changes the structure of the records", alias);
-      }
+    if (auto why = ledger::why_no_rows(source_.connector, sink_); !why.empty()) return why;
+    for (const auto* connector : {&source_.connector, &sink_})
       shape(comparison_.route, *connector, source_.topic);
-    }
-    if (!is_unwrapped) return "the sink receives Debezium envelopes";
     if (!comparison_.route.obscured.empty()) return comparison_.route.obscured;
     // How other types arrive depends on the connectors' versions, so they are left out.
     for (const auto& column : original.schema.columns) {
@@ -91,14 +84,7 @@ class TableCopy {
           type.native_name == "bool")
         comparison_.route.reshaped.insert(column.name);
     }
-    for (const auto& [own_key, row] : copy.rows) {
-      const auto* flag = find_column(row, "__deleted");  // delete.handling.mode=rewrite
-      if (flag != nullptr && (flag->value == "true" || flag->value == "1")) continue;
-      const auto key = comparison_.key_of(row, columns, true);
-      if (!key) return format("the key column {} cannot be compared", key.error().message);
-      copies_[*key].push_back({&own_key, &row});
-    }
-    return {};
+    return ledger::index_copies(comparison_, copy, columns, copies_);
   }
 
   Outcome outcome_of(const ledger::KeyHistory& history, const ledger::ComparedKey& row) const {
@@ -114,7 +100,7 @@ class TableCopy {
         return {Column::duplicated, excuses::row_per_update,
                 "each version of a row is inserted as a new row", fact};
       return {Column::duplicated,
-              ends_.topics.sent().has_had_faults ? excuses::at_least_once : causes::none,
+              ends_.brokers.has_had_faults() ? excuses::at_least_once : causes::none,
               "a connector repeated them, and no key of the table prevents it", fact};
     }
     if (history.lost_commit && source_.server.last_loss()) return *source_.server.last_loss();
@@ -135,9 +121,10 @@ class TableCopy {
     if (events_.is_behind(changed)) return ledger::pending("the source has not sent them yet");
     if (is_sink_behind())
       return ledger::pending(format("sink {} has not committed all records yet", sink_.name));
-    if (auto loss = ends_.topics.loss_in(source_.topic))
+    const auto* loss = events_.why_unread(row.key);
+    if (loss != nullptr && loss->column == Column::lost)
       return {Column::lost, loss->allowed_by, "their topic lost records: " + loss->why, fact};
-    if (state == State::undeleted && ends_.topics.has_expired_tombstone(source_.topic))
+    if (state == State::undeleted && loss != nullptr)
       return {Column::stale, causes::expired_tombstone,
               "deleted rows stay in the target table, and compaction has removed tombstones", fact};
     if (const auto& loss = target_.last_loss()) return *loss;
@@ -153,12 +140,12 @@ class TableCopy {
   }
 
   Instant last_record() const {
-    const auto& times = ends_.topics.sent().last_append;
+    const auto& times = ends_.brokers.last_appends();
     return times.contains(source_.topic) ? times.at(source_.topic) : Instant();
   }
 
   bool is_sink_behind() const {
-    const auto& end = ends_.topics.end();
+    const auto& end = ends_.brokers.end();
     const auto own = sink_.value("consumer.override.group.id");
     const auto group = end.sink_groups.find(own.empty() ? "connect-" + sink_.name : own);
     return group == end.sink_groups.end() || std::ranges::any_of(end.logs, [&](const auto& each) {

@@ -6,7 +6,7 @@
 
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/database/ledger/databases.h"
-#include "scenarios/real/ledger/topic_fates.h"
+#include "scenarios/real/ledger/observed_brokers.h"
 #include "sim/simulation.h"
 
 namespace logquake::scenario::real {
@@ -14,7 +14,8 @@ namespace logquake::scenario::real {
 struct ConnectorEnds {
   const KafkaPlan& plan;
   const ledger::Databases& databases;
-  const TopicFates& topics;
+  const ObservedBrokers& brokers;
+  const std::vector<ledger::RecordFates>& fates;
   sim::Simulation& simulation;
   Instant load_began;
 };

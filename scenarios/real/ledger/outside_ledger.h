@@ -1,4 +1,4 @@
-// The ledger of a run with real servers: what clients were told, against what they can read at the end.
+// The ledger of a run with real servers: the common ledger, fed with what can be seen from outside.
 #pragma once
 
 #include <functional>
@@ -7,10 +7,8 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
-#include "scenarios/common/pipeline.h"
-#include "scenarios/kafka/ledger/send_times.h"
-#include "scenarios/platform/ledger/leads_to_flow.h"
-#include "scenarios/real/ledger/topic_fates.h"
+#include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/real/ledger/observed_brokers.h"
 #include "scenarios/real/views/group_progress.h"
 
 namespace logquake::scenario::real {
@@ -18,34 +16,30 @@ namespace logquake::scenario::real {
 /// Borrows all that it is given.
 class OutsideLedger {
  public:
-  OutsideLedger(sim::Simulation& simulation, const KafkaPlan& plan, const Pipeline& pipeline,
-                const ClusterState& cluster, const FinalState& end);
+  OutsideLedger(sim::Simulation& simulation, const KafkaPlan& plan,
+                const std::shared_ptr<const Pipeline>& pipeline, const ClusterState& cluster,
+                const FinalState& end);
 
   void on_fact(const sim::TraceEvent& event);
   void start_load() { load_began_ = simulation_.now(); }
 
   std::vector<report::Flow> flows(bool has_settled);
   std::vector<ledger::LeadsToResult> leads_to_results(bool has_settled);
-  std::vector<report::Timing> write_timings() const;
+  std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) {
+    return ledger_.timings(flows);
+  }
 
   const GroupProgress& groups() const { return groups_; }
   /// When a record of the user's was last appended, or a database last committed.
   Instant last_write() const;
 
  private:
-  TopicFates topic_fates() const { return {sent_, cluster_, end_, pipeline_.internal_topics}; }
-
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
   const Pipeline& pipeline_;
-  const ClusterState& cluster_;
-  const FinalState& end_;
-  SentRecords sent_;
+  ObservedBrokers brokers_;
+  ledger::Ledger ledger_;
   GroupProgress groups_;
-  ledger::SendTimes send_times_;
-  ledger::Databases databases_;
-  ledger::ProgramRecords programs_;
-  std::map<std::string, std::int64_t> committed_;  // by partition: the highest of any group
   Instant load_began_ = Instant::max();
   Instant last_commit_{};
 };

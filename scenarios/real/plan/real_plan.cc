@@ -10,9 +10,9 @@
 namespace logquake::scenario::real {
 namespace {
 
-bool read_runtime(TableReader& table) {
+std::string read_runtime(TableReader& table, const std::vector<std::string>& choices) {
   table.everything();  // the model's reader reports unknown keys
-  return table.choice("runtime", {"model", "real"}, "model") == "real";
+  return table.choice("runtime", choices, "model");
 }
 
 PlacedTopic read_placed_topic(TableReader& table, int brokers) {
@@ -47,7 +47,9 @@ void notice_unused(TableReader& table, std::string_view key) {
 RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan) {
   RealPlan real;
   if (auto table = root.table("cluster")) {
-    real.has_real_brokers = read_runtime(*table);
+    const auto runtime = read_runtime(*table, {"model", "real", "observed"});
+    real.has_real_brokers = runtime == "real";
+    real.is_observed = runtime == "observed";
     real.log_level = table->choice("log_level", {"error", "warn", "info", "debug"}, "error");
     for (auto& each : table->tables("placement"))
       real.placement.push_back(read_placed_topic(each, plan.cluster.brokers));
@@ -61,7 +63,7 @@ RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan) {
     }
   }
   if (auto table = root.table("connect")) {
-    real.has_real_workers = read_runtime(*table);
+    real.has_real_workers = read_runtime(*table, {"model", "real"}) == "real";
     real.plugins = table->texts("plugins");
     if (!real.has_real_workers) notice_unused(*table, "plugins");
   }

@@ -44,7 +44,7 @@ class RealWorld : public CompositeWorld {
         pipeline_(*setup.pipeline),
         skipped_checkers_(skipped_checkers),
         seen_(std::make_shared<Observations>(real.has_real_brokers)),
-        ledger_(std::make_shared<OutsideLedger>(simulation, plan_, pipeline_, seen_->cluster,
+        ledger_(std::make_shared<OutsideLedger>(simulation, plan_, setup.pipeline, seen_->cluster,
                                                 seen_->end)),
         stores_(simulation, plan_, setup.store_worlds),
         view_(sim::SharedView<ClusterView>().fed_by(simulation.trace())),
@@ -184,7 +184,7 @@ class RealWorld : public CompositeWorld {
 
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override {
     auto all = stores_.timings(flows);
-    std::ranges::move(ledger_->write_timings(), std::back_inserter(all));
+    std::ranges::move(ledger_->timings(flows), std::back_inserter(all));
     return all;
   }
 
@@ -337,9 +337,10 @@ class RealWorld : public CompositeWorld {
     compared_at_ = seen_->end.read_at;
     for (const auto& flow : compared_) {
       for (const auto& cause : flow.causes) {
-        const bool may_change = !cause.is_upstream && cause.harm != report::Harm::duplicates &&
-                                cause.harm != report::Harm::filtering && flow.kind != "produce" &&
-                                flow.kind != "commit" && flow.kind != "consume";
+        const bool may_change =
+            !cause.is_upstream && cause.harm != report::Harm::duplicates &&
+            cause.harm != report::Harm::filtering &&
+            (flow.kind == "capture" || flow.kind == "copy" || flow.kind == "leads-to");
         if (may_change && (cause.harm == report::Harm::outage || quiet < connector_silence))
           all.push_back({format("{} has {} that {} lacks", flow.from,
                                 report::counted(cause.count, flow.unit), flow.to),
