@@ -309,7 +309,7 @@ class Comparison {
   Outcome why_different(const std::string& key, const KeyHistory& history, bool is_live) const {
     const auto traces = capture_.traces_of(key);
     // The copy has what the source lost afterwards; nothing will take that back.
-    if (history.lost_commit && source_.server->last_loss()) return *source_.server->last_loss();
+    if (history.lost_commit) return *history.lost_commit;
     if (traces.empty()) return {Column::stale, causes::none, "the source never had these rows"};
     const auto& last = traces.back();
     const auto undeleted = [&](const Outcome& outcome) {
@@ -368,7 +368,8 @@ class Comparison {
         sink_.tables_with_other_keys.contains(route_.table.substr(route_.table.find('.') + 1)))
       return because({excuses::other_unique_key, "a unique key of " + route_.table},
                      "an upsert overwrote a different row");
-    if (const auto& loss = sink_.server->last_loss();
+    if (const auto* loss =
+            sink_.server->loss_of_copy(target_name_, key, capture_.key_columns().size());
         loss && traces.back().reads.front()->fact < loss->fact)
       return *loss;
     if (sink_.server->history(target_name_).was_emptied)

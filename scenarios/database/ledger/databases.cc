@@ -38,10 +38,12 @@ void Server::on_fact(const sim::TraceEvent& event, bool has_disk_faults) {
   };
   if (const auto* inserted = event.as<database::RowInserted>()) {
     change(inserted->table, inserted->key, of(Kind::insert, *inserted), nullptr);
+    if (keeps_lost_rows_) tables_[inserted->table].keys[inserted->key].newest = inserted->row;
   } else if (const auto* updated = event.as<database::RowUpdated>()) {
     const bool moves = updated->key != updated->key_before;
     change(updated->table, updated->key_before, of(moves ? Kind::erase : Kind::update, *updated),
            &updated->before);
+    if (keeps_lost_rows_) tables_[updated->table].keys[updated->key].newest = updated->row;
     if (moves && keeps_history_) {
       change(updated->table, updated->key, of(Kind::insert, *updated), nullptr);
       // Two keys change, and the binary log has one row event.
@@ -210,6 +212,7 @@ void Server::lose_commits_after(std::int64_t commit, const Outcome& why) {
   last_commit_ = commit;
   const bool is_loss = why.column == Column::lost;
   if (is_loss) last_loss_ = why;
+  const auto cause = std::make_shared<const Outcome>(why);
   for (auto lost = rows_.upper_bound(commit); lost != rows_.end(); lost = rows_.erase(lost))
     count(flow_, why, lost->second);
   groups_.erase(groups_.upper_bound(commit), groups_.end());
@@ -217,11 +220,26 @@ void Server::lose_commits_after(std::int64_t commit, const Outcome& why) {
   for (auto& [name, table] : tables_) {
     table.changed.erase(table.changed.upper_bound(commit), table.changed.end());
     for (auto& [key, row] : table.keys) {
-      if (std::erase_if(row.changes, [commit](const auto& each) { return each.commit > commit; }) >
-          0)
-        row.lost_commit = row.lost_commit || is_loss;
+      const auto lost =
+          std::erase_if(row.changes, [commit](const auto& each) { return each.commit > commit; });
+      if (lost == 0 || !is_loss) continue;
+      row.lost_commit = cause;
+      if (keeps_lost_rows_) table.lost_rows.push_back({key, row.newest, cause});
     }
   }
+}
+
+const Outcome* Server::loss_of_copy(const std::string& table, const std::string& key,
+                                    std::size_t key_size) const {
+  if (!last_loss_) return nullptr;
+  const auto& keys = history(table).keys;
+  if (key_columns(table).size() == key_size)
+    return keys.contains(key) ? keys.at(key).lost_commit.get() : nullptr;
+  // A table without the original's key numbers its rows itself, so any of them may be the copy.
+  for (const auto& [own, row] : keys) {
+    if (row.lost_commit) return row.lost_commit.get();
+  }
+  return nullptr;
 }
 
 bool Server::is_up() const {

@@ -40,9 +40,17 @@ struct KeyChange {
 
 struct KeyHistory {
   std::vector<KeyChange> changes{};
-  std::vector<database::RowImage> older{};  // the current version is in the table itself
-  bool lost_commit = false;
+  std::vector<database::RowImage> older{};       // the current version is in the table itself
+  std::shared_ptr<const Outcome> lost_commit{};  // why a change of this row is gone
+  database::RowImage newest{};                   // only if the server keeps lost rows
   sim::EventId renamed{};  // the last time that RENAME TABLE brought the row along
+};
+
+/// A version of a row that was committed, and that the server has lost.
+struct LostRow {
+  std::string key;
+  database::RowImage row;
+  std::shared_ptr<const Outcome> why;
 };
 
 struct TableHistory {
@@ -50,7 +58,8 @@ struct TableHistory {
   std::map<sim::EventId, std::vector<std::string>> definitions{};  // all values of `columns`
   CachedMap<std::string, KeyHistory> keys{};
   std::map<std::int64_t, std::int64_t> changed{};  // rows, by commit
-  bool was_redefined = false;                      // by ALTER TABLE or RENAME TABLE
+  std::vector<LostRow> lost_rows{};
+  bool was_redefined = false;  // by ALTER TABLE or RENAME TABLE
   bool was_emptied = false;
   bool had_foreign_keys = false;
   bool has_counter_gone_back = false;  // AUTO_INCREMENT, in a restart that lost no commit
@@ -103,6 +112,10 @@ class Server {
 
   /// Why committed rows are gone; nothing where none is.
   const std::optional<Outcome>& last_loss() const { return last_loss_; }
+  /// Why a commit of the table's copy of a row is gone; null if none is. `key` is that of the original,
+  /// which has `key_size` columns.
+  const Outcome* loss_of_copy(const std::string& table, const std::string& key,
+                              std::size_t key_size) const;
   /// Why the binary log may lack committed transactions; nothing where it cannot.
   const std::optional<Outcome>& log_damage() const { return log_damage_; }
   /// From its clients to the server: every committed row change.
@@ -120,6 +133,7 @@ class Server {
 
   std::string name_;
   bool keeps_history_;
+  bool keeps_lost_rows_ = false;
   std::weak_ptr<const database::Engine> engine_;
   std::shared_ptr<PostgresState> postgres_;
   CachedMap<std::string, TableHistory, std::less<>> tables_;
@@ -148,6 +162,10 @@ class Databases {
   /// `primary` is empty, or was added before.
   void add_postgres(const std::string& node, const std::string& primary, bool keeps_history);
   void on_fact(const sim::TraceEvent& event);
+  /// Fills TableHistory::lost_rows, at the price of a copy of each changed row.
+  void keep_lost_rows() {
+    for (auto& [name, server] : servers_) server.keeps_lost_rows_ = true;
+  }
   /// Null for a machine that is no database server.
   const Server* find(std::string_view node) const;
   const std::map<std::string, Server, std::less<>>& servers() const { return servers_; }

@@ -42,6 +42,12 @@ LOGQUAKE_HOT void TopicReader::fetch(const PartitionRecords& records,
   progress.fetched[topics_->node()] = offset + 1;
   progress.last_read = topics_->now();
   progress.owners.fetch(topics_->node(), fact.client);
+  auto jump = static_cast<std::uint32_t>(progress.jumps.size());
+  while (jump > 1 && (progress.jumps[jump - 1].node != topics_->node() ||
+                      progress.jumps[jump - 1].client != fact.client))
+    --jump;
+  mark.has_two_jumps |= mark.jump != 0 && mark.jump != jump;
+  mark.jump = std::max(mark.jump, jump);
 }
 
 void TopicReader::set_position(const PartitionRecords& records,
@@ -53,7 +59,8 @@ void TopicReader::set_position(const PartitionRecords& records,
   const bool is_reset = fact.why == "latest" || fact.why == "earliest";
   progress.jumps.push_back(
       {from, fact.offset.value(), fact.why, id, progress.inherited[topics_->node()],
-       objection_to(records, progress, is_reset), std::exchange(progress.has_expired, false)});
+       objection_to(records, progress, is_reset), std::exchange(progress.has_expired, false),
+       topics_->node(), fact.client});
   progress.owners.seek({topics_->node(), fact.client});
   // A Streams task that starts again within its assignment resets its position itself.
   if (options_.kind != "stream") progress.positioned.insert(topics_->node());
@@ -167,7 +174,7 @@ void TopicReader::count_processed(const PartitionRecords& records, std::int64_t 
   if (mark == nullptr) return;
   if (std::exchange(mark->may_repeat, false) && mark->times > 0) return;
   if (mark->times == 1) {
-    auto why = why_repeated(records, offset);
+    auto why = why_repeated(records, offset, *mark);
     // Transactions do not help a group whose committed offset has become invalid.
     const bool was_reset = (why.allowed_by.is(causes::begins_at_earliest) ||
                             why.allowed_by.is(excuses::begins_at_latest)) &&

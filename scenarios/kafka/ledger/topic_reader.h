@@ -124,6 +124,8 @@ class TopicReader : public ReaderView {
   struct Mark {
     std::uint32_t cause = 0;  // of the drop or the repeat: an index into causes_, plus one
     std::uint32_t turn = 0;
+    std::uint32_t jump = 0;  // the latest after which it was fetched: an index into jumps, plus one
+    bool has_two_jumps = false;
     std::uint8_t times = 0;
     bool is_fetched = false;
     bool is_fetched_again = false;
@@ -138,6 +140,8 @@ class TopicReader : public ReaderView {
     std::int64_t committed = 0;  // as acknowledged before the member got the partition
     std::string_view objection;  // why no correct group does this; empty if one may
     bool follows_expiry = false;
+    sim::NodeId node{};
+    std::string client{};
   };
   struct Progress {
     std::deque<Mark> marks;
@@ -172,7 +176,8 @@ class TopicReader : public ReaderView {
   Mark seen(const PartitionRecords& records, RecordNumber number) const;
   void measure(report::TimingMeter& meter, const PartitionRecords& records, RecordNumber end) const;
   std::uint32_t cause_of(const Outcome& outcome);
-  Outcome why_repeated(const PartitionRecords& records, std::int64_t offset) const;
+  Outcome why_repeated(const PartitionRecords& records, std::int64_t offset,
+                       const Mark& mark) const;
   Outcome why_resumed_early(const PartitionRecords& records, const Jump& jump) const;
   Outcome why_unprocessed(const RecordFates& fates, RecordNumber number,
                           bool has_settled) const override;

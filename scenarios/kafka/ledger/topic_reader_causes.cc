@@ -30,8 +30,13 @@ bool TopicReader::has_valid_offset(const PartitionRecords& records,
                           inherited->second > 0 &&
                           !topics_->brokers().loss_of_offsets(options_.group);
   if (!has_commit && !progress.positioned.contains(topics_->node())) return false;
+  // Retention invalidates only a position below the new start of the log.
+  const auto own = std::ranges::find(progress.jumps.rbegin(), progress.jumps.rend(),
+                                     topics_->node(), &Jump::node);
+  const kafka::Offset lowest(progress.positioned.contains(topics_->node()) ? own->to
+                                                                           : inherited->second);
   const auto logs = history.logs().partitions().find(records.name);
-  return logs != history.logs().partitions().end() && !logs->second.start_beyond(kafka::Offset{}) &&
+  return logs != history.logs().partitions().end() && !logs->second.start_beyond(lowest) &&
          history.excuse(records.name) == nullptr && !records.follows_deleted && !was_reset_ &&
          !may_be_out_of_range;
 }
@@ -139,50 +144,50 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
           record.fact};
 }
 
-// The first jump only sets the start. A repeat needs a later one that goes back far enough.
-Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t offset) const {
+// A jump covers only the records that its client fetched after it, and that were also fetched after
+// an earlier jump. So one rebalance does not excuse the repeats of the rest of the run.
+Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t offset,
+                                  const Mark& mark) const {
   const auto& progress = partitions_.at(records.id);
   if (progress.owners.was_read_after_revocation())
     return {Column::duplicated, causes::none,
             "a member went on reading a partition that it had revoked"};
-  for (auto at = progress.jumps.size(); at-- > 0;) {
-    const auto& jump = progress.jumps[at];
-    if (jump.to > offset || progress.jumps.size() == 1) continue;
-    if (!jump.objection.empty())
-      return {Column::duplicated, causes::none, std::string(jump.objection), jump.fact};
-    if (jump.why == "committed" && offset < jump.committed) return why_resumed_early(records, jump);
-    const bool is_from_commit =
-        jump.why == "committed" || (jump.why == "earliest" && !progress.has_committed);
-    if (is_from_commit && offset < progress.timed_out_below) {
-      return {Column::duplicated, excuses::slow_poll,
-              "a member did not poll again within max.poll.interval.ms, and lost its partitions "
-              "before it could commit",
-              jump.fact};
-    }
-    if (jump.why == "committed" || jump.why == "seek") {
-      return {Column::duplicated, causes::at_least_once_commits,
-              "after a restart or a rebalance the group read again from its last committed offset",
-              jump.fact};
-    }
-    if (jump.why == "earliest" && !progress.has_committed) {
-      return {Column::duplicated, causes::at_least_once_commits,
-              "after a restart or a rebalance the group read them again, because it had not "
-              "committed yet",
-              jump.fact};
-    }
-    if (jump.why == "truncation")
-      return {Column::duplicated, causes::rewind_after_truncation,
-              "the consumer rewound after the log was truncated", jump.fact};
-    if (jump.follows_expiry) {
-      return {Column::duplicated, excuses::expired_offset,
-              "the group's committed offset expired, so it read them again", jump.fact};
-    }
-    return {Column::duplicated,
-            jump.why == "latest" ? excuses::begins_at_latest : causes::begins_at_earliest,
-            "the group had no valid committed offset, and read them again", jump.fact};
+  if (!mark.has_two_jumps || progress.jumps[mark.jump - 1].to > offset)
+    return {Column::duplicated, causes::none,
+            "they were processed again although the consumer never rewound"};
+  const auto& jump = progress.jumps[mark.jump - 1];
+  if (!jump.objection.empty())
+    return {Column::duplicated, causes::none, std::string(jump.objection), jump.fact};
+  if (jump.why == "committed" && offset < jump.committed) return why_resumed_early(records, jump);
+  const bool is_from_commit =
+      jump.why == "committed" || (jump.why == "earliest" && !progress.has_committed);
+  if (is_from_commit && offset < progress.timed_out_below) {
+    return {Column::duplicated, excuses::slow_poll,
+            "a member did not poll again within max.poll.interval.ms, and lost its partitions "
+            "before it could commit",
+            jump.fact};
   }
-  return {Column::duplicated, causes::none,
-          "they were processed again although the consumer never rewound"};
+  if (jump.why == "committed" || jump.why == "seek") {
+    return {Column::duplicated, causes::at_least_once_commits,
+            "after a restart or a rebalance the group read again from its last committed offset",
+            jump.fact};
+  }
+  if (jump.why == "earliest" && !progress.has_committed) {
+    return {Column::duplicated, causes::at_least_once_commits,
+            "after a restart or a rebalance the group read them again, because it had not "
+            "committed yet",
+            jump.fact};
+  }
+  if (jump.why == "truncation")
+    return {Column::duplicated, causes::rewind_after_truncation,
+            "the consumer rewound after the log was truncated", jump.fact};
+  if (jump.follows_expiry) {
+    return {Column::duplicated, excuses::expired_offset,
+            "the group's committed offset expired, so it read them again", jump.fact};
+  }
+  return {Column::duplicated,
+          jump.why == "latest" ? excuses::begins_at_latest : causes::begins_at_earliest,
+          "the group had no valid committed offset, and read them again", jump.fact};
 }
 
 // At-least-once delivery repeats only what comes after the last acknowledged commit.

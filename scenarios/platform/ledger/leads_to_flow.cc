@@ -258,8 +258,9 @@ class Matching {
       shown += format(": its input does not have {}", leads_.from.filter.text());
     } else if (aborted != inputs_.discarded.end()) {
       shown += ": its input is in an aborted transaction; read with isolation.level=read_committed";
-    } else if (inputs_.lost_commits) {
-      shown += format(": the database lost commits ({})", inputs_.lost_commits->allowed_by.text);
+    } else if (inputs_.lost_commits.contains(text)) {
+      shown +=
+          format(": the database lost commits ({})", inputs_.lost_commits.at(text).allowed_by.text);
     } else if (end && leads_.from.is_table) {
       shown += format(": {} after it wrote the output, and had not committed the row",
                       cite(*end, proof));
@@ -356,9 +357,11 @@ class Matching {
       gone.why = format("{} lost them ({}): {}", result_.flow.to, gone.allowed_by.text, gone.why);
       return gone.upstream();
     }
-    if (auto gone = outputs_.lost_commits; gone && input.fact < gone->fact) {
-      gone->why = format("the database lost commits ({}): {}", gone->allowed_by.text, gone->why);
-      return gone->upstream();
+    if (outputs_.lost_commits.contains(text)) {
+      auto gone = outputs_.lost_commits.at(text);
+      proof.push_back(gone.fact);
+      gone.why = format("the database lost commits ({}): {}", gone.allowed_by.text, gone.why);
+      return gone.upstream();
     }
     if (input.fates == nullptr && failure != nullptr)
       return lost_by({failure->why + ", and no later attempt succeeded",

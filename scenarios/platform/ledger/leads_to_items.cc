@@ -135,8 +135,12 @@ LeadsToItems table_items(const LeadsTo::End& end, bool is_input, const LeadsToSo
       if (!column.empty() && std::ranges::none_of(columns, is_it))
         return {.not_checked = format("{} has no column {}", end.name, column)};
     }
-    LeadsToItems found{.lost_commits = server.last_loss()};
+    LeadsToItems found;
     const auto& history = server.history(plain);
+    for (const auto& [key, row, why] : history.lost_rows) {
+      const auto item = row_item(key, row, match, end.filter, history);
+      if (item.text && !item.is_excluded) found.lost_commits[*item.text] = *why;
+    }
     for (const auto& [key, row] : table->rows)
       found.items.push_back(row_item(key, row, match, end.filter, history));
     if (!is_input || !sources.has_programs()) return found;
@@ -215,7 +219,7 @@ LeadsToItems outputs_of(const LeadsTo& leads, const LeadsToSources& sources) {
     all.discarded.merge(own.discarded);
     all.failures.merge(own.failures);
     all.unanswered.merge(own.unanswered);
-    if (!all.lost_commits) all.lost_commits = std::move(own.lost_commits);
+    all.lost_commits.merge(own.lost_commits);
     // A dead-letter topic may be created only when it is needed.
     if (at == 0) all.absent = std::move(own.absent);
     if (all.not_checked.empty()) all.not_checked = std::move(own.not_checked);

@@ -33,8 +33,8 @@ struct LeadsToItems {
   std::map<std::string, Outcome> failures{};  // the last send or request that got an error
   /// Requests that may have been executed: the program that got them gave no response.
   std::set<std::string> unanswered{};
-  std::optional<Outcome> lost_commits{};  // of the table's server
-  std::string absent{};                   // "there is no table shop.orders"
+  std::map<std::string, Outcome> lost_commits{};  // rows that their server has lost, by their text
+  std::string absent{};                           // "there is no table shop.orders"
   std::string not_checked{};
 };
 

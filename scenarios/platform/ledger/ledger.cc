@@ -141,6 +141,7 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
       databases_.add(server.node, keeps_history);
     }
   }
+  if (may_have_leads_to(plan)) databases_.keep_lost_rows();
   for (const auto& link : pipeline_->links) {
     if (!link.consumption) continue;
     const auto& [commits_early, is_awaited, is_transactional, reads_committed] = *link.consumption;

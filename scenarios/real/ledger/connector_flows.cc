@@ -103,7 +103,7 @@ class TableCopy {
               ends_.brokers.has_had_faults() ? excuses::at_least_once : causes::none,
               "a connector repeated them, and no key of the table prevents it", fact};
     }
-    if (history.lost_commit && source_.server.last_loss()) return *source_.server.last_loss();
+    if (history.lost_commit) return *history.lost_commit;
     const bool is_polled = !source_.connector.is_log_based();
     if (is_polled && state == State::undeleted)
       return {Column::stale, excuses::unseen_delete, "a polling query does not see deletes", fact};
@@ -127,7 +127,9 @@ class TableCopy {
     if (state == State::undeleted && loss != nullptr)
       return {Column::stale, causes::expired_tombstone,
               "deleted rows stay in the target table, and compaction has removed tombstones", fact};
-    if (const auto& loss = target_.last_loss()) return *loss;
+    if (const auto* own = target_.loss_of_copy(without_server(table_), row.key,
+                                               source_.server.key_columns(source_.table).size()))
+      return *own;
     if (is_polled && changed >= last_record())
       return ledger::pending("the source has not sent them yet");
     return {state == State::missing ? Column::lost : Column::stale, causes::none,
