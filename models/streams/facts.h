@@ -161,6 +161,18 @@ struct RecordDropped {
   }
 };
 
+/// An input had no effect, or a left join found no row for it.
+struct RecordUnmatched {
+  static constexpr std::string_view kind = "streams.record-unmatched";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::int64_t life = 0;
+  std::string node{};
+  bool is_join = false;  // with a table that has to be partitioned like the input
+  bool has_effect = false;
+  LOGQUAKE_FIELDS(life, node, is_join, has_effect);
+  std::string sentence() const { return format("the record has no match in {}", node); }
+};
+
 struct RecordEmitted {
   static constexpr std::string_view kind = "streams.record-emitted";
   static constexpr sim::Level level = sim::Level::debug;
@@ -242,9 +254,9 @@ struct TransactionLost {
 };
 
 /// All that this file declares.
-using StreamsFacts =
-    sim::FactList<StateChanged, ThreadFailed, NotCopartitioned, TaskAssigned, StoreRestored,
-                  TaskStarted, TaskClosed, RecordTaken, RecordDropped, RecordEmitted, OperatorSaw,
-                  OperatorEmitted, RecordsPaired, TasksCommitted, TransactionLost>;
+using StreamsFacts = sim::FactList<StateChanged, ThreadFailed, NotCopartitioned, TaskAssigned,
+                                   StoreRestored, TaskStarted, TaskClosed, RecordTaken,
+                                   RecordDropped, RecordUnmatched, RecordEmitted, OperatorSaw,
+                                   OperatorEmitted, RecordsPaired, TasksCommitted, TransactionLost>;
 
 }  // namespace logquake::streams

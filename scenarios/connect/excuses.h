@@ -53,6 +53,13 @@ inline constexpr Excuse tolerated_send{.name = "connect.tolerated-send",
                                        .when = "Kafka refused a record of a source connector",
                                        .covers = "those records",
                                        .harms = {Harm::loss}};
+inline constexpr Excuse dead_letter{
+    .name = "connect.dead-letter",
+    .clause = "C-ERR-2",
+    .allowed_by = "errors.deadletterqueue.topic.name",
+    .when = "a record failed in a sink that has a dead letter queue",
+    .covers = "those records",
+    .harms = {Harm::filtering}};
 inline constexpr Excuse lost_dead_letter{
     .name = "connect.lost-dead-letter",
     .clause = "C-ERR-5",
@@ -255,6 +262,7 @@ inline constexpr std::array of_connect{&failed_task,
                                        &sink_filter,
                                        &tolerated_error,
                                        &tolerated_send,
+                                       &dead_letter,
                                        &lost_dead_letter,
                                        &at_least_once,
                                        &stale_offset_read,
@@ -318,6 +326,5 @@ inline constexpr CauseEntry split_row{"connect.split-row",
                                       "records of one row in several partitions"};
 inline constexpr CauseEntry sink_key{"connect.sink-key", "pk.fields"};
 inline constexpr CauseEntry target_key{"connect.target-key", "the key of the target table"};
-inline constexpr CauseEntry dead_letter{"connect.dead-letter", "errors.deadletterqueue.topic.name"};
 
 }  // namespace logquake::scenario::causes

@@ -95,6 +95,8 @@ inline constexpr std::array of_streams{&counted_again,  &zombie_task,    &fallin
 namespace logquake::scenario::causes {
 
 inline constexpr CauseEntry topology{"streams.topology", "the topology"};
+inline constexpr CauseEntry other_partitioner{"streams.other-partitioner",
+                                              "joined topics with different partitioners"};
 inline constexpr CauseEntry null_record{"streams.null-record", "a null key or value"};
 
 }  // namespace logquake::scenario::causes

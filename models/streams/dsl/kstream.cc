@@ -21,7 +21,7 @@ KStream KStream::then(std::string_view prefix, Step step, bool has_new_keys) con
 KStream KStream::filter(Predicate predicate) const {
   return then("KSTREAM-FILTER",
               [holds = std::move(predicate)](const Record& record, ProcessorContext& context) {
-                if (holds(record.key, record.value)) context.forward(record);
+                holds(record.key, record.value) ? context.forward(record) : context.discard();
               });
 }
 

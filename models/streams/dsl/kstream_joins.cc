@@ -81,6 +81,7 @@ KStream KStream::join_table(const KTable& table, ValueJoiner joiner, std::option
     stores.push_back(join.buffer_store);
   }
   origin.node = plan.add(name, join_with_table(std::move(join)), {origin.node}, stores);
+  plan.topology.node(name).only_reads_stores = !grace;
   origin.topics.insert(table.plan_.origin.topics.begin(), table.plan_.origin.topics.end());
   plan.topology.copartition(origin.topics);
   return {blueprint_, std::move(origin)};

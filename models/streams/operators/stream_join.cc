@@ -137,7 +137,8 @@ void look_up_and_join(const TableJoinOfStream& join, const Record& record,
                       ProcessorContext& context) {
   const auto key = join.key(record.key, record.value);
   const auto found = key ? join.table.get(context, *key, record.timestamp) : std::nullopt;
-  if (!found && !join.keeps_unmatched) return;
+  if (!found) context.miss_row();
+  if (!found && !join.keeps_unmatched) return context.discard();
   context.forward(
       record.with_value(join.joiner(record.value, found ? Data(found->value) : std::nullopt)));
 }

@@ -135,6 +135,12 @@ void ActiveTask::process() {
                              task_->stream_time(), now},
                  delivery ? delivery.mapped().event : sim::EventId());
     task_->process(input, now);
+    const auto& [has_effect, discarded_by, missed_by] = task_->course();
+    if (missed_by != nullptr && missed_by->only_reads_stores) {
+      node_.record(RecordUnmatched{life_, missed_by->name, true, has_effect});
+    } else if (discarded_by != nullptr && !has_effect) {
+      node_.record(RecordUnmatched{life_, discarded_by->name});
+    }
     task_->punctuate(PunctuationType::stream_time, now);
   }
   consumed_[partition].offset = kafka::Offset(input.offset + 1);

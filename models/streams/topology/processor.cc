@@ -66,6 +66,13 @@ void ProcessorContext::drop(const Record& record, std::string_view clause, std::
   task_->host_.dropped(task_->topology_.nodes()[node_], record, clause, why);
 }
 
+void ProcessorContext::discard() {
+  ++task_->hand_overs_;
+  task_->course_.discarded_by = &task_->topology_.nodes()[node_];
+}
+
+void ProcessorContext::miss_row() { task_->course_.missed_by = &task_->topology_.nodes()[node_]; }
+
 void ProcessorContext::tell_pair(const Data& key, Timestamp left, Timestamp right) {
   task_->host_.paired(task_->topology_.nodes()[node_], key, left, right);
 }

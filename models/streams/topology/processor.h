@@ -43,6 +43,10 @@ class ProcessorContext {
   void forward_update(StateStore& store, Record update, bool sends_old);
   /// Counts a record as dropped by a rule.
   void drop(const Record& record, std::string_view clause, std::string_view why);
+  /// The operator passes nothing on for the present record, as it is meant to: a filter, or a join without a match.
+  void discard();
+  /// A join with a table has found no row for the present record.
+  void miss_row();
   /// Tells which two records a windowed join has paired; `unknown_time` for a missing side.
   void tell_pair(const Data& key, Timestamp left, Timestamp right);
   /// A number that operators share for the life of the task.

@@ -58,6 +58,7 @@ void Task::observe(Timestamp time) {
 void Task::process(const Input& input, Timestamp now) {
   now_ = now;
   observe(input.record.timestamp);
+  course_ = {};
   for (const auto at : part_.nodes) {
     const auto& node = topology_.nodes()[at];
     if (node.kind != TopologyNode::Kind::source || node.topic != input.topic) continue;
@@ -71,10 +72,12 @@ void Task::process(const Input& input, Timestamp now) {
       failure_ = format("a record of {} is no change of a table", input.topic);
     }
   }
+  const auto own = course_;  // a cache releases the results of earlier inputs
   for (const auto& name : part_.stores) {
     auto& store = *stores_.at(name);
     if (store.spec().is_cached && store.held_bytes() > options_.cache_bytes) flush(store);
   }
+  course_ = own;
 }
 
 void Task::forward(std::size_t from, const Record& record, std::string_view only) {
@@ -97,6 +100,7 @@ void Task::forward(std::size_t from, const Record& record, std::string_view only
 void Task::enter(std::size_t at, const Record& record) {
   if (failure_) return;
   const auto& node = topology_.nodes()[at];
+  const auto hand_overs = ++hand_overs_;
   if (record.timestamp < 0) {
     failure_ = format("Malformed Record: Timestamp cannot be negative. Got: {}", record.timestamp);
   } else if (node.kind == TopologyNode::Kind::sink) {
@@ -109,6 +113,8 @@ void Task::enter(std::size_t at, const Record& record) {
     auto& running = running_.at(at);
     running.processor->process(record, running.context);
   }
+  course_.has_effect |=
+      hand_overs_ == hand_overs || (!node.stores.empty() && !node.only_reads_stores);
 }
 
 bool Task::punctuate(PunctuationType type, Timestamp now) {

@@ -47,6 +47,13 @@ struct TaskOptions {
   TaskMistakes mistakes{};
 };
 
+/// What became of one input.
+struct InputCourse {
+  bool has_effect = false;  // it reached a sink, a store, or code that keeps it
+  const TopologyNode* discarded_by = nullptr;
+  const TopologyNode* missed_by = nullptr;
+};
+
 /// By name; the global ones among them.
 using Stores = std::map<std::string, StateStore*>;
 
@@ -64,6 +71,8 @@ class Task {
   void observe(Timestamp time);
   /// Runs the record through the operators.
   void process(const Input& input, Timestamp now);
+  /// Of the last process().
+  const InputCourse& course() const { return course_; }
   /// Calls those that are due; whether any was.
   bool punctuate(PunctuationType type, Timestamp now);
   /// Lets go what the caches hold back.
@@ -105,6 +114,8 @@ class Task {
   std::vector<StateStore::Update> still_dirty_;  // a mistake
   Timestamp stream_time_;
   Timestamp now_;
+  InputCourse course_;
+  std::int64_t hand_overs_ = 0;  // records that operators have forwarded or discarded
   std::optional<std::string> failure_;
 };
 

@@ -25,6 +25,7 @@ struct TopologyNode {
   std::vector<std::size_t> children{};
   std::vector<std::string> stores{};
   Role role{};
+  bool only_reads_stores = false;
 };
 
 /// What one task runs.

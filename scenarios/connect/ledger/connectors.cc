@@ -263,7 +263,7 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
     }
     visit(*letter, [&](TopicReader& reader, Records records) {
       reader.drop(records, letter->offset,
-                  {Column::removed, causes::dead_letter,
+                  {Column::removed, excuses::dead_letter,
                    format("they are stored in the dead letter queue {}", letter->topic), event.id});
     });
   } else if (const auto* other = event.as<connect::OtherRowChanged>()) {

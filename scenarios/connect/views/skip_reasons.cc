@@ -29,7 +29,10 @@ CleanHistory::Excuse excuse_for(const connect::SinkRecordSkipped& skipped) {
     return CleanHistory::Excuse::by(
         excuses::dropped_delete,
         format("connector {} ignores tombstones ({})", skipped.connector, skipped.by));
-  return skip_excuse(skipped, excuses::sink_filter);
+  auto excuse = skip_excuse(skipped, excuses::sink_filter);
+  // no-silent-drop reports a dead letter that was not stored as a loss.
+  if (skipped.has_dead_letter) excuse.entry = &excuses::dead_letter;
+  return excuse;
 }
 
 }  // namespace logquake::scenario

@@ -38,6 +38,8 @@ class TopicReader : public ReaderView {
   bool deduplicates_offsets = false;
   /// process() counts only when a transaction commits an offset above the record.
   bool is_transactional = false;
+  /// The step that needs every record, and not only the last of each key; empty if there is none.
+  std::string aggregate;
   /// It is known to have isolation.level=read_committed.
   bool reads_committed = false;
   /// `fail-requests` has answered a fetch with OFFSET_OUT_OF_RANGE.
@@ -181,6 +183,7 @@ class TopicReader : public ReaderView {
   Outcome why_resumed_early(const PartitionRecords& records, const Jump& jump) const;
   Outcome why_unprocessed(const RecordFates& fates, RecordNumber number,
                           bool has_settled) const override;
+  Outcome why_compacted(const RecordFates& fates, RecordNumber number) const;
   Outcome why_passed_over(const RecordFates& fates, RecordNumber number) const;
 
   Options options_;

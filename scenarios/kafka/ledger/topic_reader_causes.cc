@@ -47,7 +47,7 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
   const auto& record = records[number];
   const bool is_fetched = seen(records, number).is_fetched;
   if (is_fetched && !has_settled) return pending("they are being processed");
-  if (fates[number] == Fate::compacted) return fates.why_compacted(number);
+  if (fates[number] == Fate::compacted) return why_compacted(fates, number);
   if (fates[number] == Fate::deleted)
     return {Column::lost, excuses::deleted_topic, "the topic was deleted before they were read"};
   const auto progress = partitions_.find(records.id);
@@ -70,6 +70,13 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
           record.fact};
 }
 
+Outcome TopicReader::why_compacted(const RecordFates& fates, RecordNumber number) const {
+  const auto& record = fates.records()[number];
+  if (aggregate.empty() || record.value == 0) return fates.why_compacted(number);
+  return {Column::lost, causes::compaction,
+          format("compaction removed them before {} had added them up", aggregate), record.fact};
+}
+
 Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber number) const {
   const auto& records = fates.records();
   const auto& record = records[number];
@@ -90,7 +97,7 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
             "their offsets were committed before they were processed", record.fact};
   }
   // The replica that it fetched from had compacted them; the present leader has not.
-  if (record.was_compacted) return fates.why_compacted(number);
+  if (record.was_compacted) return why_compacted(fates, number);
   // A consumer detects a truncation by leader epochs. It cannot if the leader kept its epoch, or if it
   // has its position from a commit or a seek, which may have no epoch.
   const auto is_blind = [&record](const Jump& jump) {

@@ -385,6 +385,7 @@ class Matching {
       if (committed != offsets.end() && committed->second > records[input.record].offset)
         return lost(format("group {} committed their offsets without writing them", group));
     }
+    if (const auto dropped = at_readers(input, Column::removed)) return lost(dropped->why);
     return lost(at_readers(input, Column::delivered)
                     ? "they were processed, and nothing was written for them"
                     : "they are in the topic, and no group has committed their offsets");

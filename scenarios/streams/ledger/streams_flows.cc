@@ -20,17 +20,104 @@ Outcome why_dropped(const streams::RecordDropped& dropped, bool has_key, sim::Ev
           fact};
 }
 
+using Node = streams::TopologyNode;
+
+std::string cluster_topic(const std::string& application, const streams::Topology& topology,
+                          const Node& source) {
+  return topology.internal_topics().contains(source.topic) ? application + '-' + source.topic
+                                                           : source.topic;
+}
+
+/// The first aggregate that the node's records reach before a table, which keeps only the last value
+/// of each key. Operators have the names that Kafka Streams gives them.
+std::string aggregate_after(const Node& node, const streams::Topology& topology) {
+  if (node.name.starts_with("KTABLE-SOURCE") && node.kind == Node::Kind::processor) return {};
+  if (node.name.starts_with("KSTREAM-TOTABLE")) return {};
+  if (node.kind == Node::Kind::processor && !node.stores.empty() &&
+      (node.name.find("-AGGREGATE") != std::string::npos ||
+       node.name.find("-REDUCE") != std::string::npos))
+    return node.name;
+  const auto& nodes = topology.nodes();
+  const bool is_repartition =
+      node.kind == Node::Kind::sink && topology.internal_topics().contains(node.topic);
+  for (auto at = static_cast<std::size_t>(&node - nodes.data()) + 1; at < nodes.size(); ++at) {
+    const bool follows =
+        contains(node.children, at) ||
+        (is_repartition && nodes[at].kind == Node::Kind::source && nodes[at].topic == node.topic);
+    if (auto found = follows ? aggregate_after(nodes[at], topology) : ""; !found.empty())
+      return found;
+  }
+  return {};
+}
+
+/// Whether the node's records are written to a store that the join reads.
+bool feeds_table_of(const Node& join, const Node& node, const streams::Topology& topology) {
+  if (!node.only_reads_stores &&
+      std::ranges::find_first_of(node.stores, join.stores) != node.stores.end())
+    return true;
+  return std::ranges::any_of(node.children, [&](std::size_t child) {
+    return feeds_table_of(join, topology.nodes()[child], topology);
+  });
+}
+
 }  // namespace
 
-void StreamsFlows::set_inputs(const std::string& application,
-                              const std::vector<std::string>& topics, bool is_exactly_once) {
-  for (const auto& topic : topics)
-    readers_.add({"stream", "streams " + application, application, topic}).is_transactional =
-        is_exactly_once;
-  for (auto& reader : readers_.all()) {
-    if (reader.options().to == "streams " + application)
-      reader.is_hidden = !contains(topics, reader.options().topic);
+void StreamsFlows::set_topology(const std::string& application, const streams::Topology& topology,
+                                bool is_exactly_once) {
+  topologies_[application] = &topology;
+  for (auto& reader : readers_.all())
+    reader.is_hidden |= reader.options().to == "streams " + application;
+  for (const auto& node : topology.nodes()) {
+    if (node.kind != Node::Kind::source) continue;
+    auto& reader = readers_.add({"stream", "streams " + application, application,
+                                 cluster_topic(application, topology, node)});
+    reader.is_transactional = is_exactly_once;
+    reader.is_hidden = false;
+    reader.aggregate = aggregate_after(node, topology);
   }
+}
+
+std::string StreamsFlows::topic_with_key_elsewhere(const Task& task, const std::string& join,
+                                                   const PartitionRecords& own, std::int64_t key) {
+  const auto& topology = *topologies_.at(task.application);
+  const auto step = std::ranges::find(topology.nodes(), join, &Node::name);
+  for (const auto& node : topology.nodes()) {
+    if (step == topology.nodes().end() || node.kind != Node::Kind::source ||
+        !feeds_table_of(*step, node, topology))
+      continue;
+    auto topic = cluster_topic(task.application, topology, node);
+    std::set<std::string> holders;
+    for (const auto& records : readers_.topics().partitions()) {
+      if (records.topic != topic) continue;
+      auto& [indexed, live] = keys_[records.id];
+      for (indexed = std::max(indexed, records.begin()); indexed < records.end(); ++indexed) {
+        live.insert(records[indexed].key);
+        if (records[indexed].value == 0) live.erase(records[indexed].key);
+      }
+      if (live.contains(key)) holders.insert(records.name);
+    }
+    if (!holders.empty() && !holders.contains(topic + own.name.substr(own.topic.size())))
+      return topic;
+  }
+  return {};
+}
+
+std::optional<Outcome> StreamsFlows::why_unmatched(const streams::RecordUnmatched& fact,
+                                                   const Task& task,
+                                                   const PartitionRecords& records,
+                                                   sim::EventId id) {
+  const auto number = records.latest_at(task.offset);
+  const auto key = number == no_record ? 0 : records[number].key;
+  const auto table =
+      fact.is_join && key != 0 ? topic_with_key_elsewhere(task, fact.node, records, key) : "";
+  if (!table.empty())
+    return Outcome{
+        fact.has_effect ? Column::stale : Column::lost, causes::other_partitioner,
+        format("{} found no row, because {} has their keys in other partitions", fact.node, table),
+        id};
+  if (fact.has_effect) return std::nullopt;
+  return Outcome{Column::removed, causes::topology, format("they have no match in {}", fact.node),
+                 id};
 }
 
 void StreamsFlows::on_fact(const sim::TraceEvent& event) {
@@ -73,6 +160,12 @@ void StreamsFlows::apply(const sim::TraceEvent& event) {
                      reader.drop(records, task.offset, why_dropped(*dropped, has_key, event.id),
                                  true);
                    });
+  } else if (const auto* unmatched = event.as<streams::RecordUnmatched>()) {
+    const auto& task = tasks_.at(unmatched->life);
+    readers_.visit(task.application, task.partition, [&](TopicReader& reader, Records records) {
+      if (const auto why = why_unmatched(*unmatched, task, records, event.id))
+        reader.drop(records, task.offset, *why, true);
+    });
   } else if (const auto* assigned = event.as<streams::TaskAssigned>()) {
     tasks_.insert_or_assign(assigned->life, Task{assigned->application});
   }

@@ -3,9 +3,13 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "models/streams/facts.h"
+#include "models/streams/topology/topology.h"
 #include "scenarios/kafka/ledger/readers.h"
 #include "scenarios/streams/views/committed_work.h"
 
@@ -14,9 +18,9 @@ namespace logquake::scenario::ledger {
 class StreamsFlows {
  public:
   explicit StreamsFlows(Readers& readers) : readers_(readers) {}
-  /// The application reads these topics from now on, and those that it read before no more.
-  void set_inputs(const std::string& application, const std::vector<std::string>& topics,
-                  bool is_exactly_once);
+  /// The application runs this topology from now on, which must outlive the run.
+  void set_topology(const std::string& application, const streams::Topology& topology,
+                    bool is_exactly_once);
   void on_fact(const sim::TraceEvent& event);
 
  private:
@@ -28,10 +32,21 @@ class StreamsFlows {
 
   void apply(const sim::TraceEvent& event);
   void apply(const CommittedWork::Commit& commit);
+  std::optional<Outcome> why_unmatched(const streams::RecordUnmatched& fact, const Task& task,
+                                       const PartitionRecords& records, sim::EventId id);
+  /// A topic of the join that has the key only in partitions with another number; empty if none has.
+  std::string topic_with_key_elsewhere(const Task& task, const std::string& join,
+                                       const PartitionRecords& own, std::int64_t key);
 
   Readers& readers_;
   sim::SharedView<CommittedWork> work_;
-  std::map<std::int64_t, Task> tasks_;  // by life
+  std::map<std::int64_t, Task> tasks_;                          // by life
+  std::map<std::string, const streams::Topology*> topologies_;  // by application
+  struct Keys {
+    RecordNumber indexed = 0;
+    std::set<std::int64_t> live;
+  };
+  std::map<std::size_t, Keys> keys_;  // by partition id; only of joined tables
 };
 
 }  // namespace logquake::scenario::ledger

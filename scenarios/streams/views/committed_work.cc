@@ -38,8 +38,9 @@ void CommittedWork::on_fact(const sim::TraceEvent& event) {
                                      transaction};
   }
   is_held_ = hold<streams::RecordTaken>(event) || hold<streams::RecordDropped>(event) ||
-             hold<streams::RecordEmitted>(event) || hold<streams::OperatorSaw>(event) ||
-             hold<streams::OperatorEmitted>(event) || hold<streams::RecordsPaired>(event);
+             hold<streams::RecordUnmatched>(event) || hold<streams::RecordEmitted>(event) ||
+             hold<streams::OperatorSaw>(event) || hold<streams::OperatorEmitted>(event) ||
+             hold<streams::RecordsPaired>(event);
   note_outcomes();
 }
 

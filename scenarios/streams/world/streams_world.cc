@@ -33,10 +33,10 @@ class StreamsWorld : public World {
     for (const auto& application : plan.applications) add(application);
     if (auto* readers = platform.readers()) {
       flows_ = platform.listening(std::make_shared<ledger::StreamsFlows>(*readers));
-      for (const auto& [id, versions] : sources_)
-        flows_->set_inputs(id, versions.front(),
-                           std::ranges::find(plan.applications, id, &StreamsApplication::id)
-                               ->config.is_exactly_once);
+      for (const auto& [id, versions] : topologies_)
+        flows_->set_topology(id, versions.front(),
+                             std::ranges::find(plan.applications, id, &StreamsApplication::id)
+                                 ->config.is_exactly_once);
     }
     auto& injector = platform.simulation.injector();
     injector.add_role("owner-of", [instances = instances_](std::string_view task) {
@@ -59,8 +59,8 @@ class StreamsWorld : public World {
                          format("{} is no application with the key `upgraded`", id)};
           instances->upgraded.emplace(id);
           if (flows_)
-            flows_->set_inputs(found->id(), sources_.at(found->id()).back(),
-                               found->config.is_exactly_once);
+            flows_->set_topology(found->id(), topologies_.at(found->id()).back(),
+                                 found->config.is_exactly_once);
           for (const auto& node : found->nodes()) instances->all[node].is_to_stop = true;
           return {};
         });
