@@ -2,6 +2,7 @@
 import json
 import pathlib
 
+import jsonschema
 import pytest
 from conftest import ROOT, Cli
 
@@ -33,6 +34,7 @@ def test_real_kafka_loses_unsynced_records_and_the_run_repeats(cli: Cli, tmp_pat
     cli("setup", code=0)
     result = json.loads(cli("confirm", STORY, "--out", "c", "--format", "json", code=0).stdout)
     assert {each["harm"]["kind"] for each in result["findings"] if each["result"] == "confirmed"} == {"loss"}
+    jsonschema.validate(result, json.loads(cli("schema", "confirm").stdout))
     real = result["runs"][0]
     cli("run", "c/real.toml", "--seed", real["seed"], "--allow-programs", "--out", "r", code=0)
     assert json.loads((tmp_path / "r/result.json").read_text())["fingerprint"] == real["fingerprint"]

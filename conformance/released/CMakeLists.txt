@@ -7,6 +7,11 @@ add_test(NAME released.MovedHeadersAreFoundByTheirOlderPaths
   COMMAND ${CMAKE_COMMAND} -D SOURCE_DIR=${PROJECT_SOURCE_DIR} -D WORK=${CMAKE_CURRENT_BINARY_DIR}/moved_headers
     -P ${CMAKE_CURRENT_SOURCE_DIR}/moved_headers_test.cmake)
 
+add_test(NAME released.JsonKeepsItsShape COMMAND /usr/bin/python3 -B -m pytest -p no:cacheprovider -q test_json.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(released.JsonKeepsItsShape PROPERTIES
+  ENVIRONMENT LOGQUAKE=$<TARGET_FILE:logquake> LABELS "scenario;slow" TIMEOUT 600)
+
 # Every public name, compiled as a user's program is: by the older paths of headers. It need not link.
 set(LOGQUAKE_OURS OFF)
 add_library(released_names OBJECT
