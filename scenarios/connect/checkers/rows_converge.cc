@@ -41,7 +41,11 @@ class RowsConverge : public Checker {
     if (const auto* inserted = event.as<database::RowInserted>()) {
       if (inserted->table == rows_->route().to) check_invention(inserted->key, findings);
     } else if (const auto* updated = event.as<database::RowUpdated>()) {
-      if (updated->table == rows_->route().to) check_invention(updated->key, findings);
+      // ALTER TABLE rewrites each row with other columns, and the sink has no part in that.
+      const bool is_altered =
+          !updated->before.empty() && updated->before.size() != updated->row.size();
+      if (updated->table == rows_->route().to && !is_altered)
+        check_invention(updated->key, findings);
     }
   }
 

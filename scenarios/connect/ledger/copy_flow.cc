@@ -354,8 +354,12 @@ class Comparison {
       return because(causes::no_deletes, "the sink deletes no rows");
     if (sink_.setting("insert.mode") == "update" && !copies_.contains(key))
       return because(excuses::update_only, "the sink inserts no rows");
+    // An event before the source read the row cannot have taken its copy.
+    const auto read_at = traces.back().reads.front()->fact;
+    const bool may_be_replaced = copies_.contains(key) || read_at < last_overwrite() ||
+                                 sink_.setting("use.reduction.buffer") == "true";
     const std::string fields_key = sink_.placed.description().key_prefix + "fields";
-    if (const auto other = other_key(); !other.empty()) {
+    if (const auto other = other_key(); may_be_replaced && !other.empty()) {
       const auto fields = sink_.placed.value(fields_key);
       return because(
           fields.empty() ? AllowedBy(causes::target_key, "the key of " + route_.table)
@@ -370,16 +374,19 @@ class Comparison {
                      "an upsert overwrote a different row");
     if (const auto* loss =
             sink_.server->loss_of_copy(target_name_, key, capture_.key_columns().size());
-        loss && traces.back().reads.front()->fact < loss->fact)
+        loss && read_at < loss->fact)
       return *loss;
-    if (sink_.server->history(target_name_).was_emptied)
+    if (const auto& copy = sink_.server->history(target_name_);
+        copy.was_emptied && read_at < copy.last_emptied)
       return because(causes::emptied_table, route_.table + " was emptied");
-    if (source_.server->history(capture_.table()).was_redefined ||
+    const auto& original = source_.server->history(capture_.table());
+    const bool is_older = original.definitions.upper_bound(read_at) != original.definitions.end();
+    if ((original.was_redefined && (is_older || copies_.contains(key))) ||
         capture_.table() == connect::own_query)
       return because(source_.cdc ? causes::altered_table : polling_mode_of(source_),
                      "rows changed in a way that the source connector cannot see");
     if (auto overtaken = why_overtaken(key, traces)) return *overtaken;
-    if (has_other_writers(key))
+    if (may_be_replaced && has_other_writers(key))
       return because(causes::other_writer, "other clients write to " + route_.table + " too");
     const auto is_tombstone_put = [this](const RowRead* read) {
       return read->is_tombstone && at_sink(*read).has_arrived();
@@ -423,6 +430,21 @@ class Comparison {
     return std::ranges::all_of(capture_.key_columns(), is_kept) ? "" : logquake::joined(own);
   }
 
+  /// The last update or delete in the target table.
+  sim::EventId last_overwrite() const {
+    if (last_overwrite_) return *last_overwrite_;
+    sim::EventId last{};
+    for (const auto& [key, row] : sink_.server->history(target_name_).keys) {
+      if (row.lost_commit) last = std::max(last, row.lost_commit->fact);
+      for (const auto& change : row.changes) {
+        if (change.kind != KeyChange::Kind::insert || change.events > 1)
+          last = std::max(last, change.fact);
+      }
+    }
+    last_overwrite_ = last;
+    return last;
+  }
+
   bool has_other_writers(const std::string& key) const {
     const auto copies = copies_.find(key);
     if (route_.has_other_writers || copies == copies_.end()) return route_.has_other_writers;
@@ -450,6 +472,7 @@ class Comparison {
   TableContents& target_ = *owned_target_;
   std::vector<database::Column> unsent_;
   CopiesByKey copies_;
+  mutable std::optional<sim::EventId> last_overwrite_;
 };
 
 }  // namespace

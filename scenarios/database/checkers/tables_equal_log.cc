@@ -36,8 +36,10 @@ class LogReplay {
     const auto replayed = engine_.sums();
     const auto [own, other] = std::ranges::mismatch(tables, replayed);
     if (own == tables.end() && other == replayed.end()) return {};
-    if (own == tables.end() || (other != replayed.end() && other->table < own->table))
-      return format("the table {} exists only in the binary log", other->table);
+    const bool is_only_in_log =
+        own == tables.end() || (other != replayed.end() && other->table < own->table);
+    scopes_ = {report::table_scope(is_only_in_log ? other->table : own->table)};
+    if (is_only_in_log) return format("the table {} exists only in the binary log", other->table);
     if (other == replayed.end() || own->table != other->table)
       return format("the table {} is missing from the binary log", own->table);
     if (own->rows == other->rows)
@@ -46,7 +48,11 @@ class LogReplay {
                   other->rows);
   }
 
+  /// The table that `difference` has named.
+  const std::vector<std::string>& scopes() const { return scopes_; }
+
  private:
+  std::vector<std::string> scopes_;
   database::Engine engine_;
   database::LogApplier applier_;
   std::size_t applied_ = 0;
@@ -116,15 +122,16 @@ class TablesEqualTheirLog : public Checker {
     server.has_parted = true;
     const auto what =
         format("the tables of {} do not match its binary log: {}", event.node_name, difference);
+    const auto& scopes = server.replay->scopes();
     if (server.unlogged) {
-      findings.breach({"C-INV-80", Harm::loss, what, {}, 1, {*server.unlogged}},
+      findings.breach({"C-INV-80", Harm::loss, what, scopes, 1, {*server.unlogged}},
                       {&excuses::unlogged_change});
     } else if (server.is_damaged) {
-      findings.breach({"C-INV-80", Harm::loss, what, {}, 1, {event.id}},
+      findings.breach({"C-INV-80", Harm::loss, what, scopes, 1, {event.id}},
                       {&excuses::damaged_database_disk});
     } else if (may_have_lost) {
       findings.breach(
-          {"C-INV-80", Harm::loss, what, {}, 1, {event.id}},
+          {"C-INV-80", Harm::loss, what, scopes, 1, {event.id}},
           {&excuses::unsynced_commit, format("innodb_flush_log_at_trx_commit={}, sync_binlog={}",
                                              summed.flush_log_at_commit, summed.sync_binlog)});
     } else {

@@ -165,6 +165,7 @@ void Server::on_definition(const sim::TraceEvent& event) {
   } else if (const auto* emptied = event.as<database::TableEmptied>()) {
     auto& table = tables_[emptied->table];
     table.was_emptied = table.was_emptied || !table.keys.empty();
+    table.last_emptied = event.id;
     const auto commit = last_commit_ + (is_postgres() ? 1 : 0);  // there DDL is part of a commit
     for (auto& [key, row] : table.keys) {
       if (!row.changes.empty() && !row.changes.back().removes())

@@ -61,6 +61,7 @@ struct TableHistory {
   std::vector<LostRow> lost_rows{};
   bool was_redefined = false;  // by ALTER TABLE or RENAME TABLE
   bool was_emptied = false;
+  sim::EventId last_emptied{};
   bool had_foreign_keys = false;
   bool has_counter_gone_back = false;  // AUTO_INCREMENT, in a restart that lost no commit
 };
