@@ -123,7 +123,7 @@ Scenario scenario_for(const CoveredRun& run, const NearMiss& changes = {}) {
   }
   if (!read) throw std::invalid_argument(problems.to_text());
   auto scenario = for_seed(*read, run.seed).value();
-  scenario.bans = {.internal = scenario.bans.internal};
+  scenario.bans = {.internal = scenario.bans.internal, .allows_dead_links = true};
   scenario.forbidden.clear();
   return scenario;
 }

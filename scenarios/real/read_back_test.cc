@@ -180,8 +180,9 @@ printf 'gone:1\\ngone:NULL\\n' | kafka-console-producer --bootstrap-server local
 """
 )");
   EXPECT_EQ(played.trouble(), "");
-  ASSERT_EQ(causes(played, "produce").size(), 1U);
+  ASSERT_EQ(causes(played, "produce").size(), 2U);
   EXPECT_EQ(causes(played, "produce").begin()->first, "filtering: kafka.compaction");
+  EXPECT_EQ(causes(played, "produce").rbegin()->first, "filtering: kafka.expired-tombstone");
 }
 
 TEST(BrokerFaults, CountAPowerLossOnlyIfItTookData) {
