@@ -92,6 +92,11 @@ void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.keys = parameters.integer("keys", workload.keys, 0, most_keys);
   workload.key = parameters.text("key");
   workload.values = list_in(parameters, "values");
+  if (!workload.key.empty() && workload.values.empty())
+    parameters.problems().notice(
+        parameters.place_of("key"),
+        format("{}.key has no effect without `values`; `keys` sets the number of generated keys",
+               parameters.path()));
   read_headers(parameters, workload);
   read_avro_schema(parameters, workload);
   plan.cluster.has_schema_registry |= !workload.avro_schema.empty();

@@ -110,9 +110,14 @@ std::optional<Outcome> StreamsFlows::why_unmatched(const streams::RecordUnmatche
   const auto key = number == no_record ? 0 : records[number].key;
   const auto table =
       fact.is_join && key != 0 ? topic_with_key_elsewhere(task, fact.node, records, key) : "";
+  const auto size_of = [this](const std::string& topic) {
+    return std::ranges::count(readers_.topics().partitions(), topic, &PartitionRecords::topic);
+  };
   if (!table.empty())
     return Outcome{
-        fact.has_effect ? Column::stale : Column::lost, causes::other_partitioner,
+        fact.has_effect ? Column::stale : Column::lost,
+        size_of(table) == size_of(records.topic) ? causes::other_partitioner
+                                                 : excuses::not_copartitioned,
         format("{} found no row, because {} has their keys in other partitions", fact.node, table),
         id};
   if (fact.has_effect) return std::nullopt;
