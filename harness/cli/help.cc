@@ -93,13 +93,14 @@ std::vector<CommandExample> first_examples() {
 }
 
 std::vector<HelpTerm> exit_code_terms() {
-  return {{"0",
-           "passed; anomalies that the configuration allows fail a run only if they are forbidden"},
-          {"1", "an invariant was violated, a run crashed, or a required probe was never reached"},
-          {"2", "unknown: there is no verdict, for example after an interruption"},
-          {"3", "nondeterministic: two runs with the same seed diverged"},
-          {"4", "bad input: a wrong command, option or scenario file"},
-          {"125", "the program itself failed, for example because it could not write its output"}};
+  return {
+      {"0",
+       "passed; anomalies that the configuration allows fail a run only if they are forbidden"},
+      {"1", "a violated invariant, a dead link, a crashed run, or a required probe never reached"},
+      {"2", "unknown: there is no verdict, for example after an interruption"},
+      {"3", "nondeterministic: two runs with the same seed diverged"},
+      {"4", "bad input: a wrong command, option or scenario file"},
+      {"125", "the program itself failed, for example because it could not write its output"}};
 }
 
 std::vector<std::string> example_lines(const std::vector<CommandExample>& examples,

@@ -8,9 +8,8 @@
 namespace logquake::report {
 namespace {
 
-/// Adds what the flows and the anomalies show. True if a dead end explains its backlog.
-bool add_backlog(LinkStatus& link, const RunReport& observed) {
-  const Anomaly* dead_end = nullptr;
+/// Adds what the flows and the anomalies show.
+void add_backlog(LinkStatus& link, const RunReport& observed) {
   for (const auto& flow : observed.flows) {
     for (const auto& cause : flow.causes) {
       if (cause.harm != Harm::outage || flow.kind == "outside" ||
@@ -21,16 +20,21 @@ bool add_backlog(LinkStatus& link, const RunReport& observed) {
         link.state = LinkState::waiting;
         link.error = cause.why;
       }
-      if (dead_end == nullptr) dead_end = dead_end_of(flow, observed.anomalies);
+      // If the run has converged, liveness has only reported a slow recovery.
+      const auto* dead_end = observed.pending.empty() || cause.is_upstream
+                                 ? nullptr
+                                 : dead_end_of(flow, observed.anomalies);
+      if (dead_end == nullptr) continue;
+      link.allowed_by = dead_end->allowed_by;
+      link.waits_forever = true;
+      if (link.state == LinkState::waiting) link.error = dead_end->message;
     }
   }
-  if (dead_end != nullptr) link.allowed_by = dead_end->allowed_by;
   for (const auto& anomaly : observed.anomalies) {
-    if (link.allowed_by.empty() && link.state == LinkState::failed &&
-        std::ranges::count(anomaly.facts, link.fact) > 0)
+    if (link.allowed_by.empty() && link.state > LinkState::waiting &&
+        anomaly.allowed_by != link.error && std::ranges::count(anomaly.facts, link.fact) > 0)
       link.allowed_by = anomaly.allowed_by;
   }
-  return dead_end != nullptr;
 }
 
 // A link without work recovers without a sign. If faults heal at 100 s and the run ends at 160 s,
@@ -39,14 +43,18 @@ bool still_fails(const LinkStatus& link, const RunEnd& end, Instant now) {
   return link.last_error - end.healed > now - link.last_error;
 }
 
-bool is_dead(const LinkStatus& link, bool has_dead_end, const RunEnd& end) {
-  constexpr Duration lasting = 60s;  // chosen: as for a stall
-  if (link.needs_backlog && !link.has_backlog) return false;
-  if (link.state == LinkState::failed) return true;
+Duration retries_after_healing(const LinkStatus& link, const RunEnd& end) {
+  if (link.state != LinkState::retrying || link.needs_backlog || end.has_gone_nodes) return {};
+  return link.last_error - std::max(link.since, end.healed);
+}
+
+bool is_dead(const LinkStatus& link, const RunEnd& end) {
+  constexpr Duration lasting = 45s;  // chosen: most of the default `settle`
+  if (link.state == LinkState::failed) return link.has_backlog || !link.needs_backlog;
   // It may be waiting for a node that the scenario keeps down, which the liveness rules judge.
   if (end.has_gone_nodes) return false;
-  if (link.state != LinkState::retrying) return link.waits_forever && !has_dead_end;
-  return link.has_backlog || link.last_error - std::max(link.since, end.healed) >= lasting;
+  if (link.state != LinkState::retrying) return link.waits_forever;
+  return link.has_backlog || retries_after_healing(link, end) >= lasting;
 }
 
 }  // namespace
@@ -57,10 +65,16 @@ void judge_links(const RunReport& observed, const Bans& bans, const RunEnd& end,
   result.links = observed.links;
   for (auto& link : result.links) {
     if (link.state == LinkState::retrying && !still_fails(link, end, now)) link = {link.link};
-    const bool has_dead_end = add_backlog(link, observed);
+    add_backlog(link, observed);
     if (link.waits_forever && !link.has_backlog) link = {link.link};  // silent for lack of work
-    link.is_dead = is_dead(link, has_dead_end, end);
-    if (!link.is_dead || (bans.allows_dead_links && !bans.forbid(Harm::outage, {}))) continue;
+    link.is_dead = is_dead(link, end);
+    if (bans.allows_dead_links && !bans.forbid(Harm::outage, {})) continue;
+    if (!link.is_dead && retries_after_healing(link, end) >= 5s)
+      result.doubts.push_back(
+          {DoubtKind::not_checked,
+           "the run ended too soon to tell whether this lasts; raise `settle`: " +
+               dead_link_text(link)});
+    if (!link.is_dead) continue;
     result.violations.push_back(
         {std::string(dead_link_checker), "", dead_link_text(link), now, {}, ""});
     if (link.fact != sim::EventId()) result.violations.back().facts.push_back(link.fact);

@@ -1,7 +1,6 @@
 #include "reports/judge/findings.h"
 
 #include <algorithm>
-#include <set>
 
 #include "sim/base/text.h"
 
@@ -26,13 +25,17 @@ bool counts_anomaly(const Flow& flow, const FlowCause& cause, const Anomaly& ano
   // A program can lose records of a topic that has lost others.
   if (anomaly.is_program_bug())
     return flow.kind == "leads-to" && !cause.is_upstream && share_data(flow.scopes, anomaly.scopes);
-  return share_data(flow.scopes, anomaly.scopes) ||
+  // One without scopes is about the same items if the same event took them.
+  const bool has_same_event =
+      std::ranges::find_first_of(anomaly.facts, cause.facts) != anomaly.facts.end();
+  return (anomaly.scopes.empty() ? has_same_event : share_data(flow.scopes, anomaly.scopes)) ||
          (anomaly.item.empty() && cause.allowed_by == anomaly.allowed_by);
 }
 
 std::string unit_of(const Anomaly& anomaly) {
   if (!anomaly.unit.empty()) return anomaly.unit;
   if (!anomaly.item.empty()) return anomaly.item;
+  if (anomaly.harm == Harm::double_runs) return "double run";
   return anomaly.checker == "liveness" ? "stall" : uncounted_unit;
 }
 
@@ -69,7 +72,7 @@ std::vector<Finding> findings_of(const RunReport& report) {
                            std::ranges::any_of(report.links, &LinkStatus::is_dead) ||
                            (report.verdict == Verdict::unknown && !report.links.empty());
   std::vector<Finding> all;
-  std::set<const Anomaly*> counted;
+  std::vector<const Anomaly*> counted;
   for (const auto& flow : report.flows) {
     for (const auto& cause : flow.causes) {
       Finding finding{cause.harm,
@@ -94,13 +97,15 @@ std::vector<Finding> findings_of(const RunReport& report) {
         if (finding.is_pending() ? anomaly.harm == Harm::outage && anomaly.unit.empty() &&
                                        anomaly.allowed_by == finding.allowed_by
                                  : counts_anomaly(flow, cause, anomaly))
-          counted.insert(&anomaly);
+          counted.push_back(&anomaly);
       }
       if (!cause.is_upstream && cause.harm != Harm::filtering) all.push_back(std::move(finding));
     }
   }
   for (const auto& anomaly : report.anomalies) {
-    if (!anomaly.harm || anomaly.harm == Harm::filtering || counted.contains(&anomaly)) continue;
+    if (!anomaly.harm || anomaly.harm == Harm::filtering ||
+        std::ranges::count(counted, &anomaly) > 0)
+      continue;
     all.push_back({*anomaly.harm, anomaly.count, unit_of(anomaly), anomaly.allowed_by,
                    anomaly.entry, anomaly.message, anomaly.is_program_bug(), nullptr, &anomaly});
   }

@@ -41,6 +41,12 @@ std::string sentence_of_cause(const Flow& flow, const FlowCause& cause) {
                 state, names_setting ? format(" ({})", cause.allowed_by) : "", cause.why);
 }
 
+bool add_once(std::vector<const FlowCause*>& causes, const FlowCause& cause) {
+  if (std::ranges::count(causes, &cause) > 0) return false;
+  causes.push_back(&cause);
+  return true;
+}
+
 class FlowRules {
  public:
   FlowRules(const RunReport& observed, Judgement& result) : observed_(observed), result_(result) {}
@@ -85,12 +91,12 @@ class FlowRules {
                              ban.harm != Harm::reordering &&
                              (!is_outside || dead_end_of(flow, observed_.anomalies) != nullptr);
     for (const auto& cause : flow.causes) {
-      if (bans_cause(ban, flow, cause) && forbidden_.insert(&cause).second)
+      if (bans_cause(ban, flow, cause) && add_once(forbidden_, cause))
         result_.violations.push_back(
             {std::string(ledger_checker), "",
              "forbidden by this scenario: " + sentence_of_cause(flow, cause),
              Instant(observed_.simulated), cause.facts, ""});
-      if (must_arrive && cause.harm == Harm::outage && doubted_.insert(&cause).second)
+      if (must_arrive && cause.harm == Harm::outage && add_once(doubted_, cause))
         doubt(DoubtKind::not_checked, format("--forbid {} cannot be checked: {}", ban.text(),
                                              sentence_of_cause(flow, cause)));
     }
@@ -102,8 +108,8 @@ class FlowRules {
 
   const RunReport& observed_;
   Judgement& result_;
-  std::set<const FlowCause*> forbidden_;
-  std::set<const FlowCause*> doubted_;
+  std::vector<const FlowCause*> forbidden_;
+  std::vector<const FlowCause*> doubted_;
 };
 
 }  // namespace

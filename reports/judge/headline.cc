@@ -28,6 +28,16 @@ void add_reason(HarmTotal& total, const std::string& allowed_by) {
 /// ZooKeeper promises no more than its reads and locks give.
 bool is_headline_harm(Harm harm) { return harm != Harm::stale_reads && harm != Harm::lost_locks; }
 
+/// "task a-0 is FAILED: " and the last cause of a Java exception, which is the one to act on.
+std::string root_cause_line(std::string error) {
+  constexpr std::string_view caused_by = "\nCaused by: ";
+  if (const auto last = error.rfind(caused_by), subject = error.find(": ");
+      last != std::string::npos && subject < last)
+    error.erase(subject + 2, last + caused_by.size() - subject - 2);
+  std::ranges::replace(error, '\n', ' ');
+  return error.substr(0, error.find_last_not_of(' ') + 1);
+}
+
 std::string also_text(const HarmTotal& total, std::int64_t runs) {
   return format(" Also {}: {}.",
                 total.by_program > 0 ? blame_text(total) : std::string(title_of(total.harm)),
@@ -84,8 +94,8 @@ std::vector<HarmTotal> outcome_of(const RunReport& report) {
 std::string dead_link_text(const LinkStatus& link) {
   const auto* state = link.state == LinkState::failed     ? "has stopped"
                       : link.state == LinkState::retrying ? "keeps failing"
-                                                          : "hangs";
-  return format("{} {}: {}", link.link, state, link.error);
+                                                          : "is stuck";
+  return format("{} {}: {}", link.link, state, root_cause_line(link.error));
 }
 
 std::string harm_headline(const RunReport& report) {
@@ -135,7 +145,7 @@ std::string amount_text(const HarmTotal& total, std::int64_t runs) {
   if (runs > 0) text += format(" in {} of {}", grouped(total.runs), counted(runs, "run"));
   const auto& reasons = total.allowed_by;
   for (std::size_t at = 0; at < std::min(reasons.size(), most_reasons); ++at)
-    text += (at == 0 ? " (" : "; ") + reasons[at];
+    text += (at == 0 ? " (" : "; ") + root_cause_line(reasons[at]);
   if (reasons.size() > most_reasons) text += format("; {} more", reasons.size() - most_reasons);
   return reasons.empty() ? text : text + ")";
 }

@@ -23,6 +23,8 @@ void judge_gaps(const RunReport& observed, Judgement& result) {
 
 /// A sink that has written nothing had work if records are waiting for it.
 bool has_unexplained_backlog(const RunReport& observed) {
+  if (std::ranges::any_of(observed.links, &LinkStatus::has_backlog) && observed.pending.empty())
+    return true;
   return std::ranges::any_of(observed.flows, [&observed](const Flow& flow) {
     return flow.kind != "outside" && dead_end_of(flow, observed.anomalies) == nullptr &&
            std::ranges::any_of(flow.causes, [](const FlowCause& cause) {

@@ -127,7 +127,7 @@ class QueuePart : public Part {
     for (const auto& load : plan_.receivers)
       pipeline.add(
           {.kind = Link::Kind::consumer,
-           .title = "consumers of " + load.queue,
+           .title = "consumer of " + load.queue,
            .reads = {{{Kind::queue, load.queue}, "queue " + load.queue, "its consumers"}}});
   }
 

@@ -26,7 +26,7 @@ class FailuresAreExplained : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     event
-        .subscribe_to<sim::FaultStruck, sim::Buggified, connect::TaskFailed,
+        .subscribe_to<sim::FaultStruck, sim::FaultHealed, sim::Buggified, connect::TaskFailed,
                       connect::ConnectorFailed, connect::TaskStarted, connect::ConnectorStarted,
                       connect::ConnectorRemoved, connect::TasksCommitted,
                       connect::OffsetUnavailable, connect::SlotUnavailable, connect::StreamingBegan,
@@ -34,6 +34,8 @@ class FailuresAreExplained : public SelectiveChecker {
     on_postgres_fact(event);
     if (event.as<sim::FaultStruck>() != nullptr || event.as<sim::Buggified>() != nullptr) {
       has_struck_ = true;
+    } else if (event.as<sim::FaultHealed>() != nullptr) {
+      healed_ = event.at;
     } else if (const auto* task = event.as<connect::TaskFailed>()) {
       if (auto cause = cause_in_postgres(*task); !cause.empty())
         causes_[task->reason] = std::move(cause);
@@ -60,7 +62,10 @@ class FailuresAreExplained : public SelectiveChecker {
     for (const auto& [failure, times] : failures_) {
       const auto& [who, reason] = failure;
       const auto now = failed_.find(who);
-      const bool is_now = now != failed_.end() && now->second == reason;
+      // A task that fails after each restart runs in between.
+      const bool fails_again =
+          times.count >= 10 && ending.now - times.last < 15s && times.last - healed_ > 45s;
+      const bool is_now = fails_again || (now != failed_.end() && now->second == reason);
       const auto again = times.count == 1 ? std::string() : format(" ({} times)", times.count);
       if (const auto known = causes_.find(reason); known != causes_.end()) {
         // If it stays FAILED, the run converges only where the server has really lost the slot or is down.
@@ -125,7 +130,7 @@ class FailuresAreExplained : public SelectiveChecker {
       "commit was written twice or compaction removed them";
   static bool is_position_gone(const std::string& reason) {
     using namespace database::error_texts;
-    return has(reason, purged_file) || has(reason, unknown_gtid);
+    return has(reason, purged_file) || has(reason, purged_gtid) || has(reason, unknown_gtid);
   }
   struct Stall {
     Instant since{};
@@ -194,6 +199,7 @@ class FailuresAreExplained : public SelectiveChecker {
   }
 
   bool has_struck_ = false;
+  Instant healed_{};
   std::set<std::string> without_slot_;  // connectors
   std::set<std::string> wal_sources_;
   std::map<std::string, AllowedBy> causes_;  // of their failures, by reason

@@ -94,7 +94,7 @@ class Stalls {
                report::rounded_text(duration_of(last))),
         {{causes::slow_link,
           format("{} is slower than its input", links.empty() ? timing.to : links.back())},
-         "it kept working, and caught up only after the workload had ended"});
+         "it kept working all that time"});
   }
 
   void add_stalled_partition(const Timing& timing, const StallPeriod& joined) {

@@ -108,7 +108,8 @@ TEST(Causes, ExplainAClientThatNeverGotToWork) {
                      format("[[workload]]\ntype = \"{}\"\n{}\nproperties = \"{}\"\n", type,
                             type == "produce" ? "topic = \"orders\"" : "topics = [\"orders\"]",
                             properties));
-    EXPECT_EQ(run.report.verdict, report::Verdict::unknown);
+    const bool is_dead = std::ranges::any_of(run.report.links, &report::LinkStatus::is_dead);
+    EXPECT_EQ(run.report.verdict, is_dead ? report::Verdict::violated : report::Verdict::unknown);
     return run.trouble();
   };
 

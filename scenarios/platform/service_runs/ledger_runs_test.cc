@@ -116,7 +116,7 @@ TEST(Ledger, NamesTheFailureOfAConnectorThatNeverRan) {
   const Played run(one_broker + ten_items("STATEMENT") + capture_of_items() + sink_of_items() +
                    items_are_mirrored);
 
-  EXPECT_EQ(run.report.verdict, Verdict::unknown);
+  EXPECT_EQ(run.report.verdict, Verdict::violated);
   EXPECT_TRUE(has(run.trouble(), "ROW binlog_format")) << run.trouble();
   EXPECT_EQ(flow_to(run, "table copy.items").pending, 10);
 }
@@ -234,7 +234,8 @@ TEST(Ledger, CountsDeadLettersThatNoQueueGets) {
 }
 
 TEST(Ledger, CannotJudgeLossWhileMessagesArePending) {
-  const Played run(mail_queue("", "rejects = \"1/1\""), forbidding("loss"));
+  const Played run("allow-dead-links = true\n" + mail_queue("", "rejects = \"1/1\""),
+                   forbidding("loss"));
 
   EXPECT_EQ(run.report.verdict, Verdict::unknown);
   EXPECT_EQ(flow_to(run, "its consumers").pending, 10);

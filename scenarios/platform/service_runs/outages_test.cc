@@ -11,7 +11,7 @@ namespace {
 
 /// The run passes with this outage in its headline, and fails if outages are forbidden.
 void expect_outage(const std::string& text, const Texts& parts) {
-  const Played allowed(text);
+  const Played allowed("allow-dead-links = true\n" + text);
 
   EXPECT_EQ(allowed.trouble(), "");
   for (const auto& part : parts) EXPECT_PRED2(has, headline_of(allowed), part);

@@ -34,7 +34,7 @@ TEST_P(NamedAnomalies, StandInTheReport) {
 
   const std::string& named = GetParam().named;
   if (named.starts_with("C-")) {
-    EXPECT_TRUE(report.violations.empty());
+    for (const auto& violation : report.violations) EXPECT_EQ(violation.checker, "dead-link");
     EXPECT_TRUE(std::ranges::any_of(report.anomalies, [&named](const auto& anomaly) {
       return anomaly.clause.starts_with(named);
     }));

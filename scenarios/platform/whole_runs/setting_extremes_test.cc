@@ -111,7 +111,8 @@ TEST_P(SettingExtremes, BreakNoPromise) {
       Texts texts;
       texts.*GetParam().text = setting;
       Problems problems("extremes.toml");
-      auto document = parse_document(scenario_with(texts), problems);
+      // An extreme value may well stop a client for good.
+      auto document = parse_document("allow-dead-links = true\n" + scenario_with(texts), problems);
       ASSERT_TRUE(document.has_value()) << problems.to_text();
       const auto scenario =
           read_scenario(std::move(*document), "./extremes.toml", catalog, {}, problems);

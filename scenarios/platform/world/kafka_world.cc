@@ -181,6 +181,20 @@ bool KafkaWorld::may_connector_recover() const {
 
 std::vector<report::LinkStatus> KafkaWorld::links() const {
   auto all = connect_.obstacles().links();
+  // No flow shows the lag of a sink whose records repeat rows that it has written, as with mode=bulk.
+  for (const auto& [partition, line] : cluster_.view().sinks_behind(plan_.uncompared)) {
+    const auto reads_it = [topic = topic_of(partition)](const CopyingSink& sink) {
+      return sink.tables.contains(topic);
+    };
+    if (std::ranges::count_if(plan_.sinks, reads_it) != 1) continue;
+    const auto link =
+        std::ranges::find(all, "sink " + std::ranges::find_if(plan_.sinks, reads_it)->connector,
+                          &report::LinkStatus::link);
+    if (link == all.end()) continue;
+    if (link->state == report::LinkState::working)
+      *link = {link->link, report::LinkState::waiting, line};
+    link->has_backlog = true;
+  }
   std::ranges::move(client_states_->links(), std::back_inserter(all));
   return all;
 }

@@ -49,9 +49,9 @@ TEST(ProgramCatchUp, WaitsWhileOutputsKeepArriving) {
   EXPECT_EQ(seconds_waited(only_leads_to, {}, drain), 600);
 }
 
-TEST(ProgramCatchUp, OutlastsClientTimeoutsOnlyAfterFaults) {
+TEST(ProgramCatchUp, OutlastsClientTimeoutsForAStuckProgram) {
   Sample stuck{.has_unfinished_work = true, .due_lags = {some_lag}};
-  EXPECT_EQ(seconds_waited(only_leads_to, stuck), 75);
+  EXPECT_EQ(seconds_waited(only_leads_to, stuck), 330);
 
   stuck.has_had_faults = true;
   EXPECT_EQ(seconds_waited(only_leads_to, stuck), 330);

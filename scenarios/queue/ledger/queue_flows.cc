@@ -101,6 +101,7 @@ std::vector<report::Flow> QueueFlows::flows(bool has_settled) const {
       ++flow.total;
       count(flow, outcome_of(queue, message->second, copy, has_settled));
     }
+    for (auto& cause : flow.causes) cause.link = "consumer of " + queue;
     if (flow.total > 0) flows.push_back(std::move(flow));
   }
   std::map<std::string, report::Flow> exchanges;
