@@ -1,0 +1,79 @@
+"""Runs the files in cases/. README.md has their format."""
+import functools
+import re
+import shlex
+import subprocess
+
+import pytest
+from results import HERE, LOGQUAKE, UNRELATED_HARM, lines_of, reasons_of, run
+
+
+def read_cases():
+    for file in sorted(HERE.glob("cases/*.test")):
+        scenario, *blocks = re.split(r"^----", file.read_text(), flags=re.MULTILINE)
+        for number, block in enumerate(blocks, 1):
+            arguments, *lines = block.splitlines()
+            yield f"{file.stem}.{number}", (scenario, shlex.split(arguments), [x for x in lines if x and x[0] != "#"])
+
+
+CASES = dict(read_cases())
+
+
+def values_of(key, lines):
+    return [line.removeprefix(key) for line in lines if line.startswith(key)]
+
+
+def check(result, expected):
+    actual = lines_of(result)
+    for line in expected:
+        if line.startswith("near miss of: "):
+            cause = line.removeprefix("near miss of: ")
+            harmed = [each.split(": ")[0] for each in values_of("flow: ", expected)]
+            assert result["exit"] != 0 and harmed
+            assert not any(cause in each for each in values_of("flow: ", actual) if each.split(": ")[0] in harmed)
+        elif line != "also observed":
+            pattern = re.escape(line).replace(r"\.\.\.", ".*").replace(r"\#", r"[\d,]+")
+            assert any(re.fullmatch(pattern, each, re.DOTALL) for each in actual), "\n".join([line, "is not in", *actual])
+
+
+@functools.cache
+def result_of(name):
+    return run(*CASES[name][:2])
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_alone(name):
+    assert values_of("exit: ", CASES[name][2])
+    check(result_of(name), CASES[name][2])
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_beside_an_unrelated_harm(name):
+    scenario, arguments, expected = CASES[name]
+    result = run(scenario, arguments + UNRELATED_HARM)
+    check(result, [line for line in expected if not line.startswith("headline: ")])
+    assert reasons_of(result_of(name)) <= reasons_of(result)
+    if "--defect" not in arguments:  # a checker may end the run before the group starts
+        assert ("loss", "auto.offset.reset=latest") in reasons_of(result)
+
+
+@pytest.mark.parametrize("name", [name for name, case in CASES.items() if "also observed" in case[2]])
+def test_as_real_servers_are_observed(name):
+    scenario, arguments, expected = CASES[name]
+    check(run(scenario, [*arguments, "--set", "cluster.runtime=observed"]), expected)
+
+
+def test_each_cause_has_a_case_and_a_near_miss():
+    headers = "".join(file.read_text() for file in (HERE.parents[1] / "scenarios").rglob("*.h"))
+    causes = set(re.findall(r'constexpr CauseEntry \w+\{\s*"([^"]+)"', headers))
+    lines = [line for case in CASES.values() for line in case[2]]
+    tested = {cause for cause in values_of("near miss of: ", lines) if f"({cause})" in "".join(lines)}
+    assert causes - tested == set((HERE / "causes-without-near-miss.txt").read_text().split())
+
+
+@pytest.mark.parametrize(("arguments", "code"), [([], 0), (["--forbid", "loss"], 2)])
+def test_a_hunt_does_not_take_an_unchecked_run_for_idle(tmp_path, arguments, code):
+    one_full_disk = 'swarm.settings=[{key="database.0.disk_size",among=["4GB"],chance="9/10"}]'
+    command = [LOGQUAKE, "hunt", "pg-quiet-table", "--seeds", "1..9", "--set", "faults.mix=slowness",
+               "--set", one_full_disk, *arguments]
+    assert subprocess.run(command, cwd=tmp_path, capture_output=True, check=False).returncode == code
