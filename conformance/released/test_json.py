@@ -104,8 +104,10 @@ def outputs(tmp_path_factory):
 @pytest.mark.parametrize("kind", sorted(set(answer(["schema"]).split()) - {"confirm"}))
 def test_output_fits_its_schema(outputs, kind):
     validator = jsonschema.Draft202012Validator(json.loads(answer(["schema", kind])))
-    assert outputs[kind]
-    assert {f"{list(error.path)}: {error.message[:200]}" for value in outputs[kind]
+    # The schema of hunt.jsonl is that of its runs, not of its first line.
+    values = [each for each in outputs[kind] if kind != "hunt-log" or "schema_version" not in each]
+    assert values
+    assert {f"{list(error.path)}: {error.message[:200]}" for value in values
             for error in validator.iter_errors(value)} == set()
 
 

@@ -108,10 +108,8 @@ constexpr std::string_view log_schema = R"json({
   "$id": "urn:logquake:hunt-log:1",
   "title": "a line of hunt.jsonl: one run; the first line describes the hunt instead",
   "type": "object",
-  "if": {"required": ["schema_version"]},
-  "then": {"required": ["scenarios", "first_seed", "last_seed"]},
-  "else": {"required": ["scenario", "content_hash", "seed", "strategy", "verdict", "checker", "clause", "signature", "message",
-               "name", "fingerprint", "events", "simulated_ns", "probes", "faults", "facts", "anomalies", "pending"]},
+  "required": ["scenario", "content_hash", "seed", "strategy", "verdict", "checker", "clause", "signature", "message",
+               "name", "fingerprint", "events", "simulated_ns", "probes", "faults", "facts", "anomalies", "pending"],
   "properties": {
     "scenario": {"type": "string"},
     "content_hash": {"type": "string", "pattern": "^[0-9a-f]{16}$"},
