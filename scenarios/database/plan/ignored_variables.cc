@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "models/database/sql/token_list.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
