@@ -10,6 +10,7 @@
 #include "harness/scenario/grants.h"
 #include "models/connect/cdc_postgres/wal_facts.h"
 #include "models/connect/facts.h"
+#include "models/database/facts.h"
 #include "models/database/values/error_texts.h"
 #include "models/postgres/facts.h"
 #include "scenarios/connect/checkers/checkers.h"
@@ -25,13 +26,14 @@ namespace {
 class FailuresAreExplained : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings&) override {
-    event
-        .subscribe_to<sim::FaultStruck, sim::FaultHealed, sim::Buggified, connect::TaskFailed,
-                      connect::ConnectorFailed, connect::TaskStarted, connect::ConnectorStarted,
-                      connect::ConnectorRemoved, connect::TasksCommitted,
-                      connect::OffsetUnavailable, connect::SlotUnavailable, connect::StreamingBegan,
-                      connect::ConnectorConfigured, postgres::DiskFull, connect::PlaceholderUsed>();
+    event.subscribe_to<sim::FaultStruck, sim::FaultHealed, sim::Buggified, connect::TaskFailed,
+                       connect::ConnectorFailed, connect::TaskStarted, connect::ConnectorStarted,
+                       connect::ConnectorRemoved, connect::TasksCommitted,
+                       connect::OffsetUnavailable, connect::SlotUnavailable,
+                       connect::StreamingBegan, connect::ConnectorConfigured, postgres::DiskFull,
+                       connect::PlaceholderUsed, database::GroupLogged, database::LogOpened>();
     on_postgres_fact(event);
+    on_binary_log_fact(event);
     if (event.as<sim::FaultStruck>() != nullptr || event.as<sim::Buggified>() != nullptr) {
       has_struck_ = true;
     } else if (event.as<sim::FaultHealed>() != nullptr) {
@@ -89,7 +91,7 @@ class FailuresAreExplained : public SelectiveChecker {
                          {},
                          1,
                          {times.last_fact}},
-                        {&excuses::failed_task, "", {}, "a purged or reset binary log"});
+                        {&excuses::failed_task, "", {}, why_position_is_gone(reason)});
       } else if (is_now) {
         findings.doubt(
             report::DoubtKind::unexplained,
@@ -132,6 +134,23 @@ class FailuresAreExplained : public SelectiveChecker {
     using namespace database::error_texts;
     return has(reason, purged_file) || has(reason, purged_gtid) || has(reason, unknown_gtid);
   }
+  void on_binary_log_fact(const sim::TraceEvent& event) {
+    if (const auto* logged = event.as<database::GroupLogged>()) {
+      last_gtids_[event.node] = logged->gtid;
+    } else if (const auto* opened = event.as<database::LogOpened>()) {
+      const auto last = std::exchange(last_gtids_[event.node], opened->gtid);
+      if (opened->why == "reset") why_gtid_is_unknown_ = excuses::lost_position.allowed_by;
+      if (opened->why == "start" && last != opened->gtid)
+        why_gtid_is_unknown_ = "a binary log that lost its last transactions in a crash";
+    }
+  }
+
+  std::string why_position_is_gone(const std::string& reason) const {
+    using namespace database::error_texts;
+    return std::string(has(reason, unknown_gtid) ? why_gtid_is_unknown_
+                                                 : excuses::lost_position.allowed_by);
+  }
+
   struct Stall {
     Instant since{};
     sim::EventId fact;
@@ -200,6 +219,8 @@ class FailuresAreExplained : public SelectiveChecker {
 
   bool has_struck_ = false;
   Instant healed_{};
+  std::map<sim::NodeId, std::string> last_gtids_;
+  std::string_view why_gtid_is_unknown_ = "a server that lacks the connector's binlog position";
   std::set<std::string> without_slot_;  // connectors
   std::set<std::string> wal_sources_;
   std::map<std::string, AllowedBy> causes_;  // of their failures, by reason
