@@ -81,6 +81,8 @@ struct Settings {
   bool no_experiments = false;
   bool no_matrix = false;
   bool no_catalogue = false;
+  std::vector<std::string> samples{};
+  bool learn = false;
 };
 
 /// Seeds A to B, both included; without an end a hunt counts up.

@@ -12,6 +12,8 @@
 
 namespace logquake::scenario {
 
+struct Settings;
+
 /// A scenario file that can be named without its folder.
 struct LibraryScenario {
   std::string name;  // the file's name without ".toml"
@@ -67,6 +69,10 @@ class Catalog {
                                                const std::string& environment);
   void set_environment_drafter(EnvironmentDrafter drafter) { environment_drafter_ = drafter; }
   EnvironmentDrafter environment_drafter() const { return environment_drafter_; }
+  /// Enables `test`, which needs to know the models. Returns the exit code. Internal.
+  using ServiceTester = int (*)(const Settings& settings, const Catalog& catalog);
+  void set_service_tester(ServiceTester tester) { service_tester_ = tester; }
+  ServiceTester service_tester() const { return service_tester_; }
 
   const std::vector<std::unique_ptr<Kit>>& kits() const { return kits_; }
   const Kit* find_kit(std::string_view name) const;
@@ -90,6 +96,7 @@ class Catalog {
   std::string program_ = "logquake";
   Drafter drafter_ = nullptr;
   EnvironmentDrafter environment_drafter_ = nullptr;
+  ServiceTester service_tester_ = nullptr;
 };
 
 }  // namespace logquake::scenario

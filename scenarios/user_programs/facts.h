@@ -66,6 +66,7 @@ struct ProgramBytesSent {
   std::string to{};
   std::int64_t bytes = 0;
   std::uint64_t digest = 0;
+  std::string_view content{};  // not hashed; valid only while the event is delivered
   LOGQUAKE_FIELDS(to, bytes, digest);
   std::string sentence() const { return format("sends {} bytes to {}", bytes, to); }
 };

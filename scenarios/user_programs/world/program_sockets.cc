@@ -104,7 +104,7 @@ void ProgramSockets::unlisten(std::uint16_t port) {
 void ProgramSockets::send(std::int32_t id, std::string_view bytes) {
   if (!links_.contains(id)) return;
   const auto link = links_.at(id);
-  node_.record(ProgramBytesSent{link->peer, std::ssize(bytes), hash64(bytes)});
+  node_.record(ProgramBytesSent{link->peer, std::ssize(bytes), hash64(bytes), bytes});
   link->unread += bytes;
   interpret(*link);
 }
