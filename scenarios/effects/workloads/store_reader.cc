@@ -1,0 +1,45 @@
+#include "scenarios/effects/workloads/store_reader.h"
+
+#include <algorithm>
+
+#include "scenarios/effects/workloads/store_protocols.h"
+#include "scenarios/user_programs/workloads/stream_bytes.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario::effects {
+
+Result<std::vector<StoreEntry>> read_store(sim::Node& node, const StoreAddress& store) {
+  constexpr std::size_t most_bytes = 64U << 20U;  // chosen: far above what a test writes
+  const bool is_redis = store.kind == StoreKind::redis;
+  const auto failed = [&](const Error& error) {
+    return Error{error.code,
+                 format("cannot read {}: {}", is_redis ? "Redis" : "MongoDB",
+                        error.message.empty() ? std::string(name_of(error.code)) : error.message)};
+  };
+  auto connection = node.connect(store.address, 2s);
+  if (!connection) return failed(connection.error());
+  const auto deadline = node.now() + 20s;
+  std::size_t received = 0;
+  const StoreStream stream{
+      [&](std::string bytes) { return connection->send(StreamBytes{std::move(bytes)}); },
+      [&]() -> Result<std::string> {
+        const auto message = connection->receive(std::max(deadline - node.now(), Duration::zero()));
+        if (!message) return message.error();
+        const auto* bytes = message->as<StreamBytes>();
+        if (bytes == nullptr) return Error{ErrorCode::corrupt, "the server is not a program"};
+        if (bytes->is_reset) return Error{ErrorCode::connection_reset, "connection reset"};
+        received += bytes->content.size();
+        if (received > most_bytes) return Error{ErrorCode::no_space, "it holds more than 64 MiB"};
+        return bytes->content;
+      }};
+  auto entries = is_redis ? read_redis(stream, store) : read_mongodb(stream, store);
+  if (!entries) return failed(entries.error());
+  return entries;
+}
+
+std::optional<StoreCommand> store_command_in(std::string_view bytes) {
+  if (auto command = mongodb_command_in(bytes)) return command;
+  return redis_command_in(bytes);
+}
+
+}  // namespace logquake::scenario::effects
