@@ -97,6 +97,7 @@ struct CurlCall {
         has_match(value,
                   R"(^(https?://|localhost\b|\{\{[^}]*\}\}[/:]|[\w.<>-]*:[\d{<]|[\w.<>-]+/))"))
       url = value;
+    if (value == "{{@}}" || value == "{{*}}") problem = "takes its options from a shell function";
     if (name == "X") request.method = upper_case(value);
     if (name == "H") add_header(request, value);
     if (name == "A") request.headers["user-agent"] = value;

@@ -103,9 +103,10 @@ Sample finished(Sample request, std::string url) {
   const auto authority = url.substr(0, url.find_first_of("/?"));
   request.host = lower_case(captured(authority, R"(^(?:.*@)?([\w.-]+|\[[\d:]+\])(?::|$))"));
   request.port = parse_number<std::uint16_t>(captured(authority, R"(:(\d+)$)")).value_or(0);
-  const auto path = rewritten(url.substr(authority.size()),
-                              R"(\{\{[^{}]*\}\}|\{[\w:. -]+\}|<[^<>]+>|(/):[A-Za-z_]\w*)",
-                              [](const Regex::Match& match) { return match.groups[1] + "1"; });
+  const auto path =
+      rewritten(url.substr(authority.size()),
+                R"(\{\{[^{}]*\}\}|\{[\w:. -]+\}|<[^<>]+>|(/)(?::[A-Za-z_]\w*|[A-Z_]+_ID\b))",
+                [](const Regex::Match& match) { return match.groups[1] + "1"; });
   request.path = (path.starts_with('/') ? "" : "/") + encoded_except(path, "-._~/?&=%+:@,;!$'()*");
   // The sender sets these, and must be able to read the response.
   for (const auto* name :

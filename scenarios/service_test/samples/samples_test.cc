@@ -63,7 +63,7 @@ TEST(Samples, ReadsCurlInEveryShell) {
 TEST(Samples, KeepsOnlyInputsOfTheProject) {
   const std::string script = R"(curl api/orders
 curl -G api/orders --data-urlencode 'q=a b' -u a:b -b s=1
-curl api/send/<id>/:n/{m} -H 'Authorization: Bearer <token>'
+curl api/send/<id>/:n/{m}/ORDER_ID -H 'Authorization: Bearer <token>'
 curl api/a -d @a.json -H 'Authorization: Bearer fixed-key'
 curl api/a -d '{ "a": 1 }'
 curl api/b -d @missing.json
@@ -83,7 +83,7 @@ curl api/login -d u=a -d p=b
 POST api:0/login [application/x-www-form-urlencoded] u=a&p=b
 PUT api:81/m
 GET api:0/orders?q=a%20b [Basic YTpi] [s=1]
-GET api:0/send/1/1/1 [Bearer {token}]
+GET api:0/send/1/1/1/1 [Bearer {token}]
 POST api:0/a [Bearer fixed-key] {"a":1}
 try.sh:6: curl reads missing.json, which does not exist
 try.sh:7: curl reads ../outside.json, which is outside the project
@@ -190,6 +190,8 @@ TEST(Samples, ReadsSwaggerAndNoOtherDocument) {
 
 TEST(Samples, TakesRecordsAndExplainsBadArguments) {
   EXPECT_EQ(in_argument("orders=a=b"), "\n<orders> a=b\n");
+  EXPECT_EQ(in_argument("curl api/a \"$@\""),
+            "--sample:1: curl takes its options from a shell function");
   EXPECT_EQ(in_argument("{\"a\":1}"), "\n<> {\"a\":1}\n");
   EXPECT_EQ(in_argument("orders=none.json"), "--sample reads none.json, which does not exist");
   EXPECT_EQ(in_argument("curl -d '{"), "--sample:1: curl has an unclosed quote");

@@ -186,11 +186,11 @@ class ShellLexer {
     if (rest_[0] != '$' && rest_[0] != '%') return false;
     if (is_make_ && rest_.starts_with("$$")) next();
     const auto reference = ahead(
-        R"(^(\$(?:env:)?\w+|\$\{\w[^}]*\}|\$\(\w+\)|%(?![\dA-Fa-f]{2}%)[A-Za-z_]\w+%(?![\dA-F]{2})))");
+        R"(^(\$(?:env:)?\w+|\$[@*]|\$\{\w[^}]*\}|\$\(\w+\)|%(?![\dA-Fa-f]{2}%)[A-Za-z_]\w+%(?![\dA-F]{2})))");
     std::string value;
     if (!reference.empty()) {
       take(reference);
-      const auto name = captured(reference, R"((?:env:)?(\w+))");
+      const auto name = captured(reference, R"((?:env:)?([\w@*]+))");
       const auto known = file_.variables.find(name);
       value = known != file_.variables.end()
                   ? known->second
