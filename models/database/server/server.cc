@@ -311,13 +311,14 @@ class Server {
     }
   }
 
-  /// Users come from the settings and from statements such as CREATE USER.
+  /// Users come from the settings and from statements such as CREATE USER. The user "*" admits everybody.
   bool may_log_in(const LogIn& hello) const {
     const auto& accounts = engine_.accounts();
     if (settings_.users.empty() && accounts.empty()) return true;
     return std::any_of(settings_.users.begin(), settings_.users.end(),
                        [&hello](const User& user) {
-                         return user.name == hello.user && hello.knows(user.password);
+                         return user.name == "*" ||
+                                (user.name == hello.user && hello.knows(user.password));
                        }) ||
            std::any_of(accounts.begin(), accounts.end(), [&hello](const auto& account) {
              return account.first.first == hello.user && hello.knows(account.second);

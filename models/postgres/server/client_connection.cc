@@ -28,8 +28,10 @@ SqlResult<Login> admit_client(const Instance& instance, const Startup& startup) 
                                            limit)
                                   : "sorry, too many clients already");
   const auto role = engine.catalog().find<RoleDefinition>("", "", startup.user);
-  if (role && role->password ? role->password != startup.password
-                             : !instance.settings.users.empty())
+  const bool trusts_all =
+      std::ranges::count(instance.settings.users, "*", &ServerSettings::User::name) > 0;
+  if (!trusts_all && (role && role->password ? role->password != startup.password
+                                             : !instance.settings.users.empty()))
     return sql_error("28P01",
                      format("password authentication failed for user \"{}\"", startup.user));
   if (role && !role->can_log_in)

@@ -73,6 +73,7 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
     const bool is_owner = server->is_postgres && user == server->user;
     if ((table.has("user") && !is_owner) || table.has("password"))
       users.admit(*server, user, password);
+    if (table.boolean("trust", false)) users.admit(*server, "*", "");
     const auto sql = table.placed_text("sql");
     // Two MariaDB servers cannot share a name, because their checkers go by it.
     const auto* namesake = server_of(plan.cluster, name);
