@@ -11,6 +11,13 @@ constexpr CommandExample with_kafka(std::string_view words, std::string_view com
   return {words, comment, true};
 }
 
+int test_command(const Settings& settings, const Catalog& catalog) {
+  const auto tester = catalog.service_tester();
+  return tester != nullptr
+             ? tester(settings, catalog)
+             : bad_input("test: this program cannot test services; `logquake test` can");
+}
+
 }  // namespace
 
 const std::vector<HelpTerm>& list_kinds() {
@@ -37,6 +44,20 @@ const std::vector<Command>& all_commands() {
   constexpr bool required = true;
   constexpr bool optional = false;
   static const std::vector<Command> table{
+      {.name = "test",
+       .about = "Run a project's services, learn what each input does, and find where a fault "
+                "loses or repeats it",
+       .run = test_command,
+       .operands = {{"PROJECT",
+                     "a project's folder, or a scenario with programs; default: the current folder",
+                     optional, Completes::directories}},
+       .flags = {"allow-programs", "sample", "learn", "test:seeds", "jobs", "set", "environment",
+                 "out", "format", "annotations", "patience", "full"},
+       .notes = "A folder without logquake-programs.toml gets a draft. The inputs and their "
+                "effects are written beside the scenario, and later tests check those. The results "
+                "are test.html, test.json and junit.xml.",
+       .examples = {with_kafka("test --allow-programs"),
+                    with_kafka("test --allow-programs --sample orders=order.json")}},
       {.name = "init",
        .about = "Write a scenario from a project's compose file, connectors, SQL and application "
                 "settings",

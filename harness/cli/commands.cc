@@ -48,6 +48,10 @@ report::PageSize page_size_of(const Settings& settings) {
 }
 
 std::optional<Scenario> load(const Settings& settings, const Catalog& catalog) {
+  const auto learn =
+      settings.command == "run" || settings.command == "hunt" ? catalog.service_tester() : nullptr;
+  if (learn != nullptr && settings.allow_programs && learn(settings, catalog) != 0)
+    return std::nullopt;
   Problems problems("logquake");
   auto scenario = load_scenario(settings.subject, catalog,
                                 {.sets = settings.sets,

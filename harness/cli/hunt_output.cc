@@ -10,10 +10,8 @@
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
-namespace {
 
-void annotate_for_github(const HuntReport& report, bool is_json) {
-  const auto summary = summary_of(report);
+void annotate_for_github(const report::CampaignSummary& summary, bool is_json) {
   // The runner reads both streams; a program that reads the JSON reads one.
   print_github_annotations(summary, is_json);
   const char* page = std::getenv("GITHUB_STEP_SUMMARY");
@@ -26,8 +24,6 @@ void annotate_for_github(const HuntReport& report, bool is_json) {
     print_error(format("logquake: warning: GITHUB_STEP_SUMMARY {}: cannot be written\n", page));
   }
 }
-
-}  // namespace
 
 int tell_hunt(const HuntReport& report, const std::string& directory, const Settings& settings) {
   const bool is_json = settings.format == "json";
@@ -42,7 +38,7 @@ int tell_hunt(const HuntReport& report, const std::string& directory, const Sett
     print_error(
         format("logquake: `logquake advise {}` searches for the settings that end this harm\n",
                report::readable(scenarios.front().asked_for)));
-  if (settings.annotations == "github") annotate_for_github(report, is_json);
+  if (settings.annotations == "github") annotate_for_github(summary_of(report), is_json);
   if (!report.gave_up.empty()) print_error(format("logquake: {}\n", report.gave_up));
   if (report.interrupted) {
     print_error(format("logquake: continue with `logquake hunt --resume {}{}`\n", directory,

@@ -6,9 +6,13 @@
 
 #include "harness/campaign/hunt_report.h"
 #include "harness/cli/settings.h"
+#include "reports/campaign_summary.h"
 #include "sim/base/result.h"
 
 namespace logquake::scenario {
+
+/// Prints the failures as annotations, and appends the summary to that of the job.
+void annotate_for_github(const report::CampaignSummary& summary, bool is_json);
 
 /// Prints the report, and the annotations where they are asked for. Returns the exit code.
 int tell_hunt(const HuntReport& report, const std::string& directory, const Settings& settings);

@@ -86,10 +86,7 @@ int write_programs_draft(const ScenarioDraft::Programs& draft, const std::string
   if (folder != ".") summary.add(format("  cd {}\n", shell_quoted(folder)));
   for (const auto& command : draft.build_commands)
     summary.add("  " + report::readable(command) + "\n");
-  summary.add(format(
-      "  {0} run logquake-programs.toml --allow-programs --set faults.intensity=0    # correct the "
-      "guesses until it passes\n  {0} hunt logquake-programs.toml --allow-programs\n",
-      shell_quoted(program)));
+  summary.add(format("  {} test --allow-programs\n", shell_quoted(program)));
   return 0;
 }
 

@@ -97,13 +97,55 @@ constexpr std::string_view regressions_schema = R"json({
 }
 )json";
 
+constexpr std::string_view test_schema = R"json({
+  "$schema": "https://json-schema.org/draft/2020-12/schema",
+  "$id": "urn:logquake:test:1",
+  "title": "test.json: the effects of a service's inputs, and the faults that break them",
+  "type": "object",
+  "required": ["schema_version", "logquake", "scenario", "effects_file", "verdict", "headline", "runs", "created",
+               "inputs", "findings", "remarks", "doubts", "not_checked"],
+  "properties": {
+    "schema_version": {"const": 1}, "logquake": {"type": "string"}, "scenario": {"type": "string"},
+    "effects_file": {"type": "string"}, "verdict": {"enum": ["passed", "violated", "unknown", "nondeterministic"]},
+    "headline": {"type": "string"}, "runs": {"type": "integer"},
+    "created": {"$ref": "#/$defs/texts", "description": "what was added because a program asked for it"},
+    "inputs": {"type": "array", "items": {
+      "type": "object", "required": ["title", "origin", "receiver", "effects", "steps", "other_runs"],
+      "properties": {"title": {"type": "string"}, "origin": {"type": "string"}, "receiver": {"type": "string"},
+        "effects": {"$ref": "#/$defs/texts"}, "other_runs": {"$ref": "#/$defs/runs"},
+        "steps": {"type": "array", "items": {
+          "type": "object", "required": ["from", "to", "title", "faults"],
+          "properties": {"from": {"type": "string"}, "to": {"type": "string"}, "title": {"type": "string"},
+            "faults": {"$ref": "#/$defs/runs"}}}}}}},
+    "findings": {"type": "array", "items": {
+      "type": "object",
+      "required": ["harm", "input", "place", "step", "fault", "state", "cure", "other_faults", "replay"],
+      "properties": {"harm": {"enum": ["lost", "half done", "duplicated", "stuck"]}, "input": {"type": "string"},
+        "place": {"type": "string"}, "step": {"type": "integer", "description": "from 1; 0: at no single step"},
+        "fault": {"type": "string"}, "state": {"type": "string"}, "cure": {"type": "string"},
+        "other_faults": {"$ref": "#/$defs/texts"}, "replay": {"type": "string"}}}},
+    "remarks": {"$ref": "#/$defs/texts"}, "doubts": {"$ref": "#/$defs/texts"}, "not_checked": {"$ref": "#/$defs/texts"}
+  },
+  "$defs": {
+    "texts": {"type": "array", "items": {"type": "string"}},
+    "runs": {"type": "array", "items": {
+      "type": "object", "required": ["fault", "outcome", "state", "finding"],
+      "properties": {"fault": {"type": "string"}, "state": {"type": "string"},
+        "outcome": {"enum": ["ok", "repeated", "other outcome", "missed", "unknown", "lost", "half done", "duplicated",
+                             "stuck"]},
+        "finding": {"type": "integer", "description": "from 1; 0: none"}}}}
+  }
+}
+)json";
+
 }  // namespace
 
 std::vector<std::string> run_schema_names() {
-  return {"around", "diff", "regressions", "advice", "confirm"};
+  return {"around", "diff", "regressions", "advice", "confirm", "test"};
 }
 
 std::string_view run_schema(std::string_view name) {
+  if (name == "test") return test_schema;
   if (name == "confirm") return confirm::json_schema();
   if (name == "advice") return advice::json_schema();
   if (name == "around") return around_schema;

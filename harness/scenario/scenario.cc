@@ -101,6 +101,10 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
     if (overrides.is_verbatim || is_session) return;
     for (const auto& kit : catalog.kits()) kit->import_configuration(scenario.document, problems);
   };
+  // Importing an effects file changes other tables, so one that --set replaces must not be read.
+  if (std::ranges::any_of(overrides.sets,
+                          [](const auto& set) { return set.starts_with("effects="); }))
+    scenario.document.remove("effects");
   read_files();
   apply(with_secrets_restored(overrides, scenario, problems), scenario.document, problems,
         read_files);

@@ -259,12 +259,6 @@ std::string Draft::amend(std::size_t begin, std::size_t size, const std::string&
   return error;
 }
 
-void Draft::propose(const DraftTable& table) {
-  result_.toml += "\n";
-  for (const auto& line : config::all_matches(table.toml(), ".+"))
-    result_.toml += (line.groups[0].starts_with('#') ? "" : "# ") + line.groups[0] + "\n";
-}
-
 void Draft::retract(std::string_view pattern) {
   std::erase_if(result_.skipped, [pattern](const auto& line) { return has_match(line, pattern); });
 }

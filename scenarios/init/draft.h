@@ -43,8 +43,6 @@ class Draft {
   std::string add_together(const std::vector<DraftTable>& tables);
   /// Replaces a piece of the text so far, unless the check refuses that. Returns the error.
   std::string amend(std::size_t begin, std::size_t size, const std::string& text);
-  /// Adds the table as a comment, for the user to complete.
-  void propose(const DraftTable& table);
   /// Removes the skipped lines that match the regular expression.
   void retract(std::string_view pattern);
   /// Overrides the setting that the error message is about. False if no override can help.

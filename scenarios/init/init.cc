@@ -80,6 +80,9 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
     add_faults(with_programs);
     programs.toml =
         with_programs.result().toml + covers_toml(with_programs.result(), with_programs);
+    programs.toml.insert(
+        programs.toml.find("length = "),
+        "effects = \"logquake-programs.effects.toml\"    # `logquake test` writes it\n");
     programs.found = new_lines(with_programs.result().found, result.found);
     programs.guessed = new_lines(with_programs.result().guessed, result.guessed);
     programs.build_commands = *builds;

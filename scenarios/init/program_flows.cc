@@ -4,7 +4,6 @@
 #include <map>
 #include <set>
 #include <string>
-#include <tuple>
 #include <utility>
 
 #include "scenarios/config/patterns.h"
@@ -58,11 +57,6 @@ class FlowDraft {
   }
 
   void add(FoundApplication application, const DraftedCluster& cluster) {
-    if (application.groups.empty() && application.producers.empty() && application.streams.empty())
-      draft_.skipped(
-          "what the programs read and write: init recognizes no Kafka client in their code; add "
-          "their "
-          "arguments, topics, a [[workload]] and a leads-to");
     std::erase_if(application.groups,
                   [this](const auto& each) { return claim(each, true, each.topics, {}); });
     std::erase_if(application.producers,
@@ -71,7 +65,9 @@ class FlowDraft {
       return claim(each, true, each.topics, each.outputs);
     });
     add_inputs();
-    for (const auto& flow : flows_) add_expectation(flow);
+    for (const auto& flow : flows_) {
+      if (flow.produces && (!flow.consumes || !post_route(flow).empty())) add_requests(flow);
+    }
     // A simulated producer's records would not be what a program can parse.
     for (auto& producer : application.producers)
       std::erase_if(producer.topics, [this](const auto& topic) { return inputs_.contains(topic); });
@@ -109,9 +105,6 @@ class FlowDraft {
     inputs_.insert(inputs.begin(), inputs.end());
     outputs_.insert(outputs.begin(), outputs.end());
     const auto owners = owners_of(file, client.has_guessed_name ? "" : client.group);
-    if (owners.empty() && consumes)
-      draft_.skipped(format("a leads-to for the consumer in {}: several programs have that code",
-                            client.source));
     for (auto* flow : owners) {
       flow->inputs.insert(inputs.begin(), inputs.end());
       flow->outputs.insert(outputs.begin(), outputs.end());
@@ -194,11 +187,10 @@ class FlowDraft {
     return {};
   }
 
-  /// Whether the program gets requests.
-  bool add_requests(const Flow& flow) {
+  void add_requests(const Flow& flow) {
     const auto& program = *flow.program;
     const auto route = post_route(flow);
-    if (route.empty() && program.ports.empty()) return false;
+    if (route.empty()) return;
     auto port = program.ports.empty() ? "" : captured(program.ports.front(), R"((\d+)$)");
     if (port.empty())
       port = captured(configuration_text(project_, program),
@@ -209,60 +201,13 @@ class FlowDraft {
         .header = "[[workload]]",
         .comment = format("Replace this with a request that makes {} send a record.", program.name),
         .keys = {{"type", toml_text("http")},
-                 {"to", toml_text(format("{}:{}", program.name, port.empty() ? "PORT" : port))},
-                 {"path", toml_text(route.empty() ? "/" : route)},
+                 {"to", toml_text(format("{}:{}", program.name, port))},
+                 {"path", toml_text(route)},
                  {"body", format("'{}'", body)},
                  {"after", toml_text("10s")},
                  {"every", toml_text("500ms")}},
         .guesses = {format("the requests to {}: POST {} with {}", program.name, route, body)}};
-    if (!route.empty() && !port.empty() && draft_.add(table).empty()) return true;
-    draft_.propose(table);
-    draft_.skipped(
-        format("requests to {}: complete the [[workload]] in the comment", program.name));
-    return false;
-  }
-
-  void add_expectation(const Flow& flow) {
-    const auto& name = flow.program->name;
-    std::vector<std::string> inputs(flow.inputs.begin(), flow.inputs.end());
-    if (flow.produces && (!flow.consumes || !post_route(flow).empty()) && add_requests(flow) &&
-        !flow.consumes)
-      inputs = {"http=" + name};
-    if (inputs.empty() ||
-        !proposed_.emplace(flow.inputs, flow.outputs, flow.consumes ? "" : name).second)
-      return;
-    std::vector<std::string> outputs;
-    for (const auto& topic : flow.outputs) {
-      if (!flow.inputs.contains(topic)) outputs.push_back(topic);
-    }
-    const auto is_usual = [](const auto& topic) {
-      return !has_match(topic,
-                        "(?i)dl[qt]|dead|error|fail|retry|reject|alert|alarm|anomal|fraud|suspic");
-    };
-    prefer(outputs, is_usual);
-    // A workload of ours gives each input an id. Another program may not.
-    const auto field = id_field(flow.consumes || outputs.empty() ? inputs.front() : outputs.front(),
-                                outputs_.contains(inputs.front()) ? "" : "id");
-    const auto match = field.empty() ? "value" : "value." + field;
-    DraftTable table{
-        .header = "[[expect]]",
-        .comment = format(
-            "What {} owes for each input. Without it, records that it drops go unnoticed.", name),
-        .keys = {{"checker", toml_text("leads-to")},
-                 {"from", toml_text(inputs.front())},
-                 {"to", outputs.size() > 1 ? toml_list(outputs)
-                                           : toml_text(outputs.empty() ? "TOPIC, or DATABASE.TABLE"
-                                                                       : outputs.front())},
-                 {"match", toml_text(match)}},
-        .guesses = {format("that {} turns each input from {} into a record of {} with the same {}",
-                           name, inputs.front(), joined(outputs, " or "), match)}};
-    // The code does not show which of several inputs lead to an output, or which ones to an alert.
-    if (inputs.size() == 1 && !outputs.empty() && is_usual(outputs.front()) && !field.empty() &&
-        draft_.add(table).empty())
-      return;
-    draft_.propose(table);
-    draft_.skipped(
-        format("what {} does with {}: complete the leads-to in the comment", name, joined(inputs)));
+    if (!port.empty()) draft_.add(table);
   }
 
   const Project& project_;
@@ -271,7 +216,6 @@ class FlowDraft {
   std::vector<Flow> flows_;
   std::set<std::string> inputs_;  // of all programs, also where it is not known of which
   std::set<std::string> outputs_;
-  std::set<std::tuple<std::set<std::string>, std::set<std::string>, std::string>> proposed_;
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "scenarios/platform/services_kit.h"
 
+#include "scenarios/platform/effects_system.h"
 #include "scenarios/platform/platform_kit.h"
 #include "scenarios/platform/real_servers_system.h"
 #include "scenarios/platform/services_keys.h"
@@ -23,6 +24,7 @@ std::vector<System> application_systems(const OwnCode& code = {}) {
           stubs_system(),
           programs_system(),
           program_traffic_system(),
+          effects_system(),
           real_servers_system()};
 }
 

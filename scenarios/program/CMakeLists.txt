@@ -19,7 +19,7 @@ foreach(program logquake logquake_self_contained)
   add_dependencies(${program} logquake_commit)
   logquake_link_for_speed(${program})
   target_link_libraries(${program} PRIVATE logquake::cli logquake::gossip_kit logquake::services_kit
-    logquake::zookeeper_scenarios logquake::init logquake::warnings)
+    logquake::zookeeper_scenarios logquake::init logquake::service_test logquake::warnings)
   if(NOT LOGQUAKE_STATIC)
     # So that a watchdog can name the functions that never end.
     set_target_properties(${program} PROPERTIES ENABLE_EXPORTS ON)

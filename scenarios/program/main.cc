@@ -10,6 +10,7 @@
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/services_kit.h"
 #include "scenarios/program/own_library.h"
+#include "scenarios/service_test/test_command.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 
 #ifdef LOGQUAKE_STATIC
@@ -64,6 +65,7 @@ int main(int argc, char** argv) {
   catalog.add(logquake::scenario::services_kit());
   catalog.add(logquake::scenario::gossip_kit());
   catalog.set_environment_drafter(logquake::scenario::init::draft_scenario);
+  catalog.set_service_tester(logquake::scenario::service_test::test_services);
   logquake::scenario::add_own_library(catalog);
   return logquake::scenario::run_command_line(argc, argv, catalog, logquake_commit);
 }

@@ -5,6 +5,8 @@
 #include <map>
 #include <string>
 
+#include "sim/base/fields.h"
+
 namespace logquake::scenario::effects {
 
 struct Sample {
@@ -24,6 +26,7 @@ struct Sample {
   /// A request's names are in lower case. "{token}" stands for the token of an earlier login.
   std::map<std::string, std::string> headers{};
   std::string body{};
+  LOGQUAKE_FIELDS(origin, method, host, port, path, topic, key, avro_schema, headers, body);
 
   bool is_request() const { return !method.empty(); }
   /// "POST /orders", "record of orders".

@@ -58,6 +58,15 @@ connect::Result<std::string> ItemParts::schema_text(std::int32_t id) {
   return connect::text_member(connect::json_or_null(answer.body), "schema");
 }
 
+std::string ItemParts::schema_of(const std::optional<Bytes>& bytes) {
+  if (!bytes || bytes->size() < 5 || !avro_.to_connect("", bytes)) return {};
+  std::uint32_t id = 0;
+  for (const char byte : logquake::text_of(*bytes).substr(1, 4))
+    id = id << 8U | static_cast<unsigned char>(byte);
+  const auto text = schema_text(static_cast<std::int32_t>(id));
+  return text ? *text : "";
+}
+
 ItemPart ItemParts::of_bytes(const std::optional<Bytes>& bytes, std::string_view path) {
   if (!bytes) return {};
   const auto text = logquake::text_of(*bytes);

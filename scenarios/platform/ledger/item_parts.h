@@ -29,6 +29,8 @@ class ItemParts {
 
   ItemPart of(const kafka::Record& record, std::string_view part);
   ItemPart of(const SentRequest& request, std::string_view part);
+  /// The registered Avro schema of a key or value; empty if it has none.
+  std::string schema_of(const std::optional<Bytes>& bytes);
 
  private:
   /// `path` is what follows "key" or "value": "" or ".order.id".

@@ -116,6 +116,10 @@ std::shared_ptr<Ledger> Ledger::open(sim::Simulation& simulation, const KafkaPla
   return ledger;
 }
 
+std::shared_ptr<Ledger> Ledger::of(sim::Simulation& simulation) {
+  return sim::SharedView<LedgerLink>().fed_by(simulation.trace())->ledger.lock();
+}
+
 Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
                std::shared_ptr<const Pipeline> pipeline, const BrokerView* outside)
     : simulation_(simulation),
@@ -185,7 +189,9 @@ void Ledger::on_fact(const sim::TraceEvent& event) {
   const auto is_compared = [&records](const LeadsTo& leads) {
     return leads.names_topic(records.topic);
   };
-  if (connectors_.has_rows_in(records.topic) || std::ranges::any_of(leads_to_, is_compared)) return;
+  if (!followed_.empty() || connectors_.has_rows_in(records.topic) ||
+      std::ranges::any_of(leads_to_, is_compared))
+    return;
   const auto start = topics_.history().logs().partitions().at(records.name).lowest_start().value();
   auto end = records.begin();
   while (end < records.end() && records[end].offset < start &&
@@ -359,7 +365,7 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
       }
       flows.push_back(std::move(flow));
       const auto is_followed = [&topic](const LeadsTo& leads) { return leads.from.name == topic; };
-      if (std::ranges::any_of(leads_to_, is_followed)) continue;
+      if (followed_.contains(topic) || std::ranges::any_of(leads_to_, is_followed)) continue;
       effects.to = format("what group {} writes", group);
       effects.not_checked =
           "the wire protocol does not show what a real consumer does with a record; declare it "

@@ -22,6 +22,8 @@ class Ledger {
   /// Listens to the simulation's facts. The plan must outlive it.
   static std::shared_ptr<Ledger> open(sim::Simulation& simulation, const KafkaPlan& plan,
                                       std::shared_ptr<const Pipeline> pipeline);
+  /// That of a run with programs on modelled brokers; otherwise null.
+  static std::shared_ptr<Ledger> of(sim::Simulation& simulation);
   /// With `outside`, the brokers are seen only through that view, and its owner observes the connectors.
   Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
          std::shared_ptr<const Pipeline> pipeline, const BrokerView* outside = nullptr);
@@ -43,6 +45,8 @@ class Ledger {
   /// Sources without a table and sinks without a record, as flows that are not checked.
   std::vector<report::Flow> idle_connectors() const;
   std::vector<LeadsToResult> judge_leads_to(bool has_settled);
+  /// Another flow reports what the consumers of this topic do.
+  void note_followed(const std::string& topic) { followed_.insert(topic); }
   const std::set<std::string>& left_out_topics() const { return topics_.internal(); }
   Instant now() const;
   bool has_programs() const { return !programs_.processes().all().empty(); }
@@ -69,6 +73,7 @@ class Ledger {
   std::optional<traffic::MissingOutputs> missing_outputs_;  // until a log or a table changes
   std::shared_ptr<const Obstacles> obstacles_;
   std::vector<LeadsTo> leads_to_;
+  std::set<std::string> followed_;
   std::map<std::string, report::Flow> retired_;  // by topic
   bool has_run_sql_ = false;
   std::optional<Instant> first_look_;

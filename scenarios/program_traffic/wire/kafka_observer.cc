@@ -8,17 +8,20 @@
 #include <string>
 #include <utility>
 
+#include "models/protocol/admin.h"
 #include "models/protocol/consumer_group_messages.h"
 #include "models/protocol/consumer_protocol.h"
 #include "models/protocol/envelope.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/group_membership.h"
 #include "models/protocol/group_offsets.h"
+#include "models/protocol/metadata.h"
 #include "models/protocol/produce.h"
 #include "models/protocol/transactions.h"
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/program_traffic/wire/observer.h"
+#include "scenarios/user_programs/workloads/start_up_facts.h"
 
 namespace logquake::scenario::traffic {
 namespace {
@@ -64,6 +67,14 @@ kafka::RecordData batch_for(const kafka::ProduceRequest& request, const std::str
   return {};
 }
 
+template <class Topics>
+void record_requested(const Topics& topics, bool creates, Passage& passage) {
+  for (const auto& topic : topics)
+    passage.facts.emplace_back([fact = TopicRequested{topic.name, creates}](sim::Node& node) {
+      record_start_up(node, fact);
+    });
+}
+
 class KafkaObserver : public Observer {
  public:
   using Observer::Observer;
@@ -90,6 +101,10 @@ class KafkaObserver : public Observer {
     } else if (const auto* added = body.as<kafka::TxnOffsetCommitRequest>()) {
       for (const auto& [partition, offset] : offsets_in(*added))
         record(passage, CommitSent{{}, added->group_id, partition, offset, true});
+    } else if (const auto* lookup = body.as<kafka::MetadataRequest>()) {
+      if (lookup->topics) record_requested(*lookup->topics, false, passage);
+    } else if (const auto* create = body.as<kafka::CreateTopicsRequest>()) {
+      record_requested(create->topics, true, passage);
     } else if (const auto* join = body.as<kafka::JoinGroupRequest>()) {
       sent(*join, passage);
     } else if (const auto* beat = body.as<kafka::ConsumerGroupHeartbeatRequest>()) {

@@ -33,8 +33,8 @@ std::string request_text(const HttpWorkload& load, std::int64_t round) {
   return text + "\r\n" + body;
 }
 
-Result<std::int64_t> receive_status(sim::Node& node, sim::Connection& connection,
-                                    const HttpWorkload& load) {
+Result<ReceivedResponse> receive_response(sim::Node& node, sim::Connection& connection,
+                                          const HttpWorkload& load) {
   const auto deadline = node.now() + load.timeout;
   http::response_parser<http::string_body> parser;
   parser.skip(load.method == "HEAD");
@@ -55,7 +55,13 @@ Result<std::int64_t> receive_status(sim::Node& node, sim::Connection& connection
     if (error && error != http::error::need_more)
       return Error{ErrorCode::invalid_argument, "invalid HTTP response: " + error.message()};
   }
-  return std::int64_t{parser.get().result_int()};
+  ReceivedResponse response{parser.get().result_int(), parser.get().body()};
+  for (const auto& field : parser.get()) {
+    const auto cookie = field.value().substr(0, field.value().find(';'));
+    if (field.name() == http::field::set_cookie)
+      response.cookies.emplace_back(cookie.data(), cookie.size());
+  }
+  return response;
 }
 
 /// As a load balancer with health checks: the next copy whose port is open.
@@ -70,6 +76,12 @@ Result<sim::Connection> connect_to_copy(sim::Node& node, const HttpWorkload& loa
 }
 
 }  // namespace
+
+Result<ReceivedResponse> exchange_http(sim::Node& node, sim::Connection& connection,
+                                       const HttpWorkload& load, std::int64_t round) {
+  (void)connection.send(StreamBytes{request_text(load, round)});
+  return receive_response(node, connection, load);
+}
 
 HttpWorkload read_http_workload(TableReader& table, const std::vector<ProgramPlan>& programs) {
   HttpWorkload load{Rhythm::read(table)};
@@ -117,11 +129,11 @@ void send_http_requests(sim::Node& node, const HttpWorkload& load, Progress& pro
       answer.headers[lower_case(name)] = for_round(value, round);
     for (auto retries = load.retries;; --retries) {
       auto connection = connect_to_copy(node, load, turn, progress);
-      if (connection) (void)connection->send(StreamBytes{request_text(load, round)});
-      const auto status = connection ? receive_status(node, *connection, load) : connection.error();
-      answer.status = status ? *status : 0;
-      answer.error = status ? "" : status.error().message;
-      if ((status && *status < 500) || retries == 0 || progress.is_stopped) break;
+      const auto response =
+          connection ? exchange_http(node, *connection, load, round) : connection.error();
+      answer.status = response ? response->status : 0;
+      answer.error = response ? "" : response.error().message;
+      if ((response && response->status < 500) || retries == 0 || progress.is_stopped) break;
       node.sleep_for(500ms);
     }
     node.record(answer);

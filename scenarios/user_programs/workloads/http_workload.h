@@ -23,6 +23,16 @@ struct HttpWorkload {
   std::int64_t retries = 0;
 };
 
+struct ReceivedResponse {
+  std::int64_t status = 0;
+  std::string body{};
+  std::vector<std::string> cookies{};  // "name=value"
+};
+
+/// Sends that round's request, and blocks until the response or the workload's timeout.
+Result<ReceivedResponse> exchange_http(sim::Node& node, sim::Connection& connection,
+                                       const HttpWorkload& load, std::int64_t round);
+
 HttpWorkload read_http_workload(TableReader& table, const std::vector<ProgramPlan>& programs);
 
 /// Blocks until the workload is done. One request at a time, each on a new connection.

@@ -9,6 +9,7 @@
 
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/call_observer.h"
+#include "scenarios/user_programs/workloads/start_up_facts.h"
 #include "scenarios/user_programs/workloads/stream_bytes.h"
 #include "sim/base/hash.h"
 #include "sim/schedule/sync.h"
@@ -80,6 +81,7 @@ void ProgramSockets::listen(std::uint16_t port) {
   if (!opened) return;  // a second socket of the process on that port
   listeners_[port] = std::make_shared<sim::Listener>(std::move(*opened));
   network_.open_ports(node_.name()).insert(port);
+  record_start_up(node_, ProgramListening{node_.group(), port});
   node_.spawn("listener", [this, port, listener = listeners_[port]] {
     while (auto connection = listener->accept()) {
       const auto link = add_link(--last_incoming_, connection->peer().host, nullptr);

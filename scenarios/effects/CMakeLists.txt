@@ -1,0 +1,20 @@
+# Inputs with markers, and the comparison of their effects with the learnt ones.
+logquake_library(effects
+  SOURCES
+    ledger/deviations.cc
+    ledger/item_log.cc
+    ledger/ownership.cc
+    plan/effects_file.cc
+    plan/effects_plan.cc
+    plan/observation.cc
+    system.cc
+    views/program_log.cc
+    workloads/bson.cc
+    workloads/input_client.cc
+    workloads/mongodb_reader.cc
+    workloads/redis_reader.cc
+    workloads/store_commands.cc
+    workloads/store_reader.cc
+    world/effects_world.cc
+  PUBLIC logquake::engine
+  PRIVATE logquake::config logquake::kafka_scenarios logquake::program_traffic logquake::user_programs)

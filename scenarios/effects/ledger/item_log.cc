@@ -1,0 +1,221 @@
+#include "scenarios/effects/ledger/item_log.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/common/nodes.h"
+#include "scenarios/config/patterns.h"
+#include "scenarios/effects/views/program_log.h"
+#include "scenarios/platform/ledger/item_parts.h"
+#include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/program_traffic/facts.h"
+#include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/workloads/start_up_facts.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::effects {
+namespace {
+
+Fields row_fields(const database::RowImage& row) {
+  Fields fields;
+  for (const auto& cell : row) add_fields(cell.column, cell.value.value_or("NULL"), fields);
+  return fields;
+}
+
+std::string table_place(const ledger::Databases& databases, const ledger::Server& server,
+                        const std::string& table) {
+  const auto primaries = std::ranges::count_if(
+      databases.servers(), [](const auto& each) { return !each.second.is_replica(); });
+  return primaries > 1 ? format("table {} on {}", table, server.name()) : "table " + table;
+}
+
+/// "order:*" for "order:17", "/orders/*/pay" for "/orders/17/pay".
+std::string without_ids(std::string name) {
+  auto ids = config::all_matches(name, R"((?<![^:/])(?!v\d/)[^:/]*\d[^:/]*)");
+  for (auto id = ids.rbegin(); id != ids.rend(); ++id)
+    name.replace(id->begin, id->end - id->begin, "*");
+  return name;
+}
+
+}  // namespace
+
+ItemLog::ItemLog(sim::Simulation& simulation, const std::vector<std::string>& consumers)
+    : simulation_(simulation),
+      ledger_(ledger::Ledger::of(simulation)),
+      lag_(sim::SharedView<traffic::ConsumerLag>().fed_by(simulation.trace())) {
+  LOGQUAKE_CHECK(ledger_ != nullptr, "`effects` is refused without programs, and on real servers");
+  for (const auto& consumer : consumers)
+    ledger_->note_followed(consumer.substr(consumer.find(':') + 1));
+}
+
+void ItemLog::begin() {
+  began_ = simulation_.now();
+  std::vector<std::string> names;
+  read_tables(items_, names);
+}
+
+Duration ItemLog::now() const { return simulation_.now() - began_; }
+
+bool ItemLog::has_topic(const std::string& topic) const {
+  return ledger_->readers().topics().has_topic(topic);
+}
+
+Item& ItemLog::write(Items& items, const std::string& place, const std::string& key,
+                     Fields fields) const {
+  auto& item = items.try_emplace({place, key}, Item{place, key}).first->second;
+  if (item.versions.empty() || item.now() != fields) {
+    item.versions.push_back({now(), std::move(fields)});
+    ++revision_;
+  }
+  return item;
+}
+
+void ItemLog::on_fact(const sim::TraceEvent& event, bool is_of_program) {
+  const auto write_row = [&](const auto& change, const std::string& key, Fields fields) {
+    const auto* server = ledger_->databases().find(event.node_name);
+    if (server == nullptr || server->is_replica()) return;
+    auto& item = write(items_, table_place(ledger_->databases(), *server, change.table), key,
+                       std::move(fields));
+    if (item.versions.size() == 1)
+      item.transaction = format("{} {}", event.node_name, change.commit.value());
+  };
+  if (const auto* inserted = event.as<database::RowInserted>()) {
+    write_row(*inserted, inserted->key, row_fields(inserted->row));
+  } else if (const auto* updated = event.as<database::RowUpdated>()) {
+    if (updated->key_before != updated->key) write_row(*updated, updated->key_before, {});
+    write_row(*updated, updated->key, row_fields(updated->row));
+  } else if (const auto* deleted = event.as<database::RowDeleted>()) {
+    write_row(*deleted, deleted->key, {});
+  } else if (event.as<kafka::BatchAppended>() != nullptr) {
+    ++revision_;
+  } else if (const auto* call = event.as<CallAnswered>()) {
+    // A call to a tested program counts by what that program then writes.
+    if (is_of_program || call->caller == test_client_node || call->is_replay ||
+        call->status / 100 != 2 || call->data->method == "GET" || call->data->method == "HEAD")
+      return;
+    Fields fields{{"path", call->data->target}};
+    add_fields("body", call->data->body, fields);
+    write(
+        items_,
+        format("stub {} {} {}", call->service, call->data->method, without_ids(call->data->path())),
+        std::to_string(event.id.value()), std::move(fields));
+  } else if (const auto* output = event.as<ProgramOutput>(); output != nullptr && is_of_program) {
+    for (const int number : markers_in(output->line))
+      write(items_, log_place(output->program, output->line),
+            format("{} {}", event.id.value(), number), {{"marker", marker_of(number)}});
+  }
+}
+
+void ItemLog::on_store_read(const std::string& node, StoreKind kind,
+                            const std::vector<StoreEntry>& entries) {
+  auto& items = stored_[node];
+  std::set<std::pair<std::string, std::string>> present;
+  for (const auto& entry : entries) {
+    const bool is_redis = kind == StoreKind::redis;
+    const auto place =
+        is_redis ? "redis " + without_ids(entry.container) : "collection " + entry.container;
+    const auto key = !is_redis           ? entry.key
+                     : entry.key.empty() ? entry.container
+                                         : format("{} {}", entry.container, entry.key);
+    std::map<std::string, Fields> parts;
+    for (const auto& [name, value] : entry.fields) {
+      // A hash with ids for names is a collection, as in HSET orders 17 {...}.
+      const bool is_member = is_redis && config::has_match(name, R"(^\d+$|[\da-f]{7})");
+      auto& fields = parts[is_member ? format("{} {}", key, name) : key];
+      if (is_redis) fields["key"] = is_member ? name : entry.container;
+      add_fields(is_member ? "value" : name, value, fields);
+    }
+    for (auto& [name, fields] : parts) {
+      present.emplace(place, name);
+      auto& item = write(items, place, name, std::move(fields));
+      constexpr Duration longest_run = 20min;
+      if (item.versions.back().at == now())
+        item.expires_soon = entry.expires_in.value_or(longest_run) < longest_run;
+    }
+  }
+  for (const auto& [name, item] : items) {
+    if (!present.contains(name)) write(items, name.first, name.second, {});
+  }
+}
+
+void ItemLog::read_tables(Items& items, std::vector<std::string>& names) const {
+  const bool is_first = items.empty();
+  for (const auto& [node, server] : ledger_->databases().servers()) {
+    for (const auto& table :
+         server.is_replica() ? std::vector<std::string>() : server.table_names()) {
+      const auto contents = server.contents(table);
+      names.push_back(table);
+      if (!contents) continue;
+      const auto place = table_place(ledger_->databases(), server, table);
+      const auto& loss = server.last_loss();
+      const auto correct = [&](const std::string& key, Fields fields) {
+        const auto before = revision_;
+        auto& item = write(items, place, key, std::move(fields));
+        if (std::exchange(revision_, before) != before && loss && !is_first)
+          item.lost_by = loss->allowed_by.text;
+      };
+      for (const auto& [key, row] : contents->rows) correct(key, row_fields(row));
+      for (auto at = items.lower_bound({place, ""}); at != items.end() && at->first.first == place;
+           ++at) {
+        if (!contents->rows.contains(at->first.second)) correct(at->first.second, {});
+      }
+    }
+  }
+}
+
+void ItemLog::read_topics(Observation& observation) const {
+  ledger::ItemParts parts(simulation_);
+  const auto lags = lag_->behind();
+  for (const auto& fates : ledger_->fates_now()) {
+    const auto& records = fates.records();
+    ledger::RecordContents contents;
+    for (auto number = records.begin(); number < records.end(); ++number) {
+      const auto& stored = records[number];
+      const auto& record = contents.of(stored);
+      Sample sample{.topic = records.topic,
+                    .key = parts.of(record, "key").text.value_or(""),
+                    .body = parts.of(record, "value").text.value_or("NULL")};
+      Fields fields{{"key", sample.key}};
+      add_fields("value", sample.body, fields);
+      for (const auto& header : record.headers) {
+        if (header.value)
+          fields["header." + header.key] = sample.headers[header.key] =
+              logquake::text_of(*header.value);
+      }
+      if (std::ranges::count(observation.own_records, records.topic, &Sample::topic) == 0) {
+        sample.avro_schema = parts.schema_of(record.value);
+        observation.own_records.push_back(std::move(sample));
+      }
+      Item item{"topic " + records.topic,
+                format("{} {}", records.name, number),
+                {{stored.at - began_, std::move(fields)}}};
+      const bool is_lost = fates[number] == ledger::Fate::lost;
+      if (is_lost || fates.why_invisible(number)) item.versions.push_back({now(), {}});
+      if (is_lost && stored.is_acknowledged) item.lost_by = fates.why_lost(number).allowed_by.text;
+      for (const auto& lag : lags) {
+        if (lag.partition == records.name && stored.offset >= lag.offset && !item.now().empty())
+          item.unconsumed = format("{} does not get past offset {} of {}", lag.program, lag.offset,
+                                   lag.partition);
+      }
+      observation.items.push_back(std::move(item));
+    }
+  }
+}
+
+void ItemLog::fill(Observation& observation) const {
+  observation.items.clear();
+  observation.tables.clear();
+  auto items = items_;
+  read_tables(items, observation.tables);
+  for (auto& [name, item] : items) observation.items.push_back(std::move(item));
+  for (const auto& [node, stored] : stored_) {
+    for (const auto& [name, item] : stored) observation.items.push_back(item);
+  }
+  read_topics(observation);
+  std::ranges::stable_sort(observation.items, {},
+                           [](const Item& item) { return item.versions.front().at; });
+}
+
+}  // namespace logquake::scenario::effects

@@ -1,0 +1,53 @@
+// The versions of all rows, records, documents, Redis values, calls and log lines of a run.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/effects/plan/observation.h"
+#include "scenarios/effects/workloads/store_reader.h"
+#include "scenarios/program_traffic/views/consumer_lag.h"
+#include "sim/trace/trace.h"
+
+namespace logquake::scenario::ledger {
+class Ledger;
+}
+
+namespace logquake::scenario::effects {
+
+class ItemLog {
+ public:
+  ItemLog(sim::Simulation& simulation, const std::vector<std::string>& consumers);
+
+  /// The programs start: what the tables hold now is no input's.
+  void begin();
+  Duration now() const;
+  void on_fact(const sim::TraceEvent& event, bool is_of_program);
+  /// All that the store on that node holds now.
+  void on_store_read(const std::string& node, StoreKind kind,
+                     const std::vector<StoreEntry>& entries);
+
+  /// Sets `items`, `tables` and `own_records`. Rows and records are as their servers have them now.
+  void fill(Observation& observation) const;
+  /// Grows with every change.
+  std::int64_t revision() const { return revision_; }
+  bool has_topic(const std::string& topic) const;
+  bool has_lag() const { return !lag_->behind().empty(); }
+
+ private:
+  using Items = std::map<std::pair<std::string, std::string>, Item>;  // by place and key
+  Item& write(Items& items, const std::string& place, const std::string& key, Fields fields) const;
+  void read_tables(Items& items, std::vector<std::string>& names) const;
+  void read_topics(Observation& observation) const;
+
+  sim::Simulation& simulation_;
+  std::shared_ptr<ledger::Ledger> ledger_;
+  std::shared_ptr<const traffic::ConsumerLag> lag_;
+  Instant began_{};
+  Items items_;
+  std::map<std::string, Items> stored_;  // by node
+  mutable std::int64_t revision_ = 0;
+};
+
+}  // namespace logquake::scenario::effects

@@ -1,0 +1,40 @@
+// Which input each row, record, document or call belongs to.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/effects/plan/observation.h"
+
+namespace logquake::scenario::effects {
+
+/// An item belongs to an input if it holds its marker, was created in one transaction with an item that does, or mentions an id of such an item. An item that several inputs change, or that was there before them, is shared.
+class Ownership {
+ public:
+  /// `observation` must outlive it. Serial ids are followed only as the `joins` say, because 7 alone means nothing.
+  Ownership(const Observation& observation, const std::vector<Effect>& joins);
+
+  /// Also those that were deleted again.
+  std::vector<const Item*> of(int number) const;
+  /// Those that are shared, and those whose input is not known.
+  std::vector<const Item*> unowned() const;
+  /// The new items in that place whose input is not known.
+  std::int64_t strays_in(const std::string& place) const;
+  /// By how much the effect's counter has changed since the first input.
+  double change_of(const Effect& counter) const;
+
+ private:
+  void follow_ids(const std::vector<Effect>& joins);
+
+  const Observation& observation_;
+  std::vector<std::set<int>> owners_;  // by item
+  std::vector<bool> is_shared_;
+};
+
+/// The only whole number in the field: 7 in "7" and in "order 7 created". Otherwise empty.
+std::string serial_in(const Item& item, const std::string& field);
+
+}  // namespace logquake::scenario::effects

@@ -1,0 +1,107 @@
+// The key `effects` of a scenario.
+#include "scenarios/user_programs/system.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "harness/scenario/real_servers.h"
+#include "scenarios/common/key_choices.h"
+#include "scenarios/common/nodes.h"
+#include "scenarios/config/patterns.h"
+#include "scenarios/effects/plan/effects_file.h"
+#include "scenarios/effects/world/effects_world.h"
+#include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "scenarios/kafka/world/platform.h"
+#include "scenarios/platform/effects_system.h"
+#include "scenarios/user_programs/plan/program_paths.h"
+#include "scenarios/user_programs/workloads/start_up_facts.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario {
+namespace {
+
+class EffectsPart : public Part {
+ public:
+  EffectsPart(TableReader& root, SharedSetup& setup) : setup_(setup) {
+    auto table = root.table("effects");
+    if (!table) return;
+    plan_ = effects::read_effects_plan(*table);
+    setup.node_names.emplace(topic_part(test_client_node));
+    const auto& programs = programs_in(setup);
+    if (programs.empty())
+      root.fail("effects", "expected a [[program]] to send the inputs to, found none");
+    const auto* cluster = root.table_value().find("cluster");
+    if (has_real_servers(root.table_value()) ||
+        (cluster != nullptr && effects::text_at(*cluster, "runtime") == "observed"))
+      root.fail("effects", "needs the modelled brokers and workers; on real ones, use `leads-to`");
+    for (const auto& input : plan_->inputs) {
+      const auto& sample = input.sample;
+      if (sample.is_request() && std::ranges::count(programs, sample.host, &ProgramPlan::name) == 0)
+        root.fail("effects",
+                  format("{}: no [[program]] is called \"{}\"", sample.title(), sample.host));
+      setup.plan.cluster.has_schema_registry |= !sample.avro_schema.empty();
+      if ((!sample.is_request() || !plan_->malformed_topic.empty()) &&
+          setup.plan.cluster.brokers == 0)
+        root.fail("effects", "expected a [cluster] for its records, found none");
+    }
+  }
+
+  Stage stage() const override { return Stage::programs; }
+  bool add_workload(const std::string& /*type*/, TableReader& /*parameters*/) override {
+    return false;
+  }
+  bool add_checker(const std::string& /*name*/, TableReader& /*parameters*/,
+                   std::optional<CheckerFactory>& /*made*/) override {
+    return false;
+  }
+  std::vector<CheckerFactory> checkers() const override {
+    return plan_ ? std::vector{effects::effects_checker(*plan_)} : std::vector<CheckerFactory>();
+  }
+  void add_targets(FaultTargets& targets) const override {
+    if (plan_) add_bystanders(targets, std::string(topic_part(test_client_node)), 1);
+  }
+  // Only an upper bound: the world decides when to stop waiting.
+  Duration further_settle() const override { return plan_ ? 20min : 0min; }
+
+  std::unique_ptr<World> build(Platform& platform) const override {
+    if (!plan_) return nullptr;
+    return effects::effects_world(platform.simulation, *plan_, programs_in(setup_),
+                                  addresses_text(Cluster(setup_.plan.cluster).bootstrap_servers()));
+  }
+
+ private:
+  const SharedSetup& setup_;
+  std::optional<effects::EffectsPlan> plan_;
+};
+
+}  // namespace
+
+System effects_system() {
+  return {.read = [](TableReader& root,
+                     SharedSetup& setup) { return std::make_unique<EffectsPart>(root, setup); },
+          .keys = {{"effects",
+                    "the file in which `logquake test` keeps the programs' inputs and their "
+                    "effects, or its keys as a table; see docs/test-your-service.md",
+                    {{"input", "tables", "", "a request or a record, with its effects"},
+                     {"consumers", "a list of texts", "",
+                      "PROGRAM:TOPIC; the inputs wait until each has begun to fetch"},
+                     duration_key("every", 1s, "the least interval between inputs"),
+                     number_key("rounds", 0, 900, "0",
+                                "how often each input is sent; 0: until the faults heal"),
+                     text_key("malformed_topic", "",
+                              "a topic that gets one record that cannot be parsed")}}},
+          .checkers =
+              {{effects::effects_checker_name,
+                "each input of `effects` has all its effects once, or has failed and has none"}},
+          .facts = sim::shapes_of<sim::FactList<ProgramListening, TopicRequested>>,
+          .import_configuration =
+              [](Value& document, Problems& problems) {
+                effects::import_effects(document, problems);
+                if (document.find("effects") != nullptr)
+                  resolve_program_paths(document, problems.file());
+              }};
+}
+
+}  // namespace logquake::scenario

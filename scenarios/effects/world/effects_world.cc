@@ -1,0 +1,269 @@
+#include "scenarios/effects/world/effects_world.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "reports/plain_text.h"
+#include "scenarios/common/checker_factory.h"
+#include "scenarios/common/nodes.h"
+#include "scenarios/common/outcome.h"
+#include "scenarios/config/patterns.h"
+#include "scenarios/effects/ledger/item_log.h"
+#include "scenarios/effects/views/program_log.h"
+#include "scenarios/effects/workloads/input_client.h"
+#include "scenarios/program_traffic/facts.h"
+#include "scenarios/program_traffic/world/catch_up.h"
+#include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/workloads/start_up_facts.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+#include "sim/injector.h"
+
+namespace logquake::scenario::effects {
+namespace {
+
+struct SharedResult : EffectsResult {
+  std::function<void()> refresh;
+};
+
+/// How the checker and `logquake test` find the result of their run.
+struct ResultLink {
+  std::shared_ptr<SharedResult> result = std::make_shared<SharedResult>();
+  void on_fact(const sim::TraceEvent& /*event*/) {}
+};
+
+const Input& input_of(const Deviation& deviation, const EffectsPlan& plan,
+                      const Observation& observation) {
+  if (deviation.number > 0)
+    return plan.inputs.at(static_cast<std::size_t>(
+        observation.sent.at(static_cast<std::size_t>(deviation.number) - 1).input));
+  const auto mover = std::ranges::find_if(plan.inputs, [&deviation](const Input& each) {
+    return std::ranges::count(each.effects, deviation.place, &Effect::place) > 0;
+  });
+  return mover != plan.inputs.end() ? *mover : plan.inputs.back();
+}
+
+class EffectsChecker : public Checker {
+ public:
+  explicit EffectsChecker(EffectsPlan plan) : plan_(std::move(plan)) {}
+  void on_fact(const sim::TraceEvent& event, Findings& /*findings*/) override {
+    link_.on_fact(event);
+  }
+
+  void at_end(const Ending& ending, Findings& findings) override {
+    using enum report::DoubtKind;
+    auto& result = *link_->result;
+    result.refresh();
+    const auto& observation = result.observation;
+    if (!ending.pending.empty() && !ending.healed)
+      return findings.doubt(not_checked,
+                            "the effects cannot be compared: " + ending.pending.front());
+    if (!observation.unreadable.empty())
+      return findings.doubt(not_checked, observation.unreadable.front());
+    std::set<std::string> reported;
+    for (const auto& each : result.deviations) {
+      const auto text = format(
+          "{} {}: {}{}", input_of(each, plan_, observation).title(), name_of(each.kind), each.text,
+          each.lost_by.empty() ? "" : format("; a server lost it ({})", each.lost_by));
+      if (!reported.insert(text).second) continue;
+      if (each.is_failure())
+        findings.violation("", text, {},
+                           each.number > 0 ? "its marker is " + marker_of(each.number) : "");
+      if (each.kind == Deviation::Kind::undecided) findings.doubt(not_checked, text);
+    }
+    const auto judged = std::ranges::count_if(observation.sent, [](const SentInput& each) {
+      return each.is_judged && each.is_acknowledged;
+    });
+    if (std::ranges::none_of(plan_.inputs, &Input::is_checked)) {
+      findings.doubt(no_work, "no input has an effect that is checked");
+    } else if (judged == 0) {
+      findings.doubt(no_work, "no input was acknowledged");
+    } else if (findings.violations().empty()) {
+      findings.promise(
+          "", format("the effects of {} compared", report::counted(judged, "acknowledged input")));
+    }
+  }
+
+ private:
+  EffectsPlan plan_;
+  sim::SharedView<ResultLink> link_;
+};
+
+ledger::Outcome outcome_of(const Deviation& deviation, bool has_settled) {
+  using enum ledger::Column;
+  constexpr std::array columns{lost,    stale,   duplicated, pending,
+                               pending, removed, duplicated};  // by Deviation::Kind
+  const auto column = columns.at(static_cast<std::size_t>(deviation.kind));
+  if (!has_settled && column != duplicated) return ledger::pending(deviation.text);
+  if (deviation.lost_by.empty()) return {column, causes::application, deviation.text};
+  return {column, {causes::unknown, deviation.lost_by}, deviation.text, {}, true};
+}
+
+class EffectsWorld : public World {
+ public:
+  EffectsWorld(sim::Simulation& simulation, const EffectsPlan& plan,
+               const std::vector<ProgramPlan>& programs, std::string bootstrap_servers)
+      : simulation_(simulation),
+        plan_(plan),
+        programs_(programs),
+        bootstrap_servers_(std::move(bootstrap_servers)),
+        result_(sim::SharedView<ResultLink>().fed_by(simulation.trace())->result),
+        log_(programs, result_->observation),
+        items_(simulation, plan.consumers) {
+    result_->refresh = [this] { refresh(); };
+    // The trace outlives the world.
+    simulation.trace().subscribe(
+        [this, is_running = std::weak_ptr(has_begun_)](const sim::TraceEvent& event) {
+          if (const auto alive = is_running.lock(); !alive || !*alive) return;
+          log_.on_fact(event, items_.now());
+          items_.on_fact(event, log_.is_tested(event.node_name));
+        });
+  }
+
+  void start_load() override {
+    items_.begin();
+    *has_begun_ = true;
+    simulation_.add_node(test_client_node, [this](sim::Node& node) {
+      node.spawn("stores", [this, &node] { watch_stores(node); });
+      InputClient(node, {plan_, programs_, bootstrap_servers_, result_->observation, progress_,
+                         [this] { return items_.has_lag(); }})
+          .run();
+      progress_.is_finished = true;
+      changed_ = simulation_.now();
+      for (;;) node.sleep_for(1h);
+    });
+  }
+
+  bool load_done() const override { return progress_.is_finished; }
+  void stop_load() override { progress_.is_stopped = true; }
+  std::vector<Pending> pending() const override { return {}; }
+
+  // A retry, a timer or a client's timeout may yet bring a missing effect.
+  bool is_settled() const override {
+    const auto now = simulation_.now();
+    const bool is_learning = std::ranges::none_of(plan_.inputs, &Input::is_checked);
+    if (plan_.inputs.empty()) return true;
+    if (is_learning) return now > changed_ + (plan_.rounds > 1 ? 65s : 10s);
+    if (now >= next_comparison_ &&
+        std::exchange(compared_, items_.revision()) != items_.revision()) {
+      next_comparison_ = now + (now < changed_ + 30s ? 1s : 10s);
+      refresh();
+      const auto missing = std::ranges::count_if(result_->deviations, [](const Deviation& each) {
+        return each.kind != Deviation::Kind::duplicated && each.kind != Deviation::Kind::repeated;
+      });
+      if (std::exchange(missing_, missing) > missing) changed_ = now;
+    }
+    return (missing_ == 0 && now > changed_ + 2s) ||
+           now > changed_ + traffic::CatchUp::longest_client_timeout;
+  }
+
+  std::vector<report::Flow> flows(bool has_settled) const override {
+    if (!*has_begun_) return {};
+    refresh();
+    std::vector<report::Flow> flows;
+    for (const auto& input : plan_.inputs) {
+      if (input.is_checked())
+        flows.push_back(flow_of(input, has_settled && result_->observation.unreadable.empty()));
+    }
+    return flows;
+  }
+
+ private:
+  report::Flow flow_of(const Input& input, bool has_settled) const {
+    report::Flow flow{
+        .kind = "leads-to", .from = input.title(), .to = "its effects", .unit = "input"};
+    if (!input.sample.is_request()) flow.scopes.push_back(report::topic_scope(input.sample.topic));
+    for (const auto& effect : input.effects) {
+      if (config::has_match(effect.place, R"(^(table|topic) \S+$)"))
+        add_once(flow.scopes, config::replaced(effect.place, " ", "="));
+    }
+    const auto& [observation, deviations] = static_cast<const EffectsResult&>(*result_);
+    // A counter that is off stands for one input that has no other deviation.
+    std::vector<const Deviation*> counters;
+    for (const auto& each : deviations) {
+      if (each.number == 0 && !each.place.empty() && &input_of(each, plan_, observation) == &input)
+        counters.push_back(&each);
+    }
+    for (const auto& sent : observation.sent) {
+      const auto own = std::ranges::find(deviations, sent.number, &Deviation::number);
+      if (!sent.is_judged || sent.input != &input - plan_.inputs.data() ||
+          (own == deviations.end() && !sent.is_acknowledged))
+        continue;
+      ++flow.total;
+      const auto* deviation = own != deviations.end() ? &*own
+                              : counters.empty()      ? nullptr
+                                                      : std::exchange(counters, {}).front();
+      ledger::count(flow,
+                    deviation == nullptr ? ledger::Outcome{} : outcome_of(*deviation, has_settled));
+    }
+    return flow;
+  }
+
+  void refresh() const {
+    auto& observation = result_->observation;
+    items_.fill(observation);
+    observation.missing_topics = log_.expected_topics();
+    std::erase_if(observation.missing_topics,
+                  [this](const auto& topic) { return items_.has_topic(topic); });
+    observation.unreadable.clear();
+    for (const auto& [node, error] : read_errors_)
+      observation.unreadable.push_back(format("{} cannot be read: {}", node, error));
+    result_->deviations = deviations_of(plan_, observation);
+  }
+
+  // Asks the real server, because its commands do not show what a Lua script or a pipeline has changed.
+  [[noreturn]] void watch_stores(sim::Node& node) {
+    for (std::map<std::string, Instant> last_read;; node.sleep_for(500ms)) {
+      for (const auto& [name, store] : log_.stores()) {
+        const auto now = simulation_.now();
+        // A write may be on its way for long, behind a network fault.
+        if (last_read[name] > store.written + 200ms &&
+            now < last_read[name] + (read_errors_.contains(name) ? 1s : 10s))
+          continue;
+        last_read[name] = now;
+        const auto entries = read_store(node, store.address);
+        read_errors_.erase(name);
+        if (entries) {
+          items_.on_store_read(name, store.address.kind, *entries);
+        } else {
+          read_errors_[name] = entries.error().message;
+        }
+      }
+    }
+  }
+
+  sim::Simulation& simulation_;
+  const EffectsPlan& plan_;
+  const std::vector<ProgramPlan>& programs_;
+  std::string bootstrap_servers_;
+  std::shared_ptr<SharedResult> result_;
+  std::shared_ptr<bool> has_begun_ = std::make_shared<bool>(false);
+  ProgramLog log_;
+  ItemLog items_;
+  Progress progress_;
+  std::map<std::string, std::string> read_errors_;
+  // The runner polls is_settled().
+  mutable Instant changed_{};
+  mutable Instant next_comparison_{};
+  mutable std::int64_t compared_ = -1;
+  mutable std::int64_t missing_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<World> effects_world(sim::Simulation& simulation, const EffectsPlan& plan,
+                                     const std::vector<ProgramPlan>& programs,
+                                     std::string bootstrap_servers) {
+  return std::make_unique<EffectsWorld>(simulation, plan, programs, std::move(bootstrap_servers));
+}
+
+CheckerFactory effects_checker(const EffectsPlan& plan) {
+  return factory_of<EffectsChecker>(effects_checker_name, plan);
+}
+
+std::shared_ptr<const EffectsResult> effects_result_of(sim::Simulation& simulation) {
+  return sim::SharedView<ResultLink>().fed_by(simulation.trace())->result;
+}
+
+}  // namespace logquake::scenario::effects

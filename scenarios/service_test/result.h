@@ -1,0 +1,77 @@
+// What `logquake test` has found, and its forms of output. Its texts have no passwords.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "reports/campaign_summary.h"
+#include "sim/base/fields.h"
+
+namespace logquake::scenario::service_test {
+
+struct TestFinding {
+  std::string harm{};  // "lost", "half done", "duplicated", "stuck"
+  std::string input{};
+  std::string place{};
+  std::int64_t step = 0;  // from 1; zero if the fault is at no single step
+  std::string fault{};
+  std::string state{};
+  std::string cure{};
+  std::vector<std::string> other_faults{};
+  std::string replay{};
+  LOGQUAKE_FIELDS(harm, input, place, step, fault, state, cure, other_faults, replay);
+};
+
+struct FaultOutcome {
+  std::string fault{};
+  std::string outcome{};  // a harm, "ok", "repeated", "other outcome", "unknown" or "missed"
+  std::string state{};
+  std::int64_t finding = 0;  // from 1
+  LOGQUAKE_FIELDS(fault, outcome, state, finding);
+};
+
+struct TestedStep {
+  std::string from{};
+  std::string to{};
+  std::string title{};
+  std::vector<FaultOutcome> faults{};
+  LOGQUAKE_FIELDS(from, to, title, faults);
+};
+
+struct TestedInput {
+  std::string title{};
+  std::string origin{};
+  std::string receiver{};  // a program, or "Kafka"
+  std::vector<std::string> effects{};
+  std::vector<TestedStep> steps{};
+  std::vector<FaultOutcome> other_runs{};  // malformed records and random seeds
+  LOGQUAKE_FIELDS(title, origin, receiver, effects, steps, other_runs);
+};
+
+struct TestResult {
+  std::int64_t schema_version = 1;
+  std::string logquake{};
+  std::string scenario{};
+  std::string effects_file{};
+  report::Verdict verdict = report::Verdict::unknown;
+  std::string headline{};
+  std::int64_t runs = 0;
+  std::vector<std::string> created{};
+  std::vector<TestedInput> inputs{};
+  std::vector<TestFinding> findings{};
+  std::vector<std::string> remarks{};
+  std::vector<std::string> doubts{};  // may have several lines
+  std::vector<std::string> not_checked{};
+  LOGQUAKE_FIELDS(schema_version, logquake, scenario, effects_file, verdict, headline, runs,
+                  created, inputs, findings, remarks, doubts, not_checked);
+};
+
+/// Unless `is_full`, it is shortened to about one screen.
+std::string text_of(const TestResult& result, std::size_t columns, bool is_full);
+std::string json_of(const TestResult& result);
+std::string html_of(const TestResult& result);
+/// For JUnit, Markdown and annotations: a case for each input.
+report::CampaignSummary summary_of(const TestResult& result);
+
+}  // namespace logquake::scenario::service_test

@@ -1,0 +1,76 @@
+// Runs one scenario with different inputs and faults, in worker processes.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "harness/cli/status_line.h"
+#include "harness/process/worker_pool.h"
+#include "harness/scenario/scenario.h"
+#include "scenarios/effects/plan/effects_file.h"
+#include "scenarios/effects/world/effects_world.h"
+
+namespace logquake::scenario::service_test {
+
+using effects::add_once;
+using effects::Deviation;
+using effects::Effect;
+using effects::Input;
+using effects::Item;
+using effects::Observation;
+using effects::Sample;
+using effects::Step;
+
+struct Trial {
+  effects::EffectsPlan plan{};
+  sim::FaultPlan faults{};
+  Duration length = 1s;  // until the faults heal; all rounds are sent in any case
+  std::uint64_t seed = 1;
+  std::string strategy = "fifo";
+};
+
+struct TrialResult {
+  Observation observation{};
+  std::vector<Deviation> deviations{};  // those that the judge has accepted, and remarks
+  std::string violation{};              // of another checker, such as a crash loop
+  std::string doubt{};                  // why the run proves nothing
+  bool has_missed = false;              // a fault found nothing to hit
+  std::uint64_t fingerprint = 0;
+  LOGQUAKE_FIELDS(observation, deviations, violation, doubt, has_missed, fingerprint);
+};
+
+class Workbench {
+ public:
+  /// `scenario` must outlive it. Its workloads, faults and expectations are left out.
+  Workbench(const Scenario& scenario, WorkerPool::Options pool);
+
+  /// In their order, for any number of jobs. `what` is shown as progress.
+  std::vector<TrialResult> run(const std::vector<Trial>& trials, const std::string& what);
+  /// Errors: invalid_argument.
+  Result<Scenario> scenario_of(const Trial& trial) const;
+  /// The scenario with the additions so far.
+  Value document() const;
+  const Scenario& scenario() const { return scenario_; }
+  std::string folder() const;
+  /// Hides the passwords of the scenario, and of the inputs that were sent.
+  std::function<std::string(const std::string&)> masking() const;
+  std::int64_t runs() const { return runs_; }
+
+  effects::EffectsFile file;
+  std::vector<std::string> created;  // what was added for the programs, as sentences
+
+ private:
+  TrialResult perform(const Trial& trial) const;
+
+  const Scenario& scenario_;
+  WorkerPool::Options pool_;
+  Value base_;
+  std::vector<Value> sent_;
+  std::int64_t runs_ = 0;
+  StatusLine line_;
+  std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
+};
+
+}  // namespace logquake::scenario::service_test
