@@ -201,7 +201,7 @@ std::string Attacks::sentence(const StepFault& fault) const {
       return format("{} does not execute {} for {} s, then {} is killed", step.peer, what,
                     stall_length / 1s, step.program);
     case FaultKind::sigterm:
-      return format("{} gets SIGTERM {} {}", step.program, when, what);
+      return format("{} gets SIGTERM during {}", step.program, what);
     case FaultKind::rebalance:
       return format("{} pauses {} {} until its group rebalances", step.program, when, what);
   }
@@ -221,26 +221,39 @@ std::string general_cure(Deviation::Kind harm) {
   return "answer a request, or commit an offset, only after all writes have succeeded";
 }
 
-std::string Attacks::cure(const StepFault& fault, Deviation::Kind harm) const {
+std::string Attacks::cure(const StepFault& fault, const Deviation& failure) const {
   using enum Step::Kind;
+  const auto harm = failure.kind;
   if (harm != Deviation::Kind::lost) return general_cure(harm);
   const bool has_written = follows(fault.step, sql) || follows(fault.step, store);
   const bool is_error = fault.kind == FaultKind::error || fault.kind == FaultKind::outage ||
                         fault.kind == FaultKind::lost_reply;
   const auto& step = steps_[fault.step];
   if (!follows(fault.step, fetch)) {
-    if (step.kind != produce) return general_cure(harm);
+    const auto is_own_send = [&step](const Step& each) {
+      return each.kind == produce && each.program == step.program;
+    };
+    if (std::none_of(&step, steps_.data() + steps_.size(), is_own_send)) return general_cure(harm);
     return has_written
                ? "use an outbox, and delete or mark its row only after the send is acknowledged"
                : "await the send, and answer with an error if it fails";
   }
-  std::string text =
-      is_error && !follows(fault.step, commit)
-          ? "do not skip a record after an error: retry it, or send it to a dead letter topic, and "
-            "commit later"
-          : "commit later: turn off auto-commit, and commit the offset after the last write";
-  if (step.kind == produce) text += "; await the send first";
-  return has_written ? text + "; an earlier write must not mark the record as done" : text;
+  const bool was_executed = fault.kind == FaultKind::lost_reply || fault.kind == FaultKind::sigterm;
+  if (!trial_.plan.inputs.back().update.empty() &&
+      failure.text.find(" stays at ") != std::string::npos)
+    return "keep the updates of one key in order: retry in place, or write only if the version is "
+           "newer";
+  if (failure.was_redelivered &&
+      (has_written || (was_executed && (step.kind == sql || step.kind == store))))
+    return "the record came again, but an earlier write made it look done: mark it last, or in one "
+           "transaction with the other writes (an outbox)";
+  const std::string send = step.kind == produce ? "await the send, and " : "";
+  if (is_error && !follows(fault.step, commit))
+    return send +
+           "do not skip a record after an error: retry it or send it to a dead letter topic, and "
+           "commit later";
+  return send +
+         "commit later: commit the offset yourself, after the last write, and resume from it";
 }
 
 }  // namespace logquake::scenario::service_test

@@ -44,7 +44,7 @@ class Attacks {
 
   /// "worker is killed before OffsetCommit of orders".
   std::string sentence(const StepFault& fault) const;
-  std::string cure(const StepFault& fault, Deviation::Kind harm) const;
+  std::string cure(const StepFault& fault, const Deviation& failure) const;
 
  private:
   bool applies(std::size_t step, FaultKind kind) const;

@@ -69,7 +69,7 @@ class InputCampaign {
 
  private:
   bool holds_without_faults(const TrialResult& run) {
-    const auto outcome = record(run, reference_, "no fault", 0, [](Harm) {
+    const auto outcome = record(run, reference_, "no fault", 0, [](const Deviation&) {
       return "if the service is meant to do this, repeat the command with --learn, or edit the "
              "effects file";
     });
@@ -109,7 +109,7 @@ class InputCampaign {
       const auto& fault = faults[at];
       auto outcome = record(runs[at], trials[at], attacks.sentence(fault),
                             static_cast<std::int64_t>(fault.step) + 1,
-                            [&](Harm harm) { return attacks.cure(fault, harm); });
+                            [&](const Deviation& failure) { return attacks.cure(fault, failure); });
       outcome.fault = fault_names.at(static_cast<std::size_t>(fault.kind));
       if (outcome.outcome == "ok" && runs[at].has_missed) {
         outcome.outcome = "missed";
@@ -132,7 +132,7 @@ class InputCampaign {
     const auto run = bench_.run({trial}, fault).front();
     const auto failures = failures_in(run);
     if (!input_.sample.is_request() || failures.empty())
-      return tested_.other_runs.push_back(record(run, trial, fault, 0, [](Harm) {
+      return tested_.other_runs.push_back(record(run, trial, fault, 0, [](const Deviation&) {
         return "catch the parse error, send the record to a dead letter topic or skip it, and "
                "commit its offset";
       }));
@@ -171,8 +171,8 @@ class InputCampaign {
       for (const auto& fault : faults) sentences.push_back(attacks.sentence(fault));
       const auto text = format("seed {}, two inputs a second: {}", seed,
                                faults.empty() ? "no fault" : joined(sentences, "; "));
-      tested_.other_runs.push_back(
-          record(runs[at], attacks.random_trial(seed, faults), text, 0, [](Harm) { return ""; }));
+      tested_.other_runs.push_back(record(runs[at], attacks.random_trial(seed, faults), text, 0,
+                                          [](const Deviation&) { return ""; }));
     }
   }
 
@@ -190,10 +190,11 @@ class InputCampaign {
   }
 
   FaultOutcome record(const TrialResult& run, const Trial& trial, const std::string& fault,
-                      std::int64_t step, const std::function<std::string(Harm)>& cure_for) {
+                      std::int64_t step,
+                      const std::function<std::string(const Deviation&)>& cure_for) {
     FaultOutcome outcome{fault, "ok"};
     for (const auto& failure : failures_in(run)) {
-      const auto cure = cure_for(failure.kind);
+      const auto cure = cure_for(failure);
       const std::string harm(name_of(failure.kind));
       auto number = number_of(failure, cure);
       if (number == 0) {
@@ -240,6 +241,9 @@ void conclude(TestResult& result) {
     faulty += std::max<std::int64_t>(std::ssize(input.other_runs) - 1, 0);
     for (const auto& step : input.steps) faulty += std::ssize(step.faults);
   }
+  if (std::ranges::count(result.findings, "duplicated", &TestFinding::harm) > 0)
+    result.remarks.push_back(format(R"(if a duplicate is intended, set check = "may repeat" in {})",
+                                    result.effects_file));
   const auto effort = format("{} with faults, over {}", report::counted(faulty, "run"),
                              report::counted(steps, "step"));
   std::vector<std::string> harms;

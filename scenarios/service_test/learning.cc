@@ -92,13 +92,24 @@ class Learning {
                std::ranges::none_of(items_in(line, ownership), &Items::empty);
       };
       if (const auto last = std::find_if(lines.rbegin(), lines.rend(), is_usual);
-          last != lines.rend())
+          last != lines.rend() && !fails_for_each_input(program)) {
         effects_.push_back({.place = *last, .check = Effect::Check::may_repeat});
+      } else {
+        effects_.push_back(
+            ignored("program " + program, "it fetches the record, but no effect follows"));
+      }
     }
     return std::move(effects_);
   }
 
  private:
+  bool fails_for_each_input(const std::string& program) const {
+    return std::ranges::count_if(observation_.programs.at(program).errors,
+                                 [this](const auto& each) {
+                                   return each.at >= observation_.first_input;
+                                 }) >= std::ssize(numbers_);
+  }
+
   /// By input.
   std::vector<Items> items_in(const std::string& place, const Ownership& ownership) const {
     std::vector<Items> all;
@@ -322,12 +333,6 @@ class Learning {
 std::vector<Effect> learn_effects(const effects::Input& input,
                                   const effects::Observation& observation) {
   return Learning(input, observation).learn();
-}
-
-std::vector<std::string> silent_consumers(const effects::Observation& observation) {
-  std::vector<std::string> names;
-  for (const auto& [program, lines] : lines_of_silent(observation)) names.push_back(program);
-  return names;
 }
 
 }  // namespace logquake::scenario::service_test

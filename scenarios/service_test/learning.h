@@ -11,7 +11,4 @@ namespace logquake::scenario::service_test {
 std::vector<effects::Effect> learn_effects(const effects::Input& input,
                                            const effects::Observation& observation);
 
-/// The programs that fetch a record, and then write and call nothing.
-std::vector<std::string> silent_consumers(const effects::Observation& observation);
-
 }  // namespace logquake::scenario::service_test

@@ -110,7 +110,8 @@ std::string html_of(const TestResult& result) {
       result.verdict == passed     ? "good"
       : result.verdict == violated ? "bad"
                                    : "warn",
-      name_of(result.verdict), html_escaped(result.scenario), html_escaped(result.headline));
+      name_of(result.verdict), html_escaped(result.scenario),
+      html_escaped(result.headline.substr(result.headline.find(' ') + 1)));
   for (const auto& doubt : result.doubts)
     html += format(R"(<pre class="card">{}</pre>)", report::html_escaped_lines(doubt));
   for (const auto& input : result.inputs) {

@@ -46,13 +46,15 @@ Trial reference_of(const Workbench& bench, const Input& input, const Observation
 
 void merge_effects(std::vector<Effect> learnt, bool relearns, Input& input, TestResult& result) {
   const auto known = input.effects;
-  if (relearns) input.effects.clear();
+  // A place that could not be checked may have become checkable.
+  std::erase_if(input.effects,
+                [relearns](const Effect& each) { return relearns || !each.why.empty(); });
   for (auto& effect : learnt) {
     const auto old = std::ranges::find_if(known, [&effect](const Effect& each) {
       return each.place == effect.place && each.field == effect.field;
     });
     if (old != known.end() && old->why.empty() && effect.why.empty()) effect.check = old->check;
-    if (!relearns && old != known.end()) continue;
+    if (!relearns && old != known.end() && old->why.empty()) continue;
     if (!relearns && !known.empty() && effect.is_checked())
       result.remarks.push_back(format("each {} now also {}; this is checked, and --learn saves it",
                                       input.title(), effect.sentence()));
@@ -72,25 +74,19 @@ void report_gaps(const Input& input, const Observation& observation, TestResult&
       result.doubts.push_back(
           format("each {} ends in {} without any fault; give a valid input with --sample",
                  input.title(), effect.place));
-  }
-  for (const auto& name : silent_consumers(observation)) {
-    const auto& program = observation.programs.at(name);
-    const bool fails = std::ranges::count_if(program.errors, [&](const auto& each) {
-                         return each.at >= observation.first_input;
-                       }) >= learning_rounds;
-    const bool logs = std::ranges::any_of(input.effects, [&name](const Effect& each) {
-      return each.place.starts_with(format("log of {} ", name));
-    });
-    const auto errors = errors_of(name, observation, observation.first_input);
-    if (logs && !fails) {
+    const auto name = config::captured(effect.place, R"(^(?:log of|program) (\S+))");
+    if (!observation.programs.contains(name)) continue;
+    if (effect.is_checked())
       add_once(
           result.not_checked,
           format("what {} keeps in memory or in files: only its log shows that it handled a record",
                  name));
-    } else {
-      add_once(result.doubts, format("{} fetches the record of each {}, but no effect follows{}",
-                                     name, input.title(), errors.empty() ? "" : "; " + errors));
-    }
+    const auto errors = errors_of(name, observation, observation.first_input);
+    if (!effect.why.empty())
+      add_once(result.doubts,
+               format("{} fetches each {}, but no effect follows{}", name,
+                      input.sample.is_request() ? "record of " + input.title() : input.title(),
+                      errors.empty() ? "" : "; " + errors));
   }
   for (const auto& [name, program] : observation.programs) {
     for (const auto& file : program.files) {

@@ -130,12 +130,14 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
   const Interruption interruption;
   const bool saves = settings.learn || !samples.empty() || bench.file.plan.inputs.empty();
   const auto inputs = specify(bench, samples, settings.learn, result);
-  // A file with doubtful effects would keep the next test from looking for better inputs.
-  if (saves && result.doubts.empty() && !Interruption::has_come() &&
+  // A file without effects would keep the next test from looking for better inputs.
+  const bool has_effects =
+      !inputs.empty() && std::ranges::any_of(bench.file.plan.inputs, &Input::is_checked);
+  if (saves && has_effects && !Interruption::has_come() &&
       !save_effects(result.effects_file, bench.file))
     return harness_trouble(result.effects_file + ": cannot be written");
   if (only_learns) {
-    if (!result.doubts.empty())
+    if (!has_effects)
       print_error("logquake: no effects could be learnt; `logquake test` says why\n");
     return Interruption::has_come() ? exit_code_of(report::Verdict::unknown) : 0;
   }

@@ -111,6 +111,10 @@ class Comparison {
     }
     for (const auto* item : unexpected) {
       const auto usual = std::ranges::find(effects, item->place, &Effect::place);
+      // A retry topic that a program reads is a detour, and no outcome.
+      if (usual == effects.end() && item->deliveries > 0 &&
+          !config::has_match(item->place, "(?i)dl[qt]|dead|park|poison|fail|error|reject|cancel"))
+        continue;
       const auto field = usual == effects.end() ? "" : differing_field(*usual, *item);
       add_once(state.diversions,
                format("a {} in {}{}", item_noun(item->place), item->place,
@@ -190,6 +194,8 @@ class Comparison {
     for (const auto& each : state.missing) lacks.push_back(each.text);
     deviation.text = joined(lacks, ", and ");
     deviation.lost_by = state.first(&Item::lost_by);
+    deviation.was_redelivered =
+        std::ranges::any_of(state.items, [](const Item* item) { return item->deliveries > 1; });
     const auto may_be_there = [this](const Deviation& each) {
       return each.text.ends_with(" is missing") &&
              ownership_.strays_in(each.place) > (has_malformed_ ? 1 : 0);
@@ -207,8 +213,12 @@ class Comparison {
       deviation.text = "the input was acknowledged, but " + deviation.text;
     } else {
       deviation.kind = Kind::half_done;
-      deviation.text = format("the input failed and left {}, but {}",
-                              joined(state.present, " and "), deviation.text);
+      auto finished = state.present;
+      std::erase_if(finished, [&deviation](const auto& each) {
+        return deviation.text.find(each + " stays") != std::string::npos;
+      });
+      deviation.text = format("the input failed{}{}, but {}", finished.empty() ? "" : " and left ",
+                              joined(finished, " and "), deviation.text);
     }
     found_.push_back(std::move(deviation));
   }

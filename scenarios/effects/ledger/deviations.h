@@ -25,7 +25,8 @@ struct Deviation {
   std::string place{};
   std::string text{};     // "its row in table shop.orders stays at status=new"
   std::string lost_by{};  // see Item
-  LOGQUAKE_FIELDS(kind, number, place, text, lost_by);
+  bool was_redelivered = false;
+  LOGQUAKE_FIELDS(kind, number, place, text, lost_by, was_redelivered);
 
   bool is_failure() const { return kind < Kind::undecided; }
 };

@@ -41,13 +41,16 @@ std::string without_ids(std::string name) {
 
 }  // namespace
 
-ItemLog::ItemLog(sim::Simulation& simulation, const std::vector<std::string>& consumers)
+ItemLog::ItemLog(sim::Simulation& simulation, const EffectsPlan& plan)
     : simulation_(simulation),
       ledger_(ledger::Ledger::of(simulation)),
       lag_(sim::SharedView<traffic::ConsumerLag>().fed_by(simulation.trace())) {
   LOGQUAKE_CHECK(ledger_ != nullptr, "`effects` is refused without programs, and on real servers");
-  for (const auto& consumer : consumers)
-    ledger_->note_followed(consumer.substr(consumer.find(':') + 1));
+  for (const auto& input : plan.inputs) {
+    ledger_->note_followed(input.sample.topic);
+    for (const auto& effect : input.effects)
+      ledger_->note_followed(config::captured(effect.place, "^topic (.*)"));
+  }
 }
 
 void ItemLog::begin() {
@@ -90,6 +93,9 @@ void ItemLog::on_fact(const sim::TraceEvent& event, bool is_of_program) {
     write_row(*deleted, deleted->key, {});
   } else if (event.as<kafka::BatchAppended>() != nullptr) {
     ++revision_;
+  } else if (const auto* fetched = event.as<traffic::Fetched>()) {
+    for (auto offset = fetched->offset; offset <= fetched->last_offset; ++offset)
+      ++fetches_[{fetched->partition, offset}][fetched->program];
   } else if (const auto* call = event.as<CallAnswered>()) {
     // A call to a tested program counts by what that program then writes.
     if (is_of_program || call->caller == test_client_node || call->is_replay ||
@@ -194,6 +200,11 @@ void ItemLog::read_topics(Observation& observation) const {
       const bool is_lost = fates[number] == ledger::Fate::lost;
       if (is_lost || fates.why_invisible(number)) item.versions.push_back({now(), {}});
       if (is_lost && stored.is_acknowledged) item.lost_by = fates.why_lost(number).allowed_by.text;
+      if (const auto readers = fetches_.find({records.name, stored.offset});
+          readers != fetches_.end()) {
+        for (const auto& [program, times] : readers->second)
+          item.deliveries = std::max(item.deliveries, times);
+      }
       for (const auto& lag : lags) {
         if (lag.partition == records.name && stored.offset >= lag.offset && !item.now().empty())
           item.unconsumed = format("{} does not get past offset {} of {}", lag.program, lag.offset,

@@ -18,7 +18,7 @@ namespace logquake::scenario::effects {
 
 class ItemLog {
  public:
-  ItemLog(sim::Simulation& simulation, const std::vector<std::string>& consumers);
+  ItemLog(sim::Simulation& simulation, const EffectsPlan& plan);
 
   /// The programs start: what the tables hold now is no input's.
   void begin();
@@ -47,6 +47,8 @@ class ItemLog {
   Instant began_{};
   Items items_;
   std::map<std::string, Items> stored_;  // by node
+  std::map<std::pair<std::string, std::int64_t>, std::map<std::string, int>>
+      fetches_;  // by record and program
   mutable std::int64_t revision_ = 0;
 };
 

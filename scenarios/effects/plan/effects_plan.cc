@@ -24,8 +24,9 @@ const std::vector<std::string>& check_names() {
 Effect read_effect(TableReader& table) {
   Effect effect{.place = table.required_text("place")};
   if (table.has("place") &&
-      !config::has_match(effect.place, R"(^(table|topic|collection|redis|stub|log) \S)"))
-    table.fail_expected("place", "table, topic, collection, redis, stub or log, and a name");
+      !config::has_match(effect.place, R"(^(table|topic|collection|redis|stub|log|program) \S)"))
+    table.fail_expected("place",
+                        "table, topic, collection, redis, stub, log or program, and a name");
   const auto check = table.choice("check", check_names(), "once");
   effect.check =
       static_cast<Effect::Check>(std::ranges::find(check_names(), check) - check_names().begin());
@@ -131,8 +132,9 @@ std::string fields_text(std::string_view word, const Fields& fields) {
 }  // namespace
 
 std::string item_noun(const std::string& place) {
-  const Fields nouns{{"table", "row"},   {"topic", "record"}, {"collection", "document"},
-                     {"redis", "value"}, {"stub", "call"},    {"log", "line"}};
+  const Fields nouns{{"table", "row"},     {"topic", "record"}, {"collection", "document"},
+                     {"redis", "value"},   {"stub", "call"},    {"log", "line"},
+                     {"program", "effect"}};
   return nouns.at(place.substr(0, place.find(' ')));
 }
 

@@ -45,9 +45,10 @@ struct Item {
   std::vector<Version> versions{};
   std::string transaction{};  // that created it
   bool expires_soon = false;
+  int deliveries = 0;        // of a record: the most fetches by one program
   std::string unconsumed{};  // of a record: the consumer lag that it is part of
   std::string lost_by{};     // the setting or fault by which its server lost it, or its last change
-  LOGQUAKE_FIELDS(place, key, versions, transaction, expires_soon, unconsumed, lost_by);
+  LOGQUAKE_FIELDS(place, key, versions, transaction, expires_soon, deliveries, unconsumed, lost_by);
 
   const Fields& now() const { return versions.back().fields; }
   /// "NULL" for a missing field.

@@ -110,7 +110,7 @@ class EffectsWorld : public World {
         bootstrap_servers_(std::move(bootstrap_servers)),
         result_(sim::SharedView<ResultLink>().fed_by(simulation.trace())->result),
         log_(programs, result_->observation),
-        items_(simulation, plan.consumers) {
+        items_(simulation, plan) {
     result_->refresh = [this] { refresh(); };
     // The trace outlives the world.
     simulation.trace().subscribe(
@@ -165,6 +165,14 @@ class EffectsWorld : public World {
     for (const auto& input : plan_.inputs) {
       if (input.is_checked())
         flows.push_back(flow_of(input, has_settled && result_->observation.unreadable.empty()));
+      for (const auto& effect : input.effects) {
+        if (effect.check == Effect::Check::ignore && !effect.why.empty())
+          flows.push_back({.kind = "outside",
+                           .from = input.title(),
+                           .to = effect.place,
+                           .unit = "input",
+                           .not_checked = effect.why});
+      }
     }
     return flows;
   }

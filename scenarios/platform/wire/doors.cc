@@ -1,5 +1,6 @@
 #include "scenarios/platform/wire/doors.h"
 
+#include <algorithm>
 #include <functional>
 
 #include "harness/run/replay_command.h"
@@ -31,7 +32,8 @@ Door kafka_door(const sim::Address& broker, int number, const ClusterSettings& s
 }
 
 Door postgres_door(const ClusterDatabaseServer& server, const std::string& database) {
-  const bool has_password = !server.password.empty();
+  const bool has_password = !server.password.empty() &&
+                            std::ranges::count(server.accounts, "*", &ClusterAccount::user) == 0;
   return {
       .inside = {server.node, server.port},
       .protocol = "database",
