@@ -13,6 +13,7 @@ add_library(logquake_cli
   confirm_command.cc
   diff_command.cc
   exam_command.cc
+  exercise_command.cc
   explain_command.cc
   flags.cc
   help.cc

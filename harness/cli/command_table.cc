@@ -308,6 +308,7 @@ const std::vector<Command>& all_commands() {
        .examples = {{"lesson"},
                     with_kafka("lesson 7", "data loss with acks=1"),
                     with_kafka("lesson 7 --check"),
+                    with_kafka("lesson e1", "an exercise: repair a real service"),
                     {"lesson --lang ko", "in Korean"},
                     {"lesson verify */progress.toml", "for teachers: who has solved what"},
                     {"lesson new ./my-lesson.toml --from {scenario}"},

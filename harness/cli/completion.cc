@@ -7,6 +7,7 @@
 #include "harness/cli/clauses.h"
 #include "harness/cli/command_table.h"
 #include "harness/cli/list_command.h"
+#include "harness/lesson/exercise.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
 
@@ -119,9 +120,12 @@ class Completer {
         paths_ = "toml";
         for (const auto& scenario : catalog_.library()) add(scenario.name, scenario.about);
         return;
-      case Completes::lessons:
+      case Completes::lessons: {
         for (const auto& lesson : catalog_.lessons()) add(lesson.name, "");
+        Problems ignored("lessons");
+        for (const auto& exercise : exercises_of(catalog_, ignored)) add(exercise.name, "");
         return;
+      }
       case Completes::listed:
         for (const auto& kind : list_kinds()) add(kind.term, kind.meaning);
         return;

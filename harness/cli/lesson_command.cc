@@ -9,6 +9,7 @@
 
 #include "harness/cli/arguments.h"
 #include "harness/cli/commands.h"
+#include "harness/cli/exercise_command.h"
 #include "harness/cli/program_gate.h"
 #include "harness/document/document.h"
 #include "harness/document/suggestion.h"
@@ -69,10 +70,15 @@ class Lecture {
         language_(language),
         jobs_(jobs) {}
 
-  int tell_shelf() {
+  int tell_shelf(const std::vector<Exercise>& exercises) {
     if (!settings_.lang.empty() && !remember()) return exit_harness_trouble;
     print(told_shelf(shelf_, progress_, language_));
-    return 0;
+    return list_exercises(exercises, language_);
+  }
+
+  int take(const Exercise& exercise) {
+    if (!settings_.lang.empty() && !remember()) return exit_harness_trouble;
+    return take_exercise(exercise, language_, settings_, catalog_);
   }
 
   int take(const ShelvedLesson& lesson) {
@@ -323,6 +329,7 @@ int lesson_command(const Settings& settings, const Catalog& catalog) {
   if (deed == "new") return begin_lesson(files, settings, catalog);
   Problems problems("lessons");
   const auto shelf = lessons_of(catalog, problems);
+  const auto exercises = exercises_of(catalog, problems);
   print_error(problems.to_text());
   if (deed == "test") {
     const int code = test_lessons(files, settings, shelf, *arguments, catalog);
@@ -344,11 +351,15 @@ int lesson_command(const Settings& settings, const Catalog& catalog) {
   const auto language = progress->language.value_or(language_of_locale());
   Lecture lecture(settings, catalog, shelf, std::move(*progress), language,
                   arguments->jobs_or_all());
-  if (deed.empty()) return lecture.tell_shelf();
+  if (deed.empty()) return lecture.tell_shelf(exercises);
   const auto* lesson = find_lesson(shelf, deed);
   if (lesson != nullptr) return lecture.take(*lesson);
   std::vector<std::string> titles;
   for (const auto& one : shelf) titles.push_back(one.title());
+  for (const auto& exercise : exercises) {
+    if (exercise.is_called(deed)) return lecture.take(exercise);
+    titles.push_back(exercise.title());
+  }
   return bad_input(format("lesson: unknown lesson \"{}\"{}", deed, suggestion(deed, titles)));
 }
 

@@ -1,7 +1,9 @@
 # Lessons: scenarios with a question, whose learner mends them; knows no model.
 add_library(logquake_lesson
   bilingual.cc
+  bilingual_reader.cc
   class_report.cc
+  exercise.cc
   learner_file.cc
   lesson.cc
   lesson_proof.cc

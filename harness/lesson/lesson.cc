@@ -5,37 +5,11 @@
 #include <utility>
 
 #include "harness/document/table_reader.h"
+#include "harness/lesson/bilingual_reader.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
-
-/// The keys `en` and `ko` of a table.
-Bilingual read_languages(TableReader& table) {
-  Bilingual text{table.text("en"), table.text("ko")};
-  for (const auto key : {"en", "ko"}) {
-    const auto* found = table.table_value().find(key);
-    if (found == nullptr) {
-      table.fail(key, "missing; expected the text in this language");
-    } else if (found->is(Value::Kind::text) &&
-               (found->text().empty() || found->text() == unwritten)) {
-      table.fail(key, "is still to be written");
-    }
-  }
-  auto english = quoted_code(text.english);
-  auto korean = quoted_code(text.korean);
-  std::sort(english.begin(), english.end());  // languages differ in their order of words
-  std::sort(korean.begin(), korean.end());
-  if (english != korean)
-    table.fail("ko", "expected the same settings and commands in backticks as in `en`");
-  return text;
-}
-
-Bilingual read_text(TableReader& lesson, std::string_view key) {
-  if (!lesson.has(key)) lesson.fail(key, "missing; expected { en = \"...\", ko = \"...\" }");
-  auto table = lesson.table(key);
-  return table ? read_languages(*table) : Bilingual();
-}
 
 std::vector<LessonAnswer> read_answers_of(TableReader& lesson) {
   std::vector<LessonAnswer> answers;
@@ -92,7 +66,7 @@ std::vector<LessonStation> read_stations(TableReader& lesson,
       station.fact = read_fact_filter(*fact, fact_kinds);
       station.occurrence = fact->integer("occurrence", 1, 1, 1'000'000'000);
     }
-    station.say = read_text(table, "say");
+    station.say = read_bilingual(table, "say");
     stations.push_back(std::move(station));
   }
   if (stations.empty()) lesson.fail("station", "missing; expected at least one [[lesson.station]]");
@@ -125,11 +99,11 @@ Lesson read_lesson(const Value& table, const std::vector<std::string>& fact_kind
   TableReader reader(table, "lesson", problems);
   if (!reader.has("number")) reader.fail("number", "missing; expected the lesson's number");
   lesson.number = reader.integer("number", 1, 1, 9999);
-  lesson.track = read_text(reader, "track");
+  lesson.track = read_bilingual(reader, "track");
   lesson.seed = static_cast<std::uint64_t>(reader.integer("seed", 1, 0));
-  lesson.question = read_text(reader, "question");
+  lesson.question = read_bilingual(reader, "question");
   lesson.answers = read_answers_of(reader);
-  lesson.why = read_text(reader, "why");
+  lesson.why = read_bilingual(reader, "why");
   constexpr int most_sentences = 6;  // chosen: what is read while a picture is open
   for (const auto language : {Language::english, Language::korean}) {
     const auto sentences = count_sentences(lesson.why.in(language));
@@ -137,8 +111,8 @@ Lesson read_lesson(const Value& table, const std::vector<std::string>& fact_kind
       reader.fail("why", format("expected at most {} sentences, found {} in \"{}\"", most_sentences,
                                 sentences, code_of(language)));
   }
-  lesson.task = read_text(reader, "task");
-  lesson.hint = read_text(reader, "hint");
+  lesson.task = read_bilingual(reader, "task");
+  lesson.hint = read_bilingual(reader, "hint");
   lesson.clauses = read_needed(reader, "clauses", "K-INV-1");
   lesson.may_change = read_needed(reader, "may-change", "workload.0.properties/acks");
   lesson.solution = read_needed(reader, "solution", "workload.0.properties/acks=all");
@@ -146,7 +120,7 @@ Lesson read_lesson(const Value& table, const std::vector<std::string>& fact_kind
   lesson.wrong = read_fixes(reader, "wrong");
   lesson.stations = read_stations(reader, fact_kinds);
   for (auto& note : reader.tables("note"))
-    lesson.notes.push_back({note.required_text("finding"), read_text(note, "say")});
+    lesson.notes.push_back({note.required_text("finding"), read_bilingual(note, "say")});
   return lesson;
 }
 
