@@ -1,20 +1,23 @@
 name: logquake
-description: Hunt for data loss and duplicates in a simulated Kafka pipeline
+description: Find data loss and duplicates in a Kafka pipeline or service, by simulation
 inputs:
+  command:
+    description: hunt, or test, which starts the project's own programs as with --allow-programs
+    default: hunt
   scenario:
-    description: A scenario file, or the name of a built-in scenario
-    default: logquake.toml
+    description: A scenario file or a built-in scenario, by default logquake.toml. For test, a project's folder or a scenario file, by default the current folder
+    default: ''
   forbid:
-    description: Harms that fail the step although the configuration allows them, such as loss,duplicates
+    description: For hunt, the harms that fail the step although the configuration allows them, such as loss,duplicates
     default: loss
   seeds:
-    description: The range of seeds
-    default: 1..200
+    description: The range of seeds, by default 1..200 for hunt and 1..3 for test
+    default: ''
   out:
     description: The directory for the results
     default: logquake-results
   arguments:
-    description: Further arguments of `logquake hunt`, one on each line
+    description: Further arguments of the command, one on each line
     default: ''
   program:
     description: The path of logquake. By default the release of the Action's tag is downloaded, or its source is built
@@ -25,6 +28,7 @@ runs:
     - shell: bash
       run: '"$GITHUB_ACTION_PATH/packaging/action"'
       env:
+        INPUT_COMMAND: ${{ inputs.command }}
         INPUT_SCENARIO: ${{ inputs.scenario }}
         INPUT_FORBID: ${{ inputs.forbid }}
         INPUT_SEEDS: ${{ inputs.seeds }}
