@@ -26,7 +26,8 @@ def logquake(*arguments: object) -> Report:
     """Runs a command of $LOGQUAKE and returns its JSON result."""
     binary = os.environ.get("LOGQUAKE", ROOT / "build/release/bin/logquake")
     path = os.path.dirname(sys.executable) + os.pathsep + os.environ["PATH"]
-    result = subprocess.run([binary, *map(str, arguments), "--allow-programs", "--format", "json", "--page", "small"],
+    page = [] if arguments[0] == "test" else ["--page", "small"]
+    result = subprocess.run([binary, *map(str, arguments), "--allow-programs", "--format", "json", *page],
                             env={**os.environ, "PATH": path}, capture_output=True, text=True)
     if not result.stdout:
         raise RuntimeError(result.stderr)
