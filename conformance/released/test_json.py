@@ -20,7 +20,8 @@ LOGQUAKE = os.environ.setdefault("LOGQUAKE", str(ROOT / "build/release/bin/logqu
 sys.path.insert(0, str(ROOT / "fixtures/python"))
 
 FILES = {"result.json": "result", "hunt.json": "hunt", "hunt.jsonl": "hunt-log", "trace.jsonl": "trace",
-         "messages.jsonl": "messages", "advice.json": "advice", "exam.json": "exam", "ready.json": "ready"}
+         "messages.jsonl": "messages", "advice.json": "advice", "exam.json": "exam", "ready.json": "ready",
+         "test.json": "test"}
 # The keys of these objects are data.
 MAPS = {"counts", "where", "probes", "faults", "facts", "not_checked", "machines"}
 # The kind of output, and the command. `confirm` needs Java, so conformance/programs validates it.
@@ -52,6 +53,12 @@ COMMANDS = [
     ("explain", "explain K-INV-1"),
     *((f"list-{what}", f"list {what}") for what in ("scenarios", "checkers", "faults", "defects", "excuses")),
 ]
+UNCHECKED = {"confirm"}
+if os.uname().machine == "x86_64":  # programs run only there
+    service = f"{ROOT}/scenarios/lessons/exercises/e2-lost-order --set program.0.command.0={sys.executable}"
+    COMMANDS.append(("test", f"test {service} --allow-programs --seeds 1 --out tested"))
+else:
+    UNCHECKED.add("test")
 
 
 def answer(arguments, folder=None):
@@ -102,7 +109,7 @@ def outputs(tmp_path_factory):
     return written_in(tmp_path_factory.mktemp("outputs"))
 
 
-@pytest.mark.parametrize("kind", sorted(set(answer(["schema"]).split()) - {"confirm"}))
+@pytest.mark.parametrize("kind", sorted(set(answer(["schema"]).split()) - UNCHECKED))
 def test_output_fits_its_schema(outputs, kind):
     validator = jsonschema.Draft202012Validator(json.loads(answer(["schema", kind])))
     # The schema of hunt.jsonl is that of its runs, not of its first line.

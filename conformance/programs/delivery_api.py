@@ -1,0 +1,75 @@
+"""An HTTP service for test_service_test.py. Usage: delivery_api.py [OPTION...]
+
+Without options it is correct: POST /orders answers 201 after Kafka has stored the order.
+"""
+import json
+import sys
+import threading
+import time
+from contextlib import closing, suppress
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+import psycopg2
+from confluent_kafka import KafkaException, Producer
+
+OPTIONS = sys.argv[1:]
+TOKEN = "c2Vzc2lvbi1vZi1hbm4"
+producer = Producer({"bootstrap.servers": "localhost:9092", "delivery.timeout.ms": 5000})
+
+
+def execute(statement: str, *values: int) -> list[tuple[int]]:
+    with closing(psycopg2.connect("host=localhost dbname=shop user=app password=example-password")) as database:
+        database.autocommit = True
+        cursor = database.cursor()
+        cursor.execute(statement, values)
+        return list(cursor) if cursor.description else []
+
+
+def publish(order_id: int) -> None:
+    results = []
+    producer.produce("orders", json.dumps({"id": order_id}), on_delivery=lambda error, _: results.append(error))
+    if "no-await" in OPTIONS:
+        return
+    while not results:
+        producer.flush()
+    if results[0] is not None:
+        raise KafkaException(results[0])
+    if "dual-write" in OPTIONS:
+        execute("UPDATE orders SET status = 'sent' WHERE id = %s", order_id)
+
+
+def repair() -> None:
+    while True:
+        time.sleep(120)
+        with suppress(psycopg2.Error, KafkaException):
+            for (order_id,) in execute("SELECT id FROM orders WHERE status = 'new'"):
+                publish(order_id)
+
+
+class Api(BaseHTTPRequestHandler):
+    def do_POST(self) -> None:
+        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        print("received", json.dumps(body))  # with the password, as careless services do
+        if self.path == "/login":
+            return self.answer(200, token=TOKEN) if body["password"] == "plum-Tree-4711" else self.answer(401)
+        if "login" in OPTIONS and self.headers["Authorization"] != f"Bearer {TOKEN}":
+            return self.answer(401)
+        try:
+            if "dual-write" in OPTIONS:
+                execute("INSERT INTO orders VALUES (%s, 'new')", body["id"])
+            publish(body["id"])
+            self.answer(201)
+        except (psycopg2.Error, KafkaException):
+            self.answer(503)
+
+    def answer(self, status: int, **fields: str) -> None:
+        body = json.dumps(fields).encode()
+        self.send_response(status)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+
+if "timer" in OPTIONS:
+    threading.Thread(target=repair, daemon=True).start()
+HTTPServer(("", 8080), Api).serve_forever()

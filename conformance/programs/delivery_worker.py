@@ -1,0 +1,132 @@
+"""A consumer of `orders` for test_service_test.py. Usage: delivery_worker.py EFFECT [OPTION...]
+
+Without options it is correct: it retries an idempotent write, and then commits the offset.
+"""
+import functools
+import json
+import socket
+import sys
+import threading
+import time
+from typing import Any
+
+import psycopg2
+from confluent_kafka import Consumer, Producer
+
+EFFECT, *OPTIONS = sys.argv[1:]
+IDEMPOTENT = "not-idempotent" not in OPTIONS
+Order = dict[str, int]
+
+
+@functools.cache
+def connection(thread: int) -> Any:
+    database = psycopg2.connect("host=localhost dbname=shop user=app password=example-password")
+    database.autocommit = True
+    return database
+
+
+def execute(statement: str, order: Order) -> None:
+    try:
+        connection(threading.get_ident()).cursor().execute(statement, order)
+    except psycopg2.Error:
+        if "never-reconnect" not in OPTIONS:
+            connection.cache_clear()
+        raise
+
+
+def exchange(address: tuple[str, int], request: str, success: bytes) -> None:
+    with socket.create_connection(address, timeout=10) as peer:
+        peer.sendall(request.encode())
+        if not peer.recv(4096).startswith(success):
+            raise OSError("the request failed")
+
+
+def row(order: Order) -> None:
+    unless_there = " WHERE NOT EXISTS (SELECT 1 FROM invoices WHERE order_id = %(id)s)" if IDEMPOTENT else ""
+    execute("INSERT INTO invoices (order_id) SELECT %(id)s" + unless_there, order)
+
+
+def counter(order: Order) -> None:
+    unless_there = " WHERE NOT EXISTS (SELECT 1 FROM orders WHERE id = %(id)s)" if IDEMPOTENT else ""
+    execute(f"BEGIN; UPDATE stock SET units = units - 1{unless_there};"
+            "INSERT INTO orders (id) VALUES (%(id)s) ON CONFLICT DO NOTHING; COMMIT", order)
+
+
+def price(order: Order) -> None:
+    execute("INSERT INTO prices VALUES (%(id)s, %(price)s) ON CONFLICT (id) DO UPDATE SET price = %(price)s", order)
+
+
+def call(order: Order) -> None:
+    body = json.dumps(order)
+    key = f"Idempotency-Key: {order['id']}\r\n" if IDEMPOTENT else ""
+    exchange(("payments", 80), f"POST /charges HTTP/1.1\r\nHost: payments\r\n{key}"
+             f"Content-Length: {len(body)}\r\n\r\n{body}", b"HTTP/1.1 2")
+
+
+def redis(order: Order) -> None:
+    script = "return redis.call('INCRBY', 'sold', redis.call('SADD', 'seen', ARGV[1]))"
+    words = ["EVAL", script, "0", str(order["id"])] if IDEMPOTENT else ["INCR", "sold"]
+    exchange(("localhost", 6379), f"*{len(words)}\r\n" + "".join(f"${len(w)}\r\n{w}\r\n" for w in words), b":")
+
+
+def nothing(order: Order) -> None:
+    pass
+
+
+def parse(value: bytes) -> Order:
+    if "avro" not in OPTIONS:
+        return dict(json.loads(value))
+    if value[0] != 0:
+        raise ValueError("expected the schema registry's magic byte")
+    zigzag = sum((byte & 0x7F) << (7 * at) for at, byte in enumerate(value[5:]))  # the only field is a long
+    return {"id": zigzag // 2}
+
+
+def forward(topic: str, value: bytes) -> None:
+    producer = Producer({"bootstrap.servers": "localhost:9092", "delivery.timeout.ms": 0})
+    results: list[object] = []
+    while None not in results:
+        producer.produce(topic, value, on_delivery=lambda error, _: results.append(error))
+        producer.flush()
+
+
+def handle(topic: str, value: bytes) -> None:
+    try:
+        order = parse(value)
+    except ValueError:
+        if "crash-on-malformed" in OPTIONS:
+            raise
+        return
+    write = {each.__name__: each for each in (row, counter, price, call, redis, nothing)}[EFFECT]
+    while True:
+        try:
+            return write(order)
+        except (OSError, psycopg2.Error):
+            if "dead-letter" in OPTIONS:
+                return forward("orders-dlq", value)
+            if "empty-dead-letter" in OPTIONS:
+                return forward("orders-dlq", b'{"error": "a write failed"}')
+            if "retry-topic" in OPTIONS and topic == "orders":
+                return forward("orders-retry", value)
+            time.sleep(5)
+
+
+def consume(topic: str, delay: float) -> None:
+    consumer = Consumer({"bootstrap.servers": "localhost:9092", "group.id": topic, "auto.offset.reset": "earliest",
+                         "enable.auto.commit": False, "session.timeout.ms": 10000, "fetch.wait.max.ms": 5000})
+    consumer.subscribe([topic])
+    while True:
+        message = consumer.poll(5.0)
+        if message is None or message.error():
+            continue
+        time.sleep(delay)
+        if "commit-first" in OPTIONS:
+            consumer.commit(message, asynchronous=False)
+        handle(topic, message.value())
+        if "commit-first" not in OPTIONS:
+            consumer.commit(message, asynchronous=False)
+
+
+if "retry-topic" in OPTIONS:
+    threading.Thread(target=consume, args=("orders-retry", 3), daemon=True).start()
+consume("orders", 0)
