@@ -13,6 +13,7 @@ import psycopg2
 from confluent_kafka import KafkaException, Producer
 
 OPTIONS = sys.argv[1:]
+STORES = "dual-write" in OPTIONS or "outbox" in OPTIONS
 TOKEN = "c2Vzc2lvbi1vZi1hbm4"
 producer = Producer({"bootstrap.servers": "localhost:9092", "delivery.timeout.ms": 5000})
 
@@ -34,15 +35,16 @@ def publish(order_id: int) -> None:
         producer.flush()
     if results[0] is not None:
         raise KafkaException(results[0])
-    if "dual-write" in OPTIONS:
+    if STORES:
         execute("UPDATE orders SET status = 'sent' WHERE id = %s", order_id)
 
 
-def repair() -> None:
+def relay(period: float) -> None:
     while True:
-        time.sleep(120)
+        time.sleep(period - time.monotonic() % period)  # all copies wake together
         with suppress(psycopg2.Error, KafkaException):
             for (order_id,) in execute("SELECT id FROM orders WHERE status = 'new'"):
+                time.sleep(0.1)  # and read a row before another marks it
                 publish(order_id)
 
 
@@ -55,9 +57,10 @@ class Api(BaseHTTPRequestHandler):
         if "login" in OPTIONS and self.headers["Authorization"] != f"Bearer {TOKEN}":
             return self.answer(401)
         try:
-            if "dual-write" in OPTIONS:
+            if STORES:
                 execute("INSERT INTO orders VALUES (%s, 'new')", body["id"])
-            publish(body["id"])
+            if "outbox" not in OPTIONS:
+                publish(body["id"])
             self.answer(201)
         except (psycopg2.Error, KafkaException):
             self.answer(503)
@@ -70,6 +73,6 @@ class Api(BaseHTTPRequestHandler):
         self.wfile.write(body)
 
 
-if "timer" in OPTIONS:
-    threading.Thread(target=repair, daemon=True).start()
+if "timer" in OPTIONS or "outbox" in OPTIONS:
+    threading.Thread(target=relay, args=(120 if "timer" in OPTIONS else 3,), daemon=True).start()
 HTTPServer(("", 8080), Api).serve_forever()

@@ -151,6 +151,12 @@ def test_a_dual_write_is_half_done_unless_a_two_minute_timer_repairs_it(project:
     assert outcomes(project.use("api dual-write timer").test(code=0)) == {"ok", "repeated"}
 
 
+def test_two_relays_that_both_send_an_event_owe_only_one(project: Project) -> None:
+    project.use("api outbox").cli("test", "--allow-programs", "--seeds=1", "--jobs=1", "--out=out",
+                                  f"--sample={REQUEST}", "--set=program.0.copies=2", code=0)
+    assert "leaves 1 record in topic orders (may repeat)" in project.report()["inputs"][0]["effects"]
+
+
 def test_a_dead_letter_is_another_outcome_only_if_it_has_the_input(project: Project) -> None:
     report = project.use("worker row dead-letter").test(RECORD, code=0)
     assert outcomes(report) == {"ok", "other outcome"}
