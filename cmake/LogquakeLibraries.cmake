@@ -21,6 +21,7 @@ function(logquake_find_library name header)
   target_link_libraries(logquake_external::${name} INTERFACE ${LOGQUAKE_${name}_LIBRARY})
 endfunction()
 
+logquake_find_library(archive archive.h archive)
 logquake_find_library(lz4 lz4frame.h lz4)
 logquake_find_library(nettle nettle/hmac.h nettle)
 logquake_find_library(pcre2 pcre2.h pcre2-8)

@@ -14,8 +14,8 @@ enum LaunchArgument {
   seed_argument = 1,
   machine_argument,
   directory_argument,
-  hosts_argument,  // lines of "ADDRESS NAME"; the address is one decimal number
-  mounts_argument,  // pairs of lines, outer paths first: a path, and the host's path or, for a volume, nothing
+  hosts_argument,   // lines of "ADDRESS NAME"; the address is one decimal number
+  mounts_argument,  // pairs of lines, outer paths first: a path, and the host's path or, for a volume, nothing; "/" is an image
   disk_clock_argument,  // the time of this start, on a clock that goes on across power losses
   power_loss_argument,  // "TIME FATE" on that clock, if the power failed since the last start
   snapshot_argument,    // not empty: the loader ends the start-up with serve_copies()

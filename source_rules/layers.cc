@@ -317,7 +317,7 @@ struct Door {
   bool in_tests;
 };
 
-constexpr std::array<Door, 25> doors{{
+constexpr std::array<Door, 27> doors{{
     {"librdkafka/", "conformance/clients/ examples/", false},
     {"boost/asio", "harness/serve/ scenarios/user_programs/workloads/", false},
     {"boost/beast/",
@@ -329,7 +329,9 @@ constexpr std::array<Door, 25> doors{{
     {"boost/container/", "sim/base/small_vector.h scenarios/kafka/views/replica_logs.h", false},
     {"spdlog/", "sim/trace/logging.", false},
     {"fmt/", "sim/base/format.h", false},
-    {"nettle/", "models/security/scram.cc", false},
+    {"archive.h", "harness/programs/image/tar_reader.cc", false},
+    {"archive_entry.h", "harness/programs/image/tar_reader.cc", false},
+    {"nettle/", "models/security/scram.cc harness/programs/image/sha256.h", false},
     {"pg_query.h", "models/postgres/sql/parser.cc", false},
     {"pcre2.h", "sim/base/regex.cc", false},
     {"xxhash.h", "sim/base/hash.cc", false},

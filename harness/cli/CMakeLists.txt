@@ -46,7 +46,7 @@ set_target_properties(logquake_cli PROPERTIES EXPORT_NAME cli)
 logquake_public_headers(logquake_cli)
 target_link_libraries(logquake_cli
   PUBLIC logquake::campaign logquake::engine
-  PRIVATE logquake::advise logquake::confirm logquake::gateway logquake::lesson logquake::shrink CLI11::CLI11 nlohmann_json::nlohmann_json logquake::warnings)
+  PRIVATE logquake::advise logquake::confirm logquake::gateway logquake::lesson logquake::programs logquake::shrink CLI11::CLI11 nlohmann_json::nlohmann_json logquake::warnings)
 
 logquake_test(cli
   SOURCES

@@ -1,6 +1,5 @@
 #include "harness/cli/bundled_files.h"
 
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "harness/programs/user_cache.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
 
@@ -34,16 +34,6 @@ std::vector<BundledFile> files_of_bundle(std::string_view tar) {
   return files;
 }
 
-// Another user could prepare a folder in /tmp, and so choose the scenarios that run.
-bool make_private_folder(const fs::path& folder) {
-  std::error_code ignored;
-  fs::create_directories(folder.parent_path(), ignored);
-  ::mkdir(folder.c_str(), 0700);
-  struct stat status {};
-  return ::lstat(folder.c_str(), &status) == 0 && S_ISDIR(status.st_mode) &&
-         status.st_uid == ::geteuid() && (status.st_mode & (S_IWGRP | S_IWOTH)) == 0;
-}
-
 // A cleaner of /tmp removes single files, and a power loss leaves empty ones.
 bool restore_file(const fs::path& path, std::string_view content) {
   std::error_code trouble;
@@ -61,20 +51,6 @@ bool restore_file(const fs::path& path, std::string_view content) {
 }
 
 }  // namespace
-
-std::vector<fs::path> cache_folders() {
-  std::vector<fs::path> folders;
-  const auto add = [&folders](const char* variable, const std::string& below) {
-    const char* value = std::getenv(variable);
-    if (value != nullptr && *value == '/') folders.push_back(fs::path(value) / below);
-  };
-  const auto own = format("logquake-{}", ::geteuid());
-  add("XDG_CACHE_HOME", "logquake");
-  add("HOME", ".cache/logquake");
-  add("TMPDIR", own);
-  for (const char* shared : {"/tmp", "/dev/shm"}) folders.push_back(fs::path(shared) / own);
-  return folders;
-}
 
 Result<fs::path> unpack_bundle(std::string_view tar, const std::vector<fs::path>& folders) {
   const auto files = files_of_bundle(tar);

@@ -10,9 +10,6 @@
 
 namespace logquake::scenario {
 
-/// The user's cache, then private folders in the places for temporary files.
-std::vector<std::filesystem::path> cache_folders();
-
 /// Writes the missing files of a tar archive below the first usable folder, and returns their root.
 /// Any number of processes may do so at once. Errors: io_error, naming each folder.
 Result<std::filesystem::path> unpack_bundle(std::string_view tar,

@@ -16,7 +16,7 @@ struct DocumentTexts {
 
   void add(std::string_view key, const Value& value) {
     for (const auto& element : value.elements()) add(key, element);
-    if (key == "command") add_options(value.elements());
+    if (key == "command" || key == "entrypoint") add_options(value.elements());
     for (const auto& entry : value.entries()) {
       // A session must read the same live and replayed, and live its journal is still empty.
       if (entry.key != journal_key) add(entry.key, entry.value);

@@ -1,7 +1,12 @@
 logquake_library(programs
   SOURCES command.cc invocation.cc loader_child.cc loader_image.cc real_host.cc start_up_snapshots.cc
-    version_shims.cc
-  PUBLIC logquake::base)
+    user_cache.cc version_shims.cc
+    image/image_cache.cc image/image_config.cc image/image_launch.cc image/image_layout.cc image/image_limits.cc
+    image/layer_writer.cc image/rooted_path.cc image/sha256.cc image/tar_reader.cc
+  PUBLIC logquake::base
+  # A static libarchive needs zstd and zlib after it.
+  PRIVATE logquake_external::archive logquake_external::zstd ZLIB::ZLIB logquake_external::nettle
+    nlohmann_json::nlohmann_json)
 
 if(TARGET logquake_loader)
   add_dependencies(logquake_programs logquake_loader)

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/programs/image/rooted_path.h"
 #include "harness/programs/version_shims.h"
 #include "sim/base/format.h"
 
@@ -53,8 +54,7 @@ fs::path working_directory(const ProgramLaunch& launch) {
   return launch.workdir.empty() ? launch.directory : launch.workdir;
 }
 
-// Where this computer has the file that the program sees at that path.
-fs::path on_host(const fs::path& path, const ProgramLaunch& launch) {
+fs::path behind_mounts(const fs::path& path, const ProgramLaunch& launch) {
   auto found = path;
   for (const auto& [target, source] : launch.mounts) {
     const auto below = path.lexically_normal().lexically_relative(target);
@@ -66,6 +66,21 @@ fs::path on_host(const fs::path& path, const ProgramLaunch& launch) {
   return found;
 }
 
+// Where this computer has the file that the program sees at that path.
+fs::path on_host(const fs::path& path, const ProgramLaunch& launch) {
+  const auto host_path_of = [&launch](const fs::path& inside) {
+    return behind_mounts(inside, launch);
+  };
+  if (launch.image.empty()) return host_path_of(path);
+  const auto real = without_links(path, host_path_of);
+  return real ? host_path_of(*real) : fs::path();
+}
+
+// An image has the settings of its own shims, so those simply run.
+bool has_host_shims(const fs::path& directory, const ProgramLaunch& launch) {
+  return launch.image.empty() && is_shim_directory(directory);
+}
+
 std::vector<fs::path> search_directories(const ProgramLaunch& launch) {
   const char* path = launch.environment.contains("PATH") ? launch.environment.at("PATH").c_str()
                                                          : std::getenv("PATH");
@@ -73,8 +88,9 @@ std::vector<fs::path> search_directories(const ProgramLaunch& launch) {
   std::vector<fs::path> directories;
   for (std::string entry; std::getline(entries, entry, ':');) {
     const auto directory = working_directory(launch) / entry;
-    const auto real = is_shim_directory(directory) ? directories_behind(directory, launch.directory)
-                                                   : std::vector{directory};
+    const auto real = has_host_shims(directory, launch)
+                          ? directories_behind(directory, launch.directory)
+                          : std::vector{directory};
     directories.insert(directories.end(), real.begin(), real.end());
   }
   return directories;
@@ -90,7 +106,8 @@ Result<fs::path> find_in(const std::vector<fs::path>& directories, const std::st
   if (name.find(' ') != std::string::npos) advice = "write each argument as a string of its own";
   if (fs::is_regular_file(on_host(working_directory(launch) / name, launch), ignored))
     advice = format("write \"./{}\", or put its interpreter first", name);
-  return bad_command(format("\"{}\" is not in PATH: {}", name, advice));
+  return bad_command(format("\"{}\" is not in {}PATH: {}", name,
+                            launch.image.empty() ? "" : "the image's ", advice));
 }
 
 Result<fs::path> find_executable(const std::string& name, const ProgramLaunch& launch) {
@@ -100,22 +117,29 @@ Result<fs::path> find_executable(const std::string& name, const ProgramLaunch& l
   // Links stay unresolved, because Python finds its venv by this path.
   const auto file = working_directory(launch) / (name.starts_with("./") ? name.substr(2) : name);
   std::error_code ignored;
-  if (!fs::exists(on_host(file, launch), ignored))
+  const bool exists = fs::exists(on_host(file, launch), ignored);
+  if (!exists && !launch.image.empty())
+    return bad_command(
+        format("{} is not in the image: correct the path, or add it with `mounts`", file.string()));
+  if (!exists)
     return bad_command(
         format("{} does not exist: build it first, or correct the path", file.string()));
   if (!is_executable_file(on_host(file, launch)))
     return bad_command(format(
         "{} is not executable: run chmod +x on it, or put its interpreter first", file.string()));
-  if (is_shim_directory(file.parent_path()))
+  if (has_host_shims(file.parent_path(), launch))
     return find_in(directories_behind(file.parent_path(), launch.directory), file.filename(),
                    launch);
   return file;
 }
 
 // The words that go before a script's path. Empty for an executable.
-Result<std::vector<std::string>> interpreter_words(const fs::path& file) {
+Result<std::vector<std::string>> interpreter_words(const fs::path& inside,
+                                                   const ProgramLaunch& launch) {
+  const auto real = on_host(inside, launch);
+  const auto& file = launch.image.empty() ? real : inside;  // as the user knows it
   std::string head(256, '\0');
-  std::ifstream(file).read(head.data(), std::ssize(head));
+  std::ifstream(real).read(head.data(), std::ssize(head));
   if (head.starts_with("\177ELF")) {
     if (head[EI_CLASS] == ELFCLASS64 && head[offsetof(Elf64_Ehdr, e_machine)] == EM_X86_64)
       return std::vector<std::string>();
@@ -179,14 +203,14 @@ Result<ResolvedCommand> resolve_command(const ProgramLaunch& launch) {
       return bad_command(
           (depth > 0 ? format("the interpreter of {}: ", launch.command.front()) : "") +
           file.error().message);
-    if (is_shim_directory(file->parent_path()))
+    if (has_host_shims(file->parent_path(), launch))
       return bad_command(
           format("{} is a version manager's shim, whose settings the program cannot see: write the "
                  "path that "
                  "the manager's `which` command prints",
                  file->string()));
     words.front() = chain.emplace_back(*file);
-    const auto interpreter = interpreter_words(on_host(*file, launch));
+    const auto interpreter = interpreter_words(*file, launch);
     if (!interpreter) return interpreter.error();
     if (interpreter->empty())
       return ResolvedCommand{std::move(words), search_path_for(chain, launch)};

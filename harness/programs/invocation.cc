@@ -40,7 +40,7 @@ std::map<std::string, std::string> environment_for(const ProgramLaunch& launch,
   // Python would look for the packages of `pip install --user` under the new HOME.
   std::error_code ignored;
   if (const char* home = std::getenv("HOME");
-      home && fs::exists(fs::path(home) / ".local/lib", ignored))
+      launch.image.empty() && home && fs::exists(fs::path(home) / ".local/lib", ignored))
     environment.emplace("PYTHONUSERBASE", fs::path(home) / ".local");
   return environment;
 }
@@ -147,7 +147,8 @@ LoaderInvocation invocation_for(const ProgramLaunch& launch, const ResolvedComma
   const auto workdir = launch.workdir.empty() ? directory : fs::path(launch.workdir);
   arguments[loader::directory_argument] = workdir;
   arguments[loader::hosts_argument] = hosts_lines(launch.hosts);
-  arguments[loader::mounts_argument] = mounts_lines(launch, exposed, workdir);
+  arguments[loader::mounts_argument] =
+      mounts_lines(launch, launch.image.empty() ? exposed : ExposedPaths(), workdir);
   arguments[loader::snapshot_argument] = launch.shares_start_up ? "1" : "";
   arguments[loader::disk_clock_argument] =
       std::to_string(launch.disk_time + 1);  // zero means never

@@ -40,6 +40,8 @@ struct ProgramLaunch {
   std::int64_t disk_time = 0;    // nanoseconds since the start of the run
   bool shares_start_up = false;  // with equal launches of other runs; see start_up_snapshots.h
   std::optional<ProgramPowerLoss> power_loss{};  // since the machine's last launch
+  std::string image{};  // the path of a container image, whose files replace this computer's
+  std::optional<std::vector<std::string>> entrypoint{};  // replaces the image's
 };
 
 enum class DiskReplacement { wipe, take_snapshot, restore_snapshot };

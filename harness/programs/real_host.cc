@@ -19,6 +19,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/programs/image/image_launch.h"
 #include "harness/programs/loader_child.h"
 #include "harness/programs/loader_image.h"
 #include "harness/programs/start_up_snapshots.h"
@@ -39,7 +40,8 @@ class LoaderProcess final : public ProgramProcess {
   /// Gets the first turn's input, and empties it if the process has had that already.
   using Start = std::function<Result<LoaderChild>(std::vector<ProgramFrame>& input)>;
 
-  explicit LoaderProcess(Start start) : start_(std::move(start)) {}
+  LoaderProcess(Start start, int stop_signal)
+      : start_(std::move(start)), stop_signal_(stop_signal) {}
 
   std::vector<ProgramFrame> turn(const std::vector<ProgramFrame>& input) override {
     const auto now = input.empty() ? 0 : input.back().at;
@@ -69,8 +71,9 @@ class LoaderProcess final : public ProgramProcess {
   void send(const std::vector<ProgramFrame>& frames) {
     outgoing_.clear();
     for (const auto& frame : frames) {
-      const loader::FrameHeader header{frame.kind, frame.id, frame.at, frame.value,
-                                       std::ssize(frame.bytes)};
+      const bool is_stop = frame.kind == FrameKind::signal && frame.id == SIGTERM;
+      const loader::FrameHeader header{frame.kind, is_stop ? stop_signal_ : frame.id, frame.at,
+                                       frame.value, std::ssize(frame.bytes)};
       outgoing_.append(reinterpret_cast<const char*>(&header), sizeof header).append(frame.bytes);
     }
     for (std::string_view rest = outgoing_; !rest.empty();) {
@@ -123,6 +126,7 @@ class LoaderProcess final : public ProgramProcess {
   static constexpr std::int64_t turns_per_reaping = 32;
 
   Start start_;
+  int stop_signal_;
   std::optional<LoaderChild> child_;
   std::int64_t turns_ = 0;
   int killed_by_ = 0;  // a signal from outside
@@ -138,7 +142,12 @@ class RealHost final : public ProgramHost {
       : start_ups_(std::move(start_ups)) {}
 
   std::unique_ptr<ProgramProcess> start(const ProgramLaunch& launch) override {
-    return std::make_unique<LoaderProcess>(std::bind_front(&RealHost::start_child, this, launch));
+    if (launch.image.empty()) return process_of(launch, SIGTERM);
+    if (!images_.contains(launch.image))
+      images_.emplace(launch.image, unpacked_image(launch.image));
+    const auto& image = images_.at(launch.image);
+    if (!image) return process_of(image.error(), SIGTERM);
+    return process_of(launch_in_image(launch, *image), image->config.stop_signal);
   }
 
   void replace_disk(const std::string& machine, DiskReplacement how) override {
@@ -152,6 +161,15 @@ class RealHost final : public ProgramHost {
   }
 
  private:
+  std::unique_ptr<ProgramProcess> process_of(const Result<ProgramLaunch>& launch, int stop_signal) {
+    const auto start_or_fail = [this,
+                                launch](std::vector<ProgramFrame>& input) -> Result<LoaderChild> {
+      if (!launch) return launch.error();
+      return start_child(*launch, input);
+    };
+    return std::make_unique<LoaderProcess>(start_or_fail, stop_signal);
+  }
+
   Result<LoaderChild> start_child(ProgramLaunch launch, std::vector<ProgramFrame>& input) {
     if (loader_image().empty()) return Error{ErrorCode::invalid_argument, wrong_platform};
     const auto command = resolve_command(launch);
@@ -182,6 +200,8 @@ class RealHost final : public ProgramHost {
   std::shared_ptr<StartUpSnapshots> start_ups_;
   std::map<std::string, Result<LoaderFd>> volumes_;
   std::map<std::string, Result<LoaderFd>> snapshots_;
+  std::map<std::string, Result<UnpackedImage>>
+      images_;  // a restart gets the same, even after a build
 };
 
 std::string platform_problem() {
@@ -210,7 +230,14 @@ std::function<std::unique_ptr<ProgramHost>()> real_program_hosts() {
 
 std::string launch_problem(const ProgramLaunch& launch) {
   if (auto problem = platform_problem(); !problem.empty()) return problem;
-  const auto command = resolve_command(launch);
+  Result<ProgramLaunch> whole = launch;
+  if (!launch.image.empty()) {
+    const auto image = unpacked_image(launch.image);
+    if (!image) return image.error().message;
+    whole = launch_in_image(launch, *image);
+  }
+  if (!whole) return whole.error().message;
+  const auto command = resolve_command(*whole);
   return command ? "" : command.error().message;
 }
 

@@ -12,7 +12,7 @@ namespace logquake::scenario {
 /// Returns a host for each run. A host owns its machines' files, and all share their start-up snapshots.
 std::function<std::unique_ptr<ProgramHost>()> real_program_hosts();
 
-/// Why this computer cannot run the command, and what to write instead; empty if it can. Runs none of the user's code.
+/// Why this computer cannot run the command, and what to write instead; empty if it can. Unpacks its image, but runs none of the user's code.
 std::string launch_problem(const ProgramLaunch& launch);
 
 }  // namespace logquake::scenario

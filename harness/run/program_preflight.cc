@@ -1,5 +1,6 @@
 #include "harness/run/program_preflight.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -32,6 +33,11 @@ ProgramLaunch launch_of_table(const Value& table) {
   if (const auto* command = table.find("command")) {
     for (const auto& word : command->elements()) launch.command.push_back(word_of_value(word));
   }
+  if (const auto* image = table.find("image")) launch.image = image->text();
+  if (const auto* entrypoint = table.find("entrypoint")) {
+    auto& words = launch.entrypoint.emplace();
+    for (const auto& word : entrypoint->elements()) words.push_back(word_of_value(word));
+  }
   if (const auto* environment = table.find("env")) {
     for (const auto& [name, place, value] : environment->entries())
       launch.environment[name] = word_of_value(value);
@@ -42,13 +48,15 @@ ProgramLaunch launch_of_table(const Value& table) {
 ProgramLaunch of_first_copy(ProgramLaunch launch) {
   launch.machine += "-1";
   const std::map<std::string, std::string> values{{"{machine}", launch.machine}, {"{copy}", "1"}};
-  for (auto& word : launch.command) {
+  const auto fill = [&values](std::string& word) {
     for (const auto& [mark, value] : values) {
       for (auto at = word.find(mark); at != std::string::npos;
            at = word.find(mark, at + value.size()))
         word.replace(at, mark.size(), value);
     }
-  }
+  };
+  std::ranges::for_each(launch.command, fill);
+  if (launch.entrypoint) std::ranges::for_each(*launch.entrypoint, fill);
   return launch;
 }
 
@@ -64,8 +72,12 @@ std::string programs_refusal(const Scenario& scenario, std::string_view opt_in) 
     // Variables such as LD_PRELOAD decide what runs, too.
     for (const auto& [name, value] : launch.environment)
       line += format(" {}={}", name, shell_quoted(secrets.hide(value)));
+    if (!launch.image.empty()) line += format(" (image {})", launch.image);
+    for (const auto& word : launch.entrypoint.value_or(std::vector<std::string>()))
+      line += " " + shell_quoted(secrets.hide(word));
     for (const auto& word : launch.command) line += " " + shell_quoted(secrets.hide(word));
-    if (!launch.directory.empty()) line += format("  (in {})", launch.directory);
+    if (launch.image.empty() && !launch.directory.empty())
+      line += format("  (in {})", launch.directory);
     for (const auto& [inside, source] : launch.mounts)
       line += format("  ({} is {})", inside, source);
     text += report::readable(secrets.hide(line)) + "\n";
@@ -91,9 +103,9 @@ std::string launch_problems(const Scenario& scenario, const std::string& file) {
     const auto launch = launch_of_table(table);
     const auto problem = launch_problem(of_first_copy(launch));
     if (problem.empty() || !seen.insert(problem).second) continue;
-    const auto* command = table.find("command");
-    problems.add(command != nullptr ? command->place : table.place,
-                 secrets.hide(format("program {}: {}", launch.machine, problem)));
+    const auto* key = table.find(launch.image.empty() ? "command" : "image");
+    problems.add(key != nullptr ? key->place : table.place,
+                 report::readable(secrets.hide(format("program {}: {}", launch.machine, problem))));
   }
   const auto* real_code = real_code_of(*scenario.catalog);
   if (has_real_servers(scenario.document) && real_code != nullptr) {

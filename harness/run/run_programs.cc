@@ -14,10 +14,11 @@
 namespace logquake::scenario {
 namespace {
 
-/// Without the directory, which differs between computers.
+/// Without the paths of the directory and the image, which differ between computers.
 Fingerprint launch_digest(const ProgramLaunch& launch) {
   Fingerprint digest;
   digest.fold(launch.seed);
+  for (const auto& word : launch.entrypoint.value_or(std::vector<std::string>())) digest.fold(word);
   for (const auto& word : launch.command) digest.fold(word);
   for (const auto& [name, value] : launch.environment) digest.fold(format("{}={}", name, value));
   for (const auto& [name, address] : launch.hosts) digest.fold(format("{}={}", name, address));

@@ -38,6 +38,15 @@ long cached_lstat(const std::string& path, std::uint64_t path_hash, struct stat&
   return 0;
 }
 
+bool is_in_image(std::string_view path) {
+  return !image_root.empty() && is_within(path, image_root);
+}
+
+// A run must not depend on where the cache is. The last bit keeps an image's file apart from a mounted one.
+ino_t host_identity(std::string_view path) {
+  return is_in_image(path) ? identity_of(path.substr(image_root.size())) ^ 1 : identity_of(path);
+}
+
 bool host_file_exists(const std::string& path) {
   struct stat ignored {};
   return host_status(path, ignored) == 0;
@@ -53,7 +62,8 @@ bool is_run_store(const std::string& path) {
 }
 
 bool is_generated(const std::string& directory, const dirent64& entry) {
-  if (entry.d_type != DT_DIR && entry.d_type != DT_UNKNOWN) return false;
+  if ((entry.d_type != DT_DIR && entry.d_type != DT_UNKNOWN) || is_in_image(directory))
+    return false;
   const std::string_view name = entry.d_name;
   const auto path = directory + "/" + entry.d_name;
   if (name == "__pycache__" || name == ".pytest_cache") return true;
@@ -73,7 +83,7 @@ ino_t identity_of(std::string_view path) {
 
 long host_status(const std::string& path, struct stat& status) {
   struct stat real {};
-  const auto identity = identity_of(path);
+  const auto identity = host_identity(path);
   if (const long error = cached_lstat(path, identity, real)) return error;
   // Files keep their time, because Python checks its bytecode caches against it.
   const timespec time{S_ISDIR(real.st_mode) ? 1'700'000'000 : real.st_mtim.tv_sec, 0};
@@ -102,7 +112,7 @@ std::vector<ListedFile> list_host_directory(const std::string& path) {
       const auto& entry = *word_cast<const dirent64*>(&buffer[at]);
       const std::string_view name = entry.d_name;
       if (name != "." && name != ".." && !is_generated(path, entry))
-        files.push_back({entry.d_name, entry.d_type, identity_of(child_path(path, name))});
+        files.push_back({entry.d_name, entry.d_type, host_identity(child_path(path, name))});
       at += entry.d_reclen;
     }
   }

@@ -65,7 +65,10 @@ class PathWalk {
   void restart_at(std::string path) {
     text_ = std::move(path.append(rest_));
     rest_ = text_;
-    at_ = {.path = "/", .host_path = "/", .inode = root_directory, .status = {.st_mode = S_IFDIR}};
+    at_ = {.path = "/",
+           .host_path = std::string(root_directory->host_path),
+           .inode = root_directory,
+           .status = {.st_mode = S_IFDIR}};
   }
 
   void follow_link(bool needs_directory) {
@@ -85,7 +88,8 @@ class PathWalk {
     append_name(at_.path, name);
     Inode* entry = at_.inode ? at_.inode->find(name) : nullptr;
     // A link among the program's files, such as node_modules, exposes its target.
-    if (!entry && is_in_tmp && followed_host_link_) entry = expose_host_file(*at_.inode, at_.path);
+    if (!entry && is_in_tmp && followed_host_link_ && image_root.empty())
+      entry = expose_host_file(*at_.inode, at_.path);
     at_.inode = nullptr;
     if (name.size() > NAME_MAX) {
       at_.error = -ENAMETOOLONG;

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <string_view>
@@ -10,6 +11,7 @@
 #include "loader/base/channel.h"
 #include "loader/base/machine.h"
 #include "loader/base/text.h"
+#include "loader/files/file.h"
 #include "loader/files/overlay.h"
 #include "loader/files/paths.h"
 
@@ -19,16 +21,17 @@ namespace {
 struct SystemFile {
   std::string_view path;
   std::string_view text;
+  bool extends_image = false;  // its scripts and servers look up their own accounts
 };
 
 constexpr auto fixed_files = std::to_array<SystemFile>({
     {"/etc/gai.conf", ""},
-    {"/etc/group", "user:x:1000:\n"},
+    {"/etc/group", "user:x:1000:\n", true},
     {"/etc/host.conf", ""},
     {"/etc/ld.so.preload", ""},
     {"/etc/machine-id", "0123456789abcdef0123456789abcdef\n"},
     {"/etc/nsswitch.conf", "hosts: files dns\npasswd: files\ngroup: files\n"},
-    {"/etc/passwd", "user:x:1000:1000::/data:/bin/sh\n"},
+    {"/etc/passwd", "user:x:1000:1000::/data:/bin/sh\n", true},
     {"/etc/resolv.conf", "nameserver 127.0.0.53\n"},
     {"/etc/timezone", "Etc/UTC\n"},
 });
@@ -70,8 +73,24 @@ Location ensure_directory(std::string_view path) {
   return location;
 }
 
+std::string lines_in_image(std::string_view path) {
+  if (image_root.empty()) return {};
+  const auto location = locate(AT_FDCWD, path);
+  if (location.error != 0 || !S_ISREG(location.status.st_mode)) return {};
+  std::string text(std::min(location.status.st_size, 1L << 20), '\0');
+  File(location).read_at(text, 0);
+  return text.empty() || text.ends_with('\n') ? text : text + "\n";
+}
+
+bool is_folder_of_image(std::string_view path) {
+  if (image_root.empty()) return false;
+  const auto location = locate(AT_FDCWD, path);
+  return location.error == 0 && location.is_directory();
+}
+
 void add_system_file(SystemFile file, unsigned mode = S_IFREG | 0644) {
-  attach(file.path, required_inode(mode, Storage::memory)).write(file.text, 0);
+  auto text = file.extends_image ? lines_in_image(file.path) : std::string();
+  attach(file.path, required_inode(mode, Storage::memory)).write(text.append(file.text), 0);
 }
 
 std::string hosts_file() {
@@ -115,12 +134,19 @@ void mount_named_volume(std::string_view path, const std::string& number) {
 }  // namespace
 
 std::string create_system_files(std::string_view mounts, std::string_view working_directory) {
-  root_directory = stand_in_for("/");
+  if (mounts.starts_with("/\n")) {
+    take_until(mounts, '\n');
+    image_root = take_until(mounts, '\n');
+  }
+  root_directory = stand_in_for(image_root.empty() ? "/" : std::string(image_root));
+  if (!root_directory) fail("the unpacked image was deleted from the cache");
   root_directory->open_count = 1;
   for (const auto* path : {"/dev", "/dev/shm"})
     attach(path, required_inode(S_IFDIR | 01777, Storage::memory));
-  for (const auto* path : {"/data", "/run", "/tmp"})
-    attach(path, required_inode(S_IFDIR | 01777, Storage::container));
+  for (const auto* path : {"/data", "/run", "/tmp"}) {
+    if (!is_folder_of_image(path))
+      attach(path, required_inode(S_IFDIR | 01777, Storage::container));
+  }
   for (const auto& file : fixed_files) add_system_file(file);
   for (const auto& link : fixed_links) add_system_file(link, S_IFLNK | 0777);
   add_system_file({"/etc/hosts", hosts_file()});

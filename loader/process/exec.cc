@@ -19,6 +19,7 @@
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
 #include "loader/base/text.h"
+#include "loader/files/host_files.h"
 #include "loader/process/elf_image.h"
 #include "loader/process/memory.h"
 #include "loader/process/processes.h"
@@ -103,7 +104,7 @@ ElfImage map_dynamic_linker(const ElfImage& program) {
   const auto location = locate(AT_FDCWD, program.interpreter);
   if (location.error != 0)
     fail(own_process().executable + " needs the dynamic linker " + program.interpreter +
-         ", which this computer lacks");
+         (image_root.empty() ? ", which this computer lacks" : ", which the image lacks"));
   return map_elf(File(location));
 }
 

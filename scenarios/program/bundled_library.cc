@@ -2,6 +2,7 @@
 
 #include "harness/cli/bundled_files.h"
 #include "harness/cli/output.h"
+#include "harness/programs/user_cache.h"
 #include "scenarios/program/own_library.h"
 #include "sim/base/embedded_text.h"
 

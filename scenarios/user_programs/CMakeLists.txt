@@ -2,6 +2,7 @@ logquake_library(user_programs
   SOURCES
     checkers/output.cc
     checkers/program_exits.cc
+    plan/program_image.cc
     plan/program_links.cc
     plan/program_paths.cc
     plan/program_reader.cc

@@ -10,10 +10,17 @@ Choice program_keys() {
       "program",
       "[[program]]: your own unmodified program, in simulated time; needs --allow-programs",
       {{"name", "a name", "required", "its nodes are named NAME-1 and so on"},
-       {"command", "a list of texts", "required",
-        "the program and its arguments; {copy} and {machine} are replaced"},
+       {"command", "a list of texts", "required without `image`",
+        "the program and its arguments, or what replaces an image's CMD; {copy} and {machine} are "
+        "replaced"},
+       {"image", "a path", "",
+        "a container image to run, relative to the scenario file: an archive of `docker save`, or "
+        "an OCI archive or layout"},
+       {"entrypoint", "a list of texts", "",
+        "replaces the image's ENTRYPOINT, and drops its CMD; [] for none"},
        {"copies", "a whole number from 1 to 20", "1", "number of processes, each on its own node"},
-       {"directory", "a path", ".", "the working directory, relative to the scenario file"},
+       {"directory", "a path", ".",
+        "the working directory, relative to the scenario file; not used with `image`"},
        {"workdir", "a path", "",
         "an absolute path that replaces `directory` as the working directory, such as a mounted "
         "/app"},

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "harness/run/allow_programs.h"
+#include "scenarios/user_programs/plan/program_image.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -47,24 +49,27 @@ void read_mounts(TableReader& table, ProgramPlan& program) {
 }
 
 void read_volumes(TableReader& table, ProgramPlan& program) {
-  const std::filesystem::path base = program.workdir.empty() ? program.directory : program.workdir;
+  // An image's working directory is known only once it is unpacked.
+  const std::filesystem::path base =
+      program.workdir.empty() && program.image.empty() ? program.directory : program.workdir;
   for (const auto& text : table.texts("volumes")) {
     std::string_view path = text;
     if (path.ends_with(":rw")) path.remove_suffix(3);
     const auto colon = path.find(':');
     const auto name = path.substr(0, colon == std::string_view::npos ? 0 : colon);
     path.remove_prefix(colon + 1);
-    const auto absolute = normal_path(base / path);
+    auto folder = normal_path(base / path);
+    if (folder.empty()) folder.push_back('.');
     if (name.starts_with('.') || name.find('/') != std::string_view::npos) {
       table.fail("volumes",
                  format(R"(for a file or folder of yours, write mounts = {{ "{}" = "{}" }})",
                         path.substr(0, path.find(':')), name));
     } else if (!is_plain_path(path) || path.find(':') != std::string_view::npos) {
       table.fail("volumes", format(R"(expected "PATH" or "NAME:PATH", found "{}")", text));
-    } else if (is_system_path(absolute)) {
+    } else if (is_system_path(folder)) {
       table.fail("volumes", "expected a path other than /, /dev, /proc and /sys");
-    } else if (std::ranges::count(program.volumes, absolute) == 0) {
-      program.volumes.push_back(absolute);
+    } else if (std::ranges::count(program.volumes, folder) == 0) {
+      program.volumes.push_back(folder);
     }
   }
 }
@@ -72,6 +77,13 @@ void read_volumes(TableReader& table, ProgramPlan& program) {
 }  // namespace
 
 void read_program_paths(TableReader& table, ProgramPlan& program) {
+  if (const auto image = table.optional_text("image")) {
+    program.image = *image;
+    if (!is_plain_path(*image))
+      table.fail_expected("image", R"(the path of an archive, such as "app.tar")");
+    else if (!image->starts_with('/'))
+      table.fail("image", missing_image_problem(*image));
+  }
   if (const auto workdir = table.optional_text("workdir")) {
     if (workdir->starts_with('/') && is_plain_path(*workdir)) {
       program.workdir = normal_path(*workdir);
@@ -99,6 +111,11 @@ void resolve_program_paths(Value& document, const std::string& scenario_file) {
     } else if (given->is(Value::Kind::text)) {
       program.set("directory", resolved(given->text(), given->place));
     }
+    // A registry's name stays as it is, for the error to quote.
+    if (auto* image = program.find("image"); image != nullptr && image->is(Value::Kind::text) &&
+                                             is_plain_path(image->text()) &&
+                                             !is_registry_name(image->text(), folder))
+      *image = resolved(image->text(), image->place);
     auto* mounts = program.find("mounts");
     if (mounts == nullptr) continue;
     for (const auto& entry : mounts->entries()) {
@@ -112,6 +129,12 @@ void check_mounted_files(const Value& document, Problems& problems) {
   const auto* programs = document.find("program");
   if (programs == nullptr) return;
   for (const auto& program : programs->elements()) {
+    // With the permission, the check before the launch reports it.
+    if (const auto* image = program.find("image");
+        image != nullptr && image->text().starts_with('/') && !AllowPrograms::is_active()) {
+      if (const auto problem = missing_image_problem(image->text()); !problem.empty())
+        problems.add(image->place, "image: " + problem);
+    }
     const auto* mounts = program.find("mounts");
     if (mounts == nullptr) continue;
     for (const auto& [inside, place, source] : mounts->entries()) {

@@ -1,4 +1,4 @@
-// The keys of a [[program]] that name files: `workdir`, `mounts` and `volumes`.
+// The keys of a [[program]] that name files: `image`, `workdir`, `mounts` and `volumes`.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ namespace logquake::scenario {
 /// Needs `program.directory`.
 void read_program_paths(TableReader& table, ProgramPlan& program);
 
-/// Makes each `directory` and mounted file absolute, so that a stored copy of the scenario finds the
+/// Makes each `directory`, image and mounted file absolute, so that a stored copy of the scenario finds the
 /// same files.
 void resolve_program_paths(Value& document, const std::string& scenario_file);
 

@@ -25,11 +25,14 @@ struct ProgramPlan {
   std::string name;                   // also the group of its machines
   std::vector<std::string> machines;  // "billing-1", "billing-2"
   std::vector<std::string> command;
+  std::string image;  // the path of a container image; empty: this computer's files
+  std::optional<std::vector<std::string>> entrypoint;  // replaces the image's
   std::string directory;
-  std::string workdir;  // absolute, as the program sees it; empty: `directory`
+  std::string workdir;  // absolute, as the program sees it; empty: the image's, or `directory`
   std::map<std::string, std::string>
-      mounts;                        // the user's files by their path inside; both absolute
-  std::vector<std::string> volumes;  // absolute paths inside, which survive a restart
+      mounts;  // the user's files by their path inside; both absolute
+  std::vector<std::string>
+      volumes;  // paths that survive a restart; relative only to an image's WORKDIR
   std::map<std::string, std::string> environment;
   std::map<std::string, std::string> hosts;      // machines or programs by further names
   std::map<std::uint16_t, std::uint16_t> ports;  // its own ports by their number on localhost

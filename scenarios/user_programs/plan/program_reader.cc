@@ -13,15 +13,33 @@ namespace logquake::scenario {
 
 namespace {
 
-std::vector<std::string> read_command(TableReader& table) {
+std::vector<std::string> read_command_words(TableReader& table, std::string_view key) {
   std::vector<std::string> words;
-  const auto* list = table.value("command");
+  const auto* list = table.value(key);
   for (const auto& element : one_or_many(list)) {
     if (auto word = scalar_text(element)) words.push_back(*std::move(word));
   }
-  if (words.empty() || words.front().empty() || words.size() != list->elements().size())
-    table.fail("command", R"(expected a list of texts, such as ["python3", "billing.py"])");
+  const bool is_list =
+      list != nullptr && list->is(Value::Kind::list) && words.size() == list->elements().size();
+  if (!is_list || (key == "command" && (words.empty() || words.front().empty())))
+    table.fail(key, R"(expected a list of texts, such as ["python3", "billing.py"])");
   return words;
+}
+
+void read_command(TableReader& table, ProgramPlan& program) {
+  for (const auto* key : {"command", "entrypoint"}) table.know(key);
+  if (table.has("entrypoint") && !table.has("image"))
+    return table.fail("entrypoint", "needs `image`; without one, write all words in `command`");
+  if (table.has("entrypoint")) program.entrypoint = read_command_words(table, "entrypoint");
+  if (table.has("command") || !table.has("image"))
+    program.command = read_command_words(table, "command");
+}
+
+// An image's own command does not count, because a replay must decide the same without the image.
+bool starts_java(const ProgramPlan& program) {
+  const auto& words =
+      program.entrypoint && !program.entrypoint->empty() ? *program.entrypoint : program.command;
+  return !words.empty() && std::filesystem::path(words.front()).filename() == "java";
 }
 
 std::optional<std::set<std::int64_t>> read_exit_codes(TableReader& table) {
@@ -42,16 +60,14 @@ ProgramPlan read_program(TableReader& table) {
   const auto copies = table.integer("copies", 1, 1, 20);
   for (int copy = 1; copy <= copies; ++copy)
     program.machines.push_back(format("{}-{}", program.name, copy));
-  program.command = read_command(table);
+  read_command(table, program);
   const auto directory = table.text("directory");
   program.directory = std::filesystem::absolute(directory.empty() ? "." : directory);
   program.environment = read_text_table(table, "env");
   table.know("env_file");  // has been imported into `env`
   read_program_paths(table, program);
   program.is_spared = table.boolean("spare", false);
-  const bool is_java = !program.command.empty() &&
-                       std::filesystem::path(program.command.front()).filename() == "java";
-  program.uses_snapshot = table.boolean("snapshot", is_java);
+  program.uses_snapshot = table.boolean("snapshot", starts_java(program));
   const auto restart = table.choice("restart", {"on-failure", "always", "never"}, "on-failure");
   if (restart == "always") program.restart = ProgramPlan::Restart::always;
   if (restart == "never") program.restart = ProgramPlan::Restart::never;

@@ -75,6 +75,11 @@ ProgramLaunch RunningProgram::launch() const {
   };
   for (auto& word : launch.command) fill(word);
   for (auto& [name, value] : launch.environment) fill(value);
+  launch.image = program_.image;
+  launch.entrypoint = program_.entrypoint;
+  if (launch.entrypoint) {
+    for (auto& word : *launch.entrypoint) fill(word);
+  }
   launch.workdir = program_.workdir;
   launch.mounts = program_.mounts;
   launch.volumes = program_.volumes;
