@@ -37,6 +37,16 @@ bool is_status(const std::string& field) {
 }
 bool is_append_only(const std::string& place) { return has_match(place, "^(topic|stub|log) "); }
 
+/// Two relays may both send an outbox row, which is still one record.
+void drop_repeats(Items& items) {
+  std::set<Fields> seen;
+  std::erase_if(items, [&seen](const Item* item) {
+    auto content = item->now();
+    std::erase_if(content, [](const auto& field) { return is_bookkeeping(field.first); });
+    return !seen.insert(std::move(content)).second;
+  });
+}
+
 Effect ignored(const std::string& place, std::string why, const std::string& field = {}) {
   return {.place = place, .check = Effect::Check::ignore, .why = std::move(why), .field = field};
 }
@@ -166,10 +176,14 @@ class Learning {
       return each.place == place && !each.id_field.empty();
     });
     auto effect = join == rules_.end() ? Effect{.place = place} : *join;
+    // Kafka delivers at least once, and these methods are idempotent by definition.
+    if (has_match(place, R"(^topic |^stub \S+ (PUT|DELETE) )"))
+      effect.check = Effect::Check::may_repeat;
     bool expires = false;
     for (auto& items : all) {
       expires = expires || std::ranges::any_of(items, &Item::expires_soon);
       std::erase_if(items, [](const Item* item) { return item->now().empty(); });
+      if (effect.check == Effect::Check::may_repeat) drop_repeats(items);
     }
     const auto [least, most] = std::ranges::minmax(all, {}, &Items::size);
     if (expires || least.size() != most.size()) {
@@ -179,9 +193,6 @@ class Learning {
                                     report::counted(std::ssize(most), effects::item_noun(place)));
       return effects_.push_back(effect);
     }
-    // Kafka delivers at least once, and these methods are idempotent by definition.
-    if (has_match(place, R"(^topic |^stub \S+ (PUT|DELETE) )"))
-      effect.check = Effect::Check::may_repeat;
     effect.count = 0;
     if (most.empty()) return effects_.push_back(effect);  // such as an outbox
     const auto fields = telling_fields(all, effect);

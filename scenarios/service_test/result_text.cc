@@ -119,7 +119,7 @@ report::CampaignSummary summary_of(const TestResult& result) {
     own.failures.push_back({"verdict", result.headline, result.verdict, 1, 1, result.headline,
                             joined(result.doubts, "\n"), ""});
   own.covers.left_out = result.not_checked;
-  return {.title = "logquake test", .scenarios = {own}, .headline = {result.headline}};
+  return {.title = "test", .scenarios = {own}, .headline = {result.headline}};
 }
 
 }  // namespace logquake::scenario::service_test

@@ -52,6 +52,17 @@ struct InputState {
   std::vector<std::string> diversions{};
 
   bool is_complete() const { return missing.empty() && sent->is_acknowledged; }
+  /// Why its work still waits; empty if it does not.
+  std::string backlog() const {
+    for (const auto* item : items) {
+      const auto is_emptied = [item](const Effect& each) {
+        return each.place == item->place && each.count == 0;
+      };
+      if (!item->now().empty() && std::ranges::any_of(input->effects, is_emptied))
+        return format("its {} is never taken from {}", item_noun(item->place), item->place);
+    }
+    return first(&Item::unconsumed);
+  }
   std::string first(std::string Item::*text) const {
     for (const auto* item : items) {
       if (!(item->*text).empty()) return item->*text;
@@ -200,7 +211,7 @@ class Comparison {
       return each.text.ends_with(" is missing") &&
              ownership_.strays_in(each.place) > (has_malformed_ ? 1 : 0);
     };
-    if (const auto lag = state.first(&Item::unconsumed); !lag.empty()) {
+    if (const auto lag = state.backlog(); !lag.empty()) {
       deviation.kind = Kind::stuck;
       deviation.text = format("an input waits for ever, because {}: {}", lag, deviation.text);
     } else if (!state.diversions.empty()) {
@@ -251,7 +262,7 @@ class Comparison {
     std::string lag;
     std::string lost_by;
     for (const auto& state : states_) {
-      if (lag.empty()) lag = state.first(&Item::unconsumed);
+      if (lag.empty()) lag = state.backlog();
       if (lost_by.empty()) lost_by = state.first(&Item::lost_by);
       for (const auto& effect : state.input->effects) {
         // Another kind of input changes it by an amount that is not known.

@@ -16,6 +16,16 @@
 
 namespace logquake::scenario::effects {
 
+namespace {
+
+std::string without_colours(std::string line) {
+  for (auto at = line.find("\x1b["); at != std::string::npos; at = line.find("\x1b[", at))
+    line.erase(at, std::min(line.find_first_not_of("0123456789;", at + 2), line.size()) + 1 - at);
+  return line;
+}
+
+}  // namespace
+
 ProgramLog::ProgramLog(const std::vector<ProgramPlan>& programs, Observation& observation)
     : observation_(observation) {
   for (const auto& program : programs) {
@@ -89,15 +99,15 @@ void ProgramLog::note_start(const sim::TraceEvent& event, Duration at, ProgramSt
     if (!is_tested(event.node_name) || output->line.starts_with('\t') ||
         output->line.starts_with("  "))
       return;
-    program.last_line = output->line;
+    program.last_line = without_colours(output->line);
     if (config::has_match(
-            output->line,
+            program.last_line,
             R"((?i)(error|exception)\b(?!\W+(null|nil|none))|\b(failed|invalid|panic|fatal)\b)"))
-      add_error("", output->line);
+      add_error("", program.last_line);
   } else if (const auto* exited = event.as<ProgramExited>()) {
     if (exited->code != 0 && !exited->was_stopped) program.failed_exits.push_back(at);
     program.has_finished = exited->code == 0 && !exited->was_stopped;
-    program.last_line = exited->last_line;
+    program.last_line = without_colours(exited->last_line);
   }
 }
 
@@ -201,7 +211,7 @@ std::vector<std::string> ProgramLog::expected_topics() const {
 std::string log_place(const std::string& program, const std::string& line) {
   constexpr std::size_t most = 6;
   std::vector<std::string> words;
-  for (const auto& word : config::all_matches(line, R"([\p{L}\d_#-]+)")) {
+  for (const auto& word : config::all_matches(without_colours(line), R"([\p{L}\d_#-]+)")) {
     if (words.size() < most &&
         config::has_match(word.groups[0], R"(^(?![a-f]+$)(\p{L}{4,}|[^ -~]+)$)"))
       words.push_back(word.groups[0]);
