@@ -14,8 +14,11 @@ add_library(logquake_init
   modules.cc
   postgres_rows.cc
   postgres_server.cc
+  program_commands.cc
   program_flows.cc
+  program_imports.cc
   program_layout.cc
+  program_needs.cc
   program_search.cc
   programs.cc
   project.cc
@@ -30,4 +33,4 @@ set_target_properties(logquake_init PROPERTIES EXPORT_NAME init)
 logquake_public_headers(logquake_init)
 target_link_libraries(logquake_init
   PUBLIC logquake::engine
-  PRIVATE logquake::config logquake::kafka_scenarios logquake::warnings)
+  PRIVATE logquake::config logquake::connect logquake::kafka_scenarios logquake::warnings)

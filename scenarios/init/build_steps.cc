@@ -83,6 +83,13 @@ std::optional<Artifact> jar_of(const ProjectFolder& files, const std::string& fo
                          : files.has(path_in(root, "gradlew")) ? "sh gradlew assemble"
                                                                : "gradle assemble"),
         module};
+    if (has_match(pom + files.text(path_in(module, "build.gradle")) +
+                      files.text(path_in(module, "build.gradle.kts")),
+                  R"(io\.quarkus)")) {
+      jar.path = path_in(
+          module, format("{}/quarkus-app/quarkus-run.jar", pom.empty() ? "build" : "target"));
+      return jar;
+    }
     auto built = files.glob(path_in(output, "*.jar"));
     std::erase_if(built, [](const auto& each) {
       return has_match(each, R"(-(plain|sources|javadoc|tests)\.jar$|/original-[^/]*$)");
@@ -147,7 +154,27 @@ std::vector<std::string> install_commands(const ProjectFolder& files, const std:
     commands.push_back(command_in(folder, has("pnpm-lock.yaml") ? "pnpm install"
                                           : has("yarn.lock")    ? "yarn install"
                                                                 : "npm install"));
+  if (has("package.json") && has("prisma/schema.prisma"))
+    commands.push_back(command_in(folder, "npx prisma generate"));
   return commands;
+}
+
+std::map<std::string, std::string> npm_scripts(const ProjectFolder& files,
+                                               const std::string& folder) {
+  const auto table = captured(files.text(path_in(folder, "package.json")),
+                              R"re("scripts"\s*:\s*\{((?:"(?:[^"\\]|\\.)*+"|[^"}])*+))re");
+  std::map<std::string, std::string> scripts;
+  for (const auto& each : config::all_matches(table, R"re("([^"]+)"\s*:\s*"((?:[^"\\]|\\.)*+)")re"))
+    scripts[each.groups[1]] = each.groups[2];
+  return scripts;
+}
+
+std::string npm_script_of(const ProjectFolder& files, const std::string& folder,
+                          const std::string& command) {
+  const auto name = captured(command, R"(^(?:p?npm|yarn) (?:run )?(\S+)$)");
+  if (name.empty()) return {};
+  auto scripts = npm_scripts(files, folder);
+  return (scripts.contains("pre" + name) ? scripts["pre" + name] + " && " : "") + scripts[name];
 }
 
 }  // namespace logquake::scenario::init

@@ -1,6 +1,7 @@
 // Where a project's build tools put their results, and the commands that make them.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,6 +35,13 @@ GoBuild go_build_of(const ProjectFolder& files, const std::string& folder,
 
 /// The commands that install what the Python or Node code in `folder` depends on.
 std::vector<std::string> install_commands(const ProjectFolder& files, const std::string& folder);
+
+/// The command lines in the package.json of `folder`, by name.
+std::map<std::string, std::string> npm_scripts(const ProjectFolder& files,
+                                               const std::string& folder);
+/// All that a command such as "npm run dev" runs; empty for another command.
+std::string npm_script_of(const ProjectFolder& files, const std::string& folder,
+                          const std::string& command);
 
 inline constexpr const char* venv_command = "python3 -m venv .venv && . .venv/bin/activate";
 

@@ -5,6 +5,7 @@
 
 #include "scenarios/config/patterns.h"
 #include "sim/base/ascii.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -43,6 +44,7 @@ class Layout {
                     base_name(words_.front()));
     replace_build_tool();
     if (auto problem = find_executable(); !problem.empty()) return problem;
+    drop_file_watcher();
     read_scripts();
     for (const auto& name : image_.unexplained) {
       if (base_name(words_.front()) == name ||
@@ -88,6 +90,28 @@ class Layout {
         image_.entrypoint.empty() && words_.front() != "node") {
       if (has_match(image_.base, "java")) words_.insert(words_.begin(), "-jar");
       words_.insert(words_.begin(), config::captured(image_.base, "/(java|python|node)"));
+    }
+  }
+
+  // A watcher outlives a crash of the application, which is then never restarted.
+  void drop_file_watcher() {
+    std::erase(words_, "--reload");
+    if (contains(words_, "runserver") && !contains(words_, "--noreload"))
+      words_.emplace_back("--noreload");
+    const auto script = npm_script_of(files_, program_.directory, line());
+    const auto watched = script.empty() ? line() : script;
+    const auto file = config::captured(
+        watched,
+        R"(^(?:npx )?(?:nodemon|node --watch|tsx watch|ts-node-dev)(?: -L| --(?:legacy-watch|respawn|transpile-only|exec ts-node))* (\.?[\w/][\w./-]*)$)");
+    if (file.empty() ||
+        has_match(files_.text(path_in(program_.directory, "nodemon.json")), R"("(exec|env))"))
+      return;
+    if (has_match(watched, "tsx watch")) {
+      words_ = {"node", "--import", "tsx", file};
+    } else if (file.ends_with(".ts")) {
+      words_ = {"node", "-r", "ts-node/register/transpile-only", file};
+    } else {
+      words_ = {"node", file};
     }
   }
 
@@ -222,6 +246,11 @@ class Layout {
           folders.insert(parent_of(source));
       }
       if (!install_commands(files_, program_.directory).empty()) folders.insert(program_.directory);
+      for (auto above = program_.directory;
+           folders.empty() && files_.has(above) && words_.front() != "java";
+           above = parent_of(above)) {
+        if (!install_commands(files_, above).empty()) folders.insert(above);
+      }
       for (const auto& folder : folders) {
         const auto installs = install_commands(files_, folder);
         commands.insert(commands.end(), installs.begin(), installs.end());
@@ -245,6 +274,21 @@ class Layout {
 bool FoundProgram::has_source(const std::string& file) const {
   return std::ranges::any_of(
       sources, [&file](const auto& each) { return path_below(each, file).has_value(); });
+}
+
+FoundProgram FoundProgram::with_command(const std::string& other_name,
+                                        const std::vector<std::string>& words) const {
+  auto other = *this;
+  other.name = other_name;
+  other.command = words;
+  other.has_guessed_command = true;
+  other.copies = 1;
+  other.aliases.clear();
+  other.ports.clear();
+  other.depends_on.clear();
+  other.restart.clear();
+  other.guesses.clear();
+  return other;
 }
 
 bool mentions(std::string_view text, std::string_view name) {

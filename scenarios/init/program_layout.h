@@ -26,6 +26,7 @@ struct FoundProgram {
   bool is_in_compose = false;
   bool has_guessed_command = false;
   bool is_dependency = false;  // from a public image
+  bool is_migration = false;
 
   std::vector<std::string> command{};
   std::string directory = ".";
@@ -38,6 +39,9 @@ struct FoundProgram {
   std::vector<std::string> guesses{};
 
   bool has_source(const std::string& file) const;
+  /// Another program with the same files and variables.
+  FoundProgram with_command(const std::string& other_name,
+                            const std::vector<std::string>& words) const;
 };
 
 /// As a whole word.

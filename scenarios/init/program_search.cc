@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "scenarios/config/patterns.h"
+#include "scenarios/init/program_commands.h"
+#include "scenarios/init/program_needs.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -20,6 +22,8 @@ using config::has_match;
 
 constexpr std::string_view runtime_images =
     "(^|/)(python|node|golang|openjdk|eclipse-temurin|amazoncorretto|maven|gradle)([:@]|$)";
+constexpr std::string_view client_libraries =
+    R"re((?m)^\s*(from|import) ((aio|confluent_|py)?kafka\s|faust|faststream|quixstreams|org\.(apache|springframework)\.kafka|org\.eclipse\.microprofile\.reactive\.messaging)|["'](kafkajs|kafka-node|node-rdkafka)["']|"github\.com/\S*/(sarama|kafka-go|kgo)"|\beachMessage\b|\bproducer\.send\()re";
 constexpr std::string_view server_images =
     "(?i)nginx|httpd|kafka|connect|spark|flink|airflow|jupyter|postgres|mysql|mariadb|grafana|"
     "prometheus|envoy|haproxy";
@@ -45,6 +49,9 @@ class ProgramSearch {
          {&application.groups, &application.producers, &application.streams}) {
       for (const auto& client : *clients) client_files_.insert(file_of(client));
     }
+    for (const auto* file : project.find(R"(\.(py|[mc]?[jt]s|go|java|kt)$)", client_libraries)) {
+      if (!is_test_file(file->name)) client_files_.insert(file->name);
+    }
     // A wrapper library can hide every call that shows a client.
     if (client_files_.empty()) {
       for (
@@ -65,18 +72,14 @@ class ProgramSearch {
       add_service(*deployment, *service);
     for (const auto* file : project_.find("(^|/)Procfile$")) add_procfile(*file);
     for (const auto& dockerfile : dockerfiles_) add_dockerfile(dockerfile);
-    auto uncovered = client_files_;
-    std::erase_if(uncovered, [this](const auto& file) {
-      return is_covered(file) || (!found_.empty() && has_match(file, "[-_]tests?/"));
-    });
-    for (const auto& file : uncovered) {
-      if (file.ends_with(".py")) {
-        add_script(file);
-      } else {
-        add_module(parent_of(file));
-      }
+    for (auto& command : guess_start_commands(files_, project_, client_files_, found_))
+      add_guessed(std::move(command));
+    for (auto& program : found_) {
+      add_dot_env(files_, project_, program);
+      add_imported_packages(project_, program);
     }
     keep_relevant();
+    add_migrations(files_, project_, found_);
     return std::move(found_);
   }
 
@@ -86,7 +89,7 @@ class ProgramSearch {
                                [&](const auto& file) { return program.has_source(file); });
   }
   bool uses_kafka(const FoundProgram& program) const {
-    return has_client(program) ||
+    return program.has_guessed_command || has_client(program) ||
            std::ranges::any_of(program.environment.all, [](const auto& each) {
              return has_match(each.name + "=" + each.value,
                               R"((?i)kafka|bootstrap.?servers|:\d?909\d\b)");
@@ -184,6 +187,7 @@ class ProgramSearch {
         .is_in_compose = true};
     if (has_match(service.image, "(^|/)(redis|valkey)([:@]|$)"))
       return add_redis(std::move(program), service);
+    if (unmodelled_system(service) == "MongoDB") return add_mongodb(program, service);
     const auto recipe = recipe_of(service);
     auto image = recipe ? read_image(files_, *recipe) : std::nullopt;
     if (recipe) used_dockerfiles_.emplace(recipe->dockerfile, home_of(*recipe));
@@ -258,6 +262,46 @@ class ProgramSearch {
     found_.push_back(std::move(program));
   }
 
+  // One server stands for all members of a replica set.
+  void add_mongodb(const FoundProgram& named, const ComposeService& service) {
+    const auto line = joined(service.launch.entrypoint.value_or(std::vector<std::string>()), " ") +
+                      joined(service.launch.command.value_or(std::vector<std::string>()), " ");
+    if (!has_match(line, R"(^(-|$)|\bmongod\b)")) return;  // a job that runs the shell
+    for (auto& other : found_) {
+      if (!other.own_environment.contains("MONGO_REPLICA_SET")) continue;
+      other.aliases.insert(other.aliases.end(), named.aliases.begin(), named.aliases.end());
+      for (const auto& port : tcp_ports(service.ports, {}))
+        other.ports.push_back(format("{}:{}", captured(port, R"(^(\d+))"),
+                                     captured(other.ports.front(), R"((\d+)$)")));
+      return;
+    }
+    std::string variables;
+    const auto add_variables = [&variables](const ComposeService& of) {
+      for (const auto& each : of.environment.all)
+        variables += format("{}={}\n", each.name, each.value);
+    };
+    add_variables(service);
+    for (const auto& [deployment, other] : compose_services(project_)) add_variables(*other);
+    auto port = captured(line, R"(--port[ =](\d+))");
+    if (port.empty()) port = "27017";
+    auto server = mongodb_server(project_, variables, port);
+    server.name = named.name;
+    server.origin = named.origin;
+    server.aliases = named.aliases;
+    server.ports = tcp_ports(service.ports, {});
+    std::erase_if(server.ports, [&port](const auto& each) { return !each.ends_with(port); });
+    if (server.ports.empty()) server.ports = {port};
+    server.is_dependency = true;
+    server.guesses.emplace_back("mongod is installed here, and faults spare it");
+    for (const auto& bind : service.launch.binds) {
+      if (has_match(bind.target, "initdb"))
+        server.guesses.push_back(
+            format("the programs work without the indexes and data of {}, which is not run",
+                   files_.relative(bind.source)));
+    }
+    found_.push_back(std::move(server));
+  }
+
   /// Runs in `folder` itself.
   static Image in_place(const std::string& folder, std::vector<std::string> command) {
     return {.command = std::move(command), .files = {{"/", folder}}, .sources = {folder}};
@@ -322,68 +366,31 @@ class ProgramSearch {
     if (!is_part && found_.size() > count) used_dockerfiles_.emplace(dockerfile, home);
   }
 
-  void add_script(const std::string& file) {
-    if (!has_match(files_.text(file), R"((?m)^(if __name__ ==|while |for \w+ in |asyncio\.run\())"))
-      return;
-    auto folder = parent_of(file);
-    while (files_.has(folder) && install_commands(files_, folder).empty())
-      folder = parent_of(folder);
-    if (!files_.has(folder)) folder = parent_of(file);
-    const auto stem = captured(file, R"(([^/]*)\.py$)");
-    add_guessed(has_match(stem, "^(_*main_*|app)$") ? files_.name_of(parent_of(file)) : stem,
-                folder, {"python3", path_below(folder, file).value_or(file)}, "");
-  }
-
-  /// The application around `start`, by the conventions of its build tool.
-  void add_module(const std::string& start) {
-    for (auto folder = start; files_.has(folder); folder = parent_of(folder)) {
-      const auto text = [&](const char* name) { return files_.text(path_in(folder, name)); };
-      const auto jvm = text("pom.xml") + text("build.gradle") + text("build.gradle.kts");
-      const bool is_go = !text("go.mod").empty() || files_.has(path_in(folder, "Gopkg.toml"));
-      if (jvm.empty() && text("package.json").empty() && !is_go) continue;
-      if (!modules_.insert(folder).second) return;
-      if (const auto jar = jar_of(files_, folder); jar && !jvm.empty()) {
-        if (std::ranges::none_of(
-                project_.find(R"(\.(java|kt)$)", "@SpringBootApplication"),
-                [&](const auto* each) { return path_below(folder, each->name).has_value(); }))
-          return;
-        add_guessed(files_.name_of(folder), folder,
-                    {"java", "-jar", path_below(folder, jar->path).value_or("")}, jar->command);
-      } else if (has_match(text("package.json"), R"re("(start|dev)"\s*:)re")) {
-        const auto script = captured(text("package.json"),
-                                     R"re((?s)^(?|.*"(start:prod)"|.*"(start)"|.*"(dev)")\s*:)re");
-        add_guessed(files_.name_of(folder), folder, {"npm", "run", script},
-                    has_match(text("package.json"), R"("build"\s*:)")
-                        ? command_in(folder, "npm run build")
-                        : "");
-      } else if (is_go) {
-        if (text("go.mod").empty())
-          draft_.skipped(format("{} is missing: run `go mod init` before the build",
-                                path_in(folder, "go.mod")));
-        for (const auto* main : project_.find(R"(\.go$)", R"((?m)^func main\(\))")) {
-          const auto package = path_below(folder, parent_of(main->name));
-          if (package && !is_test_file(main->name) &&
-              !has_match(*package, "^(examples?|tools|scripts)"))
-            add_guessed(
-                files_.name_of(base_name(*package) == "cmd" ? folder : parent_of(main->name)),
-                folder, {"go", "run", *package == "." ? "." : "./" + *package}, "");
-        }
-      }
-      return;
-    }
-  }
-
-  void add_guessed(const std::string& name, const std::string& folder,
-                   std::vector<std::string> command, const std::string& build) {
-    auto image = in_place(folder, std::move(command));
-    if (!build.empty()) image.build_commands = {build};
-    FoundProgram program{.name = name,
+  void add_guessed(StartCommand command) {
+    if (command.sibling)
+      return found_.push_back(command.sibling->with_command(command.name, command.words));
+    const auto& folder = command.folder;
+    if (command.words.front() == "go" && !files_.has(path_in(folder, "go.mod")))
+      draft_.skipped(
+          format("{} is missing: run `go mod init` before the build", path_in(folder, "go.mod")));
+    auto image = in_place(folder, std::move(command.words));
+    if (!command.build.empty()) image.build_commands = {command.build};
+    FoundProgram program{.name = command.name,
                          .origin = folder == "." ? "the project's folder" : folder + "/"};
     const auto count = found_.size();
     add(std::move(program), std::move(image), folder);
     if (found_.size() == count) return;
     found_.back().guesses.clear();
     found_.back().has_guessed_command = true;
+  }
+
+  bool uses_store(const FoundProgram& program, const std::string& settings,
+                  const FoundProgram& store) const {
+    const auto* name = store.command.front() == "mongod" ? "(?i)mongo" : "(?i)redis";
+    return has_match(settings, name) ||
+           std::ranges::any_of(
+               project_.find(R"((package\.json|requirements\.txt|go\.mod|pom\.xml)$)", name),
+               [&program](const auto* file) { return program.has_source(file->name); });
   }
 
   void keep_relevant() {
@@ -397,11 +404,12 @@ class ProgramSearch {
     take([this](const auto& each) { return !each.is_dependency && uses_kafka(each); });
     for (std::size_t at = 0; at < kept.size(); ++at) {
       const auto text = configuration_text(project_, kept[at]);
-      take([&, needs = kept[at].depends_on](const FoundProgram& other) {
+      take([&, user = kept[at]](const FoundProgram& other) {
+        if (user.is_dependency) return false;
+        if (other.is_dependency && uses_store(user, text, other)) return true;
         return std::ranges::any_of(other.aliases, [&](const auto& alias) {
-          return needs.contains(alias) || mentions(text, "//" + alias) ||
-                 mentions(text, "=" + alias) ||
-                 (other.is_dependency && has_match(text, "(?i)redis"));
+          return user.depends_on.contains(alias) || mentions(text, "//" + alias) ||
+                 mentions(text, "=" + alias);
         });
       });
     }
@@ -417,7 +425,6 @@ class ProgramSearch {
   std::set<std::string> client_files_;
   std::vector<std::string> dockerfiles_;
   std::map<std::string, std::string> used_dockerfiles_;  // with their home_of()
-  std::set<std::string> modules_;
   std::vector<FoundProgram> found_;
 };
 

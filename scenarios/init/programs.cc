@@ -76,6 +76,7 @@ class ProgramsDraft {
                           secrets_of(program).hide(joined(words, " "))));
     }
     report_other_services();
+    std::erase_if(programs_, [](const auto& each) { return each.is_migration; });
     return std::move(programs_);
   }
 
@@ -276,7 +277,7 @@ class ProgramsDraft {
     add(program.restart == "no", "restart", toml_text("never"));
     add(program.restart == "always" || program.restart == "unless-stopped", "restart",
         toml_text("always"));
-    add(program.is_dependency, "spare", "true");
+    add(program.is_dependency || program.is_migration, "spare", "true");
     for (const auto& guess : program.guesses)
       table.guesses.push_back(format("program {}: {}", program.name, guess));
     if (program.has_guessed_command)
@@ -403,9 +404,9 @@ class ProgramsDraft {
                                                    &TextTable::value_type::first);
       const bool is_needed = need != program.depends_on.end();
       // A worker without a port never shows that it is ready.
-      const bool is_awaited =
-          is_needed ? need->second == "service_completed_successfully" || other.ports.size() == 1
-                    : other.is_dependency && !program.is_dependency;
+      const bool is_awaited = is_needed ? need->second == "service_completed_successfully" ||
+                                              other.ports.size() == 1 || other.is_dependency
+                                        : other.is_dependency && !program.is_dependency;
       if (!is_awaited || &other == &program || waits_for(other, program)) continue;
       after_.emplace_back(&program, &other);
       after.push_back(other.name);
@@ -419,6 +420,8 @@ class ProgramsDraft {
     std::vector<std::string> names;
     int brokers = 0;
     for (const auto& [deployment, service] : services_) {
+      if (program_for(service->name) != nullptr && has_match(service->name, R"(^[\w.-]+$)"))
+        draft_.retract(format(R"(^service \Q{}\E: MongoDB is not)", service->name));
       if (role_of(*service) == Role::other && unmodelled_system(*service).empty() &&
           node_of(*service, brokers).empty())
         names.push_back(service->name);
