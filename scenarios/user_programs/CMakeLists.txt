@@ -7,6 +7,7 @@ logquake_library(user_programs
     plan/program_paths.cc
     plan/program_reader.cc
     program_keys.cc
+    stubs/smtp_session.cc
     stubs/stub_plan.cc
     stubs/stub_world.cc
     stubs/system.cc
@@ -37,6 +38,7 @@ logquake_test(platform SOURCES views/assertion_line_test.cc LIBRARIES logquake::
 logquake_test(user_programs
   SOURCES
     plan/program_reader_test.cc
+    stubs/smtp_session_test.cc
     world/keepalive_test.cc
     world/program_network_test.cc
     world/program_obstacles_test.cc

@@ -63,6 +63,7 @@ Choice stub_keys() {
       "[[stub]]: an HTTP service for programs to call; it records their requests and can fail",
       {{"name", "a name", "required", "its host name, on any port; its node is NAME-1"},
        {"port", "a whole number", "", "a port at which programs also reach it on localhost"},
+       {"protocol", "a word", "http", "http, or smtp: each mail is then the request MAIL /"},
        {"status", "a whole number from 200 to 599", "200",
         "of the response; only with 2xx is a request executed"},
        {"body", "a text", "{}", "of the response; {n} is the request's number"},
@@ -79,6 +80,7 @@ Choice stub_keys() {
 StubPlan read_stub(TableReader& table) {
   StubPlan stub{machine_name(table, "name")};
   stub.port = static_cast<std::uint16_t>(table.integer("port", 0, 1, 65535));
+  stub.is_smtp = table.choice("protocol", {"http", "smtp"}, "http") == "smtp";
   stub.idempotency_key = lower_case(table.text("idempotency_key"));
   for (auto& each : table.tables("route")) {
     auto& route = stub.routes.emplace_back(read_stub_response(each));

@@ -30,6 +30,7 @@ struct StubPlan {
   std::uint16_t port = 0;         // on localhost; zero for none
   std::string idempotency_key{};  // a header, in lower case
   std::vector<Route> routes{};    // the first that fits answers; the last fits all
+  bool is_smtp = false;
 
   std::string node() const { return name + "-1"; }
 };

@@ -7,6 +7,7 @@
 
 #include "reports/plain_text.h"
 #include "scenarios/common/rhythm.h"
+#include "scenarios/user_programs/stubs/smtp_session.h"
 #include "scenarios/user_programs/workloads/http_request.h"
 #include "scenarios/user_programs/workloads/stream_bytes.h"
 #include "sim/injector.h"
@@ -44,6 +45,36 @@ class StubInterpreter : public Interpreter {
 
  private:
   SentRequestParser parser_;
+};
+
+/// Turns a mail into a request, so that faults and checks treat both alike.
+class MailInterpreter : public Interpreter {
+ public:
+  void on_connected(Passage& passage) override { passage.tell(view_of("220 stub ESMTP\r\n")); }
+  std::size_t on_bytes(ByteView bytes, Passage& passage) override {
+    const auto text = logquake::text_of(bytes);
+    if (!session_.is_in_message() && (text.starts_with('\x16') || text.starts_with("STARTTLS"))) {
+      passage.hang_up = "TLS is not simulated";
+      return 0;
+    }
+    const auto end = text.find("\r\n");
+    if (end == std::string::npos) return 0;
+    const auto step = session_.take(text.substr(0, end));
+    passage.tell(view_of(step.reply));
+    if (step.mail)
+      passage.inward.emplace_back(StubRequest{
+          std::make_shared<const SentRequest>(SentRequest{"MAIL", "/", {}, *step.mail, true})});
+    return end + 2;
+  }
+  void on_message(const sim::Payload& message, Passage& passage) override {
+    if (const auto* stream = message.as<StreamBytes>())
+      passage.tell(view_of(stream->content.starts_with("HTTP/1.1 2") ? "250 OK\r\n"
+                                                                     : "451 Try again later\r\n"));
+  }
+  bool awaits_answer() const override { return false; }
+
+ private:
+  SmtpSession session_;
 };
 
 bool fits_path(std::string_view pattern, std::string_view path) {
@@ -210,7 +241,11 @@ class StubWorld : public World {
 
 // The address book knows a door by its protocol too.
 Door stub_door(const StubPlan& stub) {
-  return {{stub.node(), stub_port}, stub.name, stub.port, [](const Advertise& /*advertise*/) {
+  return {{stub.node(), stub_port},
+          stub.name,
+          stub.port,
+          [is_smtp = stub.is_smtp](const Advertise& /*advertise*/) -> std::unique_ptr<Interpreter> {
+            if (is_smtp) return std::make_unique<MailInterpreter>();
             return std::make_unique<StubInterpreter>();
           }};
 }
