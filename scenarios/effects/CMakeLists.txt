@@ -12,6 +12,7 @@ logquake_library(effects
     workloads/bson.cc
     workloads/input_client.cc
     workloads/mongodb_reader.cc
+    workloads/mongodb_setup.cc
     workloads/redis_reader.cc
     workloads/store_commands.cc
     workloads/store_reader.cc

@@ -150,6 +150,13 @@ std::string mongo_key(const std::map<std::string, std::string>& fields) {
 
 }  // namespace
 
+Status call_mongodb(const StoreStream& stream, const std::string& database,
+                    const std::string& fields) {
+  MongoClient mongo(stream);
+  mongo.call(database, fields);
+  return mongo.status();
+}
+
 Result<std::vector<StoreEntry>> read_mongodb(const StoreStream& stream, const StoreAddress& store) {
   constexpr std::uint32_t batch_size = 5000;  // chosen: one batch is enough for most tests
   MongoClient mongo(stream);

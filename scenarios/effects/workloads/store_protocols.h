@@ -13,6 +13,11 @@ struct StoreStream {
   std::function<Result<std::string>()> receive;
 };
 
+/// Blocks. The stream fails after 20 s.
+Result<StoreStream> open_store_stream(sim::Node& node, const sim::Address& address);
+
+Status call_mongodb(const StoreStream& stream, const std::string& database,
+                    const std::string& fields);
 Result<std::vector<StoreEntry>> read_redis(const StoreStream& stream, const StoreAddress& store);
 Result<std::vector<StoreEntry>> read_mongodb(const StoreStream& stream, const StoreAddress& store);
 

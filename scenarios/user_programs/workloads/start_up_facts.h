@@ -2,12 +2,15 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/simulation.h"
+#include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 
@@ -33,6 +36,15 @@ struct TopicRequested {
     return format("{} topic {}", creates ? "creates" : "looks up", topic);
   }
 };
+
+/// The servers that the test client has yet to set up. A program with one in its `after` waits.
+inline std::shared_ptr<std::set<std::string>> servers_in_setup(sim::Simulation& simulation) {
+  struct Link {
+    std::shared_ptr<std::set<std::string>> names = std::make_shared<std::set<std::string>>();
+    void on_fact(const sim::TraceEvent& /*event*/) {}
+  };
+  return sim::SharedView<Link>().fed_by(simulation.trace())->names;
+}
 
 template <class Fact>
 void record_start_up(sim::Node& node, const Fact& fact) {

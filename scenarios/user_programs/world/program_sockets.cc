@@ -179,6 +179,7 @@ void ProgramSockets::pass(Link& link, Passage passage) {
   for (const auto& record : passage.facts) record(node_);
   for (const auto& [kind, example] : passage.refusals) {
     node_.record(ProgramRejected{link.peer, format("{}: {}", kind, example)});
+    last_rejection_ = format("{} {}: {}", link.peer, kind, example);
     // Unknown syntax, variable, feature or function: a real server may accept the statement.
     for (const auto* error : {"ERROR 1064", "ERROR 1193", "ERROR 1235", "ERROR 1305", "ERROR 0A000",
                               "ERROR 42601", "ERROR 42883"}) {

@@ -39,6 +39,8 @@ class ProgramSockets {
   void listen(std::uint16_t port);
   void unlisten(std::uint16_t port);
   void close_all();
+  /// The last error that a server has sent, with its name; empty if there is none.
+  const std::string& last_rejection() const { return last_rejection_; }
 
  private:
   struct Link;
@@ -57,6 +59,7 @@ class ProgramSockets {
   std::map<std::int32_t, std::shared_ptr<Link>> links_;
   std::map<std::uint16_t, std::shared_ptr<sim::Listener>> listeners_;
   std::int32_t last_incoming_ = 0;
+  std::string last_rejection_;
 };
 
 }  // namespace logquake::scenario

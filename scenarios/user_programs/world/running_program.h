@@ -27,6 +27,7 @@ class RunningProgram {
   /// SIGTERM now, and SIGKILL after the grace period.
   void stop();
   bool has_used_network() const { return has_used_network_; }
+  const std::string& last_rejection() const { return sockets_.last_rejection(); }
 
  private:
   ProgramLaunch launch() const;

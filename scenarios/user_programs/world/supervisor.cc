@@ -3,7 +3,19 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/user_programs/workloads/start_up_facts.h"
+
 namespace logquake::scenario {
+namespace {
+
+bool awaits_setup(sim::Simulation& simulation, const ProgramPlan& program) {
+  return simulation.find_node(test_client_node) != nullptr &&
+         std::ranges::any_of(program.after, [&simulation](const std::string& name) {
+           return servers_in_setup(simulation)->contains(name);
+         });
+}
+
+}  // namespace
 
 void Supervisor::run(sim::Node& node) {
   std::shared_ptr<RunningProgram> running;
@@ -24,6 +36,10 @@ void Supervisor::run(sim::Node& node) {
       if (!context_->has_obstacles()) {
         node.record(*exit);
         judge_exit(node, *exit, running->has_used_network());
+        // A framework's last line is often only "startup failed".
+        if (context_->failure.starts_with(node.name() + ": crash loop") &&
+            !running->last_rejection().empty())
+          context_->failure += "; " + running->last_rejection();
       }
       context_->start_order.exited(node.name(), exit->code == 0 && !exit->was_stopped,
                                    is_restarted);
@@ -38,7 +54,10 @@ void Supervisor::run(sim::Node& node) {
 void Supervisor::await_start(sim::Node& node) {
   for (; context_->failure.empty(); node.sleep_for(50ms)) {
     const auto wait = context_->start_order.wait_of(program_);
-    if (wait.text.empty()) return;
+    if (wait.text.empty()) {
+      if (awaits_setup(node.simulation(), program_)) continue;
+      return;
+    }
     if (context_->has_obstacles()) continue;
     if (wait.is_in_vain) {
       context_->fail(node, format("never started: `after` waits for {}, but that has failed and is "
