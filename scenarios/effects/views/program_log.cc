@@ -172,6 +172,8 @@ void ProgramLog::note_bytes(std::string_view bytes, Instant now, Step step) {
   } else if (const auto call = config::captured(line, R"(^([A-Z]+ /[^\s?]*)\S* HTTP/1)");
              !call.empty()) {
     add(std::move(step), call.starts_with("GET") ? Step::Kind::read : Step::Kind::call, call);
+  } else if (config::has_match(line, "(?i)^MAIL FROM:")) {
+    add(std::move(step), Step::Kind::call, "MAIL /");
   } else if (const auto command =
                  programs_.contains(step.peer) ? store_command_in(bytes) : std::nullopt) {
     const auto& ports = observation_.programs[programs_.at(step.peer)->name].ports;
@@ -183,6 +185,8 @@ void ProgramLog::note_bytes(std::string_view bytes, Instant now, Step step) {
     if (!command->password.empty()) {
       store.address.user = command->user;
       store.address.password = command->password;
+      observation_.programs[programs_.at(step.peer)->name].logins[command->user] =
+          command->password;
     }
     if (command->writes) store.written = now;
     if (!command->title.empty())

@@ -11,6 +11,7 @@
 #include "scenarios/effects/ledger/item_log.h"
 #include "scenarios/effects/views/program_log.h"
 #include "scenarios/effects/workloads/input_client.h"
+#include "scenarios/effects/workloads/mongodb_setup.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/program_traffic/world/catch_up.h"
 #include "scenarios/user_programs/facts.h"
@@ -112,6 +113,10 @@ class EffectsWorld : public World {
         log_(programs, result_->observation),
         items_(simulation, plan) {
     result_->refresh = [this] { refresh(); };
+    const auto in_setup = servers_in_setup(simulation);
+    for (const auto& program : programs) {
+      if (needs_mongodb_setup(program)) in_setup->insert(program.name);
+    }
     // The trace outlives the world.
     simulation.trace().subscribe(
         [this, is_running = std::weak_ptr(has_begun_)](const sim::TraceEvent& event) {
@@ -125,6 +130,7 @@ class EffectsWorld : public World {
     items_.begin();
     *has_begun_ = true;
     simulation_.add_node(test_client_node, [this](sim::Node& node) {
+      set_up_stores(node);
       node.spawn("stores", [this, &node] { watch_stores(node); });
       InputClient(node, {plan_, programs_, bootstrap_servers_, result_->observation, progress_,
                          [this] { return items_.has_lag(); }})
@@ -218,6 +224,15 @@ class EffectsWorld : public World {
     for (const auto& [node, error] : read_errors_)
       observation.unreadable.push_back(format("{} cannot be read: {}", node, error));
     result_->deviations = deviations_of(plan_, observation);
+  }
+
+  void set_up_stores(sim::Node& node) {
+    for (const auto& program : programs_) {
+      if (!needs_mongodb_setup(program)) continue;
+      if (const auto status = set_up_mongodb(node, program); !status)
+        read_errors_[program.name] = "its setup has failed: " + status.error().message;
+      servers_in_setup(simulation_)->erase(program.name);
+    }
   }
 
   // Asks the real server, because its commands do not show what a Lua script or a pipeline has changed.
