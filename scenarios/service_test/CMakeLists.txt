@@ -26,6 +26,7 @@ logquake_library(service_test
     result_text.cc
     specification.cc
     start_up.cc
+    start_up_repair.cc
     test_command.cc
     workbench.cc
   PUBLIC logquake::cli logquake::effects logquake::samples

@@ -1,14 +1,13 @@
 #include "scenarios/service_test/start_up.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
 #include "harness/document/document.h"
 #include "harness/run/program_preflight.h"
 #include "reports/plain_text.h"
 #include "scenarios/config/patterns.h"
-#include "scenarios/init/project.h"
+#include "scenarios/service_test/start_up_repair.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -22,206 +21,6 @@ using effects::named_table;
 using effects::tables_at;
 using effects::text_at;
 
-class StartUpRepair {
- public:
-  StartUpRepair(Workbench& bench, const Observation& observation)
-      : bench_(bench), observation_(observation), additions_(bench.file.additions) {}
-
-  /// Whether anything was added.
-  bool apply() {
-    const auto before = additions_;
-    for (const auto& [name, program] : observation_.programs) {
-      for (const auto& what : program.unsupported) add_host(name, what);
-      for (const auto& error : program.errors) {
-        if (!error.server.empty()) repair_database(error.server, error.text);
-      }
-      // A consumer notices a topic that is created later only after minutes.
-      for (const auto& topic : program.consumed) {
-        if (!contains(program.fetched, topic)) add_topic(topic);
-      }
-    }
-    for (const auto& topic : observation_.missing_topics) add_topic(topic);
-    return !(additions_ == before);
-  }
-
- private:
-  void say(const std::string& text) { add_once(bench_.created, text); }
-
-  bool has(std::string_view list, const std::string& name) const {
-    return std::ranges::any_of(tables_at(bench_.document(), list), [&name](const Value& each) {
-      return text_at(each, "name") == name;
-    });
-  }
-
-  std::string free_name(std::string name) const {
-    while (has("program", name) || has("stub", name)) name += "-server";
-    return name;
-  }
-
-  void add_topic(const std::string& topic) {
-    if (has("topic", topic) || !has_match(topic, R"(^[\w.-]+(?<!-changelog|-repartition)$)"))
-      return;
-    named_table(additions_, "topic", topic);
-    say("topic " + topic);
-  }
-
-  void add_host(const std::string& program, const std::string& what) {
-    auto host = captured(what, R"(^(?|lookup of the unknown host ([\w.-]+)|([\d.]+):\d+ \())");
-    const auto port = captured(what, R"((?|\(port (\d+)|^[\d.]+:(\d+)))");
-    if (host.empty() || port.empty()) return;
-    const auto address = format("{}:{}", host.starts_with("127.") ? "localhost" : host, port);
-    if (host.starts_with("127.")) host = address;
-    const auto node = node_for(program, address, port);
-    if (node.empty()) {
-      // Telemetry is no part of delivery, so its calls may simply fail.
-      if (!has_match(address, telemetry)) return;
-      for (const auto& each : tables_at(bench_.document(), "program")) {
-        if (text_at(each, "name") != program) continue;
-        auto tolerated = tables_at(each, "tolerate");
-        add_once(tolerated, Value::of_text(what.substr(0, what.find(" ("))));
-        named_table(additions_, "program", program).set("tolerate", Value::of_list(tolerated));
-      }
-      return say(format("nothing for {}, so calls to it fail", address));
-    }
-    auto& table = named_table(additions_, "program", program);
-    (table.find("hosts") != nullptr ? *table.find("hosts") : table.set("hosts", {}))
-        .set(host, Value::of_text(node));
-    say(format("{} as {}{}", address,
-               has("stub", node.substr(0, node.rfind('-'))) ? "the HTTP stub " : "", node));
-  }
-
-  std::string node_for(const std::string& caller, const std::string& address,
-                       const std::string& port) {
-    if (has_match(address, "(?i)redis|valkey|:\\d?63[78]\\d$"))
-      return store_for(caller, "redis-server", port, {"--protected-mode", "no", "--dir", "/data"});
-    if (has_match(address, "(?i)mongo|:2701\\d$"))
-      return store_for(caller, "mongod", port,
-                       {"--dbpath", "/data", "--bind_ip_all", "--quiet", "--setParameter",
-                        "diagnosticDataCollectionEnabled=false"});
-    for (const auto& [name, program] : observation_.programs) {
-      if (name != caller && contains(program.ports, parse_number<std::uint16_t>(port).value_or(0)))
-        return name;
-    }
-    if (has_match(address, "(?i)schema.?registry")) return "schema-registry";
-    if (has_match(address, "(?i)postgres|:\\d?[56]43\\d$")) return database_server("postgres");
-    if (has_match(address, "(?i)mysql|maria|:\\d?330\\d\\d?$")) return database_server("mariadb");
-    if (has_match(address, "(?i)kafka|broker|redpanda|:\\d?9\\d9[2-9]$")) return "broker-1";
-    // Mail, AMQP, Cassandra and TLS are no plain HTTP.
-    if (has_match(address, telemetry) || has_match(port, "^(25|465|587|1025|443|5672|9042|2181)$"))
-      return {};
-    const auto word = captured(address, R"(^(?!localhost)(?:api\.|www\.)?([a-z][a-z\d]{0,20}))");
-    auto name = (word.empty() ? "port" + port : word) + "-stub";
-    named_table(additions_, "stub", name).set("idempotency_key", Value::of_text("Idempotency-Key"));
-    return name + "-1";
-  }
-
-  std::string store_for(const std::string& caller, const std::string& binary,
-                        const std::string& port, std::vector<std::string> command) {
-    std::string name;
-    for (const auto& program : tables_at(bench_.document(), "program")) {
-      const auto words = canonical_text(Value::of_list(tables_at(program, "command")));
-      if (has_match(words, binary) &&
-          (has_match(words, port) ||
-           (!has_match(words, "--port") && has_match(port, "^(6379|27017)$"))))
-        name = text_at(program, "name");
-    }
-    if (name.empty()) {
-      name = free_name(binary == "mongod" ? "mongodb" : "redis");
-      command.insert(command.begin(), {binary, "--port", port});
-      auto& table = named_table(additions_, "program", name);
-      table.set("command", effects::text_list(command));
-      table.set("spare", Value::of_boolean(true));
-      say(format("program {}, which runs {}", name, binary));
-    }
-    auto after = tables_at(named_table(additions_, "program", caller), "after");
-    add_once(after, Value::of_text(name));
-    named_table(additions_, "program", caller).set("after", Value::of_list(after));
-    return name;
-  }
-
-  static std::string server_in(const Value& database) {
-    return database.find("server") != nullptr ? text_at(database, "server") : "database-1";
-  }
-
-  std::string database_server(const std::string& engine) {
-    for (const auto& database : tables_at(bench_.document(), "database")) {
-      if ((text_at(database, "engine") == "postgres") == (engine == "postgres"))
-        return server_in(database);
-    }
-    add_database(engine == "postgres" ? "postgres" : "test", engine, engine);
-    return engine;
-  }
-
-  void add_database(const std::string& name, const std::string& server, const std::string& engine) {
-    auto& table = named_table(additions_, "database", name);
-    table.set("server", Value::of_text(server));
-    table.set("engine", Value::of_text(engine));
-    table.set("trust", Value::of_boolean(true));
-  }
-
-  void repair_database(const std::string& server, const std::string& error) {
-    std::string last;
-    for (const auto& database : tables_at(bench_.document(), "database")) {
-      if (server_in(database) == server) last = text_at(database, "name");
-    }
-    if (last.empty()) return;
-    const auto quoted = captured(error, R"(["']([^"']+)["'])");
-    if (has_match(error, "ERROR (28P01|1045)")) {
-      named_table(additions_, "database", last).set("trust", Value::of_boolean(true));
-      say(format("a login for {} on {}", quoted, server));
-    } else if (has_match(error, "ERROR (3D000|1049)") && !has("database", quoted)) {
-      add_database(quoted, server, has_match(error, "3D000") ? "postgres" : "mariadb");
-      say(format("database {} on {}", quoted, server));
-    } else if (has_match(error, "ERROR (42P01|1146)")) {
-      add_schema(last, captured(quoted, R"((\w+)$)"));
-    }
-  }
-
-  /// From the project's scripts, unless the program has created the table itself meanwhile.
-  void add_schema(const std::string& database, const std::string& table) {
-    if (table.empty() || std::ranges::any_of(observation_.tables, [&table](const auto& each) {
-          return each.ends_with("." + table);
-        }))
-      return;
-    init::Draft ignored(bench_.folder(), *bench_.scenario().catalog);
-    const init::Project project(bench_.folder(), ignored);
-    auto files = project.find(
-        R"(\.(sql|md|sh|py|[jt]s|go|ya?ml)$)",
-        format(R"((?i)CREATE\s+TABLE\s+(IF\s+NOT\s+EXISTS\s+)?(\S+\.)?["`]?{}\b)", table));
-    init::prefer(files, [](const auto* file) { return file->name.ends_with(".sql"); });
-    if (files.empty()) return;
-    const auto& first = files.front()->name;
-    std::vector<std::string> migrations;
-    auto folder = captured(first, "(?i)^(.*migrat[^/]*/)");
-    if (folder.empty()) folder = first.substr(0, first.rfind('/') + 1);
-    for (const auto* file : project.find(R"((?<!down)\.sql$)")) {
-      if (file->name.starts_with(folder) && first.ends_with(".sql"))
-        migrations.push_back(file->name);
-    }
-    std::ranges::sort(migrations, {}, [&folder](const std::string& name) {
-      return std::pair(
-          parse_number<std::uint64_t>(captured(name.substr(folder.size()), R"((\d+))")), name);
-    });
-    const auto before = additions_;
-    for (const auto& names : {migrations, std::vector{first}}) {
-      auto scripts = tables_at(named_table(additions_, "database", database), "scripts");
-      const auto known = scripts.size();
-      for (const auto& name : names) add_once(scripts, Value::of_text(name));
-      named_table(additions_, "database", database).set("scripts", Value::of_list(scripts));
-      if (scripts.size() > known && bench_.scenario_of({}))
-        return say("the tables of " + joined(names));
-      additions_ = before;
-    }
-  }
-
-  static constexpr std::string_view telemetry =
-      R"((?i)otel|jaeger|zipkin|tempo|loki|sentry|datadog|eureka|:(431[78]|9411|1426\d|8761)$)";
-
-  Workbench& bench_;
-  const Observation& observation_;
-  Value& additions_;
-};
-
 /// Those that `init` has written into the scenario's comments.
 std::string build_commands(const Workbench& bench) {
   Problems ignored("");
@@ -231,6 +30,52 @@ std::string build_commands(const Workbench& bench) {
        config::all_matches(text, R"((?m)^#   (\S.*)(?=\n(#   .*\n)*\[\[program))"))
     add_once(commands, line.groups[1]);
   return commands.empty() ? "" : "\nBuild the programs first:\n  " + joined(commands, "\n  ");
+}
+
+constexpr std::string_view not_built =
+    "(?i)No module named|Cannot find (module|package)|MODULE_NOT_FOUND|jarfile|not found|No such "
+    "file|"
+    "ClassNotFound|prisma generate";
+
+/// A frontend or a one-off tool, by its name or command.
+bool is_auxiliary(const Value& program) {
+  const auto name = text_at(program, "name");
+  return !has_match(name, "(?i)consum|worker|service|api|backend|server|relay|process") &&
+         (has_match(
+              name,
+              R"((?i)(^|[-_])(front-?end|ui|dashboard|flower|seed(er)?|load-?(test|gen\w*)|topics?|kafka-(admin|init|setup))(-app)?$)") ||
+          has_match(command_line_of(program),
+                    R"(\b(streamlit|react-scripts|vite|locust|pytest)( |$))"));
+}
+
+void turn_off(Workbench& bench, const std::string& name, const std::string& why) {
+  const auto shown = report::clipped(bench.masking()(why), 500);
+  auto& table = named_table(bench.file.additions, "program", name);
+  table.set("off", Value::of_boolean(true));
+  table.set("why", Value::of_text(shown));
+}
+
+bool has_other_tested_program(const Workbench& bench, const std::string& name) {
+  return std::ranges::any_of(tables_at(bench.document(), "program"), [&name](const Value& each) {
+    return text_at(each, "name") != name && each.find("spare") == nullptr && !is_auxiliary(each);
+  });
+}
+
+/// The one that has ended the run, if the others can be tested without it.
+bool turn_off_culprit(Workbench& bench, const TrialResult& result) {
+  const auto why = captured(result.violation + "\n" + result.doubt,
+                            R"(([\w.-]+-\d+(: crash loop|: unsupported| exited with).*))");
+  const auto name = captured(why, R"(^([\w.-]+)-\d+)");
+  for (const auto& program : tables_at(bench.document(), "program")) {
+    if (text_at(program, "name") != name ||
+        (program.find("spare") != nullptr && !name.starts_with("migrate")) ||
+        !has_other_tested_program(bench, name) ||
+        (has_match(why, not_built) && !is_auxiliary(program)))
+      continue;
+    turn_off(bench, name, why);
+    return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -249,11 +94,18 @@ std::string errors_of(const std::string& program, const Observation& observation
   return served.empty() || printed.empty() ? served + printed : format("{}; {}", served, printed);
 }
 
-std::string launch_advice(const Workbench& bench) {
+std::string launch_advice(Workbench& bench) {
   const auto scenario = bench.scenario_of({});
   auto text = scenario ? launch_problems(*scenario, "") : scenario.error().message;
   if (text.ends_with('\n')) text.pop_back();
   if (text.empty() || !scenario) return text;
+  for (const auto& program : tables_at(bench.document(), "program")) {
+    const auto name = text_at(program, "name");
+    const auto why = captured(text, format(R"(program \Q{}\E: (.*))", name));
+    if (why.empty() || !is_auxiliary(program) || !has_other_tested_program(bench, name)) continue;
+    turn_off(bench, name, why);
+    return launch_advice(bench);
+  }
   std::string installs;
   if (has_match(text, R"(\bredis-server\b)"))
     installs += "\nInstall Redis:\n  sudo apt-get install redis-server";
@@ -263,24 +115,45 @@ std::string launch_advice(const Workbench& bench) {
          (has_match(text, "(?m)^(?!.*(redis-server|mongod)).") ? build_commands(bench) : "");
 }
 
+void report_broken_programs(const Workbench& bench, TestResult& result) {
+  auto additions = bench.file.additions;
+  for (const auto& program : tables_at(bench.scenario().document, "program")) {
+    const auto name = text_at(program, "name");
+    const auto& added = named_table(additions, "program", name);
+    if (added.find("why") == nullptr || added.find("off") == nullptr ||
+        !added.find("off")->boolean())
+      continue;
+    const auto subject = format("program {}: ", name);
+    std::erase_if(result.not_checked,
+                  [&subject](const auto& each) { return each.starts_with(subject); });
+    const auto line =
+        format("{}it is turned off, because it does not start: {}", subject, text_at(added, "why"));
+    if (is_auxiliary(program)) {
+      result.not_checked.push_back(line);
+    } else {
+      result.doubts.insert(
+          result.doubts.begin(),
+          line + "\nRepair it, or delete its [[program]] if the service works without it.");
+    }
+  }
+}
+
 TrialResult run_with_repairs(Workbench& bench, const Trial& trial, const std::string& what) {
   constexpr int most_repairs = 10;
   for (int attempt = 0;; ++attempt) {
     if (auto advice = launch_advice(bench); !advice.empty()) return {.doubt = std::move(advice)};
     auto result = std::move(bench.run({trial}, what).front());
-    if (attempt < most_repairs && StartUpRepair(bench, result.observation).apply()) continue;
+    if (attempt < most_repairs && repair_start_up(bench, result.observation)) continue;
+    if (trial.plan.inputs.empty() && turn_off_culprit(bench, result)) continue;
     if (result.doubt.empty()) return result;
     result.doubt = config::replaced(result.doubt, "liveness: ", "");
     for (const auto& [name, program] : result.observation.programs) {
       const auto served = std::find_if(program.errors.rbegin(), program.errors.rend(),
                                        [](const auto& each) { return !each.server.empty(); });
-      if (served != program.errors.rend())
+      if (served != program.errors.rend() && result.doubt.find(served->text) == std::string::npos)
         result.doubt += format("\n{} {}", served->server, served->text);
     }
-    if (has_match(result.doubt,
-                  "(?i)No module named|Cannot find (module|package)|MODULE_NOT_FOUND|jarfile|not "
-                  "found|No such file"))
-      result.doubt += build_commands(bench);
+    if (has_match(result.doubt, not_built)) result.doubt += build_commands(bench);
     return result;
   }
 }

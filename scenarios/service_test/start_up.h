@@ -1,8 +1,9 @@
-// Gives the programs what they ask for: hosts, servers, databases, users, tables and topics.
+// Starts the programs, or says why they do not start.
 #pragma once
 
 #include <string>
 
+#include "scenarios/service_test/result.h"
 #include "scenarios/service_test/workbench.h"
 
 namespace logquake::scenario::service_test {
@@ -14,6 +15,9 @@ TrialResult run_with_repairs(Workbench& bench, const Trial& trial, const std::st
 std::string errors_of(const std::string& program, const Observation& observation,
                       Duration since = {});
 /// Why the programs cannot be started, with the commands that install or build them; empty if they can.
-std::string launch_advice(const Workbench& bench);
+/// A frontend or tool that cannot be started is turned off instead.
+std::string launch_advice(Workbench& bench);
+/// Lists the programs that were turned off because they fail. Without one that may be part of the service, the test cannot pass.
+void report_broken_programs(const Workbench& bench, TestResult& result);
 
 }  // namespace logquake::scenario::service_test

@@ -48,19 +48,25 @@ void merge_table(const Value& addition, Value& table, Problems& problems) {
     } else if (own != nullptr && own->is(Value::Kind::table) && value.is(Value::Kind::table)) {
       for (const auto& each : value.entries()) own->set(each.key, each.value);
     } else if (own != nullptr && key == "after") {
-      for (const auto& each : value.elements()) own->elements().push_back(each);
+      for (const auto& each : value.elements()) {
+        if (!contains(own->elements(), each)) own->elements().push_back(each);
+      }
     } else {
       table.set(key, value);
     }
   }
 }
 
-void remove_programs_that_are_off(std::vector<Value>& programs) {
+void remove_programs_that_are_off(std::vector<Value>& programs, Problems& problems) {
   std::vector<std::string> names;
   for (auto& program : programs) {
     if (const auto* off = program.find("off"); off != nullptr && off->boolean())
       names.push_back(text_at(program, "name"));
+    if (const auto why = text_at(program, "why");
+        !why.empty() && contains(names, text_at(program, "name")))
+      problems.leave_out(format("program {}: {}", names.back(), why));
     program.remove("off");
+    program.remove("why");
   }
   std::erase_if(programs,
                 [&names](const Value& each) { return contains(names, text_at(each, "name")); });
@@ -132,7 +138,10 @@ std::string effects_file_text(const EffectsFile& file) {
             to_toml(one);
   }
   if (!file.additions.entries().empty())
-    text += "\n" + comment_of("The programs asked for these, and they are added to the scenario.") +
+    text += "\n" +
+            comment_of(
+                "The programs asked for these, and they are added to the scenario. Check any "
+                "password here before you commit it.") +
             to_toml(file.additions);
   return text;
 }
@@ -142,7 +151,8 @@ void apply_effects_file(const EffectsFile& file, Value& document, Problems& prob
     for (const auto& addition : tables_at(file.additions, list))
       merge_table(addition, named_table(document, list, text_at(addition, "name")), problems);
   }
-  if (auto* programs = document.find("program")) remove_programs_that_are_off(programs->elements());
+  if (auto* programs = document.find("program"))
+    remove_programs_that_are_off(programs->elements(), problems);
   if (auto* workloads = document.find("workload")) {
     const auto replaced = std::erase_if(workloads->elements(), [&file](const Value& each) {
       const auto reads_it = [&each](const std::string& consumer) {
