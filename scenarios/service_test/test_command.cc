@@ -130,10 +130,14 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
   const Interruption interruption;
   const bool saves = settings.learn || !samples.empty() || bench.file.plan.inputs.empty();
   const auto inputs = specify(bench, samples, settings.learn, result);
+  const auto known_doubts = result.doubts.size();
+  report_broken_programs(bench, result);
+  // Saved as off, a part of the service would stay off after its repair.
+  const bool is_whole = result.doubts.size() == known_doubts;
   // A file without effects would keep the next test from looking for better inputs.
   const bool has_effects =
       !inputs.empty() && std::ranges::any_of(bench.file.plan.inputs, &Input::is_checked);
-  if (saves && has_effects && !Interruption::has_come() &&
+  if (saves && has_effects && is_whole && !Interruption::has_come() &&
       !save_effects(result.effects_file, bench.file))
     return harness_trouble(result.effects_file + ": cannot be written");
   if (only_learns) {
