@@ -154,6 +154,11 @@ TrialResult run_with_repairs(Workbench& bench, const Trial& trial, const std::st
         result.doubt += format("\n{} {}", served->server, served->text);
     }
     if (has_match(result.doubt, not_built)) result.doubt += build_commands(bench);
+    const auto module = captured(
+        result.doubt, R"((?:No module named|Cannot find (?:module|package)) '([\w@][\w./-]*)')");
+    if (!module.empty())
+      result.doubt += format(
+          "\nIf they are built, their dependencies lack {}: install its package too.", module);
     return result;
   }
 }
