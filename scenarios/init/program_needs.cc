@@ -22,7 +22,7 @@ using config::has_match;
 
 bool has_code(const Project& project, const FoundProgram& program, std::string_view pattern) {
   return std::ranges::any_of(
-      project.find(R"(\.(py|[mc]?[jt]s|go|java|kt|sh|prisma|properties)$|package\.json$)", pattern),
+      project.find(R"(\.(py|[mc]?[jt]s|go|java|kt|sh|properties)$|package\.json$)", pattern),
       [&](const auto* file) {
         return program.has_source(file->name) && !is_test_file(file->name);
       });
@@ -58,7 +58,14 @@ void add_documented_variables(const Project& project, FoundProgram& program) {
       const auto& value = *given.begin();
       if (given.size() > 1 || program.own_environment.contains(name) ||
           (has_match(value, R"((?i)your|\.\.\.)") && !has_match(name, "PASS|SECRET|KEY|USER")) ||
-          !has_code(project, program, format(R"(\b{}\b)", name)))
+          !has_code(
+              project, program,
+              name == "DATABASE_URL" ? "DATABASE_URL|@prisma/client" : format(R"(\b{}\b)", name)))
+        continue;
+      // The port or group in a README of several services may be another one's.
+      if (!program.has_source(readme->name) &&
+          has_code(project, program,
+                   format(R"(\b{}(["'], *["'\d]|\W{{0,3}}(\|\||\?\?)|:\S))", name)))
         continue;
       program.own_environment[name] = value;
       program.environment.set({name, value});
